@@ -194,6 +194,9 @@ public sealed class RunWriter : IAsyncDisposable
         await _loop.Ended;
     }
 
+    /// <inheritdoc cref="CommitLoop.FlushAsync"/>
+    internal Task FlushAsync() => _loop.FlushAsync();
+
     /// <summary>Stores a batch of answers from outside the run, and returns when it is committed. Unlike the other
     /// members, it may be called on any thread.</summary>
     /// <exception cref="StoreException">The database failed for too long, or the run has another writer.</exception>

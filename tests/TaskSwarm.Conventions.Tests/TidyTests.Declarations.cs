@@ -8,11 +8,11 @@ namespace TaskSwarm.Conventions.Tests;
 public sealed partial class TidyTests
 {
     /// <summary>What tests cannot learn in another way: the plans that they audit runs against, the descriptions that
-    /// they compare with the manual, and a port that the system has chosen.</summary>
+    /// they compare with the manual, a port that the system has chosen, and the end of a commit.</summary>
     private static readonly string[] ForTests =
     [
         "FleetFacts.get_Plan", "ServingFacts.get_Plan", "TrafficFacts.get_Plan", "TableSchema.get_Description",
-        "HealthEndpoint.get_Address",
+        "HealthEndpoint.get_Address", "RunWriter.FlushAsync",
     ];
 
     /// <summary>C# wants these beside the opposite operators, which are used.</summary>

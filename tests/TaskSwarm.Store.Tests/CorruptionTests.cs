@@ -89,7 +89,7 @@ public sealed class CorruptionTests : IDisposable
             }
             finally
             {
-                SqliteConnection.ClearAllPools();
+                CloseConnections();
             }
         }
 
@@ -263,9 +263,12 @@ public sealed class CorruptionTests : IDisposable
         return await File.ReadAllBytesAsync(_folder.File);
     }
 
+    /// <summary>Only those to this test's file, since other tests are using theirs.</summary>
+    private void CloseConnections() => Databases.Database.For(_folder.Address, new StoreOptions()).Reopen();
+
     private async Task RestoreAsync(byte[] bytes)
     {
-        SqliteConnection.ClearAllPools();
+        CloseConnections();
         File.Delete(_folder.File + "-wal");
         File.Delete(_folder.File + "-shm");
         await File.WriteAllBytesAsync(_folder.File, bytes);

@@ -2,6 +2,9 @@ using Akka.Actor;
 using Akka.Actor.Dsl;
 using Microsoft.Data.Sqlite;
 using Shouldly;
+using TaskSwarm.Store.Databases;
+using TaskSwarm.Store.Tables;
+using TaskSwarm.Store.Writing;
 using Xunit;
 
 namespace TaskSwarm.Store.Tests;
@@ -55,16 +58,12 @@ public sealed class FaultTests : IDisposable
     [Trait("Category", "Long")]
     public async Task A_file_that_stays_locked_ends_the_writer_and_the_run_can_be_resumed()
     {
-        var troubled = new Trouble();
-        await using RunStore store = await RunStore.OpenAsync(
-            _folder.Address, troubled.Options() with { RetryTimeout = TimeSpan.FromMilliseconds(300) });
+        var troubled = new Trouble { GivesUpAfter = "the file is locked" };
+        await using RunStore store = await RunStore.OpenAsync(_folder.Address, troubled.Options());
         await using (RunWriter writer = await store.CreateAsync(Some.Draft("stuck")))
         {
             await Some.WriteUpToAsync(writer, 3);
-            while (writer.CommittedEpoch < 3)
-            {
-                await Task.Yield();
-            }
+            await writer.FlushAsync();
 
             StoreUnavailableException failure;
             using (Lock())
@@ -106,12 +105,7 @@ public sealed class FaultTests : IDisposable
     [Fact]
     public async Task A_full_disk_ends_the_writer_and_the_run_can_be_resumed_when_there_is_room()
     {
-        var troubled = new Trouble();
-        StoreOptions small = troubled.Options() with
-        {
-            RetryTimeout = TimeSpan.FromMilliseconds(300),
-            SqlitePageLimit = 60,
-        };
+        StoreOptions small = new Trouble { GivesUpAfter = "the disk is full" }.Options() with { SqlitePageLimit = 60 };
         await using (RunStore store = await RunStore.OpenAsync(_folder.Address, small))
         {
             await using RunWriter writer = await store.CreateAsync(Some.Draft("full"));
@@ -146,7 +140,22 @@ public sealed class FaultTests : IDisposable
         await writer.CompleteAsync(Some.Ending(50));
         (await Some.CountAsync(store, "killed")).ShouldBe(50);
         await store.CheckAsync("killed");
-        troubled.Words.ShouldContain(w => w.Contains("the journal stopped", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_commit_whose_actor_dies_fails_so_that_it_is_repeated()
+    {
+        await using RunStore store = await RunStore.OpenAsync(
+            _folder.Address, new Trouble().Options() with { SqliteLockWait = TimeSpan.FromHours(1) });
+        ActorSystem actors = (await store.Database.StartAsync()).Actors;
+        using SqliteConnection locked = Lock();
+
+        Task commit = new RunJournal(store.Database, "run").AppendAsync(1, RunState.Running, default);
+        actors.ActorSelection("/user/$*").Tell(Kill.Instance);
+
+        IOException failure = await Should.ThrowAsync<IOException>(commit);
+        failure.Message.ShouldBe("the journal stopped");
+        store.Database.Explain(failure).Kind.ShouldBe(DatabaseErrorKind.Transient);
     }
 
     [Fact]
@@ -158,31 +167,35 @@ public sealed class FaultTests : IDisposable
 
         actor.Tell("anything");
 
-        (await actor.WatchAsync().WaitAsync(TimeSpan.FromSeconds(30))).ShouldBeTrue();
+        (await actor.WatchAsync()).ShouldBeTrue();
     }
 
     [Fact]
     public async Task An_epoch_whose_commit_was_not_acknowledged_is_not_written_twice()
     {
         var troubled = new Trouble();
-        await using RunStore store = await RunStore.OpenAsync(
-            _folder.Address, troubled.Options() with { SqliteLockWait = TimeSpan.FromSeconds(30) });
+        await using RunStore store = await RunStore.OpenAsync(_folder.Address, troubled.Options());
         await using RunWriter writer = await store.CreateAsync(Some.Draft("once"));
         await writer.WriteAsync(Some.Epoch(1));
-        while (writer.CommittedEpoch < 1)
-        {
-            await Task.Yield();
-        }
+        await writer.FlushAsync();
 
-        // The plugin waits for the lock, and commits when the actor that it would answer is dead.
-        using (Lock())
+        Session session = store.Reading("in a test", default);
+        ChainLink head = await EpochChain.LinkAsync(session, await RunTable.RequireAsync(session, "once"), 1);
+        var second = EpochRecord.Of(Some.Epoch(2), await RunTable.OwnerAsync(session, "once"), head);
+
+        // The writer is told that its commit has failed, and yet its row is there.
+        using (SqliteConnection locked = Lock())
         {
             await writer.WriteAsync(Some.Epoch(2));
-            await Should.ThrowAsync<TimeoutException>(troubled.First.WaitAsync(TimeSpan.FromMilliseconds(200)));
-            while (!troubled.First.IsCompleted)
-            {
-                (await store.Database.StartAsync()).Actors.ActorSelection("/user/$*").Tell(Kill.Instance);
-            }
+            await troubled.First;
+            await (session with { Connection = locked }).Sql(
+                """
+                INSERT INTO taskswarm_journal(persistence_id, sequence_number, deleted, created, identifier, manifest,
+                  message)
+                SELECT persistence_id, 2, deleted, created, identifier, manifest, @second FROM taskswarm_journal;
+                COMMIT
+                """,
+                ("second", second.Bytes)).RunAsync();
         }
 
         await writer.CompleteAsync(Some.Ending(2));

@@ -45,7 +45,7 @@ public sealed class FullDiskTests : IDisposable
     public async Task A_disk_that_stays_full_leaves_a_clean_prefix_that_can_be_resumed()
     {
         Skip.IfNot(_mounted, "a small disk cannot be mounted here");
-        StoreOptions options = new Trouble().Options() with { RetryTimeout = TimeSpan.FromMilliseconds(300) };
+        StoreOptions options = new Trouble { GivesUpAfter = "the disk is full" }.Options();
         await using (RunStore store = await RunStore.OpenAsync(_folder.Address, options))
         {
             await using RunWriter writer = await store.CreateAsync(Some.Draft("full"));
@@ -90,7 +90,7 @@ public sealed class FullDiskTests : IDisposable
     {
         Skip.IfNot(_mounted, "a small disk cannot be mounted here");
         Released.CopyTo(_folder);
-        StoreOptions options = new Trouble().Options() with { RetryTimeout = TimeSpan.FromMilliseconds(300) };
+        StoreOptions options = new Trouble { GivesUpAfter = "the disk is full" }.Options();
         await using RunStore store = await RunStore.OpenAsync(_folder.Address, options);
         string ballast = Path.Combine(_folder.Root, "ballast");
         await Should.ThrowAsync<IOException>(() => File.WriteAllBytesAsync(ballast, new byte[1 << 21]));

@@ -84,9 +84,9 @@ public sealed class JournalTests(PostgresFixture postgres) : IClassFixture<Postg
         using var system = ActorSystem.Create("other", "akka.loglevel = OFF");
         var props = Props.Create<Words>(await store.AddJournalAsync(system));
 
-        await system.ActorOf(props).Ask("a", TimeSpan.FromMinutes(1));
+        await system.ActorOf(props).Ask("a");
 
-        (await system.ActorOf(props).Ask("b", TimeSpan.FromMinutes(1))).ShouldBe("ab");
+        (await system.ActorOf(props).Ask("b")).ShouldBe("ab");
     }
 
     private static Task<long?> NumberAsync(RunStore store, string sql) =>

@@ -22,10 +22,7 @@ public sealed class LostFileTests : IDisposable
         await using RunStore store = await RunStore.OpenAsync(_folder.Address);
         await using RunWriter writer = await store.CreateAsync(Some.Draft("lost"));
         await Some.WriteUpToAsync(writer, 5);
-        while (writer.CommittedEpoch < 5)
-        {
-            await Task.Yield();
-        }
+        await writer.FlushAsync();
 
         await HarmAsync(fate);
         StoreException failure = await Should.ThrowAsync<StoreException>(async () =>
@@ -44,15 +41,18 @@ public sealed class LostFileTests : IDisposable
         await using RunStore store = await RunStore.OpenAsync(
             _folder.Address, new StoreOptions { Lease = TimeSpan.FromMilliseconds(60) });
         await using RunWriter writer = await store.CreateAsync(Some.Draft("long"));
-        Task writing = Some.WriteUpToAsync(writer, long.MaxValue);
-        while (writer.CommittedEpoch < 1)
-        {
-            await Task.Yield();
-        }
+        await writer.WriteAsync(Some.Epoch(1));
+        await writer.FlushAsync();
 
         File.Delete(_folder.File);
 
-        (await Should.ThrowAsync<StoreCorruptException>(() => writing)).Message.ShouldContain("its file is gone");
+        (await Should.ThrowAsync<StoreCorruptException>(async () =>
+        {
+            for (long number = 2; ; number++)
+            {
+                await writer.WriteAsync(Some.Epoch(number));
+            }
+        })).Message.ShouldContain("its file is gone");
     }
 
     private async Task HarmAsync(string fate)

@@ -105,19 +105,11 @@ public sealed class MigrationTests : IDisposable
     [Fact]
     public async Task A_program_that_is_killed_amid_the_migration_leaves_the_older_store()
     {
-        _folder.Execute("""
-            CREATE TRIGGER halt BEFORE UPDATE ON taskswarm_schema BEGIN
-              SELECT count(*) FROM (WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT i FROM n);
-            END
-            """);
+        _folder.Execute("CREATE TRIGGER halt BEFORE UPDATE ON taskswarm_schema BEGIN SELECT halt(); END");
         await using RunStore store = await RunStore.OpenAsync(_folder.Address);
-        using (var victim = new VictimProcess(_folder.Address, "killed"))
+        using (var victim = new VictimProcess(_folder.Address, Victim.Migration))
         {
-            while (!IsLocked())
-            {
-                await Task.Yield();
-            }
-
+            (await victim.LineAsync()).ShouldBe("halted");
             (await store.ListAsync()).Runs.Count.ShouldBe(Released.Runs);
             victim.Kill();
         }
@@ -216,21 +208,5 @@ public sealed class MigrationTests : IDisposable
         }
 
         return [.. rows];
-    }
-
-    /// <summary>Whether another process holds the write lock.</summary>
-    private bool IsLocked()
-    {
-        using var connection = new SqliteConnection($"Data Source={_folder.File};Pooling=False;Default Timeout=1");
-        connection.Open();
-        try
-        {
-            using SqliteTransaction transaction = connection.BeginTransaction();
-            return false;
-        }
-        catch (SqliteException e) when (e.SqliteErrorCode == SQLitePCL.raw.SQLITE_BUSY)
-        {
-            return true;
-        }
     }
 }

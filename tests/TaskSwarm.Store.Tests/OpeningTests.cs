@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Microsoft.Data.Sqlite;
 using Shouldly;
 using Xunit;
@@ -7,7 +6,7 @@ namespace TaskSwarm.Store.Tests;
 
 public sealed class OpeningTests : IDisposable
 {
-    private const string Locks = "/proc/locks";
+    private const string Locks = "/proc/self/fdinfo";
 
     private readonly TempFolder _folder = new();
 
@@ -118,7 +117,7 @@ public sealed class OpeningTests : IDisposable
     [SkippableFact]
     public async Task Stores_that_a_process_opens_at_once_keep_their_locks()
     {
-        Skip.IfNot(File.Exists(Locks), $"needs {Locks}");
+        Skip.IfNot(Directory.Exists(Locks), $"needs {Locks}");
         for (int round = 0; round < 20; round++)
         {
             RunStore[] stores = await Task.WhenAll(Enumerable.Range(0, 4)
@@ -162,14 +161,11 @@ public sealed class OpeningTests : IDisposable
         return connection;
     }
 
-    /// <summary>Number of locks that this process holds on the database file, according to the kernel.</summary>
-    private int LocksHeld()
-    {
-        using Process stat = Process.Start(
-            new ProcessStartInfo("stat", ["--format=%i", _folder.File]) { RedirectStandardOutput = true })!;
-        string inode = stat.StandardOutput.ReadToEnd().Trim();
-        return File.ReadLines(Locks).Count(line => line.Contains($":{inode} ", StringComparison.Ordinal));
-    }
+    /// <summary>Number of locks that this process holds on the database file, according to the kernel. Its list of all
+    /// locks can skip entries while others change.</summary>
+    private int LocksHeld() => Directory.GetFiles(Locks)
+        .Where(info => new FileInfo($"/proc/self/fd/{Path.GetFileName(info)}").LinkTarget == _folder.File)
+        .SelectMany(File.ReadLines).Count(line => line.StartsWith("lock:", StringComparison.Ordinal));
 
     /// <summary>Copies a file and its journal in the middle of a transaction.</summary>
     private void CopyAmid(string before)

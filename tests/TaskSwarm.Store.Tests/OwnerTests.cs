@@ -60,10 +60,7 @@ public sealed class OwnerTests : IDisposable
         await using RunStore store = await RunStore.OpenAsync(_folder.Address);
         await using RunWriter old = await store.CreateAsync(Some.Draft("fence"));
         await Some.WriteUpToAsync(old, 5);
-        while (old.CommittedEpoch < 5)
-        {
-            await Task.Yield();
-        }
+        await old.FlushAsync();
 
         // A process on another machine keeps its run until its lease expires.
         _folder.Execute("UPDATE taskswarm_runs SET owner_machine = 'elsewhere'");

@@ -1,4 +1,3 @@
-using Npgsql;
 using Shouldly;
 using Xunit;
 
@@ -41,8 +40,7 @@ public sealed class PostgresMigrationTests(PostgresFixture postgres) : IClassFix
             GRANT SELECT, INSERT, UPDATE ON ALL TABLES IN SCHEMA public TO clerk;
             GRANT USAGE ON ALL SEQUENCES IN SCHEMA public TO clerk
             """);
-        var clerk = StoreAddress.Parse(
-            address.ToString().Replace("taskswarm@", "clerk@", StringComparison.Ordinal));
+        StoreAddress clerk = PostgresFixture.As(address, "clerk");
         await using RunStore store = await RunStore.OpenAsync(clerk);
         string message = (await Should.ThrowAsync<StoreException>(() => store.CreateAsync(Some.Draft()))).Message;
         message.ShouldContain("permission denied");
@@ -86,21 +84,13 @@ public sealed class PostgresMigrationTests(PostgresFixture postgres) : IClassFix
     public async Task A_program_that_is_killed_amid_the_migration_leaves_the_older_store()
     {
         StoreAddress address = await OldStoreAsync();
-        await using (var other = new NpgsqlConnection(address.Postgres!.ConnectionString + ";Pooling=false"))
+        await PostgresFixture.ExecuteAsync(address, """
+            CREATE FUNCTION halt() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE NOTICE ''halt''; RETURN NEW; END';
+            CREATE TRIGGER halt BEFORE UPDATE ON taskswarm_schema FOR EACH ROW EXECUTE FUNCTION halt()
+            """);
+        using (var victim = new VictimProcess(address, Victim.Migration))
         {
-            await other.OpenAsync();
-            await using NpgsqlTransaction hold = await other.BeginTransactionAsync();
-            // The migration creates its table, and then waits to update the version.
-            await new NpgsqlCommand("LOCK TABLE taskswarm_schema IN SHARE MODE", other).ExecuteNonQueryAsync();
-            using var victim = new VictimProcess(address, "killed");
-            while (await TextAsync(address, """
-                SELECT count(*)::text FROM pg_stat_activity WHERE datname = current_database()
-                AND wait_event_type = 'Lock' AND query LIKE 'UPDATE taskswarm_schema%'
-                """) == "0")
-            {
-                await Task.Yield();
-            }
-
+            (await victim.LineAsync()).ShouldBe("halted");
             victim.Kill();
         }
 
@@ -144,9 +134,9 @@ public sealed class PostgresMigrationTests(PostgresFixture postgres) : IClassFix
     }
 
     private static Task<string> VersionAsync(StoreAddress address) =>
-        TextAsync(address, "SELECT version::text FROM taskswarm_schema");
+        PostgresFixture.TextAsync(address, "SELECT version::text FROM taskswarm_schema");
 
-    private static Task<string> SchemaAsync(StoreAddress address) => TextAsync(address, """
+    private static Task<string> SchemaAsync(StoreAddress address) => PostgresFixture.TextAsync(address, """
         SELECT string_agg(line, E'\n' ORDER BY line) FROM (
           SELECT concat_ws(' ', attrelid::regclass, attnum, attname, format_type(atttypid, atttypmod), attnotnull,
             attstorage, pg_get_expr(adbin, adrelid)) AS line
@@ -160,12 +150,4 @@ public sealed class PostgresMigrationTests(PostgresFixture postgres) : IClassFix
           UNION ALL SELECT pg_get_functiondef(oid) FROM pg_proc WHERE pronamespace = 'public'::regnamespace
           UNION ALL SELECT 'version ' || version FROM taskswarm_schema) AS lines
         """);
-
-    private static async Task<string> TextAsync(StoreAddress address, string sql)
-    {
-        await using var connection = new NpgsqlConnection(address.Postgres!.ConnectionString + ";Pooling=false");
-        await connection.OpenAsync();
-        await using var command = new NpgsqlCommand(sql, connection);
-        return (string)(await command.ExecuteScalarAsync())!;
-    }
 }

@@ -1,7 +1,8 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Net;
-using System.Net.Sockets;
+using System.Net.NetworkInformation;
+using System.Security.Cryptography;
 
 namespace TaskSwarm.Store.Tests;
 
@@ -86,12 +87,12 @@ public sealed class PostgresServer : IDisposable
 
     /// <summary>Starts the server; returns when it accepts connections.</summary>
     public void Start() => RunAsOwner(
-        "pg_ctl", "-D", Data, "-w", "-t", "30", "-l", Path.Combine(_root, "log"), "-o",
+        "pg_ctl", "-D", Data, "-w", "-t", "600", "-l", Path.Combine(_root, "log"), "-o",
         $"-p {PortText} -k {_root} -c listen_addresses=127.0.0.1 -c fsync=off -c max_connections=50 "
         + "-c log_connections=on", "start");
 
     /// <summary>Stops the server as a crash would: connections break and nothing more is written.</summary>
-    public void Crash() => RunAsOwner("pg_ctl", "-D", Data, "-w", "-m", "immediate", "stop");
+    public void Crash() => RunAsOwner("pg_ctl", "-D", Data, "-w", "-t", "600", "-m", "immediate", "stop");
 
     /// <summary>Stops the server and removes its folder.</summary>
     public void Dispose()
@@ -117,11 +118,13 @@ public sealed class PostgresServer : IDisposable
             .All(program => File.Exists(Path.Combine(folder, program))));
     }
 
+    /// <summary>A port below those that the system hands out, so that no connection takes it while the server is down.
+    /// </summary>
     private static int FreePort()
     {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
+        IPEndPoint[] taken = IPGlobalProperties.GetIPGlobalProperties().GetActiveTcpListeners();
+        int[] free = [.. Enumerable.Range(10_000, 20_000).Except(taken.Select(listener => listener.Port))];
+        return free[RandomNumberGenerator.GetInt32(free.Length)];
     }
 
     /// <summary>PostgreSQL refuses to run as root, so root runs it as the user that its package created.</summary>

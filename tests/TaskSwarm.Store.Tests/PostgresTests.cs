@@ -101,11 +101,8 @@ public sealed class PostgresTests(PostgresFixture postgres) : IClassFixture<Post
     [SkippableFact]
     public async Task A_writer_gives_up_after_its_patience_and_the_run_can_be_resumed()
     {
-        var troubled = new Trouble();
-        StoreAddress address = postgres.NewDatabase();
-        await using RunStore store = await RunStore.OpenAsync(
-            address,
-            troubled.Options() with { RetryTimeout = TimeSpan.FromSeconds(1), Lease = TimeSpan.FromSeconds(5) });
+        var troubled = new Trouble { GivesUpAfter = "cannot be reached" };
+        await using RunStore store = await RunStore.OpenAsync(postgres.NewDatabase(), troubled.Options());
         RunWriter writer = await store.CreateAsync(Some.Draft("gone"));
         await Some.WriteUpToAsync(writer, 10);
         postgres.Server.Crash();
@@ -136,10 +133,7 @@ public sealed class PostgresTests(PostgresFixture postgres) : IClassFixture<Post
         await using RunStore store = await RunStore.OpenAsync(address);
         await using RunWriter writer = await store.CreateAsync(Some.Draft("slow"));
         await Some.WriteUpToAsync(writer, 5);
-        while (writer.CommittedEpoch < 5)
-        {
-            await Task.Yield();
-        }
+        await writer.FlushAsync();
 
         await using var other = new NpgsqlConnection(address.Postgres!.ConnectionString);
         await other.OpenAsync();
@@ -152,9 +146,11 @@ public sealed class PostgresTests(PostgresFixture postgres) : IClassFixture<Post
                 await writer.WriteAsync(Some.Epoch(number));
             }
 
-            using var soon = new CancellationTokenSource(TimeSpan.FromMilliseconds(300));
-            await Should.ThrowAsync<OperationCanceledException>(
-                async () => await writer.WriteAsync(Some.Epoch(10), soon.Token));
+            using var stop = new CancellationTokenSource();
+            Task waiting = writer.WriteAsync(Some.Epoch(10), stop.Token).AsTask();
+            waiting.IsCompleted.ShouldBeFalse();
+            await stop.CancelAsync();
+            await Should.ThrowAsync<OperationCanceledException>(waiting);
             writer.CommittedEpoch.ShouldBe(5);
         }
 
@@ -167,9 +163,8 @@ public sealed class PostgresTests(PostgresFixture postgres) : IClassFixture<Post
     public async Task A_server_that_hangs_is_reported_and_so_is_its_answer()
     {
         var troubled = new Trouble();
-        var clock = new AlarmClock();
         StoreAddress address = postgres.NewDatabase();
-        await using RunStore store = await RunStore.OpenAsync(address, troubled.Options() with { Clock = clock });
+        await using RunStore store = await RunStore.OpenAsync(address, troubled.Options());
         await using RunWriter writer = await store.CreateAsync(Some.Draft("hang"));
         await using var other = new NpgsqlConnection(address.Postgres!.ConnectionString);
         await other.OpenAsync();
@@ -178,10 +173,10 @@ public sealed class PostgresTests(PostgresFixture postgres) : IClassFixture<Post
         {
             await using var hold = new NpgsqlCommand("LOCK TABLE taskswarm_runs, taskswarm_journal", other);
             await hold.ExecuteNonQueryAsync();
-            clock.RingsAtOnce = true;
+            troubled.SeesHangs = true;
             ending = writer.CompleteAsync(Some.Ending(0));
             await troubled.First;
-            clock.RingsAtOnce = false;
+            troubled.SeesHangs = false;
         }
 
         await ending;
@@ -197,9 +192,9 @@ public sealed class PostgresTests(PostgresFixture postgres) : IClassFixture<Post
         using Socket closed = ClosedPort();
         await using RunStore bySocket = await RunStore.OpenAsync(StoreAddress.Parse(
             $"host={server.SocketFolder} port={server.Port} user=taskswarm dbname={name} "
-            + "target_session_attrs=primary"));
+            + "target_session_attrs=primary sslmode=require connect_timeout=0"));
         await using RunStore bySecondHost = await RunStore.OpenAsync(StoreAddress.Parse(
-            $"postgresql://taskswarm@{closed.LocalEndPoint},127.0.0.1:{server.Port}/{name}?connect_timeout=30"));
+            $"postgresql://taskswarm@{closed.LocalEndPoint},127.0.0.1:{server.Port}/{name}?connect_timeout=0"));
         await Some.RunAsync(bySocket, 1, "kept");
 
         server.Crash();
@@ -230,10 +225,7 @@ public sealed class PostgresTests(PostgresFixture postgres) : IClassFixture<Post
         await using RunStore store = await RunStore.OpenAsync(address);
         await using RunWriter old = await store.CreateAsync(Some.Draft("fence"));
         await Some.WriteUpToAsync(old, 5);
-        while (old.CommittedEpoch < 5)
-        {
-            await Task.Yield();
-        }
+        await old.FlushAsync();
 
         await PostgresFixture.ExecuteAsync(address,
             "UPDATE taskswarm_runs SET owner_machine = 'elsewhere', lease_until = 0");
@@ -307,6 +299,17 @@ public sealed class PostgresTests(PostgresFixture postgres) : IClassFixture<Post
         refused.ToString().ShouldNotContain("secret");
     }
 
+    [SkippableFact]
+    public async Task A_password_that_was_escaped_into_the_name_of_the_user_is_not_shown()
+    {
+        StoreAddress address = PostgresFixture.As(postgres.NewDatabase(), "me:secret");
+
+        string message = (await Should.ThrowAsync<StoreException>(() => RunStore.OpenAsync(address))).Message;
+
+        message.ShouldContain("its name has a colon");
+        message.ShouldNotContain("secret");
+    }
+
     /// <summary>A port that refuses connections, and that nobody else can take.</summary>
     private static Socket ClosedPort()
     {
@@ -321,14 +324,5 @@ public sealed class PostgresTests(PostgresFixture postgres) : IClassFixture<Post
         {
             await writer.WriteAsync(Some.Epoch(number));
         }
-    }
-
-    /// <summary>A clock whose timers can be made to fire without waiting.</summary>
-    private sealed class AlarmClock : TimeProvider
-    {
-        public bool RingsAtOnce { get; set; }
-
-        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
-            base.CreateTimer(callback, state, RingsAtOnce ? TimeSpan.Zero : dueTime, period);
     }
 }

@@ -101,22 +101,38 @@ public sealed class ReadOnlyTests : IDisposable
     }
 
     [SkippableFact]
+    public async Task A_log_is_found_beside_the_file_to_which_links_lead()
+    {
+        await using RunStore writing = await RunStore.OpenAsync(_folder.Address);
+        await using var open = new SqliteConnection($"Data Source={_folder.File};Pooling=False");
+        await open.OpenAsync();
+        await new SqliteCommand("SELECT count(*) FROM taskswarm_runs", open).ExecuteScalarAsync();
+        await Some.RunAsync(writing, 1, "logged");
+        Show();
+        Directory.CreateDirectory(Path.Combine(_folder.Root, "a", "b"));
+        File.CreateSymbolicLink(Path.Combine(_folder.Root, "a", "b", "link.db"), "../../runs.db");
+        Directory.CreateSymbolicLink(Path.Combine(_folder.Root, "short"), "a/b");
+
+        await using RunStore reading =
+            await RunStore.OpenAsync(StoreAddress.Parse(Path.Combine(_view, "short", "link.db")), Reading);
+
+        (await reading.ListAsync()).Runs.ShouldHaveSingleItem().Id.ShouldBe("logged");
+    }
+
+    [SkippableFact]
     public async Task A_log_that_cannot_be_read_without_writing_is_told_and_not_passed_over()
     {
         string copy = Path.Combine(_folder.Root, "copy.db");
         await using (RunStore store = await RunStore.OpenAsync(_folder.Address))
         {
-            // SQLite deletes the log with the last connection, and tests beside this one close all that are idle.
+            // SQLite deletes the log with the last connection, and a writer closes those that are idle.
             await using var open = new SqliteConnection($"Data Source={_folder.File};Pooling=False");
             await open.OpenAsync();
             await new SqliteCommand("SELECT count(*) FROM taskswarm_runs", open).ExecuteScalarAsync();
 
             await using RunWriter writer = await store.CreateAsync(Some.Draft("open"));
             await writer.WriteAsync(Some.Epoch(1));
-            while (writer.CommittedEpoch < 1)
-            {
-                await Task.Yield();
-            }
+            await writer.FlushAsync();
 
             File.Copy(_folder.File, copy);
             File.Copy(_folder.File + "-wal", copy + "-wal");

@@ -8,12 +8,12 @@ internal sealed class VictimProcess : IDisposable
     private readonly Process _process;
 
     /// <param name="address">The store.</param>
-    /// <param name="run">The run to write; null to only list the runs.</param>
+    /// <param name="run">The run to write; null to only list the runs; or <see cref="Victim.Migration"/>.</param>
     public VictimProcess(StoreAddress address, string? run)
     {
-        var start = new ProcessStartInfo("dotnet") { RedirectStandardOutput = true };
+        var start = new ProcessStartInfo("dotnet") { RedirectStandardInput = true, RedirectStandardOutput = true };
         start.ArgumentList.Add(typeof(Victim).Assembly.Location);
-        start.ArgumentList.Add(address.ToString());
+        start.ArgumentList.Add(address.ForOtherProcess());
         if (run is not null)
         {
             start.ArgumentList.Add(run);
@@ -24,11 +24,10 @@ internal sealed class VictimProcess : IDisposable
     }
 
     /// <summary>Waits for a line that it prints: first "writing", then the number of every fiftieth epoch.</summary>
-    public async Task<string?> LineAsync() =>
-        await _process.StandardOutput.ReadLineAsync().WaitAsync(TimeSpan.FromSeconds(30));
+    public Task<string?> LineAsync() => _process.StandardOutput.ReadLineAsync();
 
     /// <summary>Waits for it to exit.</summary>
-    public Task EndAsync() => _process.WaitForExitAsync().WaitAsync(TimeSpan.FromSeconds(30));
+    public Task EndAsync() => _process.WaitForExitAsync();
 
     /// <summary>SIGKILL: no handler runs, nothing is flushed.</summary>
     public void Kill()

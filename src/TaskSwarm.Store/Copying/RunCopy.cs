@@ -24,9 +24,9 @@ internal sealed class RunCopy(RunStore source, string runId, StoreAddress target
     /// </exception>
     public async Task<CopyResult> MakeAsync(CancellationToken cancellation = default)
     {
-        if (PlaceOf(source.Address) == PlaceOf(target))
+        if (target.SqlitePath is not null)
         {
-            throw new StoreException($"Run {runId} cannot be copied from {target} into itself; name another store.");
+            RequireOtherStore(schema: null);
         }
 
         return await source.Database.ReadAsync(During, () => source.Database.UseAsync(async from =>
@@ -49,9 +49,18 @@ internal sealed class RunCopy(RunStore source, string runId, StoreAddress target
         ? file.BeginTransaction(deferred: true)
         : session.Connection!.BeginTransaction(IsolationLevel.RepeatableRead);
 
-    private static string PlaceOf(StoreAddress address) => File.Exists(address.SqlitePath)
-        ? File.ResolveLinkTarget(address.SqlitePath, returnFinalTarget: true)?.FullName ?? address.SqlitePath
-        : address.ToString();
+    private static string PlaceOf(StoreAddress address) =>
+        address.SqlitePath is string path ? SqliteFiles.RealPath(path) : address.ToString();
+
+    /// <summary>By another host name or user, the source is not recognised: the run is then found to be there.
+    /// </summary>
+    private void RequireOtherStore(string? schema)
+    {
+        if (PlaceOf(source.Address) == PlaceOf(target) && source.Database.SchemaName == schema)
+        {
+            throw new StoreException($"Run {runId} cannot be copied from {target} into itself; name another store.");
+        }
+    }
 
     private async Task<CopyResult> IntoTargetAsync(List<VerifiedRun> lineage, CancellationToken stop)
     {
@@ -62,6 +71,7 @@ internal sealed class RunCopy(RunStore source, string runId, StoreAddress target
             await database.PrepareAsync(stop);
             return true;
         });
+        RequireOtherStore(database.SchemaName);
         return await database.AttemptAsync(During, _ => database.UseAsync(to => CopyAsync(lineage, to), stop), stop);
     }
 

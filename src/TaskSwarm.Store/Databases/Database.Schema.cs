@@ -40,17 +40,22 @@ internal abstract partial class Database
         return _version;
     }
 
-    /// <summary>Migrates an older schema to this program's version, in one transaction. Called before the first write
-    /// that needs it, so that a store which is only read stays usable for older programs.</summary>
+    /// <summary>Migrates an older schema to this program's version, in one transaction, and repairs its triggers.
+    /// Called before a run's first write, so that a store which is only read stays usable for older programs.</summary>
     /// <exception cref="StoreException">The schema cannot be changed, or is newer by now; nothing was
     /// changed.</exception>
     public async Task MigrateAsync(Session session)
     {
-        if (_version == SchemaVersion)
+        if (_version != SchemaVersion)
         {
-            return;
+            await UpgradeAsync(session);
         }
 
+        await RepairAsync(session);
+    }
+
+    private async Task UpgradeAsync(Session session)
+    {
         try
         {
             await using DbTransaction transaction = await BeginSchemaChangeAsync(session);
@@ -139,7 +144,7 @@ internal abstract partial class Database
             versions = await session.Sql("SELECT version FROM taskswarm_schema").RowsAsync(static r => r.Number(0));
         }
         catch (Exception e) when (e is FormatException or InvalidCastException
-            || (e is DbException && Explain(e).Kind == DatabaseErrorKind.Permanent))
+            || (e is DbException && Explain(e) is { Kind: DatabaseErrorKind.Permanent, IsDenial: false }))
         {
             throw Unreadable(e);
         }

@@ -29,6 +29,12 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
     /// <summary>The LINQ to DB provider, for the plugin's configuration.</summary>
     public abstract string ProviderName { get; }
 
+    /// <summary>The PostgreSQL schema of the tables, known once they are prepared; null for SQLite.</summary>
+    public string? SchemaName { get; protected set; }
+
+    /// <summary>Whether the journal was found without its trigger, so that readers have to count the epochs.</summary>
+    public bool HasUncountedEpochs { get; protected set; }
+
     public static Database For(StoreAddress address, StoreOptions options) => address.SqlitePath is null
         ? new PostgresDatabase(address, options)
         : new SqliteDatabase(address, options);
@@ -40,6 +46,14 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
 
     /// <summary>A connection that is not open yet.</summary>
     public abstract DbConnection Connect();
+
+    /// <summary>A statement with the store's schema before the names of our tables and functions.</summary>
+    public virtual string Qualify(string sql) => sql;
+
+    /// <summary>Checks the triggers on which a writer relies. Restores a missing one, and corrects the runs that
+    /// were stored without it.</summary>
+    /// <exception cref="StoreException">A trigger is missing, and the user may not restore it.</exception>
+    public virtual Task RepairAsync(Session session) => Task.CompletedTask;
 
     public virtual Task SetUpAsync(DbConnection opened, CancellationToken cancellation) => Task.CompletedTask;
 
@@ -86,6 +100,9 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
 
     public void Report(FormattableString trouble) =>
         Options.OnTrouble?.Invoke($"The store {Address} {FormattableString.Invariant(trouble)}.");
+
+    /// <summary>Tells the user what is guessed or ignored, worded as the end of a sentence.</summary>
+    public void Note(string what) => Options.OnTrouble?.Invoke($"note: the store {Address} {what}.");
 
     /// <summary>Runs a request that takes far less than <see cref="Silence"/> if all is well. Otherwise it tells
     /// the user: once, however many requests wait.</summary>
@@ -188,6 +205,9 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
 /// <summary>A classified database error, with its cause worded as the end of a sentence.</summary>
 internal sealed record DatabaseError(DatabaseErrorKind Kind, string Words)
 {
+    /// <summary>Whether the user lacks a right.</summary>
+    public bool IsDenial { get; init; }
+
     /// <summary>Whether an exception comes from the database or the way to it, and not from a bug.</summary>
     public static bool IsFailure(Exception e) =>
         e is not (StoreException or OperationCanceledException)

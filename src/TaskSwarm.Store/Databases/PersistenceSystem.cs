@@ -20,15 +20,16 @@ namespace TaskSwarm.Store.Databases;
 /// the next.</remarks>
 internal sealed class PersistenceSystem : IEntityServiceInterceptor
 {
-    private static readonly ConcurrentDictionary<string, ConcurrentStack<PersistenceSystem>> Idle = [];
+    private static readonly ConcurrentDictionary<(string Provider, string? Schema), ConcurrentStack<PersistenceSystem>>
+        Idle = [];
 
     private readonly Lazy<SqlReadJournal> _queries;
     private volatile Database? _database;
     private int _unanswered;
 
-    private PersistenceSystem(string provider)
+    private PersistenceSystem(string provider, string? schema)
     {
-        Config plugin = Plugin(provider, "set by code");
+        Config plugin = Plugin(provider, schema, "set by code");
         Config config = Settings()
             .WithFallback(At(SqlPersistence.JournalConfigPath, plugin))
             .WithFallback(At(SqlPersistence.SnapshotStoreConfigPath, plugin))
@@ -54,9 +55,9 @@ internal sealed class PersistenceSystem : IEntityServiceInterceptor
 
     public static PersistenceSystem Rent(Database database)
     {
-        PersistenceSystem system = Idle.GetOrAdd(database.ProviderName, _ => []).TryPop(out PersistenceSystem? idle)
+        PersistenceSystem system = IdleFor(database).TryPop(out PersistenceSystem? idle)
             ? idle
-            : new PersistenceSystem(database.ProviderName);
+            : new PersistenceSystem(database.ProviderName, database.SchemaName);
         system._database = database;
         return system;
     }
@@ -65,14 +66,14 @@ internal sealed class PersistenceSystem : IEntityServiceInterceptor
     public static string AddJournal(ActorSystem system, Database database)
     {
         string id = $"taskswarm-journal-{Guid.NewGuid():N}";
-        system.Settings.InjectTopLevelFallback(At(id, Plugin(database.ProviderName, database.ConnectionString)
-            .WithFallback(SqlPersistence.DefaultJournalConfiguration)));
+        Config plugin = Plugin(database.ProviderName, database.SchemaName, database.ConnectionString);
+        system.Settings.InjectTopLevelFallback(At(id, plugin.WithFallback(SqlPersistence.DefaultJournalConfiguration)));
         return id;
     }
 
     public void Return()
     {
-        ConcurrentStack<PersistenceSystem> idle = Idle[Database.ProviderName];
+        ConcurrentStack<PersistenceSystem> idle = IdleFor(Database);
         _database = null;
 
         // A request that failed or was given up may still be queued, and must not reach another database.
@@ -121,13 +122,21 @@ internal sealed class PersistenceSystem : IEntityServiceInterceptor
         return entity;
     }
 
+    private static ConcurrentStack<PersistenceSystem> IdleFor(Database database) =>
+        Idle.GetOrAdd((database.ProviderName, database.SchemaName), _ => []);
+
     private static Config Settings() => ConfigurationFactory.FromResource<PersistenceSystem>("persistence.conf");
 
     private static Config At(string path, Config config) =>
         Enumerable.Reverse(path.Split('.')).Aggregate(config, (inner, key) => inner.Root.AtKey(key));
 
-    private static Config Plugin(string provider, string connection) => Settings().GetConfig("plugin").WithFallback($"""
-        provider-name = "{provider}"
-        connection-string = "{string.Concat(connection.Select(c => c is '"' or '\\' ? $"\\{c}" : $"{c}"))}"
-        """);
+    private static Config Plugin(string provider, string? schema, string connection) =>
+        Settings().GetConfig("plugin").WithFallback($"""
+            provider-name = "{provider}"
+            connection-string = {Quote(connection)}
+            default.schema-name = {(schema is null ? "null" : Quote(schema))}
+            """);
+
+    private static string Quote(string text) =>
+        $"\"{string.Concat(text.Select(c => c is '"' or '\\' ? $"\\{c}" : $"{c}"))}\"";
 }

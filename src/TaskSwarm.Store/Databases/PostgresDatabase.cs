@@ -2,14 +2,18 @@ using System.Data.Common;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography;
+using System.Text.RegularExpressions;
 using Npgsql;
+using TaskSwarm.Store.Addresses;
+using TaskSwarm.Store.Tables;
 
 namespace TaskSwarm.Store.Databases;
 
 /// <summary>A PostgreSQL database, which may also contain tables of other programs.</summary>
-internal sealed class PostgresDatabase : Database
+internal sealed partial class PostgresDatabase : Database
 {
-    /// <summary>Arbitrary, fixed key of the advisory lock for creating and migrating the tables.</summary>
+    /// <summary>Arbitrary, fixed key of the advisory lock for creating and migrating the tables. All schemas
+    /// of a database share it, also with earlier versions.</summary>
     private const long SchemaLock = 0x5453574D_00000001;
 
     /// <summary>Npgsql's message when it tries no host, or finds none in the right role. It has no error code.
@@ -20,8 +24,14 @@ internal sealed class PostgresDatabase : Database
     /// again. Beside a read, these are the two first queries of the read journal and the probe for a hang.</summary>
     private const int MaxReadAttempts = 5;
 
-    private const string OurRelations =
-        @"FROM pg_class c WHERE c.relnamespace = to_regnamespace(current_schema()) AND c.relname LIKE 'taskswarm\_%'";
+    private const string OurRelations = """
+        FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
+        WHERE n.nspname = @schema AND c.relname LIKE 'taskswarm\_%'
+        """;
+
+    private const string Grants = "docs/reference/store.md lists the grants";
+
+    private const string HowToRepair = "The next run that the owner of its tables stores there repairs it";
 
     private readonly NpgsqlDataSource _source;
 
@@ -44,8 +54,7 @@ internal sealed class PostgresDatabase : Database
 
         if (address.IgnoredOptions.Count > 0)
         {
-            options.OnTrouble?.Invoke(
-                $"note: the store {address} ignores {string.Join(", ", address.IgnoredOptions)}.");
+            Note($"ignores {string.Join(", ", address.IgnoredOptions)}");
         }
     }
 
@@ -57,16 +66,57 @@ internal sealed class PostgresDatabase : Database
 
     protected override IReadOnlyList<string> Migrations => PostgresSchema.Migrations;
 
+    private (string, object?) InSchema => ("schema", SchemaName);
+
     public override Task PrepareAsync(CancellationToken cancellation) => UseAsync(async session =>
     {
-        if (!await InspectAsync(session))
+        SchemaName ??= (await SearchPath.ReadAsync(session)).Choose(this);
+        if (SchemaName is null || !await InspectAsync(session))
         {
             RequireCreation();
             await CreateAsync(session, PostgresSchema.Create);
+            return true;
+        }
+
+        HasUncountedEpochs = !(await TriggersAsync(session)).CountsEpochs;
+        if (HasUncountedEpochs && !Options.CreateIfMissing)
+        {
+            Note($"has lost the trigger of its journal, but its runs can be read. {HowToRepair}");
         }
 
         return true;
     }, cancellation);
+
+    public override string Qualify(string sql) =>
+        SchemaName is null ? sql : OurName().Replace(sql, name => $"{SearchPath.Quote(SchemaName)}.{name.Value}");
+
+    public override async Task RepairAsync(Session session)
+    {
+        PostgresTriggers found = await TriggersAsync(session);
+        if (!found.NeedRepair)
+        {
+            HasUncountedEpochs = !found.CountsEpochs;
+            return;
+        }
+
+        if (!found.AreOwned)
+        {
+            throw Unrepaired(null);
+        }
+
+        try
+        {
+            await RestoreAsync(session);
+        }
+        catch (PostgresException e) when (e.SqlState == PostgresErrorCodes.InsufficientPrivilege)
+        {
+            // The functions of an earlier version still work.
+            if (!found.AreThere)
+            {
+                throw Unrepaired(e);
+            }
+        }
+    }
 
     public override DbConnection Connect() => _source.CreateConnection();
 
@@ -96,7 +146,7 @@ internal sealed class PostgresDatabase : Database
     }
 
     public override async Task<long> SizeAsync(Session session) => await session
-        .Sql($"SELECT sum(pg_total_relation_size(c.oid))::bigint {OurRelations} AND c.relkind = 'r'")
+        .Sql($"SELECT sum(pg_total_relation_size(c.oid))::bigint {OurRelations} AND c.relkind = 'r'", InSchema)
         .NumberAsync() ?? 0;
 
     public override async ValueTask DisposeAsync()
@@ -112,8 +162,9 @@ internal sealed class PostgresDatabase : Database
         return transaction;
     }
 
-    protected override Task<List<string>> TablesAsync(Session session) =>
-        session.Sql($"SELECT c.relname::text {OurRelations} AND c.relkind IN ('r', 'v', 'm', 'p', 'f')").TextsAsync();
+    protected override Task<List<string>> TablesAsync(Session session) => session
+        .Sql($"SELECT c.relname::text {OurRelations} AND c.relkind IN ('r', 'v', 'm', 'p', 'f')", InSchema)
+        .TextsAsync();
 
     /// <summary>Of several hosts, Npgsql leaves out one that failed for ten seconds, even if no other is up.</summary>
     public override void ForgetFailedHosts() => (_source as NpgsqlMultiHostDataSource)?.ClearDatabaseStates();
@@ -158,19 +209,55 @@ internal sealed class PostgresDatabase : Database
         };
     }
 
+    private Task<PostgresTriggers> TriggersAsync(Session session) => PostgresTriggers.ReadAsync(session, SchemaName!);
+
+    /// <summary>Runs are also corrected if the triggers are only old: a migration or a person may have restored them.
+    /// </summary>
+    private async Task RestoreAsync(Session session)
+    {
+        await using DbTransaction transaction = await BeginSchemaChangeAsync(session);
+
+        // Another program may have repaired the store before this one got the lock.
+        PostgresTriggers found = await TriggersAsync(session);
+        if (!found.NeedRepair)
+        {
+            return;
+        }
+
+        await found.RestoreAsync(session);
+        int runs = await EpochCount.RepairAsync(session);
+        await transaction.CommitAsync(session.Cancellation);
+        HasUncountedEpochs = false;
+        if (runs > 0 || !found.AreThere)
+        {
+            Note($"had lost a trigger, and is repaired, with {runs} {(runs == 1 ? "run" : "runs")} stored without it");
+        }
+    }
+
+    private StoreException Unrepaired(PostgresException? denial) => new(
+        $"No run can be stored in {Address}: it has lost a trigger, and this user may not restore it "
+        + $"({denial?.MessageText ?? "the tables have another owner"}). Its runs can still be read. {HowToRepair}.",
+        denial);
+
     /// <summary>Whether a failure may come from an old connection, or from a host's old state, so that a new attempt
     /// can succeed at once. A timeout would only be waited for again.</summary>
     private static bool MayBeStale(Exception exception) =>
         DatabaseError.Find<NpgsqlException>(exception) is { IsTransient: true } or { Message: NoSuitableHost }
         && DatabaseError.Find<TimeoutException>(exception) is null;
 
-    private static DatabaseError Explain(PostgresException answer)
+    private DatabaseError Explain(PostgresException answer)
     {
-        string words = answer.MessageText;
+        // The server repeats a user's name that it refuses, and may have shortened it.
+        string words = answer.SqlState.StartsWith("28", StringComparison.Ordinal)
+            && Address.Postgres!.Username?.Contains(':', StringComparison.Ordinal) == true
+                ? "the user is refused (its name has a colon; do not escape the one before a password)"
+                : answer.MessageText;
         return answer.SqlState switch
         {
             PostgresErrorCodes.RaiseException or PostgresErrorCodes.UniqueViolation =>
                 new(DatabaseErrorKind.Refused, $"a row was refused ({words})"),
+            PostgresErrorCodes.InsufficientPrivilege =>
+                new(DatabaseErrorKind.Permanent, $"the server says: {words} ({Grants})") { IsDenial = true },
             PostgresErrorCodes.DiskFull => new(DatabaseErrorKind.Transient, "the server's disk is full"),
             PostgresErrorCodes.DataCorrupted or PostgresErrorCodes.IndexCorrupted =>
                 new(DatabaseErrorKind.Corrupt, $"the server reports damaged data ({words})"),
@@ -182,4 +269,11 @@ internal sealed class PostgresDatabase : Database
     /// <summary>Whether an error is temporary: connections, resources, locks, shutdowns.</summary>
     private static bool IsPassing(string state) =>
         state[..2] is "08" or "40" or "53" or "55" or "57" or "58" or "25";
+
+    /// <summary>A table or a function, unless it is qualified or quoted. Triggers and indexes take no schema.</summary>
+    [GeneratedRegex("""
+        (?<![\w.'"]) taskswarm_(?:blobs|journal|layouts|pieces|runs|schema|snapshots)\b
+        | (?<=FUNCTION\ (?:IF\ EXISTS\ )?) taskswarm_\w+
+        """, RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex OurName();
 }

@@ -22,14 +22,6 @@ internal static class Schema
           PRIMARY KEY(run, id, number));
         """;
 
-    public const string IsClosed =
-        "NOT EXISTS(SELECT 1 FROM taskswarm_runs WHERE id = NEW.persistence_id AND seal IS NULL)";
-
-    public const string Count = """
-        UPDATE taskswarm_runs SET epochs = epochs + 1, bytes = bytes + length(NEW.message)
-          WHERE id = NEW.persistence_id AND NEW.manifest = 'epoch-1';
-        """;
-
     public static readonly string Tables = $"""
         CREATE TABLE taskswarm_schema(version integer NOT NULL);
         CREATE TABLE taskswarm_runs(
@@ -66,6 +58,14 @@ internal static class SqliteSchema
     /// </summary>
     public const int ApplicationId = 0x5453574D;
 
+    private const string IsClosed =
+        "NOT EXISTS(SELECT 1 FROM taskswarm_runs WHERE id = NEW.persistence_id AND seal IS NULL)";
+
+    private const string Count = """
+        UPDATE taskswarm_runs SET epochs = epochs + 1, bytes = bytes + length(NEW.message)
+          WHERE id = NEW.persistence_id AND NEW.manifest = 'epoch-1';
+        """;
+
     /// <summary>The steps from each version to the next; see <see cref="Database.MigrateAsync"/>.</summary>
     public static readonly string[] Migrations =
     [
@@ -75,8 +75,8 @@ internal static class SqliteSchema
         DROP TRIGGER IF EXISTS taskswarm_journal_fence;
         CREATE TRIGGER IF NOT EXISTS taskswarm_journal_count AFTER INSERT ON taskswarm_journal
         WHEN NEW.identifier = {StoreSerializer.Id} BEGIN
-          {Schema.Count}
-          SELECT RAISE(ABORT, 'taskswarm: the run is closed') WHERE {Schema.IsClosed};
+          {Count}
+          SELECT RAISE(ABORT, 'taskswarm: the run is closed') WHERE {IsClosed};
           UPDATE taskswarm_journal SET created = {Database.Created} WHERE ordering = NEW.ordering;
         END;
         """,
@@ -114,39 +114,18 @@ internal static class PostgresSchema
         Schema.Layouts + Grants("taskswarm_layouts"),
         Schema.Pieces + Uncompressed("taskswarm_pieces", "content") + Grants("taskswarm_pieces"),
         $"""
-        DROP FUNCTION IF EXISTS taskswarm_journal_fence, taskswarm_journal_count CASCADE;
-        CREATE FUNCTION taskswarm_journal_count() RETURNS trigger LANGUAGE plpgsql AS $count$
-        BEGIN
-          {Schema.Count}
-          IF {Schema.IsClosed} THEN
-            RAISE EXCEPTION 'taskswarm: the run is closed';
-          END IF;
-          NEW.created := {Database.Created};
-          RETURN NEW;
-        END $count$;
-        CREATE TRIGGER taskswarm_journal_count BEFORE INSERT ON taskswarm_journal
-          FOR EACH ROW WHEN (NEW.identifier = {StoreSerializer.Id}) EXECUTE FUNCTION taskswarm_journal_count();
+        DROP FUNCTION IF EXISTS taskswarm_journal_fence CASCADE;
+        {PostgresTriggers.JournalFunction}
+        {PostgresTriggers.JournalTrigger}
         """,
     ];
 
-    /// <summary>The triggers lock the run's row, so a writer that takes the run over waits for a running commit.
-    /// </summary>
     public static readonly string Create = $"""
         {Schema.Tables}
         {Uncompressed("taskswarm_journal", "message")}
         {Uncompressed("taskswarm_snapshots", "snapshot")}
-        CREATE FUNCTION taskswarm_snapshots_fence() RETURNS trigger LANGUAGE plpgsql AS $fence$
-        BEGIN
-          PERFORM 1 FROM taskswarm_runs WHERE id = NEW.persistence_id
-            AND owner = substring(NEW.snapshot from 5 for 16) AND epochs - fork_epoch >= NEW.sequence_number FOR SHARE;
-          IF NOT FOUND THEN
-            RAISE EXCEPTION 'taskswarm: not the owner of the run, or no such epoch';
-          END IF;
-          NEW.created := {Database.Created};
-          RETURN NEW;
-        END $fence$;
-        CREATE TRIGGER taskswarm_snapshots_fence BEFORE INSERT OR UPDATE ON taskswarm_snapshots
-          FOR EACH ROW EXECUTE FUNCTION taskswarm_snapshots_fence();
+        {PostgresTriggers.SnapshotFunction}
+        {PostgresTriggers.SnapshotTrigger}
         """;
 
     private static string Uncompressed(string table, string column) =>
@@ -160,9 +139,9 @@ internal static class PostgresSchema
         BEGIN
           FOR former IN SELECT a.grantee, a.privilege_type
             FROM pg_class c, aclexplode(coalesce(c.relacl, acldefault('r', c.relowner))) a
-            WHERE c.oid = 'taskswarm_blobs'::regclass
+            WHERE c.reltype = pg_typeof(NULL::taskswarm_blobs)
           LOOP
-            EXECUTE format('GRANT %s ON {table} TO %s', former.privilege_type,
+            EXECUTE format('GRANT %s ON %s TO %s', former.privilege_type, pg_typeof(NULL::{table}),
               CASE former.grantee WHEN 0 THEN 'PUBLIC' ELSE former.grantee::regrole::text END);
           END LOOP;
         END $grants$;

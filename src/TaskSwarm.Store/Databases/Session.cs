@@ -82,7 +82,7 @@ internal sealed record Statement(Session Session, string Text, (string Name, obj
         }
 
         using DbCommand command = connection.CreateCommand();
-        command.CommandText = Text;
+        command.CommandText = database.Qualify(Text);
         command.CommandTimeout = IsUnlimited ? 0 : command.CommandTimeout;
         foreach ((string name, object? value) in Parameters)
         {

@@ -14,7 +14,7 @@ internal sealed class SqliteDatabase(StoreAddress address, StoreOptions options)
 {
     private const int MaxReadings = 10;
 
-    private readonly string _path = address.SqlitePath!;
+    private readonly string _path = SqliteFiles.RealPath(address.SqlitePath!);
     private bool _isThere;
 
     /// <summary>Why the file is read-only, worded as the end of a sentence; null if it is writable.</summary>

@@ -33,6 +33,9 @@ internal static class SqliteFiles
     private const int HeadSize = 100;
     private const int ApplicationIdOffset = 68;
 
+    /// <summary>As in Linux; more links than these are a loop, which opening the file reports.</summary>
+    private const int MaxLinks = 40;
+
     private static ReadOnlySpan<byte> JournalMagic => [0xd9, 0xd5, 0x05, 0xf9, 0x20, 0xa1, 0x63, 0xd7];
 
     /// <summary>The lock held while a store inspects and opens a file, until <see cref="Enter"/>.</summary>
@@ -43,6 +46,28 @@ internal static class SqliteFiles
 
     /// <summary>Unregisters a store of this process that has closed a file.</summary>
     public static void Leave(string path) => Open.AddOrUpdate(path, 0, static (_, stores) => stores - 1);
+
+    /// <summary>A full path without symbolic links. SQLite keeps its log beside that file, except on Windows.</summary>
+    public static string RealPath(string path)
+    {
+        int links = 0;
+        return OperatingSystem.IsWindows() ? path : Follow(path);
+
+        // The folder comes first, since ".." in a link counts from where the link really is.
+        string Follow(string full)
+        {
+            if (Path.GetDirectoryName(full) is not string parent)
+            {
+                return full;
+            }
+
+            string folder = Follow(parent);
+            var entry = new FileInfo(Path.Combine(folder, Path.GetFileName(full)));
+            return entry.LinkTarget is string target && ++links <= MaxLinks
+                ? Follow(Path.Combine(folder, target))
+                : entry.FullName;
+        }
+    }
 
     public static SqliteFile Look(string path)
     {

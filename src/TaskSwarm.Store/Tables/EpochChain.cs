@@ -81,7 +81,8 @@ internal static class EpochChain
             }
 
             bool isThere = page.TryDequeue(out EventEnvelope? item) && item.SequenceNr == sequence;
-            if (!isThere || item is not { Timestamp: Database.Created, Tags: [], Event: EpochRecord or RunState })
+            if (!isThere || item is not { Tags: [], Event: EpochRecord or RunState }
+                || (item.Timestamp != Database.Created && !session.Database.HasUncountedEpochs))
             {
                 throw session.Damaged(row.Id, isThere ? Columns.Differ : "the row is missing", $" at row {sequence}");
             }
@@ -143,7 +144,7 @@ internal static class EpochChain
               WHERE persistence_id = r.id AND manifest = 'epoch-1') FROM taskswarm_runs r WHERE r.id = @run
             """,
             ("run", row.Id)).NumberAsync();
-        if (missing != 0)
+        if (missing != 0 && !(missing < 0 && session.Database.HasUncountedEpochs))
         {
             throw session.Damaged(row.Id, $"it should have {own} epochs of its own, and has {own - missing ?? 0}");
         }

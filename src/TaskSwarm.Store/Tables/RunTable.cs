@@ -34,8 +34,14 @@ internal static partial class RunTable
     public static DateTimeOffset Time(long micros) =>
         DateTimeOffset.UnixEpoch.AddTicks(checked(micros * TimeSpan.TicksPerMicrosecond));
 
-    public static async Task<RunRow?> GetAsync(Session session, string id) =>
-        await session.Sql($"{await SelectAsync(session)} WHERE r.id = @id", ("id", id)).RowAsync(r => Read(session, r));
+    public static async Task<RunRow?> GetAsync(Session session, string id)
+    {
+        RunRow? row = await session.Sql($"{await SelectAsync(session)} WHERE r.id = @id", ("id", id))
+            .RowAsync(r => Read(session, r));
+        return row is not null && session.Database.HasUncountedEpochs
+            ? await EpochCount.CorrectAsync(session, row)
+            : row;
+    }
 
     /// <exception cref="RunNotFoundException">There is no such run.</exception>
     public static async Task<RunRow> RequireAsync(Session session, string id) =>
@@ -75,7 +81,10 @@ internal static partial class RunTable
     {
         try
         {
-            return new(await session.Sql(await SelectAsync(session)).RowsAsync(r => Read(session, r).Record), []);
+            if (!session.Database.HasUncountedEpochs)
+            {
+                return new(await session.Sql(await SelectAsync(session)).RowsAsync(r => Read(session, r).Record), []);
+            }
         }
         catch (StoreCorruptException)
         {

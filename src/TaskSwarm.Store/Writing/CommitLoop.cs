@@ -76,6 +76,15 @@ internal sealed class CommitLoop
         return await swept.Task;
     }
 
+    /// <summary>Waits until all that is queued is committed.</summary>
+    public async Task FlushAsync()
+    {
+        var flushed = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        await EnqueueAsync(_ => Task.FromResult(flushed.TrySetResult()), CancellationToken.None);
+        await Task.WhenAny(flushed.Task, Ended);
+        ThrowIfFailed();
+    }
+
     /// <summary>Has the run sealed once the queue is committed; without an ending, as interrupted.</summary>
     public void Finish(RunEnding? ending)
     {
@@ -195,16 +204,24 @@ internal sealed class CommitLoop
     private Task<long> RetryAsync(Func<long, Task> write, CancellationToken stop) =>
         _database.AttemptAsync(_run.During, async isRepeated =>
         {
-            await write(isRepeated
-                ? await _database.UseAsync(s => JournalTable.HighestAsync(s, Id, _run.Owner), stop)
-                : _head.Sequence);
+            await write(isRepeated ? await _database.UseAsync(RecoverAsync, stop) : _head.Sequence);
             return _head.Sequence + 1;
         }, stop);
+
+    /// <summary>A snapshot is also refused if its epoch was not counted, for lack of a trigger.</summary>
+    /// <returns>The highest sequence number.</returns>
+    private async Task<long> RecoverAsync(Session session)
+    {
+        await _database.RepairAsync(session);
+        return await JournalTable.HighestAsync(session, Id, _run.Owner);
+    }
 
     /// <summary>Seals the run; without an ending, as interrupted after the last epoch in the database, whose commit may
     /// not have been acknowledged.</summary>
     private async Task<bool> SealAsync(Session session, RunEnding? ending)
     {
+        // The seal covers the number of epochs, and the trigger that counts them may have been dropped meanwhile.
+        await _database.RepairAsync(session);
         byte[] sum = _head.Sum;
         if (ending is null)
         {

@@ -68,6 +68,7 @@ internal sealed class RunClaim(Owner owner)
 
     private async Task<RunRow> TakeOverAsync(Session session, string id)
     {
+        await session.Database.RepairAsync(session);
         byte[]? former = await RunTable.OwnerAsync(session, id);
         RunRow row = await RunTable.RequireAsync(session, id);
         if (!Checksum.Equal(former, owner.Token))
