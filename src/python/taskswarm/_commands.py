@@ -168,7 +168,7 @@ def _run(arguments: list[str], rules: Rules, store: Location | None) -> Run:
         reason = report.get("reason", "") if report.get("outcome") == "failed" else ""
         causes: list[str] = [ended.notes, report.get("shortfall", ""), reason]
         raise TaskSwarmError("\n".join(filter(None, causes)) or f"The program has exited with {ended.code}.")
-    return Run(report, ended.notes, _absolute(store))
+    return Run(report, ended.notes, None if store is None else str(store))
 
 
 def _compare(command: str, scenario: Scenario, options: dict[str, object], rules: Rules) -> Comparison:
@@ -199,13 +199,6 @@ def _report(ended: _program.Ended, rules: Rules) -> dict[str, Any]:
 
 def _asking(rules: Rules) -> list[str]:
     return ["--ask-stdio"] if rules.are_given else []
-
-
-def _absolute(store: Location | None) -> str | None:
-    """A result has to find its store after a change of the working directory."""
-    if store is None:
-        return None
-    return str(Path(store).resolve()) if store != "none" and "://" not in str(store) else str(store)
 
 
 def _warn(ended: _program.Ended, caller: int = _CALLER) -> None:

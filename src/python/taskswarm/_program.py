@@ -48,20 +48,21 @@ def find() -> list[str]:
             raise ProgramNotFoundError(f"{_VARIABLE} is {named}, which is no file. {_HOW_TO_GET_IT}")
         return _launcher(Path(named).resolve())
     if tool := shutil.which("taskswarm") or shutil.which("taskswarm", path=Path.home() / ".dotnet" / "tools"):
-        return [tool]
+        return [str(Path(tool).absolute())]
     for clone in _clones():
         if (clone / _BUILT).is_file():
             return _launcher(clone / _BUILT)
     raise ProgramNotFoundError(f"The program taskswarm is not found. {_HOW_TO_GET_IT}")
 
 
-def call(arguments: Sequence[str], rules: Rules | None = None) -> Ended:
+def call(arguments: Sequence[str], rules: Rules | None = None, folder: Path | None = None) -> Ended:
     """Runs a command to its end, and answers its questions. Ctrl-C lets it store what it has first."""
+    command = [*find(), *arguments]
     pipe = subprocess.PIPE
     with (
         tempfile.TemporaryFile() as notes,
         # In a process group of its own, the program is not interrupted twice, which would make it quit at once.
-        subprocess.Popen([*find(), *arguments], stdin=pipe, stdout=pipe, stderr=notes, process_group=0) as child,
+        subprocess.Popen(command, cwd=folder, stdin=pipe, stdout=pipe, stderr=notes, process_group=0) as child,
     ):
         assert child.stdout is not None
         assert child.stdin is not None
@@ -126,7 +127,7 @@ def _launcher(program: Path) -> list[str]:
     if program.suffix != ".dll":
         return [str(program)]
     if dotnet := shutil.which("dotnet"):
-        return [dotnet, str(program)]
+        return [str(Path(dotnet).absolute()), str(program)]
     raise ProgramNotFoundError(f"{program} needs dotnet, which is not on the PATH. {_HOW_TO_GET_IT}")
 
 

@@ -38,6 +38,8 @@ class Run:
         self.metrics: Mapping[str, float] = report["metrics"]
         """By their names, which include their units."""
         self._store = store
+        # Only the program knows which parts of an address are paths, so later commands run where the first one did.
+        self._folder = Path.cwd()
 
     @cached_property
     def tasks(self) -> pd.DataFrame:
@@ -108,7 +110,8 @@ class Run:
     def _call(self, command: str, *options: str, allowed: int = 0) -> int:
         if self._store == "none":
             raise TaskSwarmError('The run was made with store="none", so it has only its metrics.')
-        ended = _program.call([command, self.id, *options, *_arguments.options({"store": self._store})])
+        arguments = [command, self.id, *options, *_arguments.options({"store": self._store})]
+        ended = _program.call(arguments, folder=self._folder if self._folder.is_dir() else None)
         if ended.code not in (0, allowed):
             raise TaskSwarmError(ended.notes)
         return ended.code

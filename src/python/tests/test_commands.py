@@ -18,6 +18,23 @@ def test_a_run_has_its_metrics_its_tables_and_its_page(line, tmp_path, monkeypat
     assert html.escape('"mode":"file"') in run._repr_html_()
 
 
+@pytest.mark.parametrize("store", ["sqlite:b.db", "~/c.db", "@settings"])
+def test_a_run_finds_its_store_by_any_address_from_another_folder(line, tmp_path, monkeypatch, store):
+    monkeypatch.setenv("HOME", str(tmp_path))
+    (tmp_path / "settings").write_text("store = d.db")
+    run = taskswarm.run(line, store=store)
+    monkeypatch.chdir(tmp_path.parent)
+
+    assert len(run.tasks) == 3
+
+
+def test_an_error_shows_no_password(line):
+    with pytest.raises(taskswarm.TaskSwarmError, match="names no server") as refused:
+        taskswarm.run(line, store="user=me password=hunter2")
+
+    assert "hunter2" not in str(refused.value)
+
+
 def test_what_is_undone_is_said_first(line):
     run = taskswarm.run(line, duration="15min", store="none")
 
