@@ -72,6 +72,14 @@ public sealed class TableMappings
         return mapper;
     }
 
+    /// <summary>Whether the table of a purpose had a column for a field; null if there was no such table.</summary>
+    /// <param name="purpose">What the table is for, such as <c>orders</c>.</param>
+    /// <param name="field">The field, such as <c>name</c>.</param>
+    public bool? HasColumn(string purpose, string field) =>
+        Tables().FirstOrDefault(table => table.Purpose == purpose) is { } used
+            ? MappingFile.Read(used.Path, used.Text).SelectMany(m => m.Columns).Any(one => one.Field.Word == field)
+            : null;
+
     /// <summary>Those that came with a scenario.</summary>
     /// <exception cref="InputException">What is stored is damaged.</exception>
     internal static TableMappings In(IReadOnlyDictionary<string, string> companions)

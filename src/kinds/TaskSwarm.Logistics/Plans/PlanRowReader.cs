@@ -1,5 +1,6 @@
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Plans.Numbering;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
 using static System.FormattableString;
@@ -77,10 +78,19 @@ internal sealed class PlanRowReader(ScenarioReading<LogisticsSections> scenario,
         {
             JsonPart root = JsonInstance.Read(path, text) with { Label = null };
             JsonPart[] routes = root["routes"].List(MaxItems);
-            return [.. routes is [{ IsList: true }, ..] ? OfNodes(routes, root["vehicles"]) : OfSteps(routes)];
+            if (routes is [{ IsList: true }, ..])
+            {
+                return [.. OfNodes(routes, root["vehicles"])];
+            }
+
+            List<ListedStop> stops = [];
+            List<PlanRow> rows = [.. OfSteps(routes, stops)];
+            var mapper = new Lazy<TableMapper>(() => scenario.Mappings.Begin("plan", path));
+            return new Renumbering(scenario, plan, mapper)
+                .Apply(rows, () => [.. stops, .. root["unassigned"].Items.Select(Unassigned)]);
         }
 
-        return PlanSheet.Read(scenario, path, bytes);
+        return PlanSheet.Read(scenario, plan, path, bytes);
     }
 
     /// <summary>The form of <c>--plan</c>, in which node 0 is the depot.</summary>
@@ -112,7 +122,9 @@ internal sealed class PlanRowReader(ScenarioReading<LogisticsSections> scenario,
     }
 
     /// <summary>VROOM's form. What has no id in the scenario, we write with its name for a description.</summary>
-    private IEnumerable<PlanRow> OfSteps(JsonPart[] routes)
+    /// <param name="routes">The routes.</param>
+    /// <param name="listed">Receives what each step says of its order or vehicle.</param>
+    private IEnumerable<PlanRow> OfSteps(JsonPart[] routes, List<ListedStop> listed)
     {
         IEnumerable<(string Key, string Name, string? Description)> vehicles = (
             from declared in scenario.Sections.Vehicles ?? []
@@ -138,6 +150,7 @@ internal sealed class PlanRowReader(ScenarioReading<LogisticsSections> scenario,
             string vehicle =
                 route["shift"].Text ?? NameOf("vehicle " + route["vehicle"].Word(), route["description"].Text);
             timers.TryAdd(vehicle, new RowTimer());
+            JsonPart? before = null;
             foreach (JsonPart step in route["steps"].List(MaxItems))
             {
                 string type = step["type"].Word();
@@ -147,6 +160,8 @@ internal sealed class PlanRowReader(ScenarioReading<LogisticsSections> scenario,
                 var row = new PlanRow(step.Place, vehicle, tour, order, type == "job" ? PlanRow.Delivery : type);
                 (long? arrival, long? departure) = TimesOf(step);
                 PlanRow timed = timers[vehicle].Next(row, arrival, departure);
+                listed.Add(ListedOf(row, step, before));
+                before = step;
                 if (isStop)
                 {
                     yield return timed;
@@ -154,4 +169,25 @@ internal sealed class PlanRowReader(ScenarioReading<LogisticsSections> scenario,
             }
         }
     }
+
+    /// <summary>A job that adds to the load is a return.</summary>
+    private ListedStop ListedOf(PlanRow row, JsonPart step, JsonPart? before)
+    {
+        static IEnumerable<double> LoadAfter(JsonPart? step) => step?["load"].Items.Select(a => a.Optional ?? 0) ?? [];
+        double[] change = [.. LoadAfter(step).Zip(LoadAfter(before), (aboard, earlier) => aboard - earlier)];
+        string what = row.What == PlanRow.Delivery && change.Sum() > 0 ? PlanRow.Pickup : row.What;
+        return new ListedStop(row.Place.Line, row.Vehicle, row.Order, what)
+        {
+            At = PlaceOf(step),
+            LoadChange = change is [] ? null : change,
+        };
+    }
+
+    private ListedStop Unassigned(JsonPart stop) =>
+        new(stop.Place.Line, "", stop["description"].Text ?? "", stop["type"].Text ?? "") { At = PlaceOf(stop) };
+
+    private Vec3? PlaceOf(JsonPart step) =>
+        (step["location"][0].Optional, step["location"][1].Optional) is ({ } east, >= -90 and <= 90 and { } north)
+            ? scenario.Map?.ToPlane(new GeoPoint(north, east))
+            : null;
 }

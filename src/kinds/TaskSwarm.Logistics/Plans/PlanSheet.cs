@@ -1,5 +1,7 @@
 using TaskSwarm.Kernel.World;
+using TaskSwarm.Logistics.Agents;
 using TaskSwarm.Logistics.Import;
+using TaskSwarm.Logistics.Plans.Numbering;
 using TaskSwarm.Logistics.Runs;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
@@ -39,8 +41,9 @@ internal sealed class PlanSheet
     /// <summary>Titles that mean a vehicle in a table of vehicles, but in a plan may as well mean a customer.</summary>
     private static readonly string[] Generic = ["name", "id"];
 
-    /// <summary>The columns of an exported sheet that follow from the others.</summary>
-    private static readonly string[] Results = ["begin", "window_from", "window_to", "expect_from", "expect_until"];
+    /// <summary>The columns of an exported sheet that follow from the others, or describe an order.</summary>
+    private static readonly string[] Results =
+        ["begin", "window_from", "window_to", "expect_from", "expect_until", "latitude", "longitude", "x_m", "y_m"];
 
     private readonly TableReading _sheet;
     private readonly SheetColumns _columns;
@@ -76,7 +79,8 @@ internal sealed class PlanSheet
     }
 
     /// <exception cref="InputException">The file is no plan.</exception>
-    public static List<PlanRow> Read(ScenarioReading<LogisticsSections> scenario, string path, byte[] bytes)
+    public static List<PlanRow> Read(
+        ScenarioReading<LogisticsSections> scenario, FleetPlan plan, string path, byte[] bytes)
     {
         PlanSection section = scenario.Sections.FromPlan!;
         bool needsTimes = section.Timed == true || section.Now is not null;
@@ -109,7 +113,10 @@ internal sealed class PlanSheet
                 columns.WarnOfLostTimes();
             }
 
-            List<PlanRow> rows = new PlanSheet(sheet, columns, days, scenario.Map, needsTimes).Rows(path);
+            var reader = new PlanSheet(sheet, columns, days, scenario.Map, needsTimes);
+            List<SheetRow> all = reader.SheetRows(path);
+            List<PlanRow> rows = new Renumbering(scenario, plan, new Lazy<TableMapper>(sheet.Mapper))
+                .Apply(reader.Rows(all), () => new SheetStops(sheet.Table, scenario).Of(all, reader.PositionIn));
             sheet.Report(notes);
             foreach (string note in notes)
             {
@@ -170,7 +177,7 @@ internal sealed class PlanSheet
             + (all.Length > Named ? " ..." : "");
     }
 
-    private List<PlanRow> Rows(string path)
+    private List<SheetRow> SheetRows(string path)
     {
         List<SheetRow> all = [.. _sheet.Table.Rows.Select(RowOf)];
         if (FillVehiclesDown(all) is [_, ..] filled)
@@ -178,6 +185,11 @@ internal sealed class PlanSheet
             _sheet.Mapper.Note($"{path}: the vehicle above also holds for {Some(filled)}");
         }
 
+        return all;
+    }
+
+    private List<PlanRow> Rows(List<SheetRow> all)
+    {
         List<PlanRow> rows = [];
         foreach (IGrouping<string, SheetRow> own in
             all.Where(row => row.Vehicle != "").GroupBy(row => row.Vehicle.ToLowerInvariant()))

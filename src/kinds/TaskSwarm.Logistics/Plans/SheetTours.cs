@@ -55,7 +55,8 @@ internal sealed class SheetTours
     public bool IsEdited => Rows.Any(row => row.IsLoose) || Rows.Zip(Rows.Skip(1)).Any(
         pair => pair.First.Tour == pair.Second.Tour && !Follows(pair.First.Row, pair.Second.Row));
 
-    private static bool Follows(SheetRow before, SheetRow row) =>
+    /// <summary>Whether numbers and distances, as far as there are any, put a row right after another.</summary>
+    public static bool Follows(SheetRow before, SheetRow row) =>
         row.Stop - before.Stop is null or 1 && row.TotalKm - before.TotalKm - row.LegKm is null
             or (>= -RoundingKm and <= RoundingKm);
 

@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.World;
+using TaskSwarm.Logistics.Plans.Numbering;
 using TaskSwarm.Scenarios.Format;
 using static System.FormattableString;
 
@@ -109,6 +110,7 @@ internal sealed class MatrixPlaces
 
         if (!isNumbered || lacking is [])
         {
+            WarnOfRowNumbers(file, name.Value);
             return named;
         }
 
@@ -116,6 +118,17 @@ internal sealed class MatrixPlaces
         return file.Count == _places.Length || file.Count == _depotsAndStops
             ? _places.Take(file.Count).Select(p => p.At).Index()
             : [];
+    }
+
+    /// <summary>Labels cannot show that rows were sorted, or that one has replaced another.</summary>
+    private void WarnOfRowNumbers(MatrixFile file, string path)
+    {
+        var numbers = new RowNumbers(_scenario, "order", [.. _scenario.Sections.Requests!.Select(r => r.Name.Value)]);
+        if (numbers.AreGiven && file.Names.FirstOrDefault(label => numbers.HasForm(label.Split('.')[0])) is { } first)
+        {
+            _scenario.Note($"{path}: warning: labels such as {first} only count the rows of the orders, and are wrong "
+                + "once rows are inserted, deleted or sorted; label the matrix with ids, or give travel.places");
+        }
     }
 
     /// <summary>The row whose point is as far from a place as the router has moved it; -1 if none is near.</summary>

@@ -1,0 +1,135 @@
+using System.Globalization;
+
+namespace TaskSwarm.Logistics.Plans.Numbering;
+
+/// <summary>How well the cells show that two descriptions are of one order or vehicle.</summary>
+internal enum Evidence
+{
+    None,
+
+    /// <summary>As much speaks against it as for it.</summary>
+    Doubtful,
+
+    /// <summary>It was corrected, or replaced by another of the same customer.</summary>
+    Likely,
+
+    Proven,
+}
+
+/// <summary>Compares descriptions cell by cell. The cells alone, not their titles, show which columns identify a row.
+/// </summary>
+internal sealed class CellComparer
+{
+    /// <summary>Fewer pairs do not show that a whole column has changed.</summary>
+    private const int LeastPairs = 3;
+
+    /// <summary>A shorter number is as likely an amount or a floor as an id.</summary>
+    private const int LeastDigits = 4;
+
+    /// <summary>Some rows may share an id, as the parcels of one invoice do.</summary>
+    private const double LeastDistinctShare = 0.6;
+
+    /// <summary>The notes whose cells mostly differ from row to row, such as phone numbers.</summary>
+    private readonly int[] _distinctive;
+
+    /// <summary>Those of them that look like ids.</summary>
+    private readonly int[] _ids;
+
+    /// <param name="listed">Those of the plan.</param>
+    /// <param name="current">Those of the scenario, in its order.</param>
+    /// <param name="isSameDay">False if the plan may be an earlier day's, whose orders all had other ids.</param>
+    public CellComparer(Description[] listed, Description[] current, bool isSameDay)
+    {
+        int[] all = [.. Enumerable.Range(0, current is [var any, ..] ? any.Cells.Length : 0)];
+        int[] distinctive = Array.FindAll(
+            all, c => c >= Description.FirstNote && IsDistinctive(listed, c) && IsDistinctive(current, c));
+        int[] ids = Array.FindAll(distinctive, c => FilledIn(listed.Concat(current), c).All(IsId));
+        (Description, Description)[] pairs =
+        [
+            .. AloneAtTheirPlace(listed).Join(
+                AloneAtTheirPlace(current), one => one.Cells[Description.Place],
+                other => other.Cells[Description.Place], (one, other) => (one, other)),
+        ];
+        Columns = Array.FindAll(
+            all, c => !CountsRows(current, c) && ((isSameDay && ids.Contains(c)) || !HasChanged(pairs, c)));
+        _distinctive = [.. distinctive.Intersect(Columns)];
+        _ids = [.. ids.Intersect(Columns)];
+    }
+
+    /// <summary>The columns that count: none that numbers the rows or has changed throughout, as a time stamp does.
+    /// </summary>
+    public int[] Columns { get; }
+
+    public int Agreements(Description listed, Description current) => Columns.Count(c => Agree(listed, current, c));
+
+    /// <summary>Whether they have other customers, or differ in a cell that tells rows apart.</summary>
+    public bool AreSetApart(Description listed, Description current) =>
+        _distinctive.Append(Description.Customer).Any(c => Conflict(listed, current, c));
+
+    public Evidence Compare(Description listed, Description current)
+    {
+        bool sharesId = _ids.Any(c => Agree(listed, current, c));
+        if (_ids.Any(c => Conflict(listed, current, c)))
+        {
+            return sharesId ? Evidence.Doubtful : Evidence.None;
+        }
+
+        int[] changed = Array.FindAll(Columns, c => Differ(listed, current, c));
+        bool sharesPlace = Agree(listed, current, Description.Place);
+        bool sharesCustomer = Agree(listed, current, Description.Customer);
+
+        // Without a customer, a street stands in its place, and is corrected together with the degrees.
+        bool isOtherCustomer = Conflict(listed, current, Description.Customer)
+            && !listed.Cells[Description.Customer]!.Any(char.IsDigit);
+        bool hasOnlyMoved = changed.All(c => c <= Description.Address) && (sharesPlace || !isOtherCustomer);
+        if (sharesId)
+        {
+            return sharesPlace || sharesCustomer || hasOnlyMoved ? Evidence.Proven : Evidence.Doubtful;
+        }
+
+        if (sharesPlace && changed.All(c => c >= Description.FirstNote && !_distinctive.Contains(c)))
+        {
+            return Evidence.Proven;
+        }
+
+        bool sharesText = sharesCustomer || _distinctive.Any(c => Agree(listed, current, c));
+        if (!sharesText && !(sharesPlace && !Conflict(listed, current, Description.Customer)))
+        {
+            return hasOnlyMoved ? Evidence.Doubtful : Evidence.None;
+        }
+
+        bool isCorrection = (sharesPlace || hasOnlyMoved) && !_distinctive.Any(c => Conflict(listed, current, c));
+        return isCorrection ? Evidence.Likely : Evidence.Doubtful;
+    }
+
+    private static bool Agree(Description one, Description other, int column) =>
+        one.Cells[column] is [_, ..] cell && cell == other.Cells[column];
+
+    private static bool Differ(Description one, Description other, int column) =>
+        one.Cells[column] is { } cell && other.Cells[column] is { } own && cell != own;
+
+    /// <summary>Whether both are filled, and differ.</summary>
+    private static bool Conflict(Description one, Description other, int column) =>
+        Differ(one, other, column) && one.Cells[column] != "" && other.Cells[column] != "";
+
+    private static string[] FilledIn(IEnumerable<Description> all, int column) =>
+        [.. all.Select(one => one.Cells[column] ?? "").Where(cell => cell != "")];
+
+    private static bool IsDistinctive(Description[] all, int column) =>
+        FilledIn(all, column) is [_, ..] cells && cells.Distinct().Count() >= LeastDistinctShare * cells.Length
+        && 2 * cells.Length >= all.Length;
+
+    /// <summary>Such as <c>INV-701</c> or <c>176-12345675</c>; no amount, time, mail address or sentence.</summary>
+    private static bool IsId(string cell) =>
+        cell.All(c => char.IsLetterOrDigit(c) || c is '-' or '_' or '/' or '#')
+        && cell.Count(char.IsDigit) >= (cell.Any(char.IsLetter) ? 1 : LeastDigits);
+
+    private static IEnumerable<Description> AloneAtTheirPlace(Description[] all) => all
+        .GroupBy(one => one.Cells[Description.Place]).Where(same => same.Count() == 1).Select(same => same.First());
+
+    private static bool CountsRows(Description[] current, int column) => current.Index()
+        .All(one => one.Item.Cells[column] == (one.Index + 1).ToString(CultureInfo.InvariantCulture));
+
+    private static bool HasChanged((Description Listed, Description Current)[] pairs, int column) =>
+        pairs.Length >= LeastPairs && 2 * pairs.Count(pair => Differ(pair.Listed, pair.Current, column)) > pairs.Length;
+}

@@ -1,0 +1,185 @@
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Runs;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
+
+namespace TaskSwarm.Logistics.Plans.Numbering;
+
+/// <summary>Describes the orders and vehicles of a plan and those of the scenario in the same terms.</summary>
+internal sealed class Descriptions(ScenarioReading<LogisticsSections> scenario, FleetPlan plan, List<ListedStop> stops)
+{
+    private readonly SheetNotes _notes = new();
+    private readonly int _dimensions = DeclaredFleet.Dimensions(scenario.Sections).Count;
+
+    private ListedPlaces Places => field ??= new ListedPlaces(
+        stops.Select(stop => stop.At).OfType<Vec3>(),
+        plan.Requests.SelectMany(order => new[] { (order.Pickup ?? order.Delivery).Place, order.Delivery.Place })
+            .Concat(plan.Fleet.Select(van => van.Depot)));
+
+    private HashSet<string> Depots => field ??= [.. scenario.Sections.Depots!.Select(d => Places.KeyOf(d.Value))];
+
+    public (Description[] Listed, Description[] Current) OfOrders(List<PlanRow> rows)
+    {
+        IReadOnlyList<RequestDeclaration> declared = scenario.Sections.Requests!;
+        string[] titles = TitlesOf(declared.Select(order => order.Notes));
+        long? now = scenario.Sections.Planning.Micros + scenario.Sections.FromPlan!.Now?.Micros;
+        ILookup<string, PlanRow> done = rows
+            .Where(row => row.IsDone ?? (row.Arrival ?? row.Departure) <= now).ToLookup(row => row.Order);
+        return (
+            [
+                .. stops.Where(stop => stop.Order != "").GroupBy(stop => stop.Order)
+                    .Select(own => OrderOf([.. own], titles, done[own.Key].Count())),
+            ],
+            [.. plan.Requests.Select(order => OrderOf(order, declared[order.Id], titles))]);
+    }
+
+    /// <param name="groupOf">The name of the row of vehicles that a vehicle of the plan comes from.</param>
+    public (Description[] Listed, Description[] Current) OfVehicles(Func<string, string> groupOf)
+    {
+        string[] titles = TitlesOf(scenario.Sections.Vehicles!.Select(group => group.Notes));
+        var days = new WorkingDays(scenario);
+        List<Description> current = [];
+        int first = 0;
+        foreach (VehicleGroup group in scenario.Sections.Vehicles!)
+        {
+            VehicleSpec van = plan.Fleet[first];
+            first += group.Count * group.ShiftsOn(days);
+            var described = new Description(group.Name.Value, titles.Length)
+            {
+                At = van.Depot,
+                Unlisted = Invariant($"{group.Count} {van.Shift} {van.Skills} {van.PaceNanos} {LoadOf(van.Capacity)}"),
+            };
+            described.Cells[Description.Place] = Places.KeyOf(van.Depot);
+            AddNotes(described, titles, group.Notes);
+            current.Add(described);
+        }
+
+        // A place that no vehicle has any more, such as the middle of the orders, tells none apart.
+        HashSet<string?> depots = [.. current.Select(vehicle => vehicle.Cells[Description.Place])];
+        List<Description> listed = [];
+        foreach (IGrouping<string, ListedStop> own in
+            stops.Where(stop => stop.Vehicle != "").GroupBy(stop => groupOf(stop.Vehicle)))
+        {
+            ListedStop? start = own.FirstOrDefault(stop => stop.What == "start");
+            var described = new Description(own.Key, titles.Length)
+            {
+                Line = own.First().Line,
+                At = start?.At,
+                Vehicle = own.Key,
+            };
+            described.Cells[Description.Place] = depots.Contains(KeyOf(start)) ? KeyOf(start) : null;
+            AddNotes(described, titles, start, "vehicle");
+            listed.Add(described);
+        }
+
+        return ([.. listed], [.. current]);
+    }
+
+    private static void AddAddress(Description order, string? address)
+    {
+        order.Cells[Description.Address] = Description.CellOf(address);
+        order.Cells[Description.Customer] = Description.CellOf(address?.Split(", ")[0]);
+    }
+
+    /// <summary>A title that another column has too is exported with its owner.</summary>
+    private static void AddNotes(Description described, string[] titles, ListedStop? stop, string owner)
+    {
+        foreach ((int i, string title) in titles.Index())
+        {
+            described.Cells[Description.FirstNote + i] =
+                Description.CellOf(stop?.CellUnder($"{title} ({owner})") ?? stop?.CellUnder(title));
+        }
+    }
+
+    private static string? KeyOf(ListedStop? stop) => stop?.At is { } at ? ListedPlaces.KeyOfListed(at) : null;
+
+    private static string WindowOf(long? from, long? to) =>
+        Invariant($"{(from + PlannedTimes.Rounding) / PlannedTimes.Minute}-")
+        + Invariant($"{(to + PlannedTimes.Rounding) / PlannedTimes.Minute}");
+
+    private static string LoadOf(IEnumerable<double> amounts) =>
+        string.Join(' ', amounts.Select(amount => Invariant($"{Math.Abs(amount):F3}")));
+
+    private string LoadOf(LoadVector load) =>
+        LoadOf(Enumerable.Range(0, _dimensions).Select(d => load[d] / (double)LoadVector.Scale));
+
+    private string[] TitlesOf(IEnumerable<IReadOnlyList<string>?> notes) =>
+        [.. notes.SelectMany(own => _notes.Of(own) ?? []).Select(note => note.Key).Distinct()];
+
+    private void AddNotes(Description described, string[] titles, IReadOnlyList<string>? notes)
+    {
+        Dictionary<string, string> own = (_notes.Of(notes) ?? []).ToDictionary();
+        foreach ((int i, string title) in titles.Index())
+        {
+            described.Cells[Description.FirstNote + i] = Description.CellOf(own.GetValueOrDefault(title, ""));
+        }
+    }
+
+    private Description OrderOf(TransportRequest order, RequestDeclaration declared, string[] titles)
+    {
+        ServiceSite site = order.Delivery;
+        var described = new Description(order.Name, titles.Length)
+        {
+            At = site.Place,
+            Unlisted = Invariant($"{site.ServiceMicros} {order.Priority} {order.Requires} {order.ReleaseMicros}"),
+        };
+        described.Cells[Description.Place] = Places.KeyOf(site.Place);
+        Vec3? pickup = order.IsReturn ? site.Place : order.Pickup?.Place;
+        described.Cells[Description.Pickup] = OutsideDepots(pickup is { } at ? Places.KeyOf(at) : "");
+        described.Cells[Description.Load] = LoadOf(order.Load);
+
+        // Of several windows, a sheet shows only the one that was met.
+        described.Cells[Description.Window] = site.Windows is not null ? null : WindowOf(
+            site.Window.Ready > 0 ? site.Window.Ready : null,
+            site.Window.Due < TimeWindow.Latest ? site.Window.Due : null);
+        SiteDeclaration? written = order.IsCollected ? declared.Pickup ?? declared.Delivery : declared.Delivery;
+        AddAddress(described, written?.Address ?? "");
+        AddNotes(described, titles, declared.Notes);
+        return described;
+    }
+
+    private Description OrderOf(ListedStop[] all, string[] titles, int stopsDone)
+    {
+        ListedStop[] pickups = Array.FindAll(all, stop => stop.What == PlanRow.Pickup);
+        bool isHandedOver = pickups.Length > 1 || Array.Exists(all, stop => stop.What == PlanRow.Stranded);
+        ListedStop? delivery = Array.FindLast(all, stop => stop.What is not (PlanRow.Pickup or PlanRow.Stranded));
+        ListedStop last = delivery ?? all[0];
+        bool isAtOrder = delivery is not null || !isHandedOver;
+        var described = new Description(last.Order, titles.Length)
+        {
+            Line = last.Line,
+            Label = last.Address,
+            At = isAtOrder ? last.At : null,
+            Vehicle = last.Vehicle,
+            StopsDone = stopsDone,
+        };
+
+        // A row that was typed into an exported sheet has only its name.
+        if (last.At is null && Places.AreListed)
+        {
+            return described;
+        }
+
+        AddNotes(described, titles, last, "order");
+        if (!isAtOrder)
+        {
+            return described;
+        }
+
+        described.Cells[Description.Place] = KeyOf(last);
+        described.Cells[Description.Window] = last.Window is var (from, to) ? WindowOf(from, to) : null;
+        described.Cells[Description.Load] = last.LoadChange is { } change ? LoadOf(change) : null;
+        AddAddress(described, last.Address);
+        if (!isHandedOver && last.At is not null && last.Vehicle != "" && last.What != "")
+        {
+            described.Cells[Description.Pickup] = OutsideDepots(pickups is [var pickup] ? KeyOf(pickup) : "");
+        }
+
+        return described;
+    }
+
+    /// <summary>Loading in a depot has a row only where the vehicle comes from elsewhere.</summary>
+    private string? OutsideDepots(string? place) => place is not null && Depots.Contains(place) ? "" : place;
+}

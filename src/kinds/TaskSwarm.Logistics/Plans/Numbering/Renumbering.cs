@@ -1,0 +1,123 @@
+using System.Text.RegularExpressions;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+
+namespace TaskSwarm.Logistics.Plans.Numbering;
+
+/// <summary>Gives the rows of a plan the names that their orders and vehicles have now. A name that only counts the
+/// rows of a table passes to another row when rows are inserted, deleted or sorted.</summary>
+/// <param name="scenario">The scenario.</param>
+/// <param name="plan">Its orders and vehicles.</param>
+/// <param name="mapper">Receives the assumptions about the plan.</param>
+internal sealed partial class Renumbering(
+    ScenarioReading<LogisticsSections> scenario, FleetPlan plan, Lazy<TableMapper> mapper)
+{
+    private const string Order = "order";
+    private const string Vehicle = "vehicle";
+
+    /// <summary>No name of the scenario has brackets, so what is gone cannot be taken for its successor.</summary>
+    private const string Gone = " (of the plan)";
+
+    public List<PlanRow> Apply(List<PlanRow> rows, Func<List<ListedStop>> readStops)
+    {
+        if (scenario.Sections is not { Requests: not null, Vehicles: { } groups })
+        {
+            return rows;
+        }
+
+        List<ListedStop> stops = readStops();
+        var descriptions = new Descriptions(scenario, plan, stops);
+        Dictionary<string, string> orders = NewNames(
+            Order, [.. plan.Requests.Select(order => order.Name)], stops.Select(stop => stop.Order),
+            () => descriptions.OfOrders(rows));
+        Dictionary<string, string> vehicles = NewNames(
+            Vehicle, [.. groups.Select(group => group.Name.Value).Where(name => GroupOf(name) == name).Distinct()],
+            stops.Select(stop => GroupOf(stop.Vehicle)), () => descriptions.OfVehicles(GroupOf));
+        return rows.ConvertAll(row => row with
+        {
+            Order = orders.GetValueOrDefault(row.Order, row.Order),
+            Vehicle = vehicles.TryGetValue(GroupOf(row.Vehicle), out string? group)
+                ? group + row.Vehicle[GroupOf(row.Vehicle).Length..]
+                : row.Vehicle,
+        });
+    }
+
+    private static string GroupOf(string vehicle) =>
+        NumberedGroup().Match(vehicle) is { Success: true } group ? group.Value : vehicle;
+
+    /// <summary>The row of <c>vehicle-2-1</c>, <c>vehicle-2/day-3</c> and <c>vehicle-2-extra</c>.</summary>
+    [GeneratedRegex(@"\Avehicle-[0-9]+(?=[-/]|\z)")]
+    private static partial Regex NumberedGroup();
+
+    /// <summary>The names of the plan that have changed, with the new ones.</summary>
+    private Dictionary<string, string> NewNames(
+        string noun, string[] names, IEnumerable<string> namesInPlan,
+        Func<(Description[] Listed, Description[] Current)> describe)
+    {
+        var numbers = new RowNumbers(scenario, noun, names);
+        HashSet<string> inPlan = [.. namesInPlan];
+        HashSet<string> ids =
+            [.. names.Where(name => !numbers.AreSuspected && !(numbers.AreGiven && numbers.HasForm(name)))];
+
+        // A table may have gained or lost its column of ids since the plan was made.
+        bool hadNumbers = !ids.Any(numbers.HasForm) && inPlan.Any(numbers.HasForm);
+        if (ids.Count == names.Length && !hadNumbers)
+        {
+            return [];
+        }
+
+        (Description[] listed, Description[] current) = describe();
+        HashSet<string> known = [.. names];
+        bool MayBeRenamed(Description one) => numbers.HasForm(one.Name) || (ids.Count == 0 && !one.IsVague);
+        listed = Array.FindAll(listed, one => !ids.Contains(one.Name) && MayBeRenamed(one));
+        current = [.. current.Where(one => known.Contains(one.Name)).DistinctBy(one => one.Name)
+            .Where(one => !(ids.Contains(one.Name) && inPlan.Contains(one.Name)))];
+
+        // Which of two vans in one depot has driven does not change who is served.
+        var linkage = new RecordLinkage(listed, current, noun == Order && scenario.Sections.FromPlan!.Now is not null);
+        linkage.Run();
+        if (numbers.AreSuspected && !linkage.HasShiftedNames)
+        {
+            return [];
+        }
+
+        Report(noun, listed, linkage, numbers.AreSuspected);
+        return listed.Where(one => linkage.LinkOf(one) is { } link ? link.Name != one.Name : known.Contains(one.Name))
+            .ToDictionary(one => one.Name, one => linkage.LinkOf(one)?.Name ?? one.Name + Gone);
+    }
+
+    private void Report(string noun, Description[] listed, RecordLinkage linkage, bool areOwnNames)
+    {
+        string Change(Description one) => one.Name + (one.Label is [_, ..] label ? $" ({label})" : "")
+            + (linkage.LinkOf(one) is { } link ? $" is now {link.Name}" : " is gone");
+        Description[] changed = Array.FindAll(listed, one => linkage.LinkOf(one)?.Name != one.Name);
+        string changes = TableReading.Some(changed.Select(Change));
+        if (areOwnNames)
+        {
+            mapper.Value.Assume(
+                "", $"the names of the {noun}s are taken for row numbers, since their cells have moved: {changes}",
+                $"give the {noun}s ids that stay the same", changed.Select(one => one.Line).Order());
+        }
+        else if (changed.Any(one => linkage.LinkOf(one) is not null))
+        {
+            scenario.Note($"{scenario.Sections.FromPlan!.File.Value}: {noun}s are matched by their cells: {changes}");
+        }
+
+        foreach (IGrouping<Ambiguity?, Description> unsure in listed.Where(one => linkage.AmbiguityOf(one) is not null)
+            .GroupBy(linkage.AmbiguityOf))
+        {
+            string reason = unsure.Key switch
+            {
+                Ambiguity.Twins => $"several {noun}s fit equally well",
+                Ambiguity.Corrected => $"changed cells are taken for corrections, not for new {noun}s",
+                Ambiguity.Replaced => $"similar {noun}s are taken for new ones, not for corrections",
+                _ => $"the plan does not say which {noun}s its row numbers meant",
+            };
+            mapper.Value.Assume(
+                "", $"{reason}; it is assumed that {TableReading.Some(unsure.Select(Change))}",
+                $"to settle it, give the {noun}s a column of ids, and write these into the plan",
+                unsure.Select(one => one.Line).Order());
+        }
+    }
+}
