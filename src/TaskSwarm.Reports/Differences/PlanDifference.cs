@@ -28,8 +28,8 @@ internal sealed record PlanDifference(
             return null;
         }
 
-        Day one = Read(archive, first);
         Day other = Read(archive, second);
+        Day one = Read(archive, first, NumberedOrders.AreIn(first) && NumberedOrders.AreIn(second) ? other : null);
         IEnumerable<OrderChange> orders =
             from name in other.Orders.Keys.Union(one.Orders.Keys)
             let was = one.Orders.GetValueOrDefault(name)
@@ -123,7 +123,8 @@ internal sealed record PlanDifference(
             + (Saving is null ? ", but not for the same orders" : "");
     }
 
-    private static Day Read(RunArchive archive, PersistedRun run)
+    /// <summary>Reads a run; its orders get the names of another run if one is given.</summary>
+    private static Day Read(RunArchive archive, PersistedRun run, Day? namedAs = null)
     {
         var history = new StoredHistory(archive, run);
         RunFacts facts = history.Facts;
@@ -132,15 +133,18 @@ internal sealed record PlanDifference(
             sheet.Clock.TextOf(stop.Began + SimDuration.FromSeconds(-(sheet.Clock.SecondsOf(stop.Began) % 60)));
         (string Vehicle, RouteStop Stop)[] stops = [.. sheet.Routes.Tours
             .SelectMany(tour => tour.Stops, (tour, stop) => (tour.Vehicle, stop)).OrderBy(s => s.stop.Began)];
+        Dictionary<string, string> names = namedAs is null ? [] : NumberedOrders.NamesIn(namedAs.Sheet, sheet);
+        string NameOf(RouteOrder order) => names.GetValueOrDefault(order.Name, order.Name);
         OrderedDictionary<string, OrderVisit?> orders = [];
         foreach ((string vehicle, RouteStop stop) in stops.Where(s => s.Stop.Order is not null))
         {
-            orders[stop.Order!.Name] = new(vehicle, Minute(stop), orders.GetValueOrDefault(stop.Order.Name)?.Time);
+            string name = NameOf(stop.Order!);
+            orders[name] = new(vehicle, Minute(stop), orders.GetValueOrDefault(name)?.Time);
         }
 
         foreach (UndoneOrder undone in sheet.Undone)
         {
-            orders[undone.Order.Name] = null;
+            orders[NameOf(undone.Order)] = null;
         }
 
         // Metrics know the prices before a fork, and agree with the summary; a user's own kind may lack them.
@@ -154,7 +158,7 @@ internal sealed record PlanDifference(
                 $"vehicle.{tours.Key}.hours",
                 tours.Sum(t => (t.Stops[^1].Served - t.Stops[0].Began).Seconds) / 3600)));
         JsonArray retired = JsonNode.Parse(run.Description.Scenarios[^1].Document)?["retired"] as JsonArray ?? [];
-        return new(totals, orders, new(
+        return new(sheet, totals, orders, new(
             from name in facts.Simulation.Facts?.Workers.Select(facts.NameOf) ?? used
             where !retired.Any(gone => $"{gone}" == name || $"{gone}" == name.Split('/')[0])
             select KeyValuePair.Create(name, (bool?)used.Contains(name))));
@@ -162,7 +166,8 @@ internal sealed record PlanDifference(
 
     /// <summary>A run's orders, null for an unserved one, and whether each vehicle drives.</summary>
     private sealed record Day(
-        PlanTotals Totals, OrderedDictionary<string, OrderVisit?> Orders, OrderedDictionary<string, bool?> Drives);
+        RouteSheet Sheet, PlanTotals Totals, OrderedDictionary<string, OrderVisit?> Orders,
+        OrderedDictionary<string, bool?> Drives);
 }
 
 internal sealed record PlanTotals(
