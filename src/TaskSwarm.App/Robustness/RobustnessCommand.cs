@@ -158,8 +158,7 @@ internal sealed class RobustnessCommand(Terminal terminal, ScenarioCatalog catal
 
             // A run has shown the notes on its scenario, with rows that its stored form lacks.
             terminal.Error.WriteLines(day.Sheet is null ? day.Scenario.Loaded.Notes : []);
-            terminal.Error.WriteLines(plan.Scenario.Loaded.Notes.Where(note => note.StartsWith(
-                file, StringComparison.Ordinal) && !note.EndsWith("taken over", StringComparison.Ordinal)));
+            terminal.Error.WriteLines(plan.Scenario.Loaded.Notes.Where(note => IsWorthSaying(note, file)));
             if (plan.Driver.Stops is [])
             {
                 throw new UsageException($"{source.Name} serves no order, so nothing can be late");
@@ -181,6 +180,12 @@ internal sealed class RobustnessCommand(Terminal terminal, ScenarioCatalog catal
                 .. ShellCommand.Changes(new() { Set = own })], plan);
         }
     }
+
+    /// <summary>Whether a note is about the file of a plan, which an assumption names without its folder.</summary>
+    private static bool IsWorthSaying(string note, string file) =>
+        (note.StartsWith(file, StringComparison.Ordinal)
+            || note.StartsWith(Path.GetFileName(file) + ": warning: ", StringComparison.Ordinal))
+        && !note.EndsWith("taken over", StringComparison.Ordinal);
 
     private PlanSource Find(ParseResult parsed, string word, bool isScenario = false)
     {
