@@ -3,7 +3,7 @@ using System.Globalization;
 namespace TaskSwarm.Logistics.Plans.Numbering;
 
 /// <summary>How well the cells show that two descriptions are of one order or vehicle.</summary>
-internal enum Evidence
+internal enum MatchLevel
 {
     None,
 
@@ -66,12 +66,12 @@ internal sealed class CellComparer
     public bool AreSetApart(Description listed, Description current) =>
         _distinctive.Append(Description.Customer).Any(c => Conflict(listed, current, c));
 
-    public Evidence Compare(Description listed, Description current)
+    public MatchLevel Compare(Description listed, Description current)
     {
         bool sharesId = _ids.Any(c => Agree(listed, current, c));
         if (_ids.Any(c => Conflict(listed, current, c)))
         {
-            return sharesId ? Evidence.Doubtful : Evidence.None;
+            return sharesId ? MatchLevel.Doubtful : MatchLevel.None;
         }
 
         int[] changed = Array.FindAll(Columns, c => Differ(listed, current, c));
@@ -84,22 +84,22 @@ internal sealed class CellComparer
         bool hasOnlyMoved = changed.All(c => c <= Description.Address) && (sharesPlace || !isOtherCustomer);
         if (sharesId)
         {
-            return sharesPlace || sharesCustomer || hasOnlyMoved ? Evidence.Proven : Evidence.Doubtful;
+            return sharesPlace || sharesCustomer || hasOnlyMoved ? MatchLevel.Proven : MatchLevel.Doubtful;
         }
 
         if (sharesPlace && changed.All(c => c >= Description.FirstNote && !_distinctive.Contains(c)))
         {
-            return Evidence.Proven;
+            return MatchLevel.Proven;
         }
 
         bool sharesText = sharesCustomer || _distinctive.Any(c => Agree(listed, current, c));
         if (!sharesText && !(sharesPlace && !Conflict(listed, current, Description.Customer)))
         {
-            return hasOnlyMoved ? Evidence.Doubtful : Evidence.None;
+            return hasOnlyMoved ? MatchLevel.Doubtful : MatchLevel.None;
         }
 
         bool isCorrection = (sharesPlace || hasOnlyMoved) && !_distinctive.Any(c => Conflict(listed, current, c));
-        return isCorrection ? Evidence.Likely : Evidence.Doubtful;
+        return isCorrection ? MatchLevel.Likely : MatchLevel.Doubtful;
     }
 
     private static bool Agree(Description one, Description other, int column) =>

@@ -35,7 +35,7 @@ internal sealed class Descriptions(ScenarioReading<LogisticsSections> scenario, 
             [.. plan.Requests.Select(order => OrderOf(order, declared[order.Id], titles))]);
     }
 
-    /// <param name="groupOf">The name of the row of vehicles that a vehicle of the plan comes from.</param>
+    /// <summary>Describes the rows of the table of vehicles, given the row that a vehicle comes from.</summary>
     public (Description[] Listed, Description[] Current) OfVehicles(Func<string, string> groupOf)
     {
         string[] titles = TitlesOf(scenario.Sections.Vehicles!.Select(group => group.Notes));

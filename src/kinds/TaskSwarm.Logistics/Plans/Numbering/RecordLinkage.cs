@@ -150,13 +150,13 @@ internal sealed class RecordLinkage(Description[] listed, Description[] current,
         [
             .. from one in open
                from other in CandidatesFor(one)
-               let evidence = _comparer.Compare(one, other)
-               where evidence != Evidence.None
+               let level = _comparer.Compare(one, other)
+               where level != MatchLevel.None
                let agreements = _comparer.Agreements(one, other)
-               orderby evidence descending, agreements descending, one.Name == other.Name descending
-               select new Candidate(one, other, (evidence, agreements)),
+               orderby level descending, agreements descending, one.Name == other.Name descending
+               select new Candidate(one, other, (level, agreements)),
         ];
-        ILookup<(Description, (Evidence, int)), Candidate> equallyGood = candidates
+        ILookup<(Description, (MatchLevel, int)), Candidate> equallyGood = candidates
             .SelectMany(pair => new[] { pair.Listed, pair.Current }, (pair, one) => (Key: (one, pair.Rank), pair))
             .ToLookup(entry => entry.Key, entry => entry.pair);
         bool IsPossible(Candidate pair) => IsOpen(pair.Listed) && IsFree(pair.Current);
@@ -169,13 +169,13 @@ internal sealed class RecordLinkage(Description[] listed, Description[] current,
 
     private void Decide(Candidate pair, Func<bool> hasRival)
     {
-        (Description one, Description other, (Evidence evidence, _)) = pair;
+        (Description one, Description other, (MatchLevel level, _)) = pair;
         bool keepsName = one.Name == other.Name;
         bool matters = isUnderWay || !keepsName;
 
         // In doubt, a visit too many is better than a customer who gets nothing.
         bool isNear = one.At?.DistanceTo(other.At!.Value) <= PastReader.AtHome && !_comparer.AreSetApart(one, other);
-        if (evidence == Evidence.Doubtful && !isNear && !(keepsName && one.StopsDone == 0))
+        if (level == MatchLevel.Doubtful && !isNear && !(keepsName && one.StopsDone == 0))
         {
             _ambiguities.TryAdd(one, Ambiguity.Replaced);
             return;
@@ -185,7 +185,7 @@ internal sealed class RecordLinkage(Description[] listed, Description[] current,
         {
             _ambiguities[one] = Ambiguity.Twins;
         }
-        else if ((evidence == Evidence.Doubtful && matters) || (evidence == Evidence.Likely && one.StopsDone > 0))
+        else if ((level == MatchLevel.Doubtful && matters) || (level == MatchLevel.Likely && one.StopsDone > 0))
         {
             _ambiguities[one] = Ambiguity.Corrected;
         }
@@ -213,5 +213,5 @@ internal sealed class RecordLinkage(Description[] listed, Description[] current,
         }
     }
 
-    private sealed record Candidate(Description Listed, Description Current, (Evidence, int Agreements) Rank);
+    private sealed record Candidate(Description Listed, Description Current, (MatchLevel, int Agreements) Rank);
 }

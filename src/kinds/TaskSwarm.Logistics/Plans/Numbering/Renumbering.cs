@@ -46,6 +46,17 @@ internal sealed partial class Renumbering(
     private static string GroupOf(string vehicle) =>
         NumberedGroup().Match(vehicle) is { Success: true } group ? group.Value : vehicle;
 
+    private static string ChangeOf(Description listed, Description? current)
+    {
+        string subject = listed.Label is [_, ..] label ? $"{listed.Name} ({label})" : listed.Name;
+        if (current is null)
+        {
+            return subject + " is gone";
+        }
+
+        return current.Name == listed.Name ? subject + " keeps its number" : $"{subject} is now {current.Name}";
+    }
+
     /// <summary>The row of <c>vehicle-2-1</c>, <c>vehicle-2/day-3</c> and <c>vehicle-2-extra</c>.</summary>
     [GeneratedRegex(@"\Avehicle-[0-9]+(?=[-/]|\z)")]
     private static partial Regex NumberedGroup();
@@ -89,8 +100,7 @@ internal sealed partial class Renumbering(
 
     private void Report(string noun, Description[] listed, RecordLinkage linkage, bool areOwnNames)
     {
-        string Change(Description one) => one.Name + (one.Label is [_, ..] label ? $" ({label})" : "")
-            + (linkage.LinkOf(one) is { } link ? $" is now {link.Name}" : " is gone");
+        string Change(Description one) => ChangeOf(one, linkage.LinkOf(one));
         Description[] changed = Array.FindAll(listed, one => linkage.LinkOf(one)?.Name != one.Name);
         string changes = TableReading.Some(changed.Select(Change));
         if (areOwnNames)
