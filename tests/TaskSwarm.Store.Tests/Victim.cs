@@ -57,7 +57,13 @@ internal static class Victim
         (connection as SqliteConnection)?.CreateFunction("halt", Halt);
         if (connection is NpgsqlConnection server)
         {
-            server.Notice += (_, e) => _ = e.Notice.MessageText == "halt" ? Halt() : null;
+            server.Notice += (_, e) =>
+            {
+                if (e.Notice.MessageText == "halt")
+                {
+                    Halt();
+                }
+            };
         }
 
         await database.MigrateAsync(new Session(database, "", connection, default));

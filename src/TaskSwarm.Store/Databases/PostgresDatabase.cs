@@ -4,7 +4,6 @@ using System.Security.Authentication;
 using System.Security.Cryptography;
 using System.Text.RegularExpressions;
 using Npgsql;
-using TaskSwarm.Store.Addresses;
 using TaskSwarm.Store.Tables;
 
 namespace TaskSwarm.Store.Databases;

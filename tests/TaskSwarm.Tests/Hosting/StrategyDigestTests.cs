@@ -2,7 +2,6 @@ using Serilog.Core;
 using Shouldly;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Tests.AllKinds;
 using Xunit;
 
