@@ -114,8 +114,9 @@ internal sealed class PlanSheet
             }
 
             var reader = new PlanSheet(sheet, columns, days, scenario.Map, needsTimes);
-            List<SheetRow> all = reader.SheetRows(path);
-            List<PlanRow> rows = new Renumbering(scenario, plan, new Lazy<TableMapper>(sheet.Mapper))
+            var mapper = new Lazy<TableMapper>(sheet.Mapper);
+            List<SheetRow> all = new RoundedIds(plan, mapper, reader.PositionIn).Restore(reader.SheetRows(path));
+            List<PlanRow> rows = new Renumbering(scenario, plan, mapper)
                 .Apply(reader.Rows(all), () => new SheetStops(sheet.Table, scenario).Of(all, reader.PositionIn));
             sheet.Report(notes);
             foreach (string note in notes)

@@ -69,13 +69,15 @@ internal sealed class CellComparer
     public MatchLevel Compare(Description listed, Description current)
     {
         bool sharesId = _ids.Any(c => Agree(listed, current, c));
-        if (_ids.Any(c => Conflict(listed, current, c)))
-        {
-            return sharesId ? MatchLevel.Doubtful : MatchLevel.None;
-        }
-
         int[] changed = Array.FindAll(Columns, c => Differ(listed, current, c));
         bool sharesPlace = Agree(listed, current, Description.Place);
+        if (_ids.Any(c => Conflict(listed, current, c)))
+        {
+            // If only its id was corrected, the customer would be served twice.
+            bool mayHaveNewId = sharesPlace && listed.StopsDone > 0 && changed.All(_ids.Contains);
+            return sharesId || mayHaveNewId ? MatchLevel.Doubtful : MatchLevel.None;
+        }
+
         bool sharesCustomer = Agree(listed, current, Description.Customer);
 
         // Without a customer, a street stands in its place, and is corrected together with the degrees.
@@ -90,6 +92,11 @@ internal sealed class CellComparer
         if (sharesPlace && changed.All(c => c >= Description.FirstNote && !_distinctive.Contains(c)))
         {
             return MatchLevel.Proven;
+        }
+
+        if (sharesPlace && hasOnlyMoved && AreSpeltAlike(listed, current, Description.Customer))
+        {
+            return MatchLevel.Likely;
         }
 
         bool sharesText = sharesCustomer || _distinctive.Any(c => Agree(listed, current, c));
@@ -111,6 +118,15 @@ internal sealed class CellComparer
     /// <summary>Whether both are filled, and differ.</summary>
     private static bool Conflict(Description one, Description other, int column) =>
         Differ(one, other, column) && one.Cells[column] != "" && other.Cells[column] != "";
+
+    /// <summary>Whether two texts share at least half of their pairs of letters (Dice's coefficient).</summary>
+    private static bool AreSpeltAlike(Description one, Description other, int column)
+    {
+        static HashSet<(char, char)> PairsIn(string? text) => [.. (text ?? "").Zip((text ?? "").Skip(1))];
+        HashSet<(char, char)> first = PairsIn(one.Cells[column]);
+        HashSet<(char, char)> second = PairsIn(other.Cells[column]);
+        return first.Count > 0 && 4 * first.Count(second.Contains) >= first.Count + second.Count;
+    }
 
     private static string[] FilledIn(IEnumerable<Description> all, int column) =>
         [.. all.Select(one => one.Cells[column] ?? "").Where(cell => cell != "")];

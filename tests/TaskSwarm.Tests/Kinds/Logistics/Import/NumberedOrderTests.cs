@@ -69,6 +69,7 @@ public sealed class NumberedOrderTests : DispatcherTest
 
     [Theory]
     [InlineData("Bakery,51.36,12.34,55,08:00-09:00|", "changed cells are taken for corrections", "Bakery School")]
+    [InlineData("Bakery Ltd,51.36,12.34,50,08:00-09:00|", "changed cells are taken for", "Bakery Ltd School")]
     [InlineData("Butcher,51.36,12.34,50,08:00-09:00|", "similar orders are taken for new ones", "School")]
     public void Without_an_invoice_a_change_to_a_served_order_is_an_assumption(string row, string said, string served)
     {
@@ -81,6 +82,39 @@ public sealed class NumberedOrderTests : DispatcherTest
 
         Said.ShouldContain(said);
         Served("address").ShouldBe(served, Said);
+    }
+
+    [Fact]
+    public void A_served_order_that_differs_only_in_its_invoice_is_an_assumption()
+    {
+        PlanMorning(Morning);
+
+        PlanAgain(Noon.Replace("INV-704", "INV-704A", StringComparison.Ordinal), Strict).ShouldBe(ExitCode.Usage);
+
+        Said.ShouldContain("similar orders are taken for new ones");
+    }
+
+    [Theory]
+    [InlineData("3.40434E+17", "51.40", "340434161094021251", "found by their places")]
+    [InlineData("340434161094021000", "51.40", "340434161094021251", "found by their places")]
+    [InlineData("3.40434E+17", "51.36", "", "these rows are skipped")]
+    public void Ids_that_a_spreadsheet_has_rounded_in_the_plan_are_an_assumption(
+        string id, string secondLatitude, string served, string said)
+    {
+        Save("plan.csv", $"""
+            vehicle,what,order,arrival,departure,latitude,longitude
+            V1,start,,,08:00,51.38,12.30
+            V1,delivery,{id},08:07,12:00,51.36,12.34
+            V1,delivery,{id},12:10,12:10,{secondLatitude},12.34
+            """);
+        string orders = $"Order No,lat,lon,kg|340434161094021268,{secondLatitude},12.34,5|"
+            + "340434161094021251,51.36,12.34,5";
+
+        PlanAgain(orders, Strict).ShouldBe(ExitCode.Usage, Said);
+        PlanAgain(orders).ShouldBe(ExitCode.Done, Said);
+
+        Said.ShouldContain(said);
+        Served("order").ShouldBe(served, Said);
     }
 
     [Theory]

@@ -1,0 +1,74 @@
+using System.Text.RegularExpressions;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Scenarios.Import;
+
+namespace TaskSwarm.Logistics.Plans.Numbering;
+
+/// <summary>Restores the ids of orders that a spreadsheet has taken for numbers and rounded, as in <c>3.40434E+17</c>.
+/// </summary>
+/// <param name="plan">The scenario's orders.</param>
+/// <param name="mapper">Receives the assumptions about the sheet.</param>
+/// <param name="placeOf">The position of a row; null if it has none.</param>
+internal sealed partial class RoundedIds(FleetPlan plan, Lazy<TableMapper> mapper, Func<TableRow, Vec3?> placeOf)
+{
+    private const string Remedy = "export the sheet again, and open its column of orders as text";
+
+    /// <summary>A row gets the id of the only order with a stop at its place, if no other row could be that stop.
+    /// </summary>
+    public List<SheetRow> Restore(List<SheetRow> rows)
+    {
+        HashSet<string> names = [.. plan.Requests.Select(order => order.Name)];
+        List<SheetRow> rounded = rows.FindAll(row => !names.Contains(row.Order) && Rounded().IsMatch(row.Order));
+        if (rounded is [])
+        {
+            return rows;
+        }
+
+        HashSet<string> intact = [.. rows.Select(row => row.Order)];
+        Dictionary<int, string> ids = IdsByLine(
+            rounded, plan.Requests.Where(order => LongNumber().IsMatch(order.Name) && !intact.Contains(order.Name)));
+        foreach (IGrouping<bool, SheetRow> alike in rounded.GroupBy(row => ids.ContainsKey(row.Cells.Line)))
+        {
+            string reading = alike.Key
+                ? "their orders are found by their places"
+                : "their places do not tell the orders, so these rows are skipped";
+            mapper.Value.Assume(
+                "", $"a spreadsheet has rounded ids to numbers such as {alike.First().Order}; {reading}", Remedy,
+                alike.Select(row => row.Cells.Line).Order());
+        }
+
+        return rows.ConvertAll(row => row with { Order = ids.GetValueOrDefault(row.Cells.Line, row.Order) });
+    }
+
+    /// <summary>In scientific notation, or with zeros beyond the 15 digits that a spreadsheet keeps.</summary>
+    [GeneratedRegex(@"\A(?:[0-9](?:[.,][0-9]+)?[Ee]\+[0-9]{2,3}|[0-9]{15}0+)\z")]
+    private static partial Regex Rounded();
+
+    /// <summary>Spreadsheets show shorter numbers in full.</summary>
+    [GeneratedRegex(@"\A[0-9]{12,}\z")]
+    private static partial Regex LongNumber();
+
+    private Dictionary<int, string> IdsByLine(List<SheetRow> rows, IEnumerable<TransportRequest> orders)
+    {
+        List<(bool IsPickup, Vec3 Place, string Order)> stops = [];
+        foreach (TransportRequest order in orders)
+        {
+            stops.Add((order.IsReturn, order.Delivery.Place, order.Name));
+            if (order.Pickup is { } pickup)
+            {
+                stops.Add((true, pickup.Place, order.Name));
+            }
+        }
+
+        List<SheetRow> placed = rows.FindAll(row => placeOf(row.Cells) is not null);
+        Vec3 PlaceOf(SheetRow row) => placeOf(row.Cells)!.Value;
+        var places = new ListedPlaces(placed.Select(PlaceOf), stops.Select(stop => stop.Place));
+        ILookup<(bool, string), string> ordersAt =
+            stops.ToLookup(stop => (stop.IsPickup, places.KeyOf(stop.Place)), stop => stop.Order);
+        return placed.GroupBy(row => (row.What == PlanRow.Pickup, ListedPlaces.KeyOfListed(PlaceOf(row))))
+            .Where(same => same.Count() == 1 && ordersAt[same.Key].Count() == 1)
+            .ToDictionary(same => same.First().Cells.Line, same => ordersAt[same.Key].First());
+    }
+}
