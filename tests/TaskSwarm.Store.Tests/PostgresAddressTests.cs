@@ -75,6 +75,8 @@ public sealed class PostgresAddressTests
     [InlineData("host=db dbname=swarm password=a hunter2", "put a value with spaces in single quotes")]
     [InlineData("host=a,b,c port=1,2 dbname=swarm", "has 2 ports for 3 host(s)")]
     [InlineData("host=db port=70000 dbname=swarm", "has a wrong port")]
+    [InlineData("postgres://me:hunter2@db/runs?search_path=trial", "write options=-csearch_path%3DSCHEMA")]
+    [InlineData("postgres://me:hunter2@db/runs?currentSchema=trial", "to choose a schema")]
     [InlineData("service=ours", "an option 'service' that is unknown or not supported")]
     [InlineData("postgresql://me:hunter2/x@db/swarm", "in a password as %40 and %2F")]
     [InlineData("postgresql://me:12/hunter2@db/swarm", "in a password as %40 and %2F")]

@@ -38,6 +38,17 @@ public sealed class PostgresSchemaTests(PostgresFixture postgres) : IClassFixtur
     }
 
     [SkippableFact]
+    public async Task A_schema_of_the_path_that_does_not_exist_is_named()
+    {
+        StoreAddress address = postgres.NewDatabase();
+        await ExecuteAsync(address, "CREATE SCHEMA \"Team\"");
+
+        await using RunStore store = await RunStore.OpenAsync(At(address, "Team,public"), _notes.Options());
+
+        _notes.Words.ShouldHaveSingleItem().ShouldContain("is not in schema \"team\", which does not exist");
+    }
+
+    [SkippableFact]
     public async Task An_open_store_keeps_its_schema_when_another_is_created_before_it_on_the_path()
     {
         StoreAddress address = postgres.NewDatabase();

@@ -91,7 +91,7 @@ internal sealed partial class PostgresOptions
 
         Endpoints = (numeric ?? hosts) is string named
             ? Pair(named, ports)
-            : Pair(_variables["PGHOST"] ?? LocalServer(), ports ?? _variables["PGPORT"]);
+            : Pair(_variables.Host ?? LocalServer(), ports ?? _variables.Port);
         if ((numeric ?? hosts) is not null && ports is null && IsBesidePortVariable())
         {
             _ignored.Add("PGPORT, since its address has a host");
@@ -129,12 +129,12 @@ internal sealed partial class PostgresOptions
     /// process would connect. If it knows no password, the process that gets the URI looks for its own.</summary>
     public string WithCredentials()
     {
-        string user = Settings.Username ?? _variables["PGUSER"] ?? Environment.UserName;
+        string user = Settings.Username ?? _variables.User ?? Environment.UserName;
         (string Name, string? Value)[] resolved =
         [
             ("user", user),
-            ("password", Settings.Password ?? _variables["PGPASSWORD"] ?? PasswordFile.Find(
-                Settings.Passfile ?? _variables["PGPASSFILE"], Endpoints[0], Settings.Database!, user)),
+            ("password", Settings.Password ?? _variables.Password ?? PasswordFile.Find(
+                Settings.Passfile ?? _variables.PasswordFile, Endpoints[0], Settings.Database!, user)),
             ("sslcert", FullPath(Settings.SslCertificate)), ("sslkey", FullPath(Settings.SslKey)),
             ("sslrootcert", FullPath(Settings.RootCertificate)),
         ];
@@ -186,7 +186,7 @@ internal sealed partial class PostgresOptions
         || Keywords.ContainsKey(name) || (name.Length > 0 && Settings.ContainsKey(name));
 
     /// <summary>Whether libpq would take another port. Stores that were made without it must still be found.</summary>
-    private bool IsBesidePortVariable() => _variables["PGPORT"] is string port
+    private bool IsBesidePortVariable() => _variables.Port is string port
         && Endpoints.Any(e => e.Port == NpgsqlConnection.DefaultPort && port != $"{e.Port}");
 
     private void Set(string name, string value)
@@ -200,8 +200,11 @@ internal sealed partial class PostgresOptions
         Keyword keyword = Keywords.GetValueOrDefault(name) ?? new Keyword(name);
         if (!Settings.ContainsKey(keyword.Npgsql))
         {
-            throw Wrong($"has an option '{name}' that is unknown or not supported; those that are include host, port, "
-                + $"password, {string.Join(", ", Keywords.Keys.Order(StringComparer.Ordinal))}");
+            string remedy = name.Contains("schema", StringComparison.OrdinalIgnoreCase) || name == "search_path"
+                ? "to choose a schema, write options=-csearch_path%3DSCHEMA"
+                : "those that are include host, port, password, options, "
+                    + string.Join(", ", Keywords.Keys.Order(StringComparer.Ordinal));
+            throw Wrong($"has an option '{name}' that is unknown or not supported; {remedy}");
         }
 
         try
@@ -229,7 +232,7 @@ internal sealed partial class PostgresOptions
         {
             Settings.SslMode = SslMode.VerifyCA;
         }
-        else if (Settings.SslMode == SslMode.Require && _variables["PGSSLROOTCERT"] is not null)
+        else if (Settings.SslMode == SslMode.Require && _variables.RootCertificate is not null)
         {
             _ignored.Add("PGSSLROOTCERT, which names no file");
         }

@@ -29,14 +29,26 @@ internal sealed class PostgresVariables(Func<string, string?> read)
         .. OfOptions.Select(pair => (pair.Option, this[pair.Variable] ?? "")),
     ];
 
+    public string? Host => this["PGHOST"];
+
+    public string? Port => this["PGPORT"];
+
+    public string? User => this["PGUSER"];
+
+    public string? Password => this["PGPASSWORD"];
+
+    public string? PasswordFile => this["PGPASSFILE"];
+
+    public string? RootCertificate => this["PGSSLROOTCERT"];
+
     public IEnumerable<string> Ignored => Unsupported.Where(name => this[name] is not null);
 
     /// <summary>Whether there is a root certificate for an address that names none. Npgsql finds the same file.
     /// </summary>
-    public bool HasRootCertificate => File.Exists(this["PGSSLROOTCERT"] ?? (OperatingSystem.IsWindows()
+    public bool HasRootCertificate => File.Exists(RootCertificate ?? (OperatingSystem.IsWindows()
         ? Path.Combine(this["APPDATA"] ?? "", "postgresql", "root.crt")
         : Path.Combine(this["HOME"] ?? "/", ".postgresql", "root.crt")));
 
     /// <summary>The value of a variable; null if it is missing or empty.</summary>
-    public string? this[string name] => read(name) is { Length: > 0 } value ? value : null;
+    private string? this[string name] => read(name) is { Length: > 0 } value ? value : null;
 }

@@ -61,6 +61,12 @@ internal sealed partial class SearchPath
             database.Note($"is not the one in schema {Quote(denied)}, on which {User} lacks USAGE");
         }
 
+        if (first is not null && Named().TakeWhile(name => name != first).FirstOrDefault(IsPassedOver) is string absent)
+        {
+            database.Note($"is not in schema {Quote(absent)}, which does not exist or may not be used by {User}; a "
+                + "name with capitals needs double quotes");
+        }
+
         if (found is null)
         {
             return WithoutStore(database, first);
@@ -99,6 +105,10 @@ internal sealed partial class SearchPath
 
         return first;
     }
+
+    /// <summary>Whether a schema that is not usable needs a note. The default path names the user's own, which few
+    /// have, and one with a store has its own note.</summary>
+    private bool IsPassedOver(string schema) => schema != User && schema != "pg_temp" && !Stores.Contains(schema);
 
     /// <summary>The schemas of the setting, as the server reads them.</summary>
     private IEnumerable<string> Named() => Name().Matches(Setting)
