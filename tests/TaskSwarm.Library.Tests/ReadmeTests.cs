@@ -28,7 +28,7 @@ public sealed partial class ReadmeTests : IDisposable
     {
         string[] expected = [Commands[0], .. Commands.Where(IsTest).Distinct()];
 
-        File.ReadLines(WorkingCopy.PathOf(".ci", "run")).Select(line => line.Split(' ', 2)[^1])
+        File.ReadLines(WorkingCopy.PathOf(".ci", "run")).Select(line => line.Trim().Split(' ', 2)[^1])
             .Where(expected.Contains).ShouldBe(expected);
     }
 
