@@ -35,6 +35,10 @@ internal sealed class CellComparer
     /// <summary>Those of them that look like ids.</summary>
     private readonly int[] _ids;
 
+    /// <summary>The customer and the other distinctive notes. A customer's name under a title that we do not know is
+    /// such a note, so all of them count alike.</summary>
+    private readonly int[] _names;
+
     /// <param name="listed">Those of the plan.</param>
     /// <param name="current">Those of the scenario, in its order.</param>
     /// <param name="isSameDay">False if the plan may be an earlier day's, whose orders all had other ids.</param>
@@ -54,6 +58,7 @@ internal sealed class CellComparer
             all, c => !CountsRows(current, c) && ((isSameDay && ids.Contains(c)) || !HasChanged(pairs, c)));
         _distinctive = [.. distinctive.Intersect(Columns)];
         _ids = [.. ids.Intersect(Columns)];
+        _names = [Description.Customer, .. _distinctive.Except(_ids)];
     }
 
     /// <summary>The columns that count: none that numbers the rows or has changed throughout, as a time stamp does.
@@ -65,6 +70,16 @@ internal sealed class CellComparer
     /// <summary>Whether they have other customers, or differ in a cell that tells rows apart.</summary>
     public bool AreSetApart(Description listed, Description current) =>
         _distinctive.Append(Description.Customer).Any(c => Conflict(listed, current, c));
+
+    /// <summary>Whether they differ in their place and their load or customer, and share no name.</summary>
+    public bool AreUnrelated(Description listed, Description current) =>
+        Conflict(listed, current, Description.Place) && !_distinctive.Concat(_names).Any(c => Agree(listed, current, c))
+        && _names.Append(Description.Load).Any(c => Conflict(listed, current, c));
+
+    /// <summary>The cell by which people know a row of the plan: its customer, or else its first id or name.</summary>
+    public string? LabelOf(Description listed) => listed.Label is [_, ..] label
+        ? label
+        : _distinctive.Select(c => listed.Cells[c]).FirstOrDefault(cell => cell is [_, ..]);
 
     public MatchLevel Compare(Description listed, Description current)
     {
@@ -78,7 +93,7 @@ internal sealed class CellComparer
             return sharesId || mayHaveNewId ? MatchLevel.Doubtful : MatchLevel.None;
         }
 
-        bool sharesCustomer = Agree(listed, current, Description.Customer);
+        bool sharesName = _names.Any(c => Agree(listed, current, c));
 
         // Without a customer, a street stands in its place, and is corrected together with the degrees.
         bool isOtherCustomer = Conflict(listed, current, Description.Customer)
@@ -86,7 +101,7 @@ internal sealed class CellComparer
         bool hasOnlyMoved = changed.All(c => c <= Description.Address) && (sharesPlace || !isOtherCustomer);
         if (sharesId)
         {
-            return sharesPlace || sharesCustomer || hasOnlyMoved ? MatchLevel.Proven : MatchLevel.Doubtful;
+            return sharesPlace || sharesName || hasOnlyMoved ? MatchLevel.Proven : MatchLevel.Doubtful;
         }
 
         if (sharesPlace && changed.All(c => c >= Description.FirstNote && !_distinctive.Contains(c)))
@@ -94,13 +109,13 @@ internal sealed class CellComparer
             return MatchLevel.Proven;
         }
 
-        if (sharesPlace && hasOnlyMoved && AreSpeltAlike(listed, current, Description.Customer))
+        bool IsRespelt(int column) => _names.Contains(column) && AreSpeltAlike(listed, current, column);
+        if (sharesPlace && changed.Any(IsRespelt) && changed.All(c => c == Description.Address || IsRespelt(c)))
         {
             return MatchLevel.Likely;
         }
 
-        bool sharesText = sharesCustomer || _distinctive.Any(c => Agree(listed, current, c));
-        if (!sharesText && !(sharesPlace && !Conflict(listed, current, Description.Customer)))
+        if (!sharesName && !(sharesPlace && !Conflict(listed, current, Description.Customer)))
         {
             return hasOnlyMoved ? MatchLevel.Doubtful : MatchLevel.None;
         }

@@ -40,6 +40,9 @@ internal sealed class RecordLinkage(Description[] listed, Description[] current,
 
     public Ambiguity? AmbiguityOf(Description one) => _ambiguities.TryGetValue(one, out Ambiguity why) ? why : null;
 
+    /// <inheritdoc cref="CellComparer.LabelOf"/>
+    public string? LabelOf(Description one) => _comparer.LabelOf(one);
+
     public void Run()
     {
         LinkEqual();

@@ -46,9 +46,13 @@ internal sealed partial class Renumbering(
     private static string GroupOf(string vehicle) =>
         NumberedGroup().Match(vehicle) is { Success: true } group ? group.Value : vehicle;
 
-    private static string ChangeOf(Description listed, Description? current)
+    private static string NameOf(Description listed, string? label) =>
+        label is null ? listed.Name : $"{listed.Name} ({label})";
+
+    private static string ChangeOf(Description listed, RecordLinkage linkage)
     {
-        string subject = listed.Label is [_, ..] label ? $"{listed.Name} ({label})" : listed.Name;
+        string subject = NameOf(listed, linkage.LabelOf(listed));
+        Description? current = linkage.LinkOf(listed);
         if (current is null)
         {
             return subject + " is gone";
@@ -75,6 +79,11 @@ internal sealed partial class Renumbering(
         bool hadNumbers = !ids.Any(numbers.HasForm) && inPlan.Any(numbers.HasForm);
         if (ids.Count == names.Length && !hadNumbers)
         {
+            if (IsUnderWay(noun))
+            {
+                DoubtReusedIds(describe());
+            }
+
             return [];
         }
 
@@ -85,8 +94,7 @@ internal sealed partial class Renumbering(
         current = [.. current.Where(one => known.Contains(one.Name)).DistinctBy(one => one.Name)
             .Where(one => !(ids.Contains(one.Name) && inPlan.Contains(one.Name)))];
 
-        // Which of two vans in one depot has driven does not change who is served.
-        var linkage = new RecordLinkage(listed, current, noun == Order && scenario.Sections.FromPlan!.Now is not null);
+        var linkage = new RecordLinkage(listed, current, IsUnderWay(noun));
         linkage.Run();
         if (numbers.AreSuspected && !linkage.HasShiftedNames)
         {
@@ -98,9 +106,30 @@ internal sealed partial class Renumbering(
             .ToDictionary(one => one.Name, one => linkage.LinkOf(one)?.Name ?? one.Name + Gone);
     }
 
+    /// <summary>Which of two vans in one depot has driven does not change who is served.</summary>
+    private bool IsUnderWay(string noun) => noun == Order && scenario.Sections.FromPlan!.Now is not null;
+
+    /// <summary>An id counts, but a new order under that of a served one would get nothing.</summary>
+    private void DoubtReusedIds((Description[] Listed, Description[] Current) orders)
+    {
+        var comparer = new CellComparer(orders.Listed, orders.Current, isSameDay: true);
+        ILookup<string, Description> current = orders.Current.ToLookup(one => one.Name);
+        Description[] reused = Array.FindAll(
+            orders.Listed, one => one.StopsDone > 0 && current[one.Name].Any(now => comparer.AreUnrelated(one, now)));
+        if (reused is [])
+        {
+            return;
+        }
+
+        string names = TableReading.Some(reused.Select(one => NameOf(one, comparer.LabelOf(one))));
+        mapper.Value.Assume(
+            "", $"what is done for {names} counts by its id, although the table has another place and other cells now",
+            "give a new order an id that the plan does not have", reused.Select(one => one.Line).Order());
+    }
+
     private void Report(string noun, Description[] listed, RecordLinkage linkage, bool areOwnNames)
     {
-        string Change(Description one) => ChangeOf(one, linkage.LinkOf(one));
+        string Change(Description one) => ChangeOf(one, linkage);
         Description[] changed = Array.FindAll(listed, one => linkage.LinkOf(one)?.Name != one.Name);
         string changes = TableReading.Some(changed.Select(Change));
         if (areOwnNames)
@@ -126,7 +155,7 @@ internal sealed partial class Renumbering(
             };
             mapper.Value.Assume(
                 "", $"{reason}; it is assumed that {TableReading.Some(unsure.Select(Change))}",
-                $"to settle it, give the {noun}s a column of ids, and write these into the plan",
+                $"to settle it, give each {noun} an id that stays the same, in the table and in the plan",
                 unsure.Select(one => one.Line).Order());
         }
     }

@@ -110,6 +110,9 @@ public sealed class NumberedOrderLaws : DispatcherTest
 
         public int Opens { get; set; }
 
+        /// <summary>What a correction has added to the customer's name.</summary>
+        public string LegalForm { get; set; } = "";
+
         public int? Pickup { get; init; }
     }
 
@@ -118,6 +121,7 @@ public sealed class NumberedOrderLaws : DispatcherTest
     {
         private readonly Random _random;
         private readonly bool _hasCustomers;
+        private readonly string _customerTitle;
         private readonly bool _hasTwins;
         private readonly string[] _vans = ["K7,51.38,12.30,900,08:00-20:00", "K9,51.38,12.30,900,08:00-20:00"];
         private int _orders;
@@ -127,6 +131,7 @@ public sealed class NumberedOrderLaws : DispatcherTest
             _random = random;
             HasInvoices = random.Next(2) == 0;
             _hasCustomers = random.Next(3) > 0;
+            _customerTitle = random.Next(2) == 0 ? "Customer" : "Odbiorca";
             _hasTwins = random.Next(3) == 0;
             for (int count = random.Next(5, 10); count > 0; count--)
             {
@@ -174,16 +179,16 @@ public sealed class NumberedOrderLaws : DispatcherTest
             string Line(string invoice, string customer, string rest) =>
                 (HasInvoices ? invoice + "," : "") + (_hasCustomers ? customer + "," : "") + rest;
             return string.Join('\n', Rows.Select(order => Line(
-                Invariant($"INV-{700 + order.Label}"), $"Shop {(char)('A' + order.Customer)}",
+                Invariant($"INV-{700 + order.Label}"), $"Shop {(char)('A' + order.Customer)}{order.LegalForm}",
                 Invariant($"{PlaceOf(order.Place)},{order.Kg},{order.Opens:00}:00-{order.Opens + 3}:00,10,")
                 + (order.Pickup is { } pickup ? PlaceOf(pickup) : ",")))
-                .Prepend(Line("Invoice", "Customer", "lat,lon,kg,window,service_min,pickup_lat,pickup_lon")));
+                .Prepend(Line("Invoice", _customerTitle, "lat,lon,kg,window,service_min,pickup_lat,pickup_lon")));
         }
 
         private static string PlaceOf(int place) =>
             Invariant($"{51.3 + (0.01 * (place % 7)):F4},{12.3 + (0.013 * (place / 7)):F4}");
 
-        /// <summary>Changes the weight, the window or the place of every other order that is no twin.</summary>
+        /// <summary>Changes the weight, the window, the place or the name of most orders that are no twins.</summary>
         private bool Correct(Order order)
         {
             if (!HasInvoices && Rows.Count(other => other.Label == order.Label) > 1)
@@ -191,7 +196,7 @@ public sealed class NumberedOrderLaws : DispatcherTest
                 return false;
             }
 
-            switch (_random.Next(6))
+            switch (_random.Next(7))
             {
                 case 0:
                     order.Kg += 100;
@@ -201,6 +206,13 @@ public sealed class NumberedOrderLaws : DispatcherTest
                     return true;
                 case 2:
                     order.Place += 49;
+                    return true;
+                case 3 when _hasCustomers:
+                    order.LegalForm += " Ltd";
+                    return true;
+                case 4 when _hasCustomers && !_hasTwins:
+                    order.Place += 49;
+                    order.Kg += 100;
                     return true;
                 default:
                     return false;

@@ -84,6 +84,19 @@ public sealed class NumberedOrderTests : DispatcherTest
         Served("address").ShouldBe(served, Said);
     }
 
+    [Theory]
+    [InlineData("5102,Mill,51.31,12.37,20,12:00-16:00", ExitCode.Usage)]
+    [InlineData("5102,Bakery,51.37,12.33,55,08:00-09:00", ExitCode.Done)]
+    public void A_new_order_under_the_id_of_a_served_one_is_an_assumption(string row, int exitCode)
+    {
+        const string Others = "id,Customer,lat,lon,kg,window|5101,Florist,51.40,12.30,40,14:00-15:00|";
+        PlanMorning(Others + "5102,Bakery,51.36,12.34,50,08:00-09:00");
+
+        PlanAgain(Others + row, Strict).ShouldBe(exitCode, Said);
+
+        Said.Contains("5102 (Bakery) counts by its id", StringComparison.Ordinal).ShouldBe(exitCode == ExitCode.Usage);
+    }
+
     [Fact]
     public void A_served_order_that_differs_only_in_its_invoice_is_an_assumption()
     {
