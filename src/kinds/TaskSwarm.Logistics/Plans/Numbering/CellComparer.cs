@@ -76,10 +76,18 @@ internal sealed class CellComparer
         Conflict(listed, current, Description.Place) && !_distinctive.Concat(_names).Any(c => Agree(listed, current, c))
         && _names.Append(Description.Load).Any(c => Conflict(listed, current, c));
 
-    /// <summary>The cell by which people know a row of the plan: its customer, or else its first id or name.</summary>
-    public string? LabelOf(Description listed) => listed.Label is [_, ..] label
-        ? label
-        : _distinctive.Select(c => listed.Cells[c]).FirstOrDefault(cell => cell is [_, ..]);
+    /// <summary>Whether they are at one place, and no cell that both have differs.</summary>
+    public bool AreEqual(Description listed, Description current) =>
+        Agree(listed, current, Description.Place) && !Columns.Any(c => Differ(listed, current, c));
+
+    /// <summary>A row of the plan in messages: its name, with its customer or else its first distinctive note.
+    /// </summary>
+    public string NameOf(Description listed)
+    {
+        string? label = _distinctive.Select(c => listed.WrittenNotes[c - Description.FirstNote]).Prepend(listed.Label)
+            .FirstOrDefault(text => text is [_, ..]);
+        return label is null ? listed.Name : $"{listed.Name} ({label})";
+    }
 
     public MatchLevel Compare(Description listed, Description current)
     {

@@ -37,6 +37,9 @@ internal sealed class Description(string name, int notes)
     /// <summary>In a plan: its customer and address as they are written.</summary>
     public string? Label { get; init; }
 
+    /// <summary>In a plan: its notes as they are written.</summary>
+    public string?[] WrittenNotes { get; } = new string?[notes];
+
     /// <summary>In a plan: its vehicle; empty for none.</summary>
     public string Vehicle { get; init; } = "";
 

@@ -88,8 +88,8 @@ internal sealed class Descriptions(ScenarioReading<LogisticsSections> scenario, 
     {
         foreach ((int i, string title) in titles.Index())
         {
-            described.Cells[Description.FirstNote + i] =
-                Description.CellOf(stop?.CellUnder($"{title} ({owner})") ?? stop?.CellUnder(title));
+            described.WrittenNotes[i] = stop?.CellUnder($"{title} ({owner})") ?? stop?.CellUnder(title);
+            described.Cells[Description.FirstNote + i] = Description.CellOf(described.WrittenNotes[i]);
         }
     }
 

@@ -40,8 +40,8 @@ internal sealed class RecordLinkage(Description[] listed, Description[] current,
 
     public Ambiguity? AmbiguityOf(Description one) => _ambiguities.TryGetValue(one, out Ambiguity why) ? why : null;
 
-    /// <inheritdoc cref="CellComparer.LabelOf"/>
-    public string? LabelOf(Description one) => _comparer.LabelOf(one);
+    /// <inheritdoc cref="CellComparer.NameOf"/>
+    public string NameOf(Description one) => _comparer.NameOf(one);
 
     public void Run()
     {

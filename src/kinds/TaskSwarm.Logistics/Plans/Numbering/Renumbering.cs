@@ -19,6 +19,8 @@ internal sealed partial class Renumbering(
     /// <summary>No name of the scenario has brackets, so what is gone cannot be taken for its successor.</summary>
     private const string Gone = " (of the plan)";
 
+    private bool IsUnderWay => scenario.Sections.FromPlan!.Now is not null;
+
     public List<PlanRow> Apply(List<PlanRow> rows, Func<List<ListedStop>> readStops)
     {
         if (scenario.Sections is not { Requests: not null, Vehicles: { } groups })
@@ -28,9 +30,16 @@ internal sealed partial class Renumbering(
 
         List<ListedStop> stops = readStops();
         var descriptions = new Descriptions(scenario, plan, stops);
+        var described = new Lazy<(Description[] Listed, Description[] Current)>(() => descriptions.OfOrders(rows));
         Dictionary<string, string> orders = NewNames(
             Order, [.. plan.Requests.Select(order => order.Name)], stops.Select(stop => stop.Order),
-            () => descriptions.OfOrders(rows));
+            () => described.Value);
+        if (IsUnderWay)
+        {
+            new ServedIds(described.Value.Listed, described.Value.Current).Check(
+                one => !orders.ContainsKey(one.Name) && !RowNumbers.HasForm(Order, one.Name), mapper);
+        }
+
         Dictionary<string, string> vehicles = NewNames(
             Vehicle, [.. groups.Select(group => group.Name.Value).Where(name => GroupOf(name) == name).Distinct()],
             stops.Select(stop => GroupOf(stop.Vehicle)), () => descriptions.OfVehicles(GroupOf));
@@ -46,12 +55,9 @@ internal sealed partial class Renumbering(
     private static string GroupOf(string vehicle) =>
         NumberedGroup().Match(vehicle) is { Success: true } group ? group.Value : vehicle;
 
-    private static string NameOf(Description listed, string? label) =>
-        label is null ? listed.Name : $"{listed.Name} ({label})";
-
     private static string ChangeOf(Description listed, RecordLinkage linkage)
     {
-        string subject = NameOf(listed, linkage.LabelOf(listed));
+        string subject = linkage.NameOf(listed);
         Description? current = linkage.LinkOf(listed);
         if (current is null)
         {
@@ -79,11 +85,6 @@ internal sealed partial class Renumbering(
         bool hadNumbers = !ids.Any(numbers.HasForm) && inPlan.Any(numbers.HasForm);
         if (ids.Count == names.Length && !hadNumbers)
         {
-            if (IsUnderWay(noun))
-            {
-                DoubtReusedIds(describe());
-            }
-
             return [];
         }
 
@@ -94,7 +95,8 @@ internal sealed partial class Renumbering(
         current = [.. current.Where(one => known.Contains(one.Name)).DistinctBy(one => one.Name)
             .Where(one => !(ids.Contains(one.Name) && inPlan.Contains(one.Name)))];
 
-        var linkage = new RecordLinkage(listed, current, IsUnderWay(noun));
+        // Which of two vans in one depot has driven does not change who is served.
+        var linkage = new RecordLinkage(listed, current, noun == Order && IsUnderWay);
         linkage.Run();
         if (numbers.AreSuspected && !linkage.HasShiftedNames)
         {
@@ -104,27 +106,6 @@ internal sealed partial class Renumbering(
         Report(noun, listed, linkage, numbers.AreSuspected);
         return listed.Where(one => linkage.LinkOf(one) is { } link ? link.Name != one.Name : known.Contains(one.Name))
             .ToDictionary(one => one.Name, one => linkage.LinkOf(one)?.Name ?? one.Name + Gone);
-    }
-
-    /// <summary>Which of two vans in one depot has driven does not change who is served.</summary>
-    private bool IsUnderWay(string noun) => noun == Order && scenario.Sections.FromPlan!.Now is not null;
-
-    /// <summary>An id counts, but a new order under that of a served one would get nothing.</summary>
-    private void DoubtReusedIds((Description[] Listed, Description[] Current) orders)
-    {
-        var comparer = new CellComparer(orders.Listed, orders.Current, isSameDay: true);
-        ILookup<string, Description> current = orders.Current.ToLookup(one => one.Name);
-        Description[] reused = Array.FindAll(
-            orders.Listed, one => one.StopsDone > 0 && current[one.Name].Any(now => comparer.AreUnrelated(one, now)));
-        if (reused is [])
-        {
-            return;
-        }
-
-        string names = TableReading.Some(reused.Select(one => NameOf(one, comparer.LabelOf(one))));
-        mapper.Value.Assume(
-            "", $"what is done for {names} counts by its id, although the table has another place and other cells now",
-            "give a new order an id that the plan does not have", reused.Select(one => one.Line).Order());
     }
 
     private void Report(string noun, Description[] listed, RecordLinkage linkage, bool areOwnNames)

@@ -18,7 +18,7 @@ internal sealed class RowNumbers
         // A row that places a depot takes a number too.
         int depots = scenario.Sections.Depots!.Count;
         bool IsPosition((int Index, string Name) one) =>
-            NumberOf(one.Name) - (one.Index + 1) is int skipped && skipped >= 0 && skipped <= depots;
+            NumberOf(noun, one.Name) - (one.Index + 1) is int skipped && skipped >= 0 && skipped <= depots;
         (int Index, string Name)[] numbered = [.. names.Index().Where(name => HasForm(name.Item))];
         bool? hasColumn = numbered is [] ? null : scenario.Mappings.HasColumn(noun + "s", "name");
         bool fillGaps = hasColumn == true && numbered.Length < names.Length && numbered.All(IsPosition);
@@ -33,12 +33,14 @@ internal sealed class RowNumbers
     /// </summary>
     public bool AreSuspected { get; }
 
-    public bool HasForm(string name) =>
-        name.StartsWith(_noun + "-", StringComparison.Ordinal) && NumberOf(name) is not null;
+    public static bool HasForm(string noun, string name) =>
+        name.StartsWith(noun + "-", StringComparison.Ordinal) && NumberOf(noun, name) is not null;
 
-    private int? NumberOf(string name)
+    public bool HasForm(string name) => HasForm(_noun, name);
+
+    private static int? NumberOf(string noun, string name)
     {
-        string digits = name.StartsWith(_noun + "-", StringComparison.Ordinal) ? name[(_noun.Length + 1)..] : name;
+        string digits = name.StartsWith(noun + "-", StringComparison.Ordinal) ? name[(noun.Length + 1)..] : name;
         return int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out int number) ? number : null;
     }
 }

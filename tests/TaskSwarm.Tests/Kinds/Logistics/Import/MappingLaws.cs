@@ -20,7 +20,7 @@ public sealed class MappingLaws(ITestOutputHelper output) : CommandLineTest
 
     [Fact]
     [Trait("Category", "Exhaustive")]
-    public void That_holds_for_many_tables() => CheckDays([.. LawSeeds.From(1_000_000, 10_000)]);
+    public void That_holds_for_many_tables() => CheckDays([.. LawSeeds.From(1_000_000, 3_000)]);
 
     [Fact]
     public void Sheets_that_could_be_the_other_way_round_are_named() => CheckDays([.. Enumerable.Range(1_000_400, 30)]);

@@ -85,16 +85,19 @@ public sealed class NumberedOrderTests : DispatcherTest
     }
 
     [Theory]
-    [InlineData("5102,Mill,51.31,12.37,20,12:00-16:00", ExitCode.Usage)]
-    [InlineData("5102,Bakery,51.37,12.33,55,08:00-09:00", ExitCode.Done)]
-    public void A_new_order_under_the_id_of_a_served_one_is_an_assumption(string row, int exitCode)
+    [InlineData("5102", "5102,Mill,51.31,12.37,20,12:00-16:00", "5102 (Bakery) counts by its id")]
+    [InlineData("2", "2,Mill,51.31,12.37,20,12:00-16:00", "2 (Bakery) counts by its id")]
+    [InlineData("A100", "A-100,Bakery,51.36,12.34,50,08:00-09:00", "A100 (Bakery) does not count for the order")]
+    [InlineData("5102", "5102,Bakery,51.37,12.33,55,08:00-09:00", null)]
+    [InlineData("512", "00512,Bakery,51.36,12.34,50,08:00-09:00", null)]
+    public void A_served_id_is_an_assumption_if_the_cells_contradict_it(string id, string row, string? said)
     {
-        const string Others = "id,Customer,lat,lon,kg,window|5101,Florist,51.40,12.30,40,14:00-15:00|";
-        PlanMorning(Others + "5102,Bakery,51.36,12.34,50,08:00-09:00");
+        const string Others = "id,Customer,lat,lon,kg,window|1,Florist,51.40,12.30,40,14:00-15:00|";
+        PlanMorning($"{Others}{id},Bakery,51.36,12.34,50,08:00-09:00");
 
-        PlanAgain(Others + row, Strict).ShouldBe(exitCode, Said);
+        PlanAgain(Others + row, Strict).ShouldBe(said is null ? ExitCode.Done : ExitCode.Usage, Said);
 
-        Said.Contains("5102 (Bakery) counts by its id", StringComparison.Ordinal).ShouldBe(exitCode == ExitCode.Usage);
+        Said.ShouldContain(said ?? "1 are done by now");
     }
 
     [Fact]
