@@ -16,7 +16,7 @@ public sealed class FullDiskTests : IDisposable
     {
         if (_mounted)
         {
-            Mounts.Run("umount", _folder.Root);
+            Mounts.Detach(_folder.Root);
         }
 
         _folder.Dispose();

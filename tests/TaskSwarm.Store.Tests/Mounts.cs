@@ -28,6 +28,10 @@ internal static class Mounts
         }
     }
 
+    /// <summary>Removes a mount even if it is busy. A process that another test is starting holds this one's open files
+    /// until its program is loaded, also after they are closed here.</summary>
+    public static void Detach(string where) => Run("umount", "--lazy", where);
+
     /// <summary>Mounts a folder or a file read-only at another path.</summary>
     public static bool ShowReadOnly(string what, string where) =>
         Run("mount", "--bind", what, where) && Run("mount", "-o", "remount,bind,ro", where);

@@ -22,7 +22,7 @@ public sealed class ReadOnlyTests : IDisposable
     {
         if (_isShown)
         {
-            Mounts.Run("umount", _view);
+            Mounts.Detach(_view);
         }
 
         Directory.Delete(_view);
