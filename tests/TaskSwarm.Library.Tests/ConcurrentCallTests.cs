@@ -29,6 +29,12 @@ public sealed class ConcurrentCallTests
         result.Agents<Worker>().Select(worker => worker.Won).ShouldBe([2, 4, 6]);
     }
 
+    /// <summary>The first work begins after three messages, and each of eight workers has three tasks of 50 ms.
+    /// </summary>
+    [Fact]
+    public void Short_tasks_do_not_queue_for_one_worker_while_others_are_idle() =>
+        Run(Equal(8), Tasks(24, work: 0.05)).Tasks.Max(task => task.EndedAt.Seconds).ShouldBe(0.21, tolerance: 1e-6);
+
     [Fact]
     public void A_price_that_awards_do_not_raise_wins_every_task()
     {

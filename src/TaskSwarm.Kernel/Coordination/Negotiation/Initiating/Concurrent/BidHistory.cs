@@ -16,6 +16,9 @@ internal sealed class BidHistory : IBidForecast
     /// <summary>A further round must promise a gain: a stale bid is expected to rise by this factor more.</summary>
     private const double Caution = 1.05;
 
+    /// <summary>Spreads waiting tasks over equal bidders: the share of a bid that each task ahead adds.</summary>
+    private const double PerTaskAhead = 1e-9;
+
     private readonly Dictionary<int, Record> _records = [];
 
     /// <summary>The greatest rise of any agent, as a share of its own rate.</summary>
@@ -36,7 +39,8 @@ internal sealed class BidHistory : IBidForecast
         // Each task ahead takes a round trip, however little work it is.
         SimDuration wait = context.DelaysTo(bid.Bidder).RoundTrip * (ahead.Count + 1);
         double own = Math.Min(bid.Cost, known.Own * Bidders.SizeOf(task));
-        return new ExpectedBid(Math.Max(risen, own + (wait.Seconds * PerSecondOf(known, task))), Holds: false);
+        double cost = Math.Max(risen, own + (wait.Seconds * PerSecondOf(known, task)));
+        return new ExpectedBid(cost + (Math.Abs(cost) * PerTaskAhead * ahead.Count), Holds: false);
     }
 
     /// <remarks>An agent that has never bid may be far better, so one task at a time waits for it.</remarks>

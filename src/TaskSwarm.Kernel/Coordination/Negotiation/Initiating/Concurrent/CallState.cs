@@ -34,6 +34,10 @@ internal sealed class CallState(SimTime since)
     /// <summary>Before this time, a further round could overtake an award.</summary>
     public SimTime NotBefore { get; set; }
 
+    /// <summary>From this time, a task that waits behind others for its favourite chooses again, since the bids that
+    /// have arrived meanwhile may have corrected the forecast.</summary>
+    public SimTime ReviewAt { get; set; } = SimTime.Never;
+
     /// <summary>Whether the present round has ended, so that further answers are late.</summary>
     public bool IsClosed { get; set; }
 

@@ -24,7 +24,7 @@ internal sealed class ConcurrentCalls(
     {
         while (window.HasChanged)
         {
-            var earlier = new EarlierCalls();
+            var earlier = new EarlierCalls(ordersRenewals: IsLearnt(context));
             foreach (OpenTask open in window.Pending())
             {
                 if (IsReady(context, open, earlier) && Decide(context, open, earlier) is Outcome decided)
@@ -64,13 +64,15 @@ internal sealed class ConcurrentCalls(
         }
 
         return call.IsClosed
-            ? earlier.WaitingFor(call.Favourite).Count == 0
+            ? earlier.WaitingFor(call.Favourite).Count == 0 || call.ReviewAt <= context.Now
             : open.Awaited.Count == call.Slow.Count && call.WaitsFor == AgentId.None;
     }
 
     /// <summary>A host's model does not know what a function outside the run bids.</summary>
     private IBidForecast ForecastFor(AgentContext context) =>
         host is IBidForecast model && !context.HasOutsideBids ? model : window.History;
+
+    private bool IsLearnt(AgentContext context) => ForecastFor(context) == window.History;
 
     private Outcome? Decide(AgentContext context, OpenTask open, EarlierCalls earlier)
     {
@@ -118,7 +120,7 @@ internal sealed class ConcurrentCalls(
     private AgentId[] RivalsOf(AgentContext context, AgentId favourite, BidRanking ranking)
     {
         SimDuration roundTrip = context.DelaysTo(favourite).RoundTrip;
-        return ForecastFor(context) == window.History
+        return IsLearnt(context)
             ? [.. ranking.Stale.Where(agent => context.DelaysTo(agent).RoundTrip <= roundTrip)]
             : [favourite];
     }
@@ -132,6 +134,8 @@ internal sealed class ConcurrentCalls(
         call.Favourite = favourite;
         if (earlier.WaitingFor(favourite).Count > 0)
         {
+            var latency = new SimDuration(call.RoundTrip.Micros / 2);
+            call.ReviewAt = IsLearnt(context) ? context.Now + latency : SimTime.Never;
             return null;
         }
 
@@ -162,7 +166,7 @@ internal sealed class ConcurrentCalls(
 
         // Only the rule of the lowest cost tells which bids cannot win.
         bool needsAll = rule is not LowestCost || context.HasOutsideAwards || open.Task.IsTeamwork
-            || (forecast == window.History && window.CanWaitFreely(open.Task, ranking.Bids.MinBy(bid => bid.Cost)));
+            || (IsLearnt(context) && window.CanWaitFreely(open.Task, ranking.Bids.MinBy(bid => bid.Cost)));
         double patience = Negligible * forecast.SecondsOf(open.Task, ranking.Lowest);
         call.WaitsFor = awaited.Where(bid => needsAll || bid.Wait.Seconds <= patience)
             .OrderByDescending(static bid => bid.Wait).Select(static bid => bid.Bidder).FirstOrDefault(AgentId.None);

@@ -6,7 +6,9 @@ namespace TaskSwarm.Kernel.Negotiation;
 
 /// <summary>The undecided calls that come before another, while the pending calls are gone through in their order.
 /// </summary>
-internal sealed class EarlierCalls
+/// <param name="ordersRenewals">Whether renewals that were sent together are decided in order, like first rounds. That
+/// matters if they ask several bidders, for which they then compete.</param>
+internal sealed class EarlierCalls(bool ordersRenewals)
 {
     private readonly Dictionary<AgentId, List<TaskSpec>> _waiting = [];
 
@@ -21,7 +23,9 @@ internal sealed class EarlierCalls
         {
             _waiting.GetOrAdd(call.Favourite, static _ => []).Add(open.Task);
         }
-        else if (!call.IsClosed && open.Awaited.Count > call.Slow.Count && !AreDueBefore(call))
+
+        bool keepsItsTurn = call.Favourite == AgentId.None || (ordersRenewals && call.Renewing.Count > 0);
+        if (keepsItsTurn && !call.IsClosed && open.Awaited.Count > call.Slow.Count && !AreDueBefore(call))
         {
             _unanswered = (call.Stamp.At, call.RoundTrip);
         }
