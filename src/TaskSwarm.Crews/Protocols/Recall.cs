@@ -52,7 +52,6 @@ internal sealed class Recall(CrewState crew, ContractNetInitiator contractNet)
                 AskBack(context, Movable);
             }
 
-            OfferPostponed(context);
             _dueAt = SimTime.Never;
             _speedChanges = crew.SpeedChanges;
         }
@@ -100,19 +99,6 @@ internal sealed class Recall(CrewState crew, ContractNetInitiator contractNet)
         int share = 1 + (latest.Length / crew.Agents);
         return latest.Take(takers * share)
             .Union(latest.Where(task => HasSpeedChanged && crew.SpeedFactorOf(crew[task].Team[0]) < 1));
-    }
-
-    /// <summary>A task that found no agent would otherwise wait out its back-off beside one that is back.</summary>
-    private void OfferPostponed(AgentContext context)
-    {
-        int[] idle = [.. crew.Up.Where(crew.IsIdle)];
-        foreach (int task in crew.In(TaskPhase.Open).ToArray())
-        {
-            if (contractNet.IsPutOff(new TaskId(task)) && idle.Any(agent => crew.Tasks.CanDo(agent, task)))
-            {
-                contractNet.OfferAgain(context, new TaskId(task));
-            }
-        }
     }
 
     /// <summary>From the end of each queue, or a worker would set out for each next task in turn.</summary>

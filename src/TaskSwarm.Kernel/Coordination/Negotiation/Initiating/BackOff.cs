@@ -51,14 +51,18 @@ internal sealed class BackOff(ContractNetOptions options, IInitiatorHost host, T
     public void OnDone(AgentContext context, TaskId task) => RetryAtOnce(context, _refused.OnDone(task, context.Now));
 
     /// <inheritdoc cref="ContractNetInitiator.HurryKeptTasks"/>
-    public void Hurry(AgentContext context, Func<TaskSpec, bool>? mayBeDone = null)
+    public void Hurry(AgentContext context, Func<TaskSpec, bool>? mayBeDone) =>
+        RetrySoon(context, open => IsKept(open) && mayBeDone?.Invoke(open.Task) != false);
+
+    /// <summary>Shortens the pauses when an agent is back, unless that could use up a task's announcements.</summary>
+    public void OnAgentBack(AgentContext context) =>
+        RetrySoon(context, open => options.KeepsPossibleTasks || IsKept(open));
+
+    private void RetrySoon(AgentContext context, Func<OpenTask, bool> applies)
     {
-        foreach (OpenTask open in tasks.Open)
+        foreach (OpenTask open in tasks.Open.Where(open => open.IsPutOff && applies(open)))
         {
-            if (open.IsPutOff && IsKept(open) && mayBeDone?.Invoke(open.Task) != false)
-            {
-                RetryAfter(context, open, options.RetryAfter);
-            }
+            RetryAfter(context, open, options.RetryAfter);
         }
     }
 

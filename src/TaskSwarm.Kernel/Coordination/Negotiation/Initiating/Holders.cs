@@ -245,7 +245,7 @@ internal sealed class Holders(
             yield return outcome;
         }
 
-        backOff.Hurry(context);
+        backOff.OnAgentBack(context);
     }
 
     private IEnumerable<Outcome> LoseSilent(AgentContext context, AgentId failed) =>

@@ -243,7 +243,7 @@ internal sealed class Rounds(
     {
         peers.Hear(bidder, context.Now);
         yield return new Outcome.Back(bidder);
-        backOff.Hurry(context);
+        backOff.OnAgentBack(context);
         if (open.Awaited.Count == 0)
         {
             foreach (Outcome outcome in Decide(context, open))
