@@ -92,7 +92,18 @@ public sealed class PairTable
         return new PairTable(values, tasks, 1);
     }
 
-    /// <summary>A view with other indices: each array has the present index for each new one.</summary>
-    internal PairTable InOrder(int[] agents, int[] tasks) =>
-        new([], 0, 0, (agent, task) => this[agents[agent], tasks[task]]);
+    /// <summary>The table with other indices: each array has the present index for each new one.</summary>
+    internal PairTable InOrder(int[] agents, int[] tasks)
+    {
+        if (_compute is not null)
+        {
+            return new PairTable([], 0, 0, (agent, task) => this[agents[agent], tasks[task]]);
+        }
+
+        // Schedulers go through all agents for a task, so those values lie side by side.
+        int[] rows = _taskStride == 0 ? [.. tasks.Take(1)] : tasks;
+        int[] columns = _agentStride == 0 ? [.. agents.Take(1)] : agents;
+        double[] values = Of(rows.Length, columns.Length, (task, agent) => this[columns[agent], rows[task]])._values;
+        return new PairTable(values, Math.Sign(_agentStride), Math.Sign(_taskStride) * columns.Length);
+    }
 }
