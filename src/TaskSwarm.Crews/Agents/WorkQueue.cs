@@ -173,18 +173,23 @@ internal sealed class WorkQueue(CrewMember member)
                 continue;
             }
 
-            double micros = member.MicrosOf(job) * (1 - job.RestoredShare) / speedFactor;
-            SimTime expected = member.Tasks.EndOf(job.Task, job.Start, (long)micros);
             if (!job.Committed)
             {
                 begun.AddDone(1, member.NeedOf(job), SimDuration.Zero);
             }
 
-            SimTime end = job.Committed || job.IsTeamwork ? job.End : expected;
-            begun.Occupy(job.Task, member.Tasks.BusyUntil(member.Index, job.Start, end, now));
+            begun.Occupy(job.Task, ExpectedEndOf(job, now, speedFactor));
         }
 
         return new QueueForecast(begun, waiting);
+    }
+
+    /// <summary>When the worker expects a running job to end. It does not know whether the job straggles.</summary>
+    public SimTime ExpectedEndOf(Job job, SimTime now, double speedFactor)
+    {
+        double micros = member.MicrosOf(job) * (1 - job.RestoredShare) / speedFactor;
+        SimTime end = job.Committed || job.IsTeamwork ? job.End : member.Tasks.EndOf(job.Task, job.Start, (long)micros);
+        return member.Tasks.BusyUntil(member.Index, job.Start, end, now);
     }
 
     private void Sort() => _jobs.Sort(static (a, b) =>
