@@ -12,6 +12,9 @@ namespace TaskSwarm.Crews;
 [Immutable]
 internal sealed class CrewObjective
 {
+    /// <summary>A term with less than this share of the greatest weight only breaks ties.</summary>
+    public const double LeastShare = 1e-5;
+
     /// <summary>The weight of a tie-break beside the objective's own.</summary>
     private const double Slight = 1e-4;
 
@@ -100,8 +103,8 @@ internal sealed class CrewObjective
             ("distance", o.Distance),
         ];
         terms = [.. terms.Skip(hasDue || terms.Count(term => term.Weight > 0) == 1 ? 0 : 1)];
-        double greatest = terms.Max(term => term.Weight);
-        return string.Join(" + ", terms.Where(term => term.Weight > greatest * 1e-5).OrderByDescending(t => t.Weight)
+        double least = LeastShare * terms.Max(term => term.Weight);
+        return string.Join(" + ", terms.Where(term => term.Weight > least).OrderByDescending(t => t.Weight)
             .Select(term => term.Weight == 1 ? term.Name : Invariant($"{term.Weight} x {term.Name}")));
     }
 

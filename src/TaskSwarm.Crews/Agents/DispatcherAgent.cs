@@ -227,7 +227,11 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
         progress.Start = SimTime.Never;
         progress.End = SimTime.Never;
         progress.Repeat += reason.Code == ReasonCode.Overrun ? 1 : 0;
-        _checkpoints.OnInterrupted(context, task, reason);
+        if (lastHolder != AgentId.None)
+        {
+            _checkpoints.OnInterrupted(context, task, reason);
+        }
+
         if (reason.IsFinal)
         {
             Enqueue(new Decision.Abandon(spec.Id, reason));

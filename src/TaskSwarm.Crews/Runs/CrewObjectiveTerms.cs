@@ -8,9 +8,6 @@ namespace TaskSwarm.Crews.Runs;
 /// <summary>The <see cref="AllocationObjective"/> of a crew, in the metrics of its runs.</summary>
 internal static class CrewObjectiveTerms
 {
-    /// <summary>A term with less than this share of the greatest weight only breaks ties.</summary>
-    private const double LeastShare = 1e-5;
-
     private const double MetresPerKilometre = 1000;
 
     /// <summary>The terms that count, the heaviest first.</summary>
@@ -35,7 +32,7 @@ internal static class CrewObjectiveTerms
             (new("crew.worth") { IsMaximised = true }, weights.Worth, 1),
             (new("distance.km"), weights.Distance, MetresPerKilometre),
         ];
-        double least = LeastShare * terms.Max(static term => term.Weight);
+        double least = CrewObjective.LeastShare * terms.Max(static term => term.Weight);
         return
         [
             .. terms.Where(term => term.Weight > least).OrderByDescending(static term => term.Weight)

@@ -13,10 +13,7 @@ internal sealed class CrewStormReferee(CrewTasks tasks) : StormReferee
     public override IReadOnlyList<ObjectiveTerm> Objective => CrewObjectiveTerms.Of(tasks);
 
     /// <summary>Of the kinds with crews, only <c>assignment</c> has deadlines.</summary>
-    public override IReadOnlyList<string> SettingsWithoutDeadlines =>
-        tasks.Plan.Whole.Tasks.Any(static task => SimTime.Min(task.Deadline, task.LatestStart) < SimTime.Never)
-            ? ["ignoreDeadlines=true"]
-            : [];
+    public override IReadOnlyList<string> SettingsWithoutDeadlines => tasks.HasWindows ? ["ignoreDeadlines=true"] : [];
 
     public override string? WhyImpossible(RunResult run, TaskId task, IReadOnlySet<AgentId> core)
     {

@@ -37,11 +37,12 @@ internal sealed class WorkflowLog(CrewLog crew, WorkflowPlans plans, IReadOnlyLi
     {
         _crew.Report(metrics);
         _splits.Report(metrics, _tasks);
-        ReportLost(metrics, "in.crashes", AttemptState.Crashed);
-        ReportLost(metrics, "taken.back", AttemptState.Stopped);
+        WorkSpan[] lost = [.. _crew.OtherSpans().Where(static span => span.IsLost)];
+        ReportLost(metrics, lost, "in.crashes", AttemptState.Crashed);
+        ReportLost(metrics, lost, "taken.back", AttemptState.Stopped);
         if (_tasks.Any(task => task.Declared.Failure is not null))
         {
-            ReportLost(metrics, "in.failures", AttemptState.Failed);
+            ReportLost(metrics, lost, "in.failures", AttemptState.Failed);
         }
 
         JobMetrics.Report(metrics, _jobs, _crew);
@@ -68,9 +69,9 @@ internal sealed class WorkflowLog(CrewLog crew, WorkflowPlans plans, IReadOnlyLi
         let place = _crew.PlaceOf(span.Attempt.Task)
         select new UnitWork(place.Task, place.Part, span.Attempt.Team[0], span.From, span.Until, span.IsLost);
 
-    private void ReportLost(MetricSet metrics, string cause, AttemptState state)
+    private void ReportLost(MetricSet metrics, WorkSpan[] spans, string cause, AttemptState state)
     {
-        IEnumerable<WorkSpan> lost = _crew.OtherSpans().Where(span => span.IsLost && span.Attempt.State == state);
+        IEnumerable<WorkSpan> lost = spans.Where(span => span.Attempt.State == state);
         metrics.Set($"lost.{cause}", _crew.History.All.Count(attempt => attempt.State == state));
         metrics.Set($"lost.{cause}.seconds", lost.Sum(span => (span.Until - span.From).Micros) / 1e6);
     }
