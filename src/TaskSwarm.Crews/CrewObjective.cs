@@ -71,9 +71,11 @@ internal sealed class CrewObjective
         Tidiness = plan.HasArrivals
             ? (0.3 * _weights.Response) + (0.25 * makespan) + (0.01 * tardiness)
             : 10 * Slight * makespan;
-        _eagerness = plan.HasArrivals && MeanSeconds > 0
-            ? ((0.2 * _weights.Response) + (0.03 * tardiness)) / MeanSeconds
-            : 0;
+        double forArrivals = plan.HasArrivals ? (0.2 * _weights.Response) + (0.03 * tardiness) : 0;
+
+        // Any task may straggle and then end last, so none should wait beside an idle agent.
+        double forStragglers = plan.Stragglers is null ? 0 : 100 * Slight * makespan;
+        _eagerness = MeanSeconds > 0 ? (forArrivals + forStragglers) / MeanSeconds : 0;
     }
 
     /// <summary>What a second of delay of any task costs, roughly; 0 if times do not matter.</summary>

@@ -427,6 +427,7 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
         _updates.SendSource(context, task);
         _splitter.Learn(context, task);
         _protocol.OnDone(task);
+        Note(_stragglers.OnDone(task));
         foreach (int whole in successors
             .Where(s => Tasks.DivisibleOf(s) is not null && Tasks.KnownFrom(s) <= context.Now))
         {

@@ -60,6 +60,19 @@ internal sealed class StragglerWatch(CrewState crew, ContractNetInitiator contra
         return AllocationChange.None;
     }
 
+    /// <summary>Stragglers make forecasts unreliable, so the queues are planned again when a worker has run out of work
+    /// while it could do a task of another.</summary>
+    public AllocationChange OnDone(int task)
+    {
+        bool CouldHelp(int worker) =>
+            crew.IsIdle(worker) && crew.In(TaskPhase.Held).Any(held => IsReady(held) && crew.Tasks.CanDo(worker, held));
+        return crew.Plan is { ImprovesQueues: true, Stragglers: not null } && crew[task].Team.Any(CouldHelp)
+            ? AllocationChange.Outdated
+            : AllocationChange.None;
+    }
+
+    private bool IsReady(int task) => crew.InputsOf(task).All(input => crew[input.Task].Phase == TaskPhase.Done);
+
     private static void Schedule(AgentContext context, SimTime at, DispatcherAgent.LateTag tag) =>
         context.Schedule(new SimDuration(Math.Max(1, (at - context.Now).Micros)), tag);
 }
