@@ -173,6 +173,7 @@ public sealed class ConcurrentCallTests
         Run([1], Tasks(99, work: 0.001)).Summary
             .ShouldContain("Tasks waited longer for their allocation than for an agent: 2 s against 20 ms on average.");
         Run([1], Tasks(99, work: 10)).Summary.ShouldNotContain("allocation");
+        Run([1], Tasks(99, work: 0.05)).Summary.ShouldNotContain("allocation");
     }
 
     /// <summary>Five workers can do all tasks of 10 s only if the second half, which is due first, goes first.

@@ -23,6 +23,9 @@ internal sealed class CrewContractNet(CrewState crew, ContractNetInitiator contr
     /// <summary>The share of the time until the opening that calls may take; the rest is for the re-auction.</summary>
     private const double PlanningShare = 0.8;
 
+    /// <summary>Bounds the calls for tasks that take next to no time.</summary>
+    private const double MaxTasksPerSlot = 8;
+
     private readonly Reauction _reauction = new(crew);
     private readonly Recall _recall = new(crew, contractNet);
 
@@ -32,6 +35,11 @@ internal sealed class CrewContractNet(CrewState crew, ContractNetInitiator contr
     private CallOrder? _order;
     private bool _mayGain;
     private int _lastCalled;
+
+    /// <summary>How many tasks the crew can take in a round trip: one for each slot, or more if they are shorter.
+    /// </summary>
+    private int TasksPerRoundTrip =>
+        (int)(_slots * Math.Clamp(2 * Plan.Latency.Seconds / Crew.Tasks.Objective.MeanSeconds, 1, MaxTasksPerSlot));
 
     public override IReadOnlyList<Decision> OnChange(AgentContext context, AllocationChange changes)
     {
@@ -104,7 +112,7 @@ internal sealed class CrewContractNet(CrewState crew, ContractNetInitiator contr
     /// </summary>
     private bool MayCallBesideOthers(AgentContext context, int task) =>
         !Crew.Tasks[task].IsCoalition && !Crew.Tasks[_lastCalled].IsCoalition && !context.HasOutsideAwards
-        && ContractNet.HasRoomForCall(_slots) && WouldFallBehind(context.Now);
+        && ContractNet.HasRoomForCall(TasksPerRoundTrip) && WouldFallBehind(context.Now);
 
     /// <summary>Whether an open task would be delayed if no more calls went at once than now. Fewer are
     /// otherwise better: they keep their order, and fewer bids become stale.</summary>

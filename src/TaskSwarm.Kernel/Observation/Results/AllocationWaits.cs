@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
@@ -9,7 +10,7 @@ using static System.FormattableString;
 namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>
-/// Says when tasks have waited mostly for their allocation, and not for an agent: more agents would then not help. It
+/// Says when tasks have waited mostly for their allocation, and not for an agent, while agents had time for them. It
 /// counts the tasks that were done under their first award, from when they could have begun.
 /// </summary>
 /// <param name="remedy">A sentence on what would shorten the allocation.</param>
@@ -19,6 +20,9 @@ internal abstract class AllocationWaits(string remedy, string timeout) : IRunRea
     /// <summary>The least share of the tasks' time that is worth a word.</summary>
     private const double Notable = 0.1;
 
+    /// <summary>The share of the tasks that may follow idle time although the agents are the limit.</summary>
+    private const double LeastIdling = 0.05;
+
     [Transient]
     private readonly string _remedy = remedy;
 
@@ -26,7 +30,11 @@ internal abstract class AllocationWaits(string remedy, string timeout) : IRunRea
     private readonly string _timeout = timeout;
 
     private readonly Dictionary<TaskId, Times> _open = [];
+    private readonly Dictionary<AgentId, SimTime> _lastEnds = [];
     private long _count;
+
+    /// <summary>The tasks whose agent was idle before them. Few are if the agents are the limit.</summary>
+    private long _afterIdling;
     private long _rounds;
 
     /// <summary>The answers that have never arrived.</summary>
@@ -37,13 +45,16 @@ internal abstract class AllocationWaits(string remedy, string timeout) : IRunRea
     private double _untilStart;
     private double _untilEnd;
 
-    public IReadOnlyList<string> Advice => 2 * _untilAward > _untilStart && _untilAward >= Notable * _untilEnd
+    public IReadOnlyList<string> Advice => IsAllocationTheLimit
         ?
         [
             Invariant($"Tasks waited longer for their allocation than for an agent: {MeanOf(_untilAward)} against ")
                 + Invariant($"{MeanOf(_untilStart - _untilAward)} on average. {Remedy}"),
         ]
         : [];
+
+    private bool IsAllocationTheLimit =>
+        2 * _untilAward > _untilStart && _untilAward >= Notable * _untilEnd && _afterIdling > LeastIdling * _count;
 
     /// <summary>A timeout is many round trips long, so a few of them are the main cause.</summary>
     private string Remedy => _missing > Notable * _rounds
@@ -104,6 +115,8 @@ internal abstract class AllocationWaits(string remedy, string timeout) : IRunRea
         var ready = SimTime.Max(times.Released, InputsDoneAt(completed.Task));
         double SecondsUntil(SimTime at) => Math.Max(0, (at - ready).Seconds);
         _count++;
+        _afterIdling += _lastEnds.GetValueOrDefault(completed.By) == times.Started ? 0 : 1;
+        _lastEnds[completed.By] = completed.CompletedAt;
         _untilAward += SecondsUntil(SimTime.Min(times.Awarded, times.Started));
         _untilStart += SecondsUntil(times.Started);
         _untilEnd += SecondsUntil(completed.CompletedAt);

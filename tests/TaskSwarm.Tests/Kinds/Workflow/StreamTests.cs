@@ -23,6 +23,27 @@ public sealed class StreamTests
         run.Ledger.Tasks.Max(task => (task.StartedAt - task.AnnouncedAt).Seconds).ShouldBeLessThan(1);
     }
 
+    /// <summary>A unit that has done its last task would be idle. A straggler is noticed after 2.5 s, a quarter
+    /// beyond its planned time.</summary>
+    [Fact]
+    public void With_stragglers_no_task_begins_long_after_a_unit_has_run_out_of_work() => LawCases.ForSeeds(24, seed =>
+    {
+        RunResult run = Run(
+            $"units: [{{ name: node, count: {3 + (seed % 6)} }}]\n"
+                + $"stragglers: {{ share: {4 + (seed % 13)}%, factor: [5, 20] }}",
+            "contract-net", Enumerable.Repeat((At: 0.0, Work: 2.0), 40 + (seed % 31)));
+
+        double firstIdle = run.Ledger.Tasks.GroupBy(task => task.Holder).Min(own => own.Max(t => t.EndedAt.Seconds));
+        run.Ledger.Tasks.Max(task => task.StartedAt.Seconds).ShouldBeLessThan(firstIdle + 2.5);
+    });
+
+    /// <summary>Each of eight units has 50 tasks of 0.5 ms, which end after 12.75 ms on average, and three messages.
+    /// </summary>
+    [Fact]
+    public void Tasks_that_are_shorter_than_a_round_trip_keep_all_units_busy() =>
+        Run("units: [{ name: node, count: 8 }]", "contract-net", Enumerable.Repeat((At: 5.0, Work: 0.0005), 400))
+            .Metrics.Values["tasks.response.seconds.mean"].ShouldBe(0.01575, tolerance: 0.001);
+
     /// <summary>A unit is free for each task, which then needs its award and its work: 2 ms on average.</summary>
     [Fact]
     public void A_central_plan_does_not_keep_short_tasks_in_transit() => Run(

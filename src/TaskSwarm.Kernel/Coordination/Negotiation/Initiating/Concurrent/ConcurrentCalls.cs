@@ -1,5 +1,6 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Negotiation;
@@ -55,7 +56,7 @@ internal sealed class ConcurrentCalls(
         return [];
     }
 
-    private static bool IsReady(AgentContext context, OpenTask open, EarlierCalls earlier)
+    private bool IsReady(AgentContext context, OpenTask open, EarlierCalls earlier)
     {
         CallState call = open.Call!;
         if (!open.Calling || call.NotBefore > context.Now || earlier.AreDueBefore(call))
@@ -64,8 +65,27 @@ internal sealed class ConcurrentCalls(
         }
 
         return call.IsClosed
-            ? earlier.WaitingFor(call.Favourite).Count == 0 || call.ReviewAt <= context.Now
+            ? IsNextFor(context, call.Favourite, earlier) || call.ReviewAt <= context.Now
             : open.Awaited.Count == call.Slow.Count && call.WaitsFor == AgentId.None;
+    }
+
+    /// <summary>Whether a bid that an agent renewed now would outlast the awards of the tasks that wait for it. By a
+    /// host's model it does if they take no longer than a round trip.</summary>
+    private bool IsNextFor(AgentContext context, AgentId agent, EarlierCalls earlier)
+    {
+        IReadOnlyList<TaskSpec> ahead = earlier.WaitingFor(agent);
+        if (ahead.Count == 0 || IsLearnt(context))
+        {
+            return ahead.Count == 0;
+        }
+
+        double left = context.DelaysTo(agent).RoundTrip.Seconds;
+        for (int i = 0; i < ahead.Count && left >= 0; i++)
+        {
+            left -= ForecastFor(context).SecondsOf(ahead[i], lowest: 0);
+        }
+
+        return left >= 0;
     }
 
     /// <summary>A host's model does not know what a function outside the run bids.</summary>
@@ -125,14 +145,14 @@ internal sealed class ConcurrentCalls(
             : [favourite];
     }
 
-    /// <summary>Asks for new bids, once earlier tasks no longer wait for the favourite, and the call cannot overtake
+    /// <summary>Asks for new bids, once the task is next for the favourite, and the call cannot overtake
     /// its last award.</summary>
     private Outcome? Renew(
         AgentContext context, OpenTask open, AgentId favourite, AgentId[] asked, EarlierCalls earlier)
     {
         CallState call = open.Call!;
         call.Favourite = favourite;
-        if (earlier.WaitingFor(favourite).Count > 0)
+        if (!IsNextFor(context, favourite, earlier))
         {
             var latency = new SimDuration(call.RoundTrip.Micros / 2);
             call.ReviewAt = IsLearnt(context) ? context.Now + latency : SimTime.Never;
