@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Allocation;
 
 namespace TaskSwarm.Crews.Protocols;
@@ -18,6 +19,9 @@ internal sealed class CallOrder
     /// </summary>
     private readonly int[]? _positions;
 
+    /// <summary>The candidates by the agents that can do them; null until that is first needed.</summary>
+    private Dictionary<(ulong Skills, string? Pool), SortedSet<int>>? _byPool;
+
     public CallOrder(CrewState crew)
     {
         _crew = crew;
@@ -36,17 +40,31 @@ internal sealed class CallOrder
     /// <summary>The task to call for next; null if there is none.</summary>
     /// <param name="waitsForCall">False for a task that is being called for or put off; it moves before it waits again.
     /// </param>
-    public int? First(Predicate<int> waitsForCall)
+    public int? First(Predicate<int> waitsForCall) => FirstOf(_candidates, waitsForCall);
+
+    /// <summary>The same for each group of tasks that the same agents can do, in this order.</summary>
+    public IEnumerable<int> FirstOfEachPool(Predicate<int> waitsForCall)
     {
-        while (_candidates.Count > 0)
+        _byPool ??= _candidates.GroupBy(PoolOf)
+            .ToDictionary(static pool => pool.Key, pool => new SortedSet<int>(pool, _candidates.Comparer));
+        return _byPool.Values.Select(pool => FirstOf(pool, waitsForCall)).OfType<int>().Order(_candidates.Comparer);
+    }
+
+    private (ulong, string?) PoolOf(int task) =>
+        (_crew.Tasks[task].Skills, _crew.Tasks.Abilities.PoolOf(_crew.Tasks.WholeOf(task)));
+
+    private int? FirstOf(SortedSet<int> candidates, Predicate<int> waitsForCall)
+    {
+        while (candidates.Count > 0)
         {
-            int task = _candidates.Min;
+            int task = candidates.Min;
             if (_crew[task].Phase == TaskPhase.Open && waitsForCall(task) && IsDue(task))
             {
                 return task;
             }
 
             _candidates.Remove(task);
+            _byPool?[PoolOf(task)].Remove(task);
         }
 
         return null;
@@ -55,9 +73,15 @@ internal sealed class CallOrder
     private bool IsDue(int task) => _crew.HasPlacedInputs(task)
         && !(_crew.Tasks.AreCalledLate && _crew.InputsOf(task).Any(input => _crew[input.Task].Phase == TaskPhase.Held));
 
-    private void OnMoved(int task) => _candidates.UnionWith(_crew[task].Phase == TaskPhase.Open
-        ? [task]
-        : _crew.SuccessorsOf(task).Where(successor => _crew[successor].Phase == TaskPhase.Open));
+    private void OnMoved(int task)
+    {
+        IEnumerable<int> concerned = _crew[task].Phase == TaskPhase.Open ? [task] : _crew.SuccessorsOf(task);
+        foreach (int open in concerned.Where(one => _crew[one].Phase == TaskPhase.Open))
+        {
+            _candidates.Add(open);
+            _byPool?.GetOrAdd(PoolOf(open), _ => new SortedSet<int>(_candidates.Comparer)).Add(open);
+        }
+    }
 
     private int Compare(int task, int other) => KeyOf(task).CompareTo(KeyOf(other));
 

@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
@@ -35,6 +36,8 @@ internal sealed class CrewContractNet(CrewState crew, ContractNetInitiator contr
     private CallOrder? _order;
     private bool _mayGain;
     private int _lastCalled;
+
+    private CallOrder Order => _order ??= new CallOrder(Crew);
 
     /// <summary>How many tasks the crew can take in a round trip: one for each slot, or more if they are shorter.
     /// </summary>
@@ -88,9 +91,9 @@ internal sealed class CrewContractNet(CrewState crew, ContractNetInitiator contr
             return [];
         }
 
-        if ((_order ??= new CallOrder(Crew)).First(task => ContractNet.IsWaiting(new TaskId(task))) is int next)
+        if (Order.First(IsWaiting) is int first)
         {
-            if (ContractNet.IsCalling && !MayCallBesideOthers(context, next))
+            if ((ContractNet.IsCalling ? NextBesideOthers(context, first) : first) is not int next)
             {
                 return [];
             }
@@ -108,18 +111,45 @@ internal sealed class CrewContractNet(CrewState crew, ContractNetInitiator contr
         return [];
     }
 
-    /// <summary>A team needs valid bids of several agents at once, and a rule outside the run is told real bids only.
-    /// </summary>
-    private bool MayCallBesideOthers(AgentContext context, int task) =>
-        !Crew.Tasks[task].IsCoalition && !Crew.Tasks[_lastCalled].IsCoalition && !context.HasOutsideAwards
-        && ContractNet.HasRoomForCall(TasksPerRoundTrip) && WouldFallBehind(context.Now);
+    private bool IsWaiting(int task) => ContractNet.IsWaiting(new TaskId(task));
+
+    /// <summary>The task to call for while other calls are pending; null if all wait.</summary>
+    private int? NextBesideOthers(AgentContext context, int first)
+    {
+        // A team needs valid bids of several agents at once, and a rule outside the run is told real bids only.
+        if (Crew.Tasks[first].IsCoalition || Crew.Tasks[_lastCalled].IsCoalition || context.HasOutsideAwards)
+        {
+            return null;
+        }
+
+        int? next = ContractNet.HasRoomForCall(TasksPerRoundTrip) ? first : FirstForUnaskedAgent();
+        return next is not null && WouldFallBehind(context.Now) ? next : null;
+    }
+
+    /// <summary>A task for an agent that can do fewer of the pending calls than it has slots. A burst for one pool of
+    /// agents would otherwise keep all other pools idle.</summary>
+    private int? FirstForUnaskedAgent()
+    {
+        if (!ContractNet.HasRoomForCall(int.MaxValue))
+        {
+            return null;
+        }
+
+        Dictionary<int, bool> known = [];
+        bool IsAsked(int agent) => known.GetOrAdd(agent, _ => ContractNet.CalledTasks
+            .Where(task => Crew.Tasks.CanDo(agent, task.Number)).Skip(Plan.Whole.Agents[agent].Slots - 1).Any());
+        int[] heads = [.. Order.FirstOfEachPool(IsWaiting).Where(task => !Crew.Tasks[task].IsCoalition)];
+        int at = Array.FindIndex(
+            heads, task => !Crew.Tasks.Abilities.ExamplesFor(Crew.Tasks.WholeOf(task)).All(IsAsked));
+        return at < 0 ? null : heads[at];
+    }
 
     /// <summary>Whether an open task would be delayed if no more calls went at once than now. Fewer are
     /// otherwise better: they keep their order, and fewer bids become stale.</summary>
     private bool WouldFallBehind(SimTime now)
     {
         IReadOnlyCollection<int> open = Crew.In(TaskPhase.Open);
-        double each = Math.Max(Plan.Latency.Seconds * 2, ContractNet.LastCallTime.Seconds);
+        double each = Math.Max(Plan.Latency.Seconds * 2, ContractNet.CallTimeAt(now).Seconds);
         double needed = each * open.Count / ContractNet.CallCount;
         double delay = needed - (PlanningShare * Math.Max(0, (Plan.Opening - now).Seconds));
         return delay > 0 && open.Any(task => delay > ConcurrentCalls.Negligible * Crew.MeanSecondsOf(task));

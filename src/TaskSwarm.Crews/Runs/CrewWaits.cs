@@ -33,7 +33,8 @@ internal sealed class CrewWaits(CrewTasks tasks, LinkSpec link)
 
         if (!IsNarrow(link, plan.Whole.Agents.Count))
         {
-            return $"Bids take a round trip each: try {earlier}a lower network.latency, {WithoutBids}";
+            string latency = plan.Latencies is null ? "network.latency" : "latency in network.links or network.latency";
+            return $"Bids take a round trip each: try {earlier}a lower {latency}, {WithoutBids}";
         }
 
         string fewer = plan.Strategy.Family == StrategyFamily.ContractNet

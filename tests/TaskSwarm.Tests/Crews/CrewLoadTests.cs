@@ -172,11 +172,34 @@ public sealed class CrewLoadTests
 
     [Theory]
     [InlineData("{ latency: 10ms }", "network.latency")]
+    [InlineData("{ latency: 1ms, links: [{ from: '*', to: 'u*', latency: 50ms }] }", "network.links")]
     [InlineData("{ bandwidth: 250kbit/s }", "network.bandwidth")]
     [InlineData("{ loss: 5% }", "allocation.replyWithin")]
     public void The_summary_names_what_delays_the_allocation(string network, string setting) =>
         AdviceOf(Stream("{ name: u, count: 8 }", work: 0.01, every: 0.1, $"network: {network}"))
             .ShouldHaveSingleItem().ShouldContain(setting);
+
+    /// <summary>It begins after three messages of 10 ms.</summary>
+    [Fact]
+    public void A_burst_for_one_pool_does_not_delay_a_task_for_another()
+    {
+        IEnumerable<string> burst = Enumerable.Range(0, 60)
+            .Select(t => $"{{ name: a{t}, work: 1, known: 1s, skills: [a], priority: 2 }}");
+
+        RunResult run = Run(
+            "units: [{ name: a, skills: [a] }, { name: b, skills: [b] }]",
+            $"tasks: [{string.Join(", ", burst)}, {{ name: other, work: 1, known: 1s, skills: [b] }}]");
+
+        run.Ledger.Tasks.Where(task => task.Name == "other").Select(task => (task.StartedAt - task.AnnouncedAt).Seconds)
+            .ShouldBe([0.03]);
+    }
+
+    /// <summary>In the cloud, a task takes its 0.2 s and three messages of 0.1 s.</summary>
+    [Fact]
+    public void A_call_that_waits_for_a_distant_unit_does_not_hold_up_the_next() => Stream(
+        "{ name: near, count: 2 }, { name: cloud, cores: 32 }", work: 0.2, every: 0.02,
+        "network: { latency: 0.1ms, links: [{ from: '*', to: cloud, latency: 100ms }] }")
+        .Metrics.Values["tasks.response.seconds.mean"].ShouldBeLessThan(0.505);
 
     [Fact]
     public void The_summary_says_when_tasks_wait_for_their_allocation()

@@ -79,8 +79,11 @@ public sealed class ContractNetInitiator
     /// <summary>How many calls are pending.</summary>
     internal int CallCount => _tasks.CallCount;
 
-    /// <summary>How long the last call has taken until its decision.</summary>
-    internal SimDuration LastCallTime => _window?.LastCallTime ?? SimDuration.Zero;
+    /// <summary>The tasks whose calls are pending.</summary>
+    internal IEnumerable<TaskId> CalledTasks => _tasks.Calling.Select(static open => open.Task.Id);
+
+    /// <inheritdoc cref="CallWindow.CallTimeAt"/>
+    internal SimDuration CallTimeAt(SimTime now) => _window?.CallTimeAt(now) ?? SimDuration.Zero;
 
     /// <inheritdoc cref="CallWindow.HasRoom"/>
     internal bool HasRoomForCall(int capacity) => _window?.HasRoom(capacity) ?? !IsCalling;

@@ -30,6 +30,7 @@ internal sealed class CallWindow(TaskBook tasks)
     /// messages occupy the link.</summary>
     private (int Called, SimDuration RoundTrip, SimDuration Airtime) _last;
 
+    private SimDuration _lastCallTime;
     private bool _hasNews;
     private int _seenCalls;
     private bool _isAnyDone;
@@ -37,9 +38,6 @@ internal sealed class CallWindow(TaskBook tasks)
     public Bidders Bidders => History.Bidders;
 
     public BidHistory History { get; } = new();
-
-    /// <summary>How long the last call has taken until its decision.</summary>
-    public SimDuration LastCallTime { get; private set; }
 
     /// <summary>Whether a call may have become ready for its decision, or has ended, since <see cref="Pending"/>.
     /// </summary>
@@ -49,6 +47,14 @@ internal sealed class CallWindow(TaskBook tasks)
     /// link carries in a round trip would make all bids late.</summary>
     public bool HasRoom(int capacity) => tasks.CallCount < Math.Max(MinCalls, (long)CallsPerBidder * capacity)
         && _last.Airtime * tasks.CallCount <= _last.RoundTrip;
+
+    /// <summary>How long a call takes: as long as the last one, or as the oldest pending one has taken already.
+    /// </summary>
+    public SimDuration CallTimeAt(SimTime now)
+    {
+        SimDuration age = now - (_calls.Find(static open => open.Calling)?.Call!.Since ?? now);
+        return age > _lastCallTime ? age : _lastCallTime;
+    }
 
     /// <summary>Lets a task wait for its call if the window is full, or others wait already.</summary>
     /// <returns>Whether it waits.</returns>
@@ -123,7 +129,7 @@ internal sealed class CallWindow(TaskBook tasks)
     public void End(OpenTask open, SimTime now)
     {
         open.Call!.DecidedAt = now;
-        LastCallTime = now - open.Call.Since;
+        _lastCallTime = now - open.Call.Since;
     }
 
     /// <summary>Notes that a round begins, and which of its agents are slower than the others.</summary>
