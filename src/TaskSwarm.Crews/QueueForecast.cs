@@ -147,6 +147,13 @@ internal sealed class QueueForecast
     public QueueForecast With(QueuedTask added, int place) =>
         Instead([.. Waiting.Take(place), added, .. Waiting.Skip(place)]);
 
+    /// <summary>The queue with further tasks, in a row at the best place of the first.</summary>
+    public QueueForecast WithAll(QueuedTask[] added)
+    {
+        int place = Cheapest(added[0]).Index;
+        return Instead([.. Waiting.Take(place), .. added, .. Waiting.Skip(place)]);
+    }
+
     /// <summary>The same agent with other waiting tasks.</summary>
     public QueueForecast Instead(IReadOnlyList<QueuedTask> waiting) => new(_begun, waiting);
 

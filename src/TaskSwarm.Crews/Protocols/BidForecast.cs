@@ -11,6 +11,9 @@ internal sealed class BidForecast(CrewState crew)
     /// <summary>Covers rounding, and the term by which a bid prefers an early end.</summary>
     private const double Precision = 1e-6;
 
+    /// <summary>Each insertion goes through the queue, so more tasks than this are inserted in blocks.</summary>
+    private const int MaxInsertions = 6;
+
     private CrewPlan Plan => crew.Plan;
 
     /// <inheritdoc cref="IBidForecast.Revise"/>
@@ -58,8 +61,13 @@ internal sealed class BidForecast(CrewState crew)
 
         QueuedTask Queued(int one) =>
             new(one, crew.PartCountOf(one), crew.InputsAt(one, agent, awarded), IsFixed: false);
-        QueueForecast queue = ahead.Aggregate(
-            CrewForecast.QueueOf(crew, now, agent), (before, next) => before.With(Queued(next.Id.Number)));
+        QueueForecast queue = CrewForecast.QueueOf(crew, now, agent);
+        int together = 1 + (ahead.Count / MaxInsertions);
+        foreach (QueuedTask[] block in ahead.Select(next => Queued(next.Id.Number)).Chunk(together))
+        {
+            queue = queue.WithAll(block);
+        }
+
         (_, int parts, SimTime ready, _) = Queued(task);
         return queue.Bid(task, parts, ready);
     }
