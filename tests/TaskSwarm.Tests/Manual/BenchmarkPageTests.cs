@@ -18,6 +18,7 @@ public sealed class BenchmarkPageTests
         ("storms", Without()),
         ("gaps", Without()),
         ("routing", Without("goal", "seconds", "MB")),
+        ("rounds", Without()),
         ("waves", Without("seconds", "longest wave")),
         ("hindsight", Without()),
         ("same-day", Without("seconds")),
