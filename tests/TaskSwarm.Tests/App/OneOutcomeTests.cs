@@ -18,6 +18,8 @@ public sealed class OneOutcomeTests : CommandLineTest
 
         """;
 
+    private const string BrokenDown = "every request is closed, but van has broken down and is not back";
+
     private string Store => Path.Combine(_folder, "runs.db");
 
     [Fact]
@@ -53,8 +55,8 @@ public sealed class OneOutcomeTests : CommandLineTest
 
     [Theory]
     [InlineData("[]", "every request is closed and the vehicles are back")]
-    [InlineData("[{ at: 40min, crash: van, repair: 2h }]", "every request is closed, but 1 vehicle is not back")]
-    [InlineData("[{ at: 40min, crash: van, permanent: true }]", "every request is closed, but 1 vehicle is not back")]
+    [InlineData("[{ at: 40min, crash: van, repair: 2h }]", BrokenDown)]
+    [InlineData("[{ at: 40min, crash: van, permanent: true }]", BrokenDown)]
     public void Vehicles_are_said_to_be_back_only_if_they_are(string faults, string reason) =>
         $"{Json(ExitCode.Done, "run", Write(Delivery + $"faults: {faults}"), "--store", "none")["reason"]}"
             .ShouldBe(reason);

@@ -102,7 +102,9 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
     [
         .. _days.Where(day => day.Value.Since is not null).SelectMany(day => Overruns(plan.Fleet[day.Key], day.Value)),
         .. _days.Where(d => d.Value is { Since: not null, Back: null, IsLost: false }).Select(d => new AuditFinding(
-            Travel, plan.Fleet[d.Key].Name, "is not back when the run ends; distance and cost lack its last leg",
+            Travel, plan.Fleet[d.Key].Name,
+            $"is not back when the run ends{(d.Value.HasBrokenDown ? ", since it has broken down" : "")}; "
+            + "distance and cost lack its last leg",
             IsDelay: true)),
         .. Total(result, "distance.km", _millimetres / 1e6, 1e-3),
         .. Total(result, "vehicles.used", _days.Values.Count(day => day.Since is not null), 0),
@@ -113,18 +115,33 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
 
     public override string TrueEndReason(string stated)
     {
-        int away = _days.Values.Count(day => day is { Since: not null, Back: null });
-        if (stated != AllAreBack || away == 0)
+        int[] away = [.. _days.Where(day => day.Value is { Since: not null, Back: null }).Select(day => day.Key)];
+        if (stated != AllAreBack || away.Length == 0)
         {
             return stated;
         }
 
-        string who = away == 1 ? "1 vehicle is" : Invariant($"{away:N0} vehicles are");
-        return $"every request is closed, but {who} not back";
+        IEnumerable<string> clauses = away.GroupBy(van => _days[van].HasBrokenDown, van => plan.Fleet[van].Name)
+            .OrderByDescending(same => same.Key).Select(same => NotBack([.. same], haveBrokenDown: same.Key));
+        return $"every request is closed, but {string.Join(", and ", clauses)}";
     }
 
     /// <summary>Microseconds in words.</summary>
     public static string Span(long micros) => new SimDuration(micros).InWords();
+
+    private static string NotBack(string[] names, bool haveBrokenDown)
+    {
+        const int MaxNamed = 3;
+        if (names is [string name])
+        {
+            return haveBrokenDown ? $"{name} has broken down and is not back" : $"{name} is not back";
+        }
+
+        string who = names.Length <= MaxNamed
+            ? $"{string.Join(", ", names[..^1])} and {names[^1]}"
+            : Invariant($"{names.Length:N0} vehicles");
+        return haveBrokenDown ? $"{who} have broken down and are not back" : $"{who} are not back";
+    }
 
     private void Leave(VehicleSpec van, Day day, SimTime at)
     {
@@ -373,6 +390,10 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
         public List<(LegDriven Leg, long Took)> Legs { get; } = [];
 
         public WorkClock Stretch { get; set; }
+
+        /// <summary>Whether it has broken down, and got nowhere since.</summary>
+        public bool HasBrokenDown =>
+            BrokeDown > 0 && Rests.Exists(rest => rest.From == BrokeDown && rest.Until >= Busy);
 
         public void BreakDown(long now, SimTime upAt)
         {

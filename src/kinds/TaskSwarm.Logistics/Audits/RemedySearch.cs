@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Logistics.Agents;
 using TaskSwarm.Logistics.Routing;
 using static System.FormattableString;
@@ -17,9 +18,9 @@ internal sealed class RemedySearch(FleetPlan plan, LoadUnits units)
 
     public bool HasEffortLeft => _effort > 0;
 
-    /// <summary>What prevents an order and what would help; null if it fits, so that the cause lies elsewhere.
-    /// </summary>
-    public string? CauseOf(TransportRequest order, Route[] routes)
+    /// <summary>What prevents an order and what would help; null if it fits, so that the cause lies elsewhere. The
+    /// end is that of the scenario's duration.</summary>
+    public string? CauseOf(TransportRequest order, Route[] routes, SimTime end)
     {
         if (routes.Length == 0 || routes.Any(route => Fits(route, order)))
         {
@@ -37,22 +38,32 @@ internal sealed class RemedySearch(FleetPlan plan, LoadUnits units)
             return $"no vehicle has the skill {skills}";
         }
 
-        (string Rule, string? Remedy)[] found =
+        // What keeps the order from the vehicles that suit it best is decisive. The others only add remedies.
+        Route[] suited = [.. routes.GroupBy(route => Suitability(route.Vehicle, order)).MaxBy(same => same.Key)!];
+        Remedy[] decisive = RemediesFor(order, suited);
+        string[] remedies =
         [
-            .. Limits(order).Select(limit => (limit.Rule, Remedy: RemedyOf(limit, routes)))
-                .Prepend((Rule: "capacity", Remedy: MoreCapacity(order, routes))).Where(f => f.Remedy is not null),
+            .. decisive.UnionBy(RemediesFor(order, [.. routes.Except(suited)]), remedy => remedy.Rule)
+                .Select(remedy => remedy.Words),
         ];
-        if (found.Length > 0)
+        string fits = remedies.Length == 0 ? "" : $": fits {string.Join(", or ", remedies)}";
+        if (AfterShifts(order, suited, end) is string late)
         {
-            return $"prevented by {found[0].Rule}: fits {string.Join(", or ", found.Select(f => f.Remedy))}";
+            return late + fits;
         }
 
-        Route[] spare = [.. routes.Select(r => r.Vehicle).Where(van => van.IsSkilledFor(order))
+        if (decisive.Length > 0)
+        {
+            return $"prevented by {decisive[0].Rule}{fits}";
+        }
+
+        Route[] spare = [.. suited.Select(r => r.Vehicle)
             .Select(van => new Route(van, Route.StartInDepot(van, order.ReleaseMicros), []))];
         return Array.Find(spare, route => Fits(route, order)) is { } another
-            ? $"prevented by several limits together: fits with another vehicle like {another.Vehicle.Name}"
+            ? "prevented by several limits together: fits "
+                + string.Join(", or ", remedies.Prepend($"with another vehicle like {another.Vehicle.Name}"))
             : $"even without other orders, {spare[0].Vehicle.Name} "
-                + RouteShortfall.Of(spare[0], order, plan.Skills)?.Detail;
+                + RouteShortfall.Of(spare[0], order, plan.Skills)?.Detail + fits;
     }
 
     /// <summary>The move of another order that would have made room; null if none is found.</summary>
@@ -84,6 +95,37 @@ internal sealed class RemedySearch(FleetPlan plan, LoadUnits units)
 
     private bool Fits(Route route, VehicleSpec van, TransportRequest order) =>
         van != route.Vehicle && Fits(new Route(van, route.Start, route.Stops), order);
+
+    /// <summary>What an empty vehicle has for an order if time does not count, the most basic need first.</summary>
+    private (bool Skills, bool Room, bool Range) Suitability(VehicleSpec van, TransportRequest order)
+    {
+        VehicleSpec tireless = van with { Shift = van.Shift with { Due = TimeWindow.Latest }, Duty = null };
+        return (
+            van.IsSkilledFor(order), order.Load.FitsIn(van.Capacity) && order.TakenBack.FitsIn(van.Capacity),
+            Fits(new Route(tireless), Later(order, TimeWindow.Latest)));
+    }
+
+    /// <summary>The cause for an order that cannot be served before the shifts end; null for other orders.</summary>
+    private string? AfterShifts(TransportRequest order, Route[] suited, SimTime end)
+    {
+        long release = plan.Requests[order.Id].ReleaseMicros;
+        long opens = Math.Max(release, Math.Max(order.Delivery.Window.Ready, order.Pickup?.Window.Ready ?? 0));
+        if (suited.Any(route => route.Vehicle.Shift.Due >= opens))
+        {
+            return null;
+        }
+
+        string what = opens == release ? "it is released" : "its window opens";
+        return $"{what} after the shifts of all vehicles that could serve it"
+            + (opens > end.Micros ? ", and after the run's end" : "");
+    }
+
+    private Remedy[] RemediesFor(TransportRequest order, Route[] routes) =>
+    [
+        .. Limits(order).Select(limit => (limit.Rule, Words: RemedyOf(limit, routes)))
+            .Prepend((Rule: "capacity", Words: MoreCapacity(order, routes)))
+            .Where(found => found.Words is not null).Select(found => new Remedy(found.Rule, found.Words!)),
+    ];
 
     private Limit[] Limits(TransportRequest order)
     {
@@ -196,6 +238,8 @@ internal sealed class RemedySearch(FleetPlan plan, LoadUnits units)
         ServiceSite? pickup = order.Pickup is null ? null : Open(order.Pickup);
         return order with { Pickup = pickup, Delivery = Open(order.Delivery) };
     }
+
+    private sealed record Remedy(string Rule, string Words);
 
     /// <summary>A limit that is eased in whole steps, such as minutes.</summary>
     private sealed record Limit(

@@ -72,7 +72,7 @@ internal sealed class UnservedOrders(FleetPlan plan, LoadUnits units) : RunAudit
             string? absent = missed is not null ? $"{missed.Name} broke down"
                 : plan.Retired.Select(van => plan.Fleet[van]).Where(van => search.Fits(new Route(van), order))
                     .Select(van => $"{van.Name} is retired").FirstOrDefault();
-            if (search.CauseOf(order, routes) is string cause)
+            if (search.CauseOf(order, routes, result.Simulation.End) is string cause)
             {
                 Route[] sound = [.. routes.ExceptBy(_broken.Select(van => plan.Fleet[van].Name), r => r.Vehicle.Name)];
                 cause = plan.Kept is null && moves.MoveFor(order, sound) is { } move
