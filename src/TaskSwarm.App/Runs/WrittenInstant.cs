@@ -4,6 +4,7 @@ using System.Text.RegularExpressions;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Explain;
 using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.App.Runs;
@@ -80,12 +81,12 @@ internal sealed partial record WrittenInstant(string Given, SimDuration Time, bo
         return at - end > earliest - before ? before : at;
     }
 
-    private SimTime OnDay(Simulation simulation, int day) => simulation switch
+    private SimTime OnDay(Simulation simulation, int day) => ExplanationClock.MidnightOf(simulation) switch
     {
-        { Calendar: { } calendar } => SimTime.Zero + calendar.Until(
+        _ when simulation.Calendar is { } calendar => SimTime.Zero + calendar.Until(
             (Date ?? calendar.Start.Date).AddDays(day) + TimeSpan.FromMicroseconds(Time.Micros)),
-        { Midnight: { } midnight } when Date is null => midnight + (OneDay * day) + Time,
-        { Midnight: not null } => throw new UsageException(
+        SimTime midnight when Date is null => midnight + (OneDay * day) + Time,
+        not null => throw new UsageException(
             $"{Given}: the scenario has no date; give a clock time, such as 11:00, or 35:00 on the second day"),
         _ => throw new UsageException(
             $"{Given}: the scenario has no clock times; give the time since the start of the run, such as 90min"),
@@ -93,7 +94,7 @@ internal sealed partial record WrittenInstant(string Given, SimDuration Time, bo
 
     private UsageException Outside(PersistedRun run)
     {
-        RunClock clock = RunClock.Of(run.Simulation)!;
+        RunClock clock = ExplanationClock.Of(run.Simulation)!;
         return new UsageException($"{Given} is outside the scenario, which lasts from {clock.TextOf(SimTime.Zero)} "
             + $"to {clock.TextOf(run.Simulation.End)}");
     }

@@ -19,7 +19,7 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
     public void Add(TaskLife task) => _tasks.TryAdd(task.Id.Number, task);
 
     /// <summary>Adds what an event of the agent says of a task.</summary>
-    public void Add(SimTime at, EventExplanation told, string task) =>
+    public void Add(SimTime at, EventExplanation told, Mention task) =>
         _timeline.Add(at, EntryOf(told.Kind), agent, $"{task}: {Plainly(told.Text, facts.NameOf(agent))}");
 
     /// <summary>Adds an event of the agent in an election.</summary>
@@ -47,7 +47,7 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
 
         foreach ((AgentId leader, Outage outage) in times.Outages.All.Where(o => o.Outage.Successor == agent))
         {
-            _timeline.Add(outage.Until, EntryKind.Plan, agent, $"takes over the role of {facts.NameOf(leader)}");
+            _timeline.Add(outage.Until, EntryKind.Plan, agent, $"takes over the role of {facts.Mention(leader)}");
         }
 
         return new Explanation(facts.NameOf(agent), Shorten(_timeline.Entries), Conclude(parts));
@@ -57,17 +57,18 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
     {
         SimDuration down = new(times.Outages.Find(agent).Sum(
             o => (SimTime.Min(o.Until, facts.SimulatedTime) - o.From).Micros));
-        long offDuty = times.OffDuty(agent).Micros;
-        string time = offDuty > 0 ? "its time on duty during the run" : "the time";
-        double span = Math.Max(1, facts.SimulatedTime.Micros - offDuty);
-        double busy = (times.BusyOrDown(agent) - down).Micros / span;
+        SimDuration offDuty = times.OffDuty(agent);
+        string time = offDuty.Micros > 0 ? "its time on duty during the run" : "the time";
+        double span = Math.Max(1, facts.SimulatedTime.Micros - offDuty.Micros);
+        SimDuration work = times.BusyOrDown(agent) - down;
+        double busy = work.Micros / span;
         double idle = Math.Max(0, 1 - busy - (down.Micros / span));
         int counted = _tasks.Values.Count(IsCountedFor);
         int unheard = _tasks.Values.Count(task => !IsCountedFor(task) && task.Awards.Exists(IsDoneUnheard));
         string unknown = unheard == 0 ? "" : $" ({Readable.Of(unheard, "report")} never arrived)";
-        string noun = KindWords.Task(facts.Simulation.Kind);
+        string noun = TaskNoun(facts);
         Sentence text =
-            $"{facts.NameOf(agent)} was asked about {Readable.Of(parts.Count(p => p.IsAsked), noun)}, bid for "
+            $"{facts.Mention(agent)} was asked about {Readable.Of(parts.Count(p => p.IsAsked), noun)}, bid for "
             + $"{parts.Count(p => p.HasBid):N0}, won {parts.Count(p => p.HasWon):N0} and did "
             + $"{counted + unheard:N0}{unknown}; it worked {busy:P0} of {time} and was idle "
             + $"{idle:P0}{If(down.Micros > 0, $", down {down.Micros / span:P0}")}";
@@ -79,7 +80,15 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
         string why = string.Join(", ", lost.Select(c => $"{Describe(c.Key)} ({Readable.Count(c.Value)})"));
         return new Conclusion(
             ExplanationOutcome.Agent, lost.FirstOrDefault().Key,
-            why.Length > 0 ? (Sentence)$"{text}. What it did not get: {why}." : $"{text}.");
+            why.Length > 0 ? (Sentence)$"{text}. What it did not get: {why}." : $"{text}.")
+        {
+            Agent = agent,
+            AgentTime =
+            [
+                new("work", work.Seconds), new("down", down.Seconds), new("off duty", offDuty.Seconds),
+                new("idle", (facts.SimulatedTime - SimTime.Zero - work - down - offDuty).Seconds),
+            ],
+        };
     }
 
     private bool IsCountedFor(TaskLife task) => task.End is TaskCompleted completed && completed.By == agent;
@@ -87,24 +96,38 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
     /// <summary>Whether the agent did the work of an award, but its report was lost.</summary>
     private bool IsDoneUnheard(AwardRecord award) => award.Winner == agent && award.Report.IsLost;
 
-    /// <summary>Merges consecutive refusals for the same reason into one entry.</summary>
+    /// <summary>Merges neighbours with the same reason: refusals, missed calls, and tasks that are taken back at once.
+    /// </summary>
     private static List<HistoryEntry> Shorten(IReadOnlyList<HistoryEntry> entries)
     {
-        var shortened = new List<HistoryEntry>();
-        int run = 1;
+        List<List<HistoryEntry>> groups = [];
         foreach (HistoryEntry entry in entries)
         {
-            if (entry.Refusal is Quote reason && shortened is [.., HistoryEntry last] && last.Refusal == reason)
+            if (entry.Reason is not null && groups is [.., [var first, ..] last]
+                && (first.Kind, first.Reason) == (entry.Kind, entry.Reason)
+                && (entry.Kind != EntryKind.Reannouncement || first.At == entry.At))
             {
-                shortened[^1] = last with { Sentence = $"refuses {++run} calls until {entry.At}: {reason}" };
-                continue;
+                last.Add(entry);
             }
-
-            run = 1;
-            shortened.Add(entry);
+            else
+            {
+                groups.Add([entry]);
+            }
         }
 
-        return shortened;
+        return [.. groups.Select(group => group.Count == 1 ? group[0] : group[0] with { Sentence = Merged(group) })];
+    }
+
+    private static Sentence Merged(List<HistoryEntry> group)
+    {
+        HistoryEntry last = group[^1];
+        IEnumerable<string> tasks = group.SelectMany(entry => entry.Sentence.Values<Mention>().First().Names);
+        return last.Kind switch
+        {
+            EntryKind.Refusal => $"refuses {group.Count} calls until {last.At}: {last.Reason}",
+            EntryKind.Loss => $"misses {group.Count} calls until {last.At}: they were {last.Reason}",
+            _ => $"{Mention.OfTasks(tasks)} are taken back: {last.Reason}",
+        };
     }
 
     /// <summary>What came of a task for an agent; <paramref name="Lost"/> says why a call led to no award.</summary>
@@ -113,7 +136,7 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
     /// <summary>Adds the agent's part in the history of one task.</summary>
     private AgentPart AddPart(TaskLife history)
     {
-        string name = history.Name ?? history.Spec?.Name ?? facts.NameOf(history.Id);
+        var name = Mention.OfTasks(history.Name ?? history.Spec?.Name ?? facts.NameOf(history.Id));
         Exchange[] asked = [.. history.Rounds.Where(r => r.Initiator != agent).Select(r => r.Find(agent))
             .OfType<Exchange>().Where(e => e.Call.SentAt < SimTime.Never)];
         Cause lost = asked.Aggregate(Cause.Other, (before, e) => AddExchange(history, name, e) ?? before);
@@ -129,11 +152,14 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
             asked.Length > 0 && won.Length == 0 ? lost : Cause.None);
     }
 
-    private Cause? AddExchange(TaskLife history, string name, Exchange exchange)
+    private Cause? AddExchange(TaskLife history, Mention name, Exchange exchange)
     {
         if (exchange.Call.IsLost)
         {
-            return AddLoss($"is called for {name}, but the call", exchange.Round.Initiator, agent, exchange.Call);
+            SimTime sent = exchange.Call.SentAt;
+            (Cause cause, Sentence fate) = times.Outages.FateOf(facts, exchange.Round.Initiator, agent, sent);
+            _timeline.Add(sent, EntryKind.Loss, agent, $"is called for {name}, but the call was {fate}", fate);
+            return cause;
         }
 
         if (exchange.Answer is not Reply answer)
@@ -143,7 +169,7 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
 
         if (!answer.IsBid)
         {
-            Quote refusal = Refusal(answer);
+            Sentence refusal = $"{Refusal(answer)}";
             _timeline.Add(exchange.Answered.SentAt, EntryKind.Refusal, agent, $"refuses {name}: {refusal}", refusal);
             return answer.Cause;
         }
@@ -172,7 +198,7 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
         return fate.Cause;
     }
 
-    private Cause? AddDefeat(TaskLife history, string name, Exchange exchange)
+    private Cause? AddDefeat(TaskLife history, Mention name, Exchange exchange)
     {
         AwardRecord? award = history.Awards.FirstOrDefault(a => a.At >= exchange.Answered.HeardAt);
         if (award is null || award.Winner == agent || exchange.Rejection == RejectionReason.Joined)
@@ -180,7 +206,7 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
             return null;
         }
 
-        string winner = facts.NameOf(award.Winner);
+        Mention winner = facts.Mention(award.Winner);
         string won = Number(award.Cost);
         bool isAuction = exchange.Round.Market.Length > 0;
         double own = exchange.Answer!.Cost;
@@ -203,7 +229,7 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
         return why.Cause;
     }
 
-    private void AddAward(TaskLife history, string name, AwardRecord award)
+    private void AddAward(TaskLife history, Mention name, AwardRecord award)
     {
         _timeline.Add(award.At, EntryKind.Award, agent,
             award.IsDirect ? (Sentence)$"is assigned {name}" : $"wins {name} for {Number(award.Cost)}");
@@ -215,18 +241,18 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
         string begins = award.Resumes is null ? "begins" : "goes on with";
         _timeline.AddIfReached(award.StartedAt, EntryKind.Work, agent, $"{begins} {name}");
 
-        if (award.GivenUp is Reason reason)
+        if (award.GivenUp is Reason reason && award.GivenUpAt <= award.OverAt)
         {
-            _timeline.Add(SimTime.Min(award.OverAt, facts.SimulatedTime), EntryKind.Failure, agent,
-                $"cannot do {name} after all: {Plainly(reason, "it")}");
+            _timeline.Add(
+                award.GivenUpAt, EntryKind.Failure, agent, $"cannot do {name} after all: {Plainly(reason, "it")}");
         }
         else if (award.Reason is Reason taken)
         {
-            _timeline.Add(award.OverAt, EntryKind.Reannouncement, agent,
-                $"{name} is taken back: {Plainly(taken, facts.NameOf(agent))}");
+            Sentence why = $"{Plainly(taken, facts.NameOf(agent))}";
+            _timeline.Add(award.OverAt, EntryKind.Reannouncement, agent, $"{name} is taken back: {why}", why);
         }
 
-        if (history.End is TaskCompleted completed && completed.By == agent && completed.Attempt == award.Attempt)
+        if (history.End is TaskCompleted completed && completed.By == agent && award == history.FinalAward)
         {
             Sentence? late = If(history.Late.Micros > 0, $", {history.Late} late");
             _timeline.Add(completed.CompletedAt, EntryKind.End, agent, $"has done {name}{late}");

@@ -9,7 +9,11 @@ using static TaskSwarm.Reports.Explain.ExplanationText;
 namespace TaskSwarm.Reports.Explain;
 
 /// <summary>A cause, and a clause for it that continues <c>because</c>.</summary>
-internal readonly record struct Diagnosis(Cause Cause, Sentence Clause);
+internal readonly record struct Diagnosis(Cause Cause, Sentence Clause)
+{
+    /// <summary>The time that it has cost; null if that is unknown.</summary>
+    public SimDuration? Took { get; init; }
+}
 
 /// <summary>Finds why no call for proposals led to an award.</summary>
 internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
@@ -30,10 +34,10 @@ internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
 
         if (heard.Length > 0)
         {
-            return new Diagnosis(Cause.Other, $"the bids of {Names(facts, heard)} did not suffice");
+            return new Diagnosis(Cause.Other, $"the bids of {facts.Mention(heard)} did not suffice");
         }
 
-        Diagnosis others = Lost(furthest) ?? Refused(furthest)
+        Diagnosis others = Lost(furthest) ?? Refused(task, furthest)
             ?? new Diagnosis(Cause.Other, reason is null ? (Sentence)$"nobody answered" : $"{reason}");
 
         // Former holders are named with their award.
@@ -52,14 +56,14 @@ internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
             AgentId[] found = [.. agents.Where(agent => instants.All(at => isSo(agent, at))
                 && facts.Simulation.Facts?.WhyUnable(agent, task.Id) is null)];
             string were = found.Length == 1 ? "was" : "were";
-            return found is [] ? null : new Diagnosis(cause, $"{Names(facts, found)} {were} {state}");
+            return found is [] ? null : new Diagnosis(cause, $"{facts.Mention(found)} {were} {state}");
         }
 
         bool IsCutOff(AgentId agent, SimTime at) =>
             facts.Simulation.Network.Cuts.Any(cut => cut.Stops(agent, task.Announcer, at));
         bool IsSilent(AgentId agent, SimTime at) => Outages.IsSilent(facts, agent, at);
         return Those(Cause.Crash, "down", (agent, at) => outages.Within(agent, at, at) is not null)
-            ?? Those(Cause.MessageLost, $"cut off from {facts.NameOf(task.Announcer)}", IsCutOff)
+            ?? Those(Cause.MessageLost, $"cut off from {facts.Mention(task.Announcer)}", IsCutOff)
             ?? Those(Cause.MessageLost, "silent", IsSilent);
     }
 
@@ -92,34 +96,39 @@ internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
             return new Diagnosis(
                 Cause.BidTooLate,
                 $"the {(all.Length == 1 ? "bid" : "bids")} of "
-                + $"{Names(facts, [.. all.Select(e => e.Agent)])} came after the reply-by time "
+                + $"{facts.Mention(all.Select(e => e.Agent))} came after the reply-by time "
                 + $"{late.Round.ReplyBy}");
         }
 
         if (furthest.FirstOrDefault(e => e.Answer is { IsBid: true }) is Exchange lost)
         {
             // Without separators of thousands: route sheets export this sentence.
-            Sentence bid = $"the bid of {facts.NameOf(lost.Agent)} ({lost.Answer!.Cost:0.###})";
+            Sentence bid = $"the bid of {facts.Mention(lost.Agent)} ({lost.Answer!.Cost:0.###})";
             return outages.FateOf(facts, bid, lost.Agent, lost.Round.Initiator, lost.Answered.SentAt);
         }
 
-        Exchange[] unheard = [.. furthest.Where(e => e.Call.IsLost)];
-        return unheard.CountBy(e => outages.FateOf(facts, e.Round.Initiator, e.Agent, e.Call.SentAt))
-            .OrderByDescending(fate => fate.Value).Select(Diagnosis? (fate) => new Diagnosis(
-                fate.Key.Cause, $"the call to {Names(facts, [.. unheard.Select(e => e.Agent)])} was {fate.Key.Clause}"))
-            .FirstOrDefault();
+        IGrouping<Diagnosis, AgentId>? unheard = furthest.Where(e => e.Call.IsLost)
+            .GroupBy(e => outages.FateOf(facts, e.Round.Initiator, e.Agent, e.Call.SentAt), e => e.Agent)
+            .MaxBy(sameFate => sameFate.Count());
+        return unheard is null
+            ? null
+            : new Diagnosis(unheard.Key.Cause, $"the call to {facts.Mention(unheard)} was {unheard.Key.Clause}");
     }
 
-    private Diagnosis? Refused(Exchange[] furthest)
+    private Diagnosis? Refused(TaskLife task, Exchange[] furthest)
     {
+        // However many agents lack the skill or the size for a task, the reason of the others decides.
+        bool IsSuited(Exchange e) =>
+            facts.Simulation.Facts?.WhyUnable(e.Agent, task.Id)?.Obstacle is not (Obstacle.Skill or Obstacle.Room);
         IGrouping<Cause, Exchange>? max = furthest.Where(e => e.Answer is { IsBid: false })
-            .GroupBy(e => e.Answer!.Cause).OrderByDescending(g => g.Count()).ThenBy(g => g.Key).FirstOrDefault();
+            .GroupBy(e => e.Answer!.Cause).OrderByDescending(g => (g.Count(IsSuited), g.Count())).ThenBy(g => g.Key)
+            .FirstOrDefault();
         if (max is null)
         {
             return null;
         }
 
-        Exchange[] refusers = [.. max];
+        Exchange[] refusers = [.. max.OrderByDescending(IsSuited)];
         Reply first = refusers[0].Answer!;
         Sentence detail = first.UnmetConstraint is { } unmet
             ? (Sentence)$"{new Quote(unmet.Detail)}"
@@ -135,7 +144,7 @@ internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
         }
 
         return new Diagnosis(
-            max.Key, $"{all} refused: {Describe(max.Key)}; {facts.NameOf(refusers[0].Agent)} {detail}");
+            max.Key, $"{all} refused: {Describe(max.Key)}; {facts.Mention(refusers[0].Agent)} {detail}");
     }
 
     /// <summary>Why no agent was called, from the scenario's list of capable agents.</summary>
@@ -146,10 +155,11 @@ internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
             : [];
         if (agents.Length > 0 && agents.All(a => a.Lack is not null))
         {
-            IGrouping<Cause, (AgentId Agent, UnmetConstraint? Lack)> max =
-                agents.GroupBy(a => CauseOf(a.Lack!.Obstacle)).OrderByDescending(g => g.Count()).First();
+            IGrouping<Cause, (AgentId Agent, UnmetConstraint? Lack)> max = agents
+                .GroupBy(a => CauseOf(a.Lack!.Obstacle))
+                .MaxBy(g => (g.Key != Cause.NoSkill, g.Key != Cause.Full, g.Count()))!;
             return new Diagnosis(
-                max.Key, $"no agent can: {Describe(max.Key)}; {facts.NameOf(max.First().Agent)} "
+                max.Key, $"no agent can: {Describe(max.Key)}; {facts.Mention(max.First().Agent)} "
                 + $"{new Quote(max.First().Lack!.Detail)}");
         }
 
@@ -159,13 +169,18 @@ internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
         {
             Outage outage = outages.Within(able[0], task.AnnouncedAt, until)!;
             return new Diagnosis(
-                Cause.Crash, $"all that can do it were down: {Names(facts, able)}{outage.Aside}");
+                Cause.Crash, $"all that can do it were down: {facts.Mention(able)}{outage.Aside}");
         }
 
         if (reason?.Code is ReasonCode.NobodyToCall or ReasonCode.NobodyUp
-            && task.Reannouncements is [var first, ..] && Absent(task, able, [first.At]) is Diagnosis absent)
+            && Absent(task, able, [task.Reannouncements is [var first, ..] ? first.At : until]) is Diagnosis absent)
         {
             return absent;
+        }
+
+        if (task is { End: null, Awards: [] } && outages.Within(task.Announcer, until, until) is Outage leaderless)
+        {
+            return new Diagnosis(Cause.Crash, $"{facts.Mention(task.Announcer)} was down{leaderless.Aside}");
         }
 
         return reason is not Reason given
@@ -198,80 +213,5 @@ internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
         Obstacle.Room => Cause.Full,
         Obstacle.Time => Cause.TooLate,
         _ => Cause.Other,
-    };
-}
-
-/// <summary>Finds why an award failed.</summary>
-internal sealed class AwardDiagnosis(RunFacts facts, Outages outages)
-{
-    /// <summary>When a failed award began to cost time: at the start of its work, if that was lost, or else when its
-    /// holder failed.</summary>
-    public SimTime LostFrom(AwardRecord award)
-    {
-        if (award.StartedAt <= award.OverAt && award.StartedAt < SimTime.Never)
-        {
-            return award.StartedAt;
-        }
-
-        if (award.Message.IsLost)
-        {
-            return award.At;
-        }
-
-        var over = SimTime.Min(award.OverAt, facts.SimulatedTime);
-        return outages.Within(award.Winner, award.At, over) is Outage outage
-            ? SimTime.Max(award.At, outage.From)
-            : over;
-    }
-
-    /// <summary>Why an awarded task is not completed.</summary>
-    public Diagnosis Of(AwardRecord award)
-    {
-        string name = facts.NameOf(award.Winner);
-        var until = SimTime.Min(award.OverAt, facts.SimulatedTime);
-        if (award.Message.IsLost && award.StartedAt == SimTime.Never)
-        {
-            return outages.FateOf(
-                facts, $"the {Term.Award} to {name} at {award.At}", award.Initiator, award.Winner,
-                award.Message.SentAt);
-        }
-
-        // A holder that crashed and restarted may have lost its tasks.
-        if (outages.Within(award.Winner, award.At, until) is Outage outage)
-        {
-            var holder = new Term($"its holder {name}", name);
-            return new Diagnosis(Cause.Crash, $"{holder} crashed at {outage.From}{outage.Aside}");
-        }
-
-        if (award.Report.IsLost)
-        {
-            return outages.FateOf(
-                facts, $"the report of {name} that it was done", award.Winner, award.Initiator, award.Report.SentAt);
-        }
-
-        if (award.GivenUp is Reason given)
-        {
-            return new Diagnosis(CallDiagnosis.CauseOf(given), $"{name} gave it up: {given}");
-        }
-
-        if (award.Reason is Reason reason)
-        {
-            return Unheard(award, name, reason);
-        }
-
-        return award.StartedAt == SimTime.Never
-            ? new Diagnosis(Cause.Queue, $"{name}, which held it from {award.At} on, had not begun it")
-            : new Diagnosis(Cause.Work, $"{name} was still at it, having begun at {award.StartedAt}");
-    }
-
-    /// <summary>For a holder that was up but was considered failed: its messages were lost.</summary>
-    private static Diagnosis Unheard(AwardRecord award, string name, Reason reason) => reason.Code switch
-    {
-        ReasonCode.HolderUnheard => new Diagnosis(
-            Cause.MessageLost,
-            $"the {Term.Heartbeats} of {name}, which was up, did not arrive and it {Term.TakenForLost}"),
-        ReasonCode.AwardNotConfirmed => new Diagnosis(
-            Cause.MessageLost, $"{name} never confirmed the {Term.Award} of {award.At}"),
-        _ => new Diagnosis(CallDiagnosis.CauseOf(reason), $"it was taken from {name}: {reason}"),
     };
 }

@@ -169,4 +169,7 @@ internal sealed record AwardRecord(int Attempt, SimTime At, AgentId Winner, doub
 
     /// <summary>Why the task was announced again; null if it was not.</summary>
     public Reason? Reason { get; set; }
+
+    /// <summary>Whether the task was given up or taken back, rather than passed on.</summary>
+    public bool HasFailed => Reason is not null || GivenUp is not null;
 }

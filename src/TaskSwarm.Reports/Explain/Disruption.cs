@@ -49,7 +49,7 @@ internal sealed record Disruption(TaskLife Task, TimeDivision Time, Outages Outa
         IEnumerable<long> gaps =
             from pair in Time.Counted.Zip(Time.Counted.Skip(1))
             where pair is ({ Use: TimeUse.Planned }, { Use: TimeUse.Repair })
-            where Outages.Within(Task.LastAward!.Winner, pair.Second.From, pair.Second.From) is null
+            where Outages.Within(Task.FinalAward!.Winner, pair.Second.From, pair.Second.From) is null
             select Math.Min((pair.First.Until - pair.First.From).Micros, Time.Of(TimeUse.Work).Micros);
         return new SimDuration(gaps.Sum());
     }

@@ -98,18 +98,33 @@ internal sealed class Explainer
     public Explanation Explain(TaskId task, string name)
     {
         TaskLife life = _account.Of(task);
-        return life.Name is null
-            ? new Explanation(name, life.Notes, Unannounced(name, life.Parts))
-            : new Explanation(
-                name, new TaskTimeline(_facts, life, Outages).Entries(),
-                new TaskDiagnosis(_facts, _times).Conclude(life));
+        if (life.Name is null)
+        {
+            return new Explanation(name, life.Notes, Unannounced(life, name));
+        }
+
+        IReadOnlyList<HistoryEntry> history = new TaskTimeline(_facts, life, Outages).Entries();
+        Conclusion conclusion = new TaskDiagnosis(_facts, _times).Conclude(life);
+        return new Explanation(name, history, conclusion)
+        {
+            Shown = FoldedAttempts.Of(_facts, history, conclusion),
+        };
+    }
+
+    /// <summary>Whether the last plan may have led to a step: none has come between them.</summary>
+    private bool FollowsPlan(TaskEvent step)
+    {
+        bool canBePlanned = step is TaskReannounced again
+            ? CallDiagnosis.CauseOf(again.Reason) == Cause.Plan
+            : step is TaskAwarded or TaskFailed;
+        return canBePlanned && _account.Find(step.Task) is { End: null, Changes: [.., var last] }
+            && last.At <= _plan?.At;
     }
 
     private void OnEvent(in EventRecord record, string? name)
     {
-        if (record.Event is TaskEvent step and not (TaskAnnounced or TaskStarted))
+        if (record.Event is TaskEvent step && FollowsPlan(step))
         {
-            // A plan appears with the tasks that it has affected.
             Note(step.Task, _plan);
         }
 
@@ -141,13 +156,13 @@ internal sealed class Explainer
                     record.Time, AgentHistory.EntryOf(told.Kind), record.Agent, $"{new Quote(told.Text)}");
                 if (told.Task is not TaskId task)
                 {
-                    _plan = entry;
+                    _plan = told.Kind == ExplanationKind.Plan ? entry : _plan;
                     break;
                 }
 
                 Note(task, entry);
-                _account.Of(task).OnNote(told);
-                _agents.GetValueOrDefault(record.Agent)?.Add(record.Time, told, _times.NameOf(task));
+                _account.Of(task).OnNote(record.Time, told);
+                _agents.GetValueOrDefault(record.Agent)?.Add(record.Time, told, _times.Mention(task));
                 break;
             case INotableEvent { Note: { Task: null, IsFault: false } note }:
                 _decision = new HistoryEntry(
@@ -175,6 +190,12 @@ internal sealed class Explainer
                 // Any task may lie on the critical path to one that is explained.
                 _account.Find(award.Task.Id)?.Spec = award.Task;
             }
+            else if (message is Propose { Terms: { Start: SimTime start, End: SimTime end } }
+                && _account.Find(message.Conversation.Task) is { } life && end - start > life.LongestBid)
+            {
+                // Any task may be the straggler behind which one has waited.
+                life.LongestBid = end - start;
+            }
         }
         else if (record.Message is IAuctionMessage auction)
         {
@@ -199,7 +220,7 @@ internal sealed class Explainer
     }
 
     internal static Explanation NoTask(RunFacts facts, string task, IEnumerable<string> known) => Unknown(
-        facts, $"has no announced {KindWords.Task(facts.Simulation.Kind)}", task,
+        facts, $"has no announced {TaskNoun(facts)}", task,
         Suggestion.DidYouMean(task, known.Concat(facts.AgentNames).Where(name => name != task)));
 
     internal static Explanation NoAgent(RunFacts facts, string agent) =>
@@ -211,113 +232,25 @@ internal sealed class Explainer
             ExplanationOutcome.Unknown, Cause.None,
             $"Run {facts.Name} {has} {subject}{(hint is null ? "." : "; " + hint)}"));
 
-    private Conclusion Unannounced(string task, int parts) => parts > 0
-        ? new Conclusion(
-            ExplanationOutcome.Unknown, Cause.None,
-            $"{task} was split into {Readable.Of(parts, "part")}; "
-            + $"the parts {task}/1 to {task}/{parts} are explained one by one.")
-        : new Conclusion(
-            ExplanationOutcome.NotDone, Cause.RunEnded,
-            $"Why not done: {task} was never announced before the run ended at {_facts.SimulatedTime}: it was not "
-            + $"released, or what it needs was not there.");
-}
-
-/// <summary>
-/// Explains the outcome of a task or an agent from the task ledger alone, for runs stored without events. The ledger
-/// contains no calls, bids or refusals, so these explanations name no cause.
-/// </summary>
-internal static class LedgerExplainer
-{
-    public static Explanation Task(RunFacts facts, TaskLedger ledger, string task)
+    private Conclusion Unannounced(TaskLife task, string name)
     {
-        if (ledger.Tasks.FirstOrDefault(t => t.Name == task && t.AnnouncedAt < SimTime.Never) is not TaskRecord record)
-        {
-            return Explainer.LastOfJob(task, ledger.Tasks.Select(t => (t.Name, t.EndedAt))) is string last
-                ? Task(facts, ledger, last)
-                : Explainer.NoTask(facts, task, ledger.Tasks.Select(t => t.Name));
-        }
-
-        var timeline = new Timeline();
-        timeline.Add(record.AnnouncedAt, EntryKind.Release, AgentId.None,
-            $"announced{Times(facts, record.Id, record.AnnouncedAt, record.Release, record.Due)}");
-        string? holder = record.Holder == AgentId.None ? null : facts.NameOf(record.Holder);
-        timeline.AddIfReached(
-            record.FirstAwardAt, EntryKind.Award, AgentId.None,
-            $"assigned {(record.Attempts == 1 && holder is not null ? $"to {holder}" : "for the first time")}");
-        timeline.AddIfReached(record.StartedAt, EntryKind.Work, record.Holder, $"{holder ?? "its last agent"} begins");
-
-        timeline.Add(
-            SimTime.Min(record.EndedAt, facts.SimulatedTime), EntryKind.End, record.Holder, End(facts, record, holder));
-        return new Explanation(task, timeline.Entries, Conclude(facts, record));
-    }
-
-    /// <summary>The tasks that an agent completed, or held at the end.</summary>
-    public static Explanation Agent(RunFacts facts, TaskLedger ledger, string agent)
-    {
-        if (!facts.AgentNames.Contains(agent))
-        {
-            return Explainer.NoAgent(facts, agent);
-        }
-
-        var timeline = new Timeline();
-        TaskRecord[] tasks =
-            [.. ledger.Tasks.Where(t => t.Holder != AgentId.None && facts.NameOf(t.Holder) == agent)];
-        foreach (TaskRecord task in tasks)
-        {
-            timeline.AddIfReached(task.StartedAt, EntryKind.Work, task.Holder, $"begins {task.Name}");
-
-            timeline.Add(
-                SimTime.Min(task.EndedAt, facts.SimulatedTime), EntryKind.End, task.Holder,
-                $"{task.Name}: {End(facts, task, agent)}");
-        }
-
-        int done = tasks.Count(t => t.State == TaskState.Done);
-        return new Explanation(agent, timeline.Entries, new Conclusion(
-            ExplanationOutcome.Agent, Cause.None,
-            $"{agent} reported {Readable.Of(done, KindWords.Task(facts.Simulation.Kind))} done "
-            + $"and held {tasks.Length - done} more at the end."));
-    }
-
-    private static Sentence End(RunFacts facts, TaskRecord task, string? holder) => task.State switch
-    {
-        TaskState.Done => $"done by {holder}",
-        TaskState.Failed => $"not done: {Plainly(task.Reason ?? "", holder)}",
-        TaskState.Expired => $"not done: {PlainWords.Expired}",
-        TaskState.Cancelled => $"cancelled: {Plainly(task.Reason ?? "", holder)}",
-        _ => $"not done yet ({EndOf(facts)})",
-    };
-
-    private static Conclusion Conclude(RunFacts facts, TaskRecord task)
-    {
-        Sentence? again = If(
-            task.Reannouncements > 0,
-            $"; it was {Term.Announced} {task.Reannouncements + 1} times, the last time because "
-            + $"{(Reason)(task.Reason ?? "")}");
-        if (task.State != TaskState.Done)
+        if (task.Parts > 0)
         {
             return new Conclusion(
-                ExplanationOutcome.NotDone, Cause.None,
-                $"{task.Name} was not done when the run stood at {facts.SimulatedTime}{again}.");
+                ExplanationOutcome.Unknown, Cause.None,
+                $"{name} was split into {Readable.Of(task.Parts, "part")}; "
+                + $"the parts {name}/1 to {name}/{task.Parts} are explained one by one.");
         }
 
-        bool isLate = task.EndedAt > task.Due;
-        Sentence time;
-        if (isLate)
-        {
-            time = $"{task.EndedAt - task.Due} late";
-        }
-        else if (facts.Metrics.GetValueOrDefault(LateTasks.Metric) > 0)
-        {
-            time = $"{task.EndedAt - task.Release} after its release; "
-                + $"only events tell if it kept its limits on the way";
-        }
-        else
-        {
-            time = InTime(task.EndedAt, task.Release, task.Due);
-        }
-
+        TaskSpec? spec = _facts.Simulation.Facts?.Unannounced(_ => false).FirstOrDefault(t => t.Id == task.Id);
+        Sentence why = spec?.Release > _facts.SimulatedTime
+            ? (Sentence)$"it is released only at {spec.Release}"
+            : $"it was not released, or what it needs was not there";
         return new Conclusion(
-            isLate ? ExplanationOutcome.Late : ExplanationOutcome.Done, Cause.None,
-            $"{task.Name} was done by {facts.NameOf(task.Holder)} at {task.EndedAt}, {time}{again}.");
+            ExplanationOutcome.NotDone, Cause.RunEnded,
+            $"Why not done: {name} was never announced before the run ended at {_facts.SimulatedTime}: {why}.")
+        {
+            Causes = [new Diagnosis(Cause.RunEnded, why)],
+        };
     }
 }

@@ -9,6 +9,9 @@ namespace TaskSwarm.Reports.Explain;
 /// <summary>The history of one task or agent in simulated time, and a conclusion that names the cause.</summary>
 internal sealed record Explanation(string Subject, IReadOnlyList<HistoryEntry> Lines, Conclusion Conclusion)
 {
+    /// <summary>The history as the text has it, where one entry may stand for several.</summary>
+    public IReadOnlyList<HistoryEntry> Shown { get; init; } = Lines;
+
     /// <summary>The explanation as text: the conclusion, where the time went, and the history.</summary>
     /// <param name="clock">Shows instants; null for the time since the start of the run.</param>
     public string ToText(RunClock? clock = null)
@@ -37,19 +40,19 @@ internal sealed record Explanation(string Subject, IReadOnlyList<HistoryEntry> L
 
     private void AppendHistory(StringBuilder text, RunClock? clock)
     {
-        if (Lines.Count == 0)
+        if (Shown.Count == 0)
         {
             return;
         }
 
         string TimeOf(HistoryEntry line) => clock?.TextOf(line.At) ?? Readable.Instant(line.At.Seconds);
-        int width = Lines.Max(line => TimeOf(line).Length);
+        int width = Shown.Max(line => TimeOf(line).Length);
         text.Append("\nHistory of ").Append(Subject).Append(':');
         int next = 0;
-        while (next < Lines.Count)
+        while (next < Shown.Count)
         {
-            (int length, int times) = Repetition.At(Lines, next);
-            foreach (HistoryEntry line in Lines.Skip(next).Take(length))
+            (int length, int times) = Repetition.At(Shown, next);
+            foreach (HistoryEntry line in Shown.Skip(next).Take(length))
             {
                 string time = clock is null ? TimeOf(line).PadLeft(width) : TimeOf(line).PadRight(width);
                 text.Append("\n  ").Append(time).Append("  ").Append(line.Sentence.ToRoundedText(clock));
@@ -58,7 +61,7 @@ internal sealed record Explanation(string Subject, IReadOnlyList<HistoryEntry> L
             next += length * times;
             if (times > 1)
             {
-                string often = $"{Readable.Count(times)} times, until {TimeOf(Lines[next - 1])}";
+                string often = $"{Readable.Count(times)} times, until {TimeOf(Shown[next - 1])}";
                 string indent = new(' ', width);
                 text.Append(length == 1 ? $" ({often})" : $"\n  {indent}  (these {length} steps {often})");
             }
@@ -71,11 +74,13 @@ internal sealed record Explanation(string Subject, IReadOnlyList<HistoryEntry> L
 /// <summary>An entry of a history, with the agent that acted or is affected, if any.</summary>
 internal sealed record HistoryEntry(SimTime At, EntryKind Kind, AgentId Agent, Sentence Sentence)
 {
-    /// <summary>The reason for a refusal; null if the entry is not an agent's own refusal.</summary>
-    public Quote? Refusal { get; init; }
+    /// <summary>Why an agent refused a call, missed it or lost a task; null for other entries. Neighbours with the same
+    /// reason are merged.</summary>
+    public Sentence? Reason { get; init; }
 }
 
-/// <summary>The kinds of entries. Entries with equal times are shown in this order.</summary>
+/// <summary>The kinds of entries. Entries with equal times are shown in this order. JSON output has their names.
+/// </summary>
 internal enum EntryKind
 {
     /// <summary>A task became known.</summary>
@@ -102,6 +107,23 @@ internal sealed record Conclusion(ExplanationOutcome Outcome, Cause Cause, Sente
 {
     /// <summary>Where the time of a late task went, from its announcement on; empty for other outcomes.</summary>
     public IReadOnlyList<TimePart> Parts { get; init; } = [];
+
+    /// <summary>The decisive one first.</summary>
+    public IReadOnlyList<Diagnosis> Causes { get; init; } = [];
+
+    /// <summary>Who did the task or held it last, or the agent that is explained.</summary>
+    public AgentId Agent { get; init; } = AgentId.None;
+
+    /// <summary>When the task ended; null for the end of the run.</summary>
+    public SimTime? At { get; init; }
+
+    public SimDuration Late { get; init; }
+
+    /// <summary>Divides the time of a task, which few readers need; null if its events are unknown.</summary>
+    public Func<TimeDivision>? Divide { get; init; }
+
+    /// <summary>How an agent spent the run.</summary>
+    public IReadOnlyList<TimePart> AgentTime { get; init; } = [];
 }
 
 /// <summary>What a part of a task's time was spent on, in words, and how long it was.</summary>
@@ -121,7 +143,7 @@ internal enum ExplanationOutcome
     Agent,
 }
 
-/// <summary>Causes for the outcome of a task or a bid.</summary>
+/// <summary>Causes for the outcome of a task or a bid. JSON output has their names.</summary>
 internal enum Cause
 {
     None,
@@ -167,6 +189,14 @@ internal enum Cause
 
     /// <summary>The holder's shift was closed.</summary>
     Shift,
+    Maintenance,
+    SlowDown,
+
+    /// <summary>The task waited with an agent that did not do it.</summary>
+    EarlierHolder,
+
+    /// <summary>What the run's audit has found out from the whole run.</summary>
+    Audit,
     Cancelled,
     RunEnded,
     Other,
@@ -179,8 +209,8 @@ internal sealed class Timeline
 
     public IReadOnlyList<HistoryEntry> Entries => [.. _entries.OrderBy(e => e.At).ThenBy(e => e.Kind)];
 
-    public void Add(SimTime at, EntryKind kind, AgentId agent, Sentence text, Quote? refusal = null) =>
-        _entries.Add(new HistoryEntry(at, kind, agent, text) { Refusal = refusal });
+    public void Add(SimTime at, EntryKind kind, AgentId agent, Sentence text, Sentence? reason = null) =>
+        _entries.Add(new HistoryEntry(at, kind, agent, text) { Reason = reason });
 
     /// <summary>Adds a step that may not have been reached: its time is then <see cref="SimTime.Never"/>.</summary>
     public void AddIfReached(SimTime at, EntryKind kind, AgentId agent, Sentence text)

@@ -1,7 +1,6 @@
 using System.Globalization;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -46,6 +45,13 @@ internal static class ExplanationText
     /// <summary>A reason in plain words for every reader.</summary>
     public static Quote Plainly(Reason reason, string? holder) => new(PlainWords.Of(reason, holder));
 
+    /// <summary>What the run's kind calls a task.</summary>
+    public static string TaskNoun(RunFacts facts) => KindWords.Task(facts.Simulation.Kind);
+
+    /// <summary>An instant, with a remark if the run ended before it.</summary>
+    public static Sentence Ahead(RunFacts facts, SimTime at) =>
+        $"{at}{If(at >= facts.SimulatedTime && !facts.IsRunning, $", after the run's end")}";
+
     /// <summary>Why the run has ended, for a task that is not done.</summary>
     public static Quote EndOf(RunFacts facts) =>
         new(KindWords.EndReason(facts.Simulation.Kind, facts.EndReason, isAllDone: false));
@@ -58,10 +64,6 @@ internal static class ExplanationText
     public static Sentence InTime(SimTime ended, SimTime release, SimTime due) => due < SimTime.Never
         ? (Sentence)$"in time ({due - ended} to spare)"
         : $"{ended - release} after its release";
-
-    /// <summary>A list of agents' names, shortened if there are many.</summary>
-    public static string Names(RunFacts facts, IReadOnlyList<AgentId> agents) => Enumerate(
-        [.. agents.Select(facts.NameOf)]);
 
     /// <summary>A list of words, shortened if there are many.</summary>
     public static string Enumerate(IReadOnlyList<string> words) => words.Count switch

@@ -29,26 +29,36 @@ internal sealed record Outage(SimTime From, DomainEvent Start)
     /// <summary>Whether a leader has only lost the holder or the journal of its role.</summary>
     public bool IsVacancy { get; init; }
 
+    /// <summary>Whether the agent is lost for good.</summary>
+    public bool IsFinal { get; set; } = Start is not AgentCrashed { Directive: not SupervisionDirective.Stop };
+
+    /// <summary>The end of a repair that outlasts the run; null for other outages.</summary>
+    public SimTime? PendingRepair(RunFacts facts) =>
+        Until == SimTime.Never && !IsFinal && Start is AgentCrashed { UpAt: var up }
+        && up >= facts.SimulatedTime && up < SimTime.Never
+            ? up
+            : null;
+
     public Sentence Describe(RunFacts facts)
     {
-        Sentence end = $"does not come back";
-        if (Successor is AgentId next)
-        {
-            end = $"is succeeded by {facts.NameOf(next)} at {Until}";
-        }
-        else if (Until < SimTime.Never)
-        {
-            end = (Sentence)$"is down until {Until}";
-        }
-
         string what = Start switch
         {
             _ when IsVacancy => "stops leading",
             AgentCrashed => "crashes",
             _ => "leaves the run",
         };
-        return $"{what}{PlainWords.Aside(Cause)} and {end}";
+        return $"{what}{PlainWords.Aside(Cause)} and {Outcome(facts)}";
     }
+
+    private Sentence Outcome(RunFacts facts) => this switch
+    {
+        { Successor: AgentId next } => $"is succeeded by {facts.Mention(next)} at {Until}",
+        _ when Until < SimTime.Never => $"is down until {Until}",
+        { IsFinal: true } => $"does not come back",
+        _ when PendingRepair(facts) is SimTime up => $"is down until {ExplanationText.Ahead(facts, up)}",
+        { Start: AgentCrashed { Directive: SupervisionDirective.Escalate } } => $"waits for its supervisor",
+        _ => $"stays down",
+    };
 }
 
 internal sealed class Outages
@@ -81,6 +91,9 @@ internal sealed class Outages
                 _byAgent.GetOrAdd(record.Agent, static _ => []).Add(begun);
                 Down++;
                 break;
+            case AgentStopped:
+                Current(record.Agent)!.IsFinal = true;
+                break;
         }
     }
 
@@ -107,7 +120,7 @@ internal sealed class Outages
     {
         if (IsSilent(facts, from, sentAt))
         {
-            return new Diagnosis(Cause.MessageLost, $"lost, since {facts.NameOf(from)} was silent");
+            return new Diagnosis(Cause.MessageLost, $"lost, since {facts.Mention(from)} was silent");
         }
 
         if (facts.Simulation.Network.Cuts.Any(c => c.Stops(from, to, sentAt)))
@@ -119,7 +132,7 @@ internal sealed class Outages
         SimTime arrival = sentAt + link.Latency + link.Jitter;
         if (Within(to, sentAt, arrival) is Outage outage)
         {
-            return new Diagnosis(Cause.Crash, $"lost on {facts.NameOf(to)}, which was down{outage.Aside}");
+            return new Diagnosis(Cause.Crash, $"lost on {facts.Mention(to)}, which was down{outage.Aside}");
         }
 
         return arrival >= facts.SimulatedTime

@@ -73,7 +73,8 @@ internal sealed record QueueWait(
         TimeUse.Shift => Closed.Micros > 0 && (Chance <= task.Due || Open + Closed > time.Of(main) - Closed),
         TimeUse.Planned => (Open - Busy) * 2 > time.Of(main),
         TimeUse.Input =>
-            task.End is TaskCompleted && (Chance <= task.Due || (Open + Closed) * 2 > task.Late),
+            task is { End: TaskCompleted, Late.Micros: > 0 }
+            && (Chance <= task.Due || (Open + Closed) * 2 > task.Late),
         _ => false,
     };
 }

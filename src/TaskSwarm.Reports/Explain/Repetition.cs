@@ -31,7 +31,10 @@ internal sealed record Repetition(int Length, int Times)
         return new Repetition(1, 1);
     }
 
-    /// <summary>Each call has its own time for answers, which does not make it another call.</summary>
+    /// <summary>Each call has its own time for answers, and each crash its own repair, which makes no difference.
+    /// </summary>
     private static bool AreAlike(HistoryEntry one, HistoryEntry other) =>
-        one.Kind == EntryKind.Call ? one.Sentence.EqualsButForInstants(other.Sentence) : one.Sentence == other.Sentence;
+        one.Kind is EntryKind.Call or EntryKind.Failure
+            ? one.Sentence.EqualsButForInstants(other.Sentence)
+            : one.Sentence == other.Sentence;
 }

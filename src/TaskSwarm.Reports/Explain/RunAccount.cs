@@ -41,7 +41,7 @@ internal sealed class RunAccount(IScenarioFacts? facts = null)
         else if (record.Event is IExplainedEvent explained && explained.Explain() is { Task: TaskId task } told
             && Find(task) is { } life)
         {
-            life.OnNote(told);
+            life.OnNote(record.Time, told);
             if ((facts as IServiceLevels)?.MissedBy(record.Event, life.Release) is { } missed)
             {
                 life.OnMiss(record.Agent, missed);

@@ -20,11 +20,14 @@ internal sealed class RunTimes(RunFacts facts, RunAccount account)
 
     public Outages Outages => account.Outages;
 
+    /// <summary>Whether agents work only at stops, and so not for all the time that a task is under way.</summary>
+    public bool HasStops => facts.Simulation.Facts is IRoutingFacts;
+
     /// <summary>Work on tasks from their start to their end, where the events of the agent do not say when it
     /// works.</summary>
     private ILookup<AgentId, TimeSpent> Work => field ??= Begun
         .SelectMany(own => own, (own, time) => (Agent: own.Key, Time: time))
-        .Where(w => w.Time.Until < _stated.GetValueOrDefault(w.Agent, SimTime.Never))
+        .Where(w => !HasStops && w.Time.Until < _stated.GetValueOrDefault(w.Agent, SimTime.Never))
         .ToLookup(w => w.Agent, w => w.Time);
 
     /// <summary>The tasks of each agent from their start to their end.</summary>
@@ -32,10 +35,10 @@ internal sealed class RunTimes(RunFacts facts, RunAccount account)
         .SelectMany(task => task.Work(Outages).Select(w => (w.Agent, w.From, w.Until, task.Id)))
         .ToLookup(w => w.Agent, w => new TimeSpent(TimeUse.Work, w.From, w.Until, w.Id));
 
-    /// <summary>When tasks were done, by name. A split task is also done with its parts: NAME/1, NAME/2 ...</summary>
-    private ILookup<string, SimTime> Done => field ??= account.Lives.Values.Where(t => t.End is TaskCompleted)
+    /// <summary>Tasks by name. Under that of a split task are its parts: NAME/1, NAME/2 ...</summary>
+    private ILookup<string, TaskLife> Named => field ??= account.Lives.Values.Where(t => t.Name is not null)
         .SelectMany(t => new[] { t.Name!, t.Name![..Math.Max(0, t.Name!.LastIndexOf('/'))] }, (t, name) => (name, t))
-        .ToLookup(d => d.name, d => d.t.EndedAt);
+        .ToLookup(d => d.name, d => d.t);
 
     /// <summary>Reads the next event; the other members need all events.</summary>
     public void OnEvent(in EventRecord record)
@@ -104,7 +107,11 @@ internal sealed class RunTimes(RunFacts facts, RunAccount account)
     }
 
     /// <summary>When a task was done, or the last of its parts; null if it was not.</summary>
-    public SimTime? DoneAt(TaskId task) => Done[NameOf(task)].Select(at => (SimTime?)at).Max();
+    public SimTime? DoneAt(TaskId task)
+    {
+        TaskLife[] parts = LifeOf(task) is { End: TaskCompleted } whole ? [whole] : [.. Named[NameOf(task)]];
+        return parts.All(part => part.End is TaskCompleted) ? parts.Max(part => (SimTime?)part.EndedAt) : null;
+    }
 
     /// <summary>The tasks that an agent had under way between two instants, the earliest first.</summary>
     public IEnumerable<TaskId> UnderWay(AgentId agent, SimTime from, SimTime until) => Begun[agent]
@@ -116,16 +123,17 @@ internal sealed class RunTimes(RunFacts facts, RunAccount account)
 
     public string NameOf(TaskId task) => account.Find(task)?.Name ?? facts.NameOf(task);
 
+    public Mention Mention(params IEnumerable<TaskId> tasks) =>
+        new(IsOfAgents: false, [.. tasks.Distinct().Select(NameOf)]);
+
     /// <summary>Whether an agent has reported work that took no time, such as a stop without service.</summary>
     public bool TookNoTime(AgentId agent, TaskId task) => _instant.Contains((agent, task));
 
     /// <summary>Work that an agent began and did not finish. Most kinds report only work that succeeds.</summary>
     private IEnumerable<TimeSpent> BrokenOff(AgentId agent, TimeSpent[] reported) => Begun[agent]
-        .Where(begun => account.Find(begun.Task!.Value)!.Awards.Exists(a => a.Winner == agent && IsBrokenOff(a)))
+        .Where(begun => account.Find(begun.Task!.Value)!.Awards.Exists(a => a.Winner == agent && a.HasFailed))
         .Where(begun => !reported.Any(time => time.From < begun.Until && time.Until > begun.From))
         .SelectMany(WithoutPauses);
-
-    private static bool IsBrokenOff(AwardRecord award) => award.Reason is not null || award.GivenUp is not null;
 
     private void Add(in EventRecord record, AgentId agent, in TimeSpent time)
     {

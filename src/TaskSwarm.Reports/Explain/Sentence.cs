@@ -48,6 +48,14 @@ internal sealed record Sentence(int LiteralLength, int FormattedCount)
             _ => Convert.ToString(part, CultureInfo.InvariantCulture),
         }));
 
+    /// <summary>The values of a type, such as the instants, also those in its clauses.</summary>
+    public IEnumerable<T> Values<T>() => _parts.SelectMany(part => part switch
+    {
+        Sentence clause => clause.Values<T>(),
+        T value => [value],
+        _ => [],
+    });
+
     public override string ToString() => ToText();
 
     public bool Equals(Sentence? other) => other is not null && _parts.SequenceEqual(other._parts);
@@ -73,5 +81,6 @@ internal sealed record Term(string Technical, string Plain)
     public static readonly Term Award = new("award", "assignment");
     public static readonly Term Awarded = new("awarded", "assigned");
     public static readonly Term Heartbeats = new("heartbeats", "messages");
+    public static readonly Term ItsHolder = new("its holder ", "");
     public static readonly Term TakenForLost = new("was taken for lost", "seemed to have failed");
 }

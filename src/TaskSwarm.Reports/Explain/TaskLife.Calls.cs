@@ -14,6 +14,9 @@ internal sealed partial class TaskLife
     /// <summary>The task's latest specification from a call or an award; null if there is none.</summary>
     public TaskSpec? Spec { get; set; }
 
+    /// <summary>The longest duration that any bid has stated for its work; zero if none has.</summary>
+    public SimDuration LongestBid { get; set; }
+
     /// <summary>The rounds of calls, in the order of their announcements.</summary>
     public IReadOnlyList<CallRound> Rounds =>
         _rounds is null ? [] : [.. _rounds.Values.OrderBy(r => r.At).ThenBy(r => r.Number)];

@@ -57,6 +57,9 @@ internal sealed partial class TaskLife(TaskId id, IScenarioFacts? scenario)
     /// <summary>The tardiness at a stop with a time window.</summary>
     public SimDuration LateAtStop { get; private set; }
 
+    /// <summary>When the service at that stop ended.</summary>
+    public SimTime LateStopAt { get; private set; } = SimTime.Never;
+
     /// <summary>The limits that the agent which completed it has missed; null for none.</summary>
     public MissedLevel? Missed => End is TaskCompleted completed ? _misses?.GetValueOrDefault(completed.By) : null;
 
@@ -68,6 +71,22 @@ internal sealed partial class TaskLife(TaskId id, IScenarioFacts? scenario)
     /// <summary>The current or last award; null if there was none.</summary>
     public AwardRecord? LastAward => Awards.Count == 0 ? null : Awards[^1];
 
+    /// <summary>The award under which the task was done, or else its last one. They differ if an agent that was taken
+    /// for lost has finished the task.</summary>
+    public AwardRecord? FinalAward => End is TaskCompleted done
+        ? Awards.Where(a => a.Winner == done.By).OrderBy(a => (a.At <= EndedAt, a.Attempt == done.Attempt))
+            .LastOrDefault(LastAward)
+        : LastAward;
+
+    /// <summary>The awards up to the final one. Later ones have cost the task no time.</summary>
+    public List<AwardRecord> CountedAwards => FinalAward is { } final ? Awards[..(Awards.IndexOf(final) + 1)] : [];
+
+    /// <summary>When the holder of the final award last began it; <see cref="SimTime.Never"/> if it did not. A vehicle
+    /// that gets it again with the load aboard does not begin again.</summary>
+    public SimTime BegunAt => FinalAward is { } final
+        ? CountedAwards.FindLast(a => a.Winner == final.Winner && a.BegunAt < SimTime.Never)?.BegunAt ?? SimTime.Never
+        : SimTime.Never;
+
     public AwardRecord? Find(int attempt) => Awards.FindLast(a => a.Attempt == attempt);
 
     /// <summary>Peers that do not hear each other can take a task under the same number.</summary>
@@ -78,6 +97,10 @@ internal sealed partial class TaskLife(TaskId id, IScenarioFacts? scenario)
     /// announced again; null if it ended.</summary>
     public AgentId? LostBy(SimTime at, Reason? reason) =>
         Awards.FindLast(a => a.OverAt == at && a.Reason == reason)?.Winner;
+
+    /// <summary>Why the task was last announced again up to an instant; null if it was not.</summary>
+    public Reason? LastReason(SimTime until) =>
+        Reannouncements.Where(r => r.At <= until).Select(r => (Reason?)r.Reason).LastOrDefault();
 
     /// <summary>When agents held the task: from each award to the next change, but for starts.</summary>
     public IEnumerable<(AgentId Agent, SimTime From, SimTime Until)> Held => Since(TaskChangeKind.Awarded);
@@ -162,12 +185,13 @@ internal sealed partial class TaskLife(TaskId id, IScenarioFacts? scenario)
     }
 
     /// <summary>Reads what an event of a kind says of the task.</summary>
-    public void OnNote(EventExplanation told)
+    public void OnNote(SimTime at, EventExplanation told)
     {
         Parts = Math.Max(Parts, told.Parts);
         if (told.Late > LateAtStop)
         {
             LateAtStop = told.Late;
+            LateStopAt = at;
         }
     }
 

@@ -35,6 +35,7 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
             AddAnswers(round);
         }
 
+        AddOutages();
         foreach (AwardRecord award in task.Awards)
         {
             AddAward(award);
@@ -47,8 +48,9 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
 
         foreach ((SimTime at, Reason reason) in task.Reannouncements)
         {
-            string? holder = NameOf(task.LostBy(at, reason));
-            _timeline.Add(at, EntryKind.Reannouncement, AgentId.None,
+            AgentId? loser = task.LostBy(at, reason);
+            string? holder = NameOf(loser);
+            _timeline.Add(at, EntryKind.Reannouncement, loser ?? AgentId.None,
                 $"{(holder is null ? "still waiting" : "taken back")}: {Plainly(reason, holder)}");
         }
 
@@ -80,14 +82,14 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
         }
 
         _timeline.Add(round.At, EntryKind.Call, round.Initiator, called.Length == 0
-            ? (Sentence)$"{facts.NameOf(round.Initiator)} has nobody to call{what}"
-            : $"{facts.NameOf(round.Initiator)} calls {Names(facts, called)} for bids{what}{until}");
+            ? (Sentence)$"{facts.Mention(round.Initiator)} has nobody to call{what}"
+            : $"{facts.Mention(round.Initiator)} calls {facts.Mention(called)} for bids{what}{until}");
         foreach (IGrouping<Sentence, Exchange> lost in round.Exchanges.Where(e => e.Call.IsLost)
             .GroupBy(e => outages.FateOf(facts, round.Initiator, e.Agent, e.Call.SentAt).Clause))
         {
             AgentId[] agents = [.. lost.Select(e => e.Agent)];
             _timeline.Add(lost.First().Call.SentAt, EntryKind.Loss, agents[0],
-                $"the {(agents.Length == 1 ? "call" : "calls")} to {Names(facts, agents)} "
+                $"the {(agents.Length == 1 ? "call" : "calls")} to {facts.Mention(agents)} "
                 + $"{(agents.Length == 1 ? "was" : "were")} {lost.Key}");
         }
     }
@@ -97,7 +99,7 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
         Exchange[] bidders = [.. round.Offers];
         foreach (Exchange bid in bidders.Take(MaxBids))
         {
-            string name = facts.NameOf(bid.Agent);
+            Mention name = facts.Mention(bid.Agent);
             string score = round.HighestWins ? "claims it with a score of" : "bids";
             _timeline.Add(bid.Answered.SentAt, EntryKind.Bid, bid.Agent,
                 $"{name} {score} {Number(bid.Answer!.Cost)}{Terms(bid.Answer)}");
@@ -130,10 +132,10 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
             }
 
             _timeline.Add(refusals.Max(e => e.Answered.SentAt), EntryKind.Refusal, agents[0],
-                $"{Names(facts, agents)}{verb}: {refusals.Key}");
+                $"{facts.Mention(agents)}{verb}: {refusals.Key}");
             foreach (Exchange lost in refusals.Where(e => e.Answered.IsLost).Take(MaxNames))
             {
-                AddIfLost($"the answer of {facts.NameOf(lost.Agent)}", lost.Agent, round.Initiator, lost.Answered);
+                AddIfLost($"the answer of {facts.Mention(lost.Agent)}", lost.Agent, round.Initiator, lost.Answered);
             }
         }
     }
@@ -149,12 +151,12 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
     private void AddAward(AwardRecord award)
     {
         CallRound? round = task.RoundOf(award);
-        string name = facts.NameOf(award.Winner);
+        Mention name = facts.Mention(award.Winner);
         AwardRecord? before = task.Awards.TakeWhile(a => a != award).LastOrDefault();
-        string what;
-        if (award.IsDirect && before is { Reason: null, GivenUp: null })
+        Sentence what;
+        if (award.IsDirect && before is { HasFailed: false } && before.Winner != award.Winner)
         {
-            what = $"passed on from {facts.NameOf(before.Winner)} to {name}";
+            what = $"passed on from {facts.Mention(before.Winner)} to {name}";
         }
         else if (award.IsDirect)
         {
@@ -165,21 +167,17 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
             what = $"assigned to {name} for {Number(award.Cost)}";
         }
 
-        string by = award.IsByInterim ? $" by the interim leader {facts.NameOf(award.Initiator)}" : "";
+        Sentence? by = If(award.IsByInterim, $" by the interim leader {facts.Mention(award.Initiator)}");
         _timeline.Add(award.At, EntryKind.Award, award.Winner, $"{what}{by}{Margin(award, round)}");
-        AddDefeats(award, round);
+        AddTeam(award);
         AddIfLost($"the assignment to {name}", award.Initiator, award.Winner, award.Message, award.Winner);
         string begins = award.Resumes is null ? "begins" : "goes on where it is";
         _timeline.AddIfReached(award.StartedAt, EntryKind.Work, award.Winner, $"{name} {begins}");
-        var until = SimTime.Min(award.OverAt, facts.SimulatedTime);
-        foreach (Outage outage in outages.Find(award.Winner).Where(o => o.From >= award.At && o.From <= until))
-        {
-            _timeline.Add(outage.From, EntryKind.Failure, award.Winner, $"{name} {outage.Describe(facts)}");
-        }
 
-        if (award.GivenUp is Reason reason)
+        // An agent that is back from a crash gives up what was taken from it long ago.
+        if (award.GivenUp is Reason reason && award.GivenUpAt <= award.OverAt)
         {
-            _timeline.Add(SimTime.Max(until, award.GivenUpAt), EntryKind.Failure, award.Winner,
+            _timeline.Add(award.GivenUpAt, EntryKind.Failure, award.Winner,
                 $"{name} cannot do it after all: {Plainly(reason, "it")}");
         }
 
@@ -231,23 +229,27 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
             : ", level with the next, which has a higher number");
     }
 
-    private void AddDefeats(AwardRecord award, CallRound? round)
+    private void AddTeam(AwardRecord award)
     {
-        IReadOnlyList<Exchange> bids = task.BidsFor(award);
-        double won = round?.With(award.Winner).Answer?.Cost ?? award.Cost;
-        for (int rank = 0; rank < Math.Min(bids.Count, MaxBids); rank++)
+        foreach (Exchange bid in task.BidsFor(award)
+            .Where(bid => bid.Agent != award.Winner && bid.Rejection == RejectionReason.Joined))
         {
-            Exchange bid = bids[rank];
-            if (bid.Agent == award.Winner)
-            {
-                continue;
-            }
+            _timeline.Add(award.At, EntryKind.Defeat, bid.Agent, $"{facts.Mention(bid.Agent)} joins the team");
+        }
+    }
 
-            Sentence text = bid.Rejection == RejectionReason.Joined
-                ? (Sentence)$"{facts.NameOf(bid.Agent)} joins the team"
-                : $"{facts.NameOf(bid.Agent)} loses: its {Number(bid.Answer!.Cost)} is number {rank + 1} of "
-                    + $"{bids.Count}, {Number(Math.Abs(bid.Answer.Cost - won))} from the winner's";
-            _timeline.Add(award.At, EntryKind.Defeat, bid.Agent, text);
+    /// <summary>Each outage once, although an agent may get the task again while it is down.</summary>
+    private void AddOutages()
+    {
+        AwardRecord? final = task.End is TaskCompleted ? task.FinalAward : null;
+        IEnumerable<(AgentId, Outage)> struck =
+            from award in task.Awards
+            from outage in outages.Find(award.Winner)
+            where outage.Until > award.At && outage.From <= (award == final ? task.EndedAt : award.OverAt)
+            select (award.Winner, outage);
+        foreach ((AgentId agent, Outage outage) in struck.Distinct())
+        {
+            _timeline.Add(outage.From, EntryKind.Failure, agent, $"{facts.Mention(agent)} {outage.Describe(facts)}");
         }
     }
 
@@ -258,7 +260,7 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
         AgentId by = (task.End as TaskCompleted)?.By ?? AgentId.None;
         Sentence how = task.End switch
         {
-            TaskCompleted => $"done by {facts.NameOf(by)}{late}",
+            TaskCompleted => $"done by {facts.Mention(by)}{late}",
             TaskFailed failed => $"not done: {Plainly(failed.Reason, holder)}",
             TaskExpired => $"not done: {PlainWords.Expired}",
             TaskCancelled cancelled => $"cancelled: {Plainly(cancelled.Reason, holder)}",

@@ -1,28 +1,31 @@
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Reports.Explain;
+
+/// <summary>An interval in which an agent held a task.</summary>
+internal sealed record Holding(AgentId Agent, SimTime From, SimTime Until);
 
 /// <summary>
 /// Divides the time between the announcement of a task and its end by what passed: the parts add up to the whole.
 /// </summary>
 internal sealed class TimeDivision
 {
-    /// <summary>A part below this share of the whole time is not worth a line.</summary>
-    private const double LeastShare = 0.001;
-
     private readonly List<TimeSpent> _spans = [];
     private readonly List<TimeSpent> _counted = [];
     private readonly SortedDictionary<TimeUse, SimDuration> _took = [];
+    private readonly List<Holding> _holdings = [];
+    private readonly RunTimes _times;
 
     /// <summary>Divides the time of a task, or only that up to <paramref name="until"/>.</summary>
     public TimeDivision(TaskLife task, RunTimes times, RunFacts facts, AwardDiagnosis awards, SimTime? until = null)
     {
+        _times = times;
         PlannedIncludesTravel = facts.Simulation.Facts is IUntoldTravel { HasUntoldTravel: true };
         From = task.AnnouncedAt;
         Until = SimTime.Max(From, SimTime.Min(until ?? task.EndedAt, facts.SimulatedTime));
-        Add(TimeUse.Planned, From, Until);
         Add(TimeUse.Release, From, task.Release);
         Add(TimeUse.Window, From, facts.Simulation.Facts?.OpeningOf(task.Id) ?? SimTime.Zero);
         foreach (TaskId input in task.Spec?.After ?? [])
@@ -31,43 +34,8 @@ internal sealed class TimeDivision
         }
 
         Add(TimeUse.Unplaced, From, task.Awards.Count > 0 ? task.Awards[0].At : Until);
-        for (int i = 0; i < task.Awards.Count; i++)
-        {
-            AwardRecord award = task.Awards[i];
-            if (task.Awards.FindIndex(i, later => later.Resumes == award) is >= 0 and int resumed)
-            {
-                // Its holder has worked on, whoever else had the task meanwhile.
-                AddTimesOfHolder(award, task.Awards[resumed].At, isCarried: false);
-                i = resumed - 1;
-                continue;
-            }
-
-            SimTime next = i + 1 < task.Awards.Count ? task.Awards[i + 1].At : Until;
-            var over = SimTime.Min(award.OverAt, next);
-            Add(TimeUse.Unplaced, over, next);
-
-            // A vehicle that is repaired with the load aboard has not driven in vain.
-            bool resumes = task.Awards.ElementAtOrDefault(i + 1)?.Winner == award.Winner && award.StartedAt < over;
-            SimTime? carriedUntil = !resumes ? null : times.TimesOf(award.Winner, award.StartedAt, over)
-                .Where(time => time.Use == TimeUse.Travel && time.Until > award.StartedAt && time.Until <= over)
-                .Max(time => (SimTime?)time.Until);
-            if (i + 1 < task.Awards.Count && (award.Reason is not null || award.GivenUp is not null))
-            {
-                Add(TimeUse.Lost, carriedUntil ?? awards.LostFrom(award), next);
-            }
-
-            AddTimesOfHolder(award, over, isCarried: carriedUntil is not null);
-        }
-
+        AddAwards(task, awards);
         Sum();
-
-        void AddTimesOfHolder(AwardRecord award, SimTime over, bool isCarried)
-        {
-            foreach (TimeSpent part in OfHolder(task.Id, times, award, over, isCarried))
-            {
-                Add(part.Use, SimTime.Max(part.From, award.At), SimTime.Min(part.Until, over), part.Task);
-            }
-        }
     }
 
     /// <summary>Whether the events do not tell an agent's way to the task from its waiting there.</summary>
@@ -91,14 +59,40 @@ internal sealed class TimeDivision
     /// <summary>The parts in order of time; they do not overlap.</summary>
     public IReadOnlyList<TimeSpent> Counted => _counted;
 
-    /// <summary>The parts that matter, in words, the longest first.</summary>
-    public TimePart[] Describe() =>
-    [
-        .. Parts.Where(part => part.Took.Micros >= LeastShare * (Until - From).Micros)
-            .Select(part => new TimePart(WordsFor(part.Use), part.Took.Seconds)),
-    ];
+    /// <summary>Who held the task when, in order of time.</summary>
+    public IReadOnlyList<Holding> Holdings => _holdings;
 
-    private string WordsFor(TimeUse use) => use switch
+    /// <summary>How much of an interval counts as one use.</summary>
+    public SimDuration Of(TimeUse use, SimTime from, SimTime until) => new(_counted.Where(part => part.Use == use)
+        .Sum(part => Math.Max(0, (SimTime.Min(part.Until, until) - SimTime.Max(part.From, from)).Micros)));
+
+    /// <summary>The span that has held the task up longest. One that is longer may have passed while the task waited
+    /// for something else, such as a closed shift before its release.</summary>
+    public TimeSpent LongestOf(TimeUse use)
+    {
+        static TimeSpent Longest(IEnumerable<TimeSpent> spans) =>
+            spans.OrderByDescending(s => s.Until - s.From).FirstOrDefault();
+
+        TimeSpent counted = Longest(_counted.Where(part => part.Use == use));
+        return Longest(Spans(use).Where(s => s.From <= counted.From && s.Until >= counted.Until));
+    }
+
+    /// <summary>The parts that are worth a line, in words, the longest first.</summary>
+    public TimePart[] Describe()
+    {
+        const double LeastShare = 0.001;
+        double leastSeconds = Math.Min(1, LeastShare * (Until - From).Seconds);
+        return
+        [
+            .. Parts.Where(part => part.Took.Seconds >= leastSeconds)
+                .Select(part => new TimePart(WordsFor(part.Use), part.Took.Seconds)),
+        ];
+    }
+
+    /// <summary>The name of a span's task.</summary>
+    public string NameOf(TaskId task) => _times.NameOf(task);
+
+    public string WordsFor(TimeUse use) => use switch
     {
         TimeUse.Lost => "lost in a failed attempt",
         TimeUse.Release => "waiting for its release",
@@ -115,9 +109,61 @@ internal sealed class TimeDivision
         TimeUse.Transfer => "input on its way",
         TimeUse.Shift => "waiting for a shift",
         TimeUse.Unplaced => "waiting to be assigned",
+        TimeUse.EarlierHolder => "with an earlier holder",
         _ when PlannedIncludesTravel => "on the way or waiting to begin",
         _ => "waiting to begin as planned",
     };
+
+    private void AddAwards(TaskLife task, AwardDiagnosis diagnosis)
+    {
+        List<AwardRecord> awards = task.CountedAwards;
+        for (int i = 0; i < awards.Count; i++)
+        {
+            AwardRecord award = awards[i];
+            if (awards.FindIndex(i, later => later.Resumes == award) is >= 0 and int resumed)
+            {
+                // Its holder has worked on, whoever else had the task meanwhile.
+                AddHolding(award, awards[resumed].At, isCarried: false);
+                i = resumed - 1;
+                continue;
+            }
+
+            AwardRecord? following = awards.ElementAtOrDefault(i + 1);
+            SimTime next = following?.At ?? Until;
+            bool isDone = following is null && task.End is TaskCompleted;
+            SimTime over = isDone ? Until : SimTime.Min(award.OverAt, next);
+            Add(TimeUse.Unplaced, over, next);
+
+            // A vehicle that is repaired with the load aboard has not driven in vain.
+            bool resumes = following?.Winner == award.Winner && award.StartedAt < over;
+            SimTime? carriedUntil = !resumes ? null : _times.TimesOf(award.Winner, award.StartedAt, over)
+                .Where(time => time.Use == TimeUse.Travel && time.Until > award.StartedAt && time.Until <= over)
+                .Max(time => (SimTime?)time.Until);
+            if (following is not null && award.HasFailed)
+            {
+                Add(TimeUse.Lost, carriedUntil ?? diagnosis.LostFrom(award), next);
+            }
+
+            AddHolding(award, over, isCarried: carriedUntil is not null);
+        }
+
+        // What other holders did must not be told of the final one.
+        void AddHolding(AwardRecord award, SimTime over, bool isCarried)
+        {
+            _holdings.Add(new Holding(award.Winner, award.At, over));
+            if (award.Winner != awards[^1].Winner)
+            {
+                Add(TimeUse.EarlierHolder, award.At, over);
+                return;
+            }
+
+            Add(TimeUse.Planned, award.At, over);
+            foreach (TimeSpent part in OfHolder(task.Id, _times, award, over, isCarried))
+            {
+                Add(part.Use, SimTime.Max(part.From, award.At), SimTime.Min(part.Until, over), part.Task);
+            }
+        }
+    }
 
     /// <summary>What the holder of an award did until it finished the task or lost it.</summary>
     private static IEnumerable<TimeSpent> OfHolder(
@@ -138,10 +184,12 @@ internal sealed class TimeDivision
 
         TimeSpent[] times = [.. run.TimesOf(award.Winner, award.At, until)];
         bool Has(TimeUse use) => times.Any(t => t.Task == task && t.Use == use);
-        bool isTold = isCarried || award.StartedAt >= until || run.TookNoTime(award.Winner, task) || Has(TimeUse.Work);
+        bool isTold = isCarried || award.StartedAt >= until || run.TookNoTime(award.Winner, task) || Has(TimeUse.Work)
+            || run.HasStops;
 
         // A task that is itself a drive stands still in between; other kinds do not say when they work.
-        var begun = new TimeSpent(Has(TimeUse.Travel) ? TimeUse.Traffic : TimeUse.Work, award.StartedAt, until, task);
+        SimTime ended = run.Outages.Within(award.Winner, award.StartedAt, until)?.From ?? until;
+        var begun = new TimeSpent(Has(TimeUse.Travel) ? TimeUse.Traffic : TimeUse.Work, award.StartedAt, ended, task);
         return times.SelectMany(ForTask)
             .Concat(isTold ? [] : run.WithoutPauses(begun).Select(part => part with { Task = task }));
     }

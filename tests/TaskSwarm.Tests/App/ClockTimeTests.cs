@@ -135,9 +135,22 @@ public sealed class ClockTimeTests : DispatcherTest
     }
 
     [Fact]
-    public void A_run_without_clock_times_takes_none()
+    public void A_fleet_without_clock_times_is_explained_and_forked_by_the_clock_of_its_route_sheet()
     {
-        Run(Day.Replace("08:00-18:00", "[0h, 8h]", StringComparison.Ordinal));
+        Run(Day.Replace("08:00-18:00", "[1h, 8h]", StringComparison.Ordinal));
+
+        Sheet("order arrival").ShouldContain("a 01:10");
+        Do("explain", "last", "a");
+        Do("fork", "last", "--at", "01:05", "--set", "vehicles[0].speed=30km/h");
+        Do("explain", "last", "a");
+
+        _out.ToString().ShouldMatch("(?s)a was done by van at 01:10,.*a was done by van at 01:15,");
+    }
+
+    [Fact]
+    public void A_crew_without_clock_times_takes_none()
+    {
+        Do("run", Save("crew.yaml", Shipped.Kind("assignment").Template), "--host", "sequential");
 
         Try("fork", "last", "--at", "00:15").ShouldBe(2);
 

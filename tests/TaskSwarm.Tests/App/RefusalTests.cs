@@ -110,7 +110,7 @@ public sealed class RefusalTests : CommandLineTest
     public void What_only_the_command_can_see_is_refused_in_the_same_way(string cause, params string[] args)
     {
         string[] line = [.. args.Select(a => a == "FILE" ? Scenario() : a)];
-        bool hasFormat = args[0] is not ("explain" or "import" or "model");
+        bool hasFormat = args[0] is not ("import" or "model");
 
         Program([.. line, .. hasFormat ? (string[])["--format", "json"] : []]).ShouldBe(ExitCode.Usage, Said());
 

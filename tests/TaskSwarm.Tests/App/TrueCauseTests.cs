@@ -47,7 +47,7 @@ public sealed class TrueCauseTests : CommandLineTest
         string text = Do(ExitCode.Done, "explain", "last", "Mill");
 
         text.ShouldContain("29 min late, because van cannot arrive before the window closes at 08:20");
-        text.ShouldContain("it would be 19 min late; besides, van was at Bakery first.");
+        text.ShouldContain("it would be 19 min late. Besides, van was at Bakery first: that took 10 min");
         text.ShouldNotContain("08:30");
     }
 
@@ -149,7 +149,8 @@ public sealed class TrueCauseTests : CommandLineTest
     {
         Simulate(Orders, "--vehicles", Vans, "--set", "duration=7h").ShouldContain("--set duration=TIME allows more");
 
-        Do(ExitCode.Done, "explain", "last", "Bakery").ShouldContain("its window had not opened yet.");
+        Do(ExitCode.Done, "explain", "last", "Bakery")
+            .ShouldContain("because its window opens only at 08:00, after the run's end.");
     }
 
     [Fact]

@@ -52,6 +52,9 @@ public enum TimeUse
 
     /// <summary>Its agent waits to begin as planned.</summary>
     Planned,
+
+    /// <summary>An agent holds it that will pass it on, or lose it.</summary>
+    EarlierHolder,
 }
 
 /// <summary>Time that an agent spent.</summary>

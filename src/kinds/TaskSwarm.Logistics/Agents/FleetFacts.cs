@@ -5,6 +5,7 @@ using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Logistics.Plans.Numbering;
 using TaskSwarm.Logistics.Routing;
 using TaskSwarm.Logistics.Runs;
 using TaskSwarm.Logistics.Travel;
@@ -13,7 +14,7 @@ namespace TaskSwarm.Logistics.Agents;
 
 /// <summary>Facts for explanations: which vehicle could serve a request with an otherwise empty route, and how
 /// vehicles spend their time.</summary>
-internal sealed class FleetFacts(FleetPlan plan) : IScenarioFacts, IRoutingFacts
+internal sealed class FleetFacts(FleetPlan plan) : IScenarioFacts, IRoutingFacts, IOrderLinkage
 {
     public FleetPlan Plan => plan;
 
@@ -58,6 +59,10 @@ internal sealed class FleetFacts(FleetPlan plan) : IScenarioFacts, IRoutingFacts
     public SimTime OpeningOf(TaskId task) => RequestOf(task) is { } request
         ? new SimTime((request.Pickup ?? request.Delivery).Window.Ready)
         : SimTime.Zero;
+
+    public IReadOnlyDictionary<string, string> Link(
+        (Simulation Simulation, DrivenRoutes Routes) earlier, (Simulation Simulation, DrivenRoutes Routes) later) =>
+        DrivenOrders.Link(earlier, later);
 
     private static TimeSpent[] TimesOf(VehicleSpec vehicle, LegDriven leg, SimTime arrived)
     {

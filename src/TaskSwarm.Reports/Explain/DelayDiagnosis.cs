@@ -1,0 +1,230 @@
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using static TaskSwarm.Reports.Explain.ExplanationText;
+
+namespace TaskSwarm.Reports.Explain;
+
+/// <summary>Finds the parts of a completed task's time that have delayed it, the decisive one first.</summary>
+internal sealed class DelayDiagnosis(RunFacts facts, RunTimes times)
+{
+    private const int MaxCauses = 3;
+
+    /// <summary>A further cause is named if it accounts for this share of a delay.</summary>
+    private const double NotableShare = 0.25;
+
+    /// <summary>What no plan provides for.</summary>
+    private static readonly TimeUse[] Disturbances = [TimeUse.Lost, TimeUse.Repair, TimeUse.Traffic];
+
+    private readonly AwardDiagnosis _awards = new(facts, times.Outages);
+    private readonly PartDiagnosis _parts = new(facts, times);
+
+    public TimeDivision Divide(TaskLife task, SimTime? until = null) => new(task, times, facts, _awards, until);
+
+    public Diagnosis[] OfLateness(TaskLife task, TimeDivision whole)
+    {
+        if (task.FinalAward is not AwardRecord award)
+        {
+            return [new Diagnosis(Cause.Other, $"nothing is known of who held it")];
+        }
+
+        // What came after a missed limit, such as the window of a pickup, cannot be its cause.
+        SimTime limit = task.Missed?.FirstOutput ?? (task.EndedAt > task.Due ? task.EndedAt : task.LateStopAt);
+        TimeDivision time = limit < task.EndedAt ? Divide(task, limit) : whole;
+        if (time.Parts.Count == 0)
+        {
+            return [new Diagnosis(Cause.Window, $"it was {Term.Announced} too late")];
+        }
+
+        TimeUse[] uses = task.Missed is { FirstOutput: null }
+            ? []
+            : [.. Disturbances, TimeUse.Busy, TimeUse.EarlierHolder];
+        IEnumerable<Diagnosis> others =
+            from use in uses
+            let took = Unabsorbed(time, use)
+            where took.Micros >= NotableShare * task.Late.Micros
+            orderby took descending
+            select _parts.Measured(task, time, use);
+        return [.. Decisive(task, award, time).Concat(others).DistinctBy(cause => cause.Cause).Take(MaxCauses)];
+    }
+
+    /// <summary>How long a task that is in time waited to begin. It has causes only if that took longer than the rest.
+    /// </summary>
+    public (SimDuration Wait, Diagnosis[] Causes) OfLongWait(TaskLife task)
+    {
+        SimTime opening = facts.Simulation.Facts?.OpeningOf(task.Id) ?? SimTime.Zero;
+        var ready = SimTime.Max(SimTime.Max(task.Release, task.AnnouncedAt), opening);
+        SimTime begun = task.BegunAt;
+        if (begun > task.EndedAt || begun - ready <= task.EndedAt - begun)
+        {
+            return (SimDuration.Zero, []);
+        }
+
+        // Failed attempts and calls in vain are told with the number of announcements.
+        bool IsTold(TimeUse use) => task.Reannouncements.Count > 0 && use is TimeUse.Lost or TimeUse.Unplaced;
+        TimeDivision time = Divide(task, begun);
+        IEnumerable<Diagnosis> causes =
+            from part in time.Parts
+            where part.Use is not (TimeUse.Planned or TimeUse.Shift or TimeUse.Travel or TimeUse.Work)
+            where !IsTold(part.Use)
+            where time.Of(part.Use, ready, begun).Micros >= NotableShare * (begun - ready).Micros
+            select _parts.Measured(task, time, part.Use);
+        return (begun - ready, [.. causes.DistinctBy(cause => cause.Cause).Take(MaxCauses)]);
+    }
+
+    /// <summary>The time of a use since the task last had to wait for its release, its window or its input anyway.
+    /// </summary>
+    private static SimDuration Unabsorbed(TimeDivision time, TimeUse use)
+    {
+        static bool IsNotReady(TimeUse use) => use is TimeUse.Release or TimeUse.Window or TimeUse.Input;
+        SimTime ready = time.Counted.LastOrDefault(part => IsNotReady(part.Use)).Until;
+        return IsNotReady(use) ? time.Of(use) : time.Of(use, ready, time.Until);
+    }
+
+    /// <summary>The decisive cause, and after a fault that took little time itself, what it has led to.</summary>
+    private Diagnosis[] Decisive(TaskLife task, AwardRecord award, TimeDivision time)
+    {
+        if (task.Missed is { } missed)
+        {
+            return [LostBetterBid(task, award) ?? BelowLevel(task, award, time, missed)];
+        }
+
+        if (DecisiveDisturbance(task, time) is TimeUse disturbance)
+        {
+            return [OutOfReach(task, award, time, disturbance) ?? _parts.Measured(task, time, disturbance)];
+        }
+
+        TimeUse use = MainUse(task, award, time);
+        Diagnosis main = LostBetterBid(task, award) ?? OutOfReach(task, award, time, use) ?? Disrupted(task, time, use)
+            ?? _parts.Measured(task, time, use);
+        return use != TimeUse.Lost && BrokenPlan(task, time) is Diagnosis fault ? [fault, main] : [main];
+    }
+
+    /// <summary>A disturbance without which the task would have been in time, however long the other parts are.
+    /// </summary>
+    private static TimeUse? DecisiveDisturbance(TaskLife task, TimeDivision time)
+    {
+        TimeUse longest = Disturbances.MaxBy(use => Unabsorbed(time, use));
+        return Unabsorbed(time, longest) >= task.Late ? longest : null;
+    }
+
+    /// <summary>The first fault that took the task from a holder which could still keep its bid, and be in time.
+    /// </summary>
+    private Diagnosis? BrokenPlan(TaskLife task, TimeDivision time)
+    {
+        bool WasInTime(AwardRecord award) => PlanOf(task, award) is { Start: SimTime start, End: SimTime end }
+            && SimTime.Max(start, _awards.LostFrom(award)) + (end - start) <= task.Due;
+        IEnumerable<Diagnosis?> faults =
+            from award in task.CountedAwards.SkipLast(1)
+            where award.HasFailed && WasInTime(award)
+            let why = _awards.Of(award)
+            where why.Cause is Cause.Crash or Cause.MessageLost
+            select (Diagnosis?)(why with { Clause = $"{why.Clause}; by its bid, it would have been in time" });
+        return Unabsorbed(time, TimeUse.Lost).Micros > 0 ? faults.FirstOrDefault() : null;
+    }
+
+    private static BidTerms? PlanOf(TaskLife task, AwardRecord award) =>
+        task.RoundOf(award)?.Find(award.Winner)?.Answer?.Terms;
+
+    /// <summary>The longest part beyond the plan, if it matters for the delay; else the longest part of all, since the
+    /// plan itself was late.</summary>
+    private TimeUse MainUse(TaskLife task, AwardRecord award, TimeDivision time)
+    {
+        const int LeastShare = 10;
+        long planned = PlanOf(task, award) is { Start: SimTime start, End: SimTime end } && end <= task.Due
+            ? Math.Max(0, (start - award.At).Micros)
+            : 0;
+        long Beyond(TimeUse use) => use switch
+        {
+            TimeUse.Planned when time.PlannedIncludesTravel => _parts.Slowest(task, time, use).Lost.Micros,
+            TimeUse.Planned or TimeUse.Travel or TimeUse.Release => 0,
+            TimeUse.Work => task.Spec is { Duration: { Micros: > 0 } work } ? (time.Of(use) - work).Micros : 0,
+            TimeUse.Window => time.Spans(use).Any(s => s.Until > task.Due) ? time.Of(use).Micros : 0,
+            TimeUse.Busy => Unabsorbed(time, use).Micros - planned,
+            _ => Unabsorbed(time, use).Micros,
+        };
+
+        // Earlier holders are not to blame if they left the final one the time for the work.
+        bool cameInTime = time.Until - award.At - time.Of(TimeUse.Work) >= task.Late;
+        TimeUse[] uses = [.. time.Parts.Select(p => p.Use).Where(use => use != TimeUse.EarlierHolder || !cameInTime)];
+        TimeUse main = uses.MaxBy(Beyond);
+        return Beyond(main) * LeastShare >= task.Late.Micros ? main : uses[0];
+    }
+
+    /// <summary>What is behind a wait for an input, if one disruption accounts for half of the lateness.</summary>
+    private Diagnosis? Disrupted(TaskLife task, TimeDivision time, TimeUse main)
+    {
+        if (main != TimeUse.Input)
+        {
+            return null;
+        }
+
+        var root = Disruption.LongestBefore(task, time, times, step => Divide(step));
+        if (root.Took * 2 < task.Late || root.Task.FinalAward is null)
+        {
+            return null;
+        }
+
+        Diagnosis why = _parts.Of(root.Task, root.Time, root.Use);
+        Sentence held = root.Task == task ? (Sentence)$"it" : $"{times.Mention(root.Task.Id)}, which comes before it,";
+        return why with { Clause = $"{why.Clause}: that delayed {held} by {root.Took}", Took = root.Took };
+    }
+
+    /// <summary>The distance as the cause, if more than half of the lateness would remain on the direct way.</summary>
+    private Diagnosis? OutOfReach(TaskLife task, AwardRecord award, TimeDivision time, TimeUse main)
+    {
+        // After a failed attempt, the task may have gone to a vehicle that nobody would have chosen.
+        if ((main == TimeUse.Lost && task.Awards[0].Winner != award.Winner)
+            || DirectTrip.TooLong(facts.Simulation.Facts as IRoutingFacts, task.Id, award.Winner) is not { } trip)
+        {
+            return null;
+        }
+
+        // A shift that begins late in the window may be what leaves too little time for the way.
+        SimDuration least = trip.Arrival - trip.Closing;
+        if (least * 2 <= task.Late || (main == TimeUse.Shift && time.Of(main) >= least))
+        {
+            return null;
+        }
+
+        Sentence clause = $"{facts.Mention(award.Winner)} cannot arrive before the window closes at {trip.Closing}: "
+            + $"even going straight there at {trip.Departure}, it would be {least} late";
+        return new Diagnosis(Cause.Travel, clause) { Took = least };
+    }
+
+    /// <summary>Why a service level was missed: by the longest part of the time that its limit covers.</summary>
+    private Diagnosis BelowLevel(TaskLife task, AwardRecord award, TimeDivision time, MissedLevel missed)
+    {
+        TimeUse use = missed.FirstOutput is null ? TimeUse.Work : DecisiveDisturbance(task, time) ?? time.Parts[0].Use;
+        TaskId[] beside = [.. times.UnderWay(award.Winner, award.StartedAt, time.Until).Except([task.Id])];
+        Diagnosis own = _parts.Measured(task, time, use);
+        return own.Cause == Cause.Work && beside.Length > 0
+            ? new(Cause.Queue, $"{facts.Mention(award.Winner)} was at {times.Mention(beside)} at the same time")
+            : own;
+    }
+
+    /// <summary>That bidder might have been on time.</summary>
+    private Diagnosis? LostBetterBid(TaskLife task, AwardRecord award)
+    {
+        CallRound? round = task.RoundOf(award);
+        double won = round?.With(award.Winner).Answer?.Cost ?? award.Cost;
+        if (round?.Offers.FirstOrDefault(e => e.Agent != award.Winner && !e.Counts
+            && (round.HighestWins ? e.Answer!.Cost > won : e.Answer!.Cost < won)) is not Exchange best)
+        {
+            return null;
+        }
+
+        Sentence bid = $"the better bid of {facts.Mention(best.Agent)} ({Number(best.Answer!.Cost)} against "
+            + $"{Number(won)})";
+        if (best.WasNotAwaited)
+        {
+            return new Diagnosis(Cause.BidTooLate, $"{bid} came after the decision, which had not waited for it");
+        }
+
+        return best.IsLate
+            ? new Diagnosis(Cause.BidTooLate, $"{bid} came after the reply-by time {round.ReplyBy}")
+            : times.Outages.FateOf(facts, bid, best.Agent, round.Initiator, best.Answered.SentAt);
+    }
+}

@@ -1,0 +1,118 @@
+using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using static TaskSwarm.Reports.Explain.ExplanationText;
+
+namespace TaskSwarm.Reports.Explain;
+
+/// <summary>
+/// Explains the outcome of a task or an agent from the task ledger alone, for runs stored without events. The ledger
+/// contains no calls, bids or refusals, so these explanations name no cause.
+/// </summary>
+internal static class LedgerExplainer
+{
+    public static Explanation Task(RunFacts facts, RunResult result, string task)
+    {
+        TaskLedger ledger = result.Ledger;
+        if (ledger.Tasks.FirstOrDefault(t => t.Name == task && t.AnnouncedAt < SimTime.Never) is not TaskRecord record)
+        {
+            return Explainer.LastOfJob(task, ledger.Tasks.Select(t => (t.Name, t.EndedAt))) is string last
+                ? Task(facts, result, last)
+                : Explainer.NoTask(facts, task, ledger.Tasks.Select(t => t.Name));
+        }
+
+        var timeline = new Timeline();
+        timeline.Add(record.AnnouncedAt, EntryKind.Release, AgentId.None,
+            $"announced{Times(facts, record.Id, record.AnnouncedAt, record.Release, record.Due)}");
+        string? holder = record.Holder == AgentId.None ? null : facts.NameOf(record.Holder);
+        timeline.AddIfReached(
+            record.FirstAwardAt, EntryKind.Award, AgentId.None,
+            $"assigned {(record.Attempts == 1 && holder is not null ? $"to {holder}" : "for the first time")}");
+        timeline.AddIfReached(record.StartedAt, EntryKind.Work, record.Holder, $"{holder ?? "its last agent"} begins");
+
+        timeline.Add(
+            SimTime.Min(record.EndedAt, facts.SimulatedTime), EntryKind.End, record.Holder, End(facts, record, holder));
+        Conclusion conclusion = Conclude(facts, result, record) with
+        {
+            Agent = record.Holder,
+            At = SimTime.Min(record.EndedAt, facts.SimulatedTime),
+        };
+        return new Explanation(task, timeline.Entries, conclusion);
+    }
+
+    /// <summary>The tasks that an agent completed, or held at the end.</summary>
+    public static Explanation Agent(RunFacts facts, TaskLedger ledger, string agent)
+    {
+        if (!facts.AgentNames.Contains(agent))
+        {
+            return Explainer.NoAgent(facts, agent);
+        }
+
+        var timeline = new Timeline();
+        TaskRecord[] tasks =
+            [.. ledger.Tasks.Where(t => t.Holder != AgentId.None && facts.NameOf(t.Holder) == agent)];
+        foreach (TaskRecord task in tasks)
+        {
+            timeline.AddIfReached(task.StartedAt, EntryKind.Work, task.Holder, $"begins {Mention.OfTasks(task.Name)}");
+
+            timeline.Add(
+                SimTime.Min(task.EndedAt, facts.SimulatedTime), EntryKind.End, task.Holder,
+                $"{Mention.OfTasks(task.Name)}: {End(facts, task, agent)}");
+        }
+
+        int done = tasks.Count(t => t.State == TaskState.Done);
+        return new Explanation(agent, timeline.Entries, new Conclusion(
+            ExplanationOutcome.Agent, Cause.None,
+            $"{agent} reported {Readable.Of(done, TaskNoun(facts))} done "
+            + $"and held {tasks.Length - done} more at the end."));
+    }
+
+    private static Sentence End(RunFacts facts, TaskRecord task, string? holder) => task.State switch
+    {
+        TaskState.Done => $"done by {holder}",
+        TaskState.Failed => $"not done: {Plainly(task.Reason ?? "", holder)}",
+        TaskState.Expired => $"not done: {PlainWords.Expired}",
+        TaskState.Cancelled => $"cancelled: {Plainly(task.Reason ?? "", holder)}",
+        _ => $"not done yet ({EndOf(facts)})",
+    };
+
+    private static Conclusion Conclude(RunFacts facts, RunResult result, TaskRecord task)
+    {
+        Sentence? again = If(
+            task.Reannouncements > 0,
+            $"; it was {Term.Announced} {task.Reannouncements + 1} times, the last time because "
+            + $"{(Reason)(task.Reason ?? "")}");
+        if (task.State != TaskState.Done)
+        {
+            return new Conclusion(
+                ExplanationOutcome.NotDone, Cause.None,
+                $"{task.Name} was not done when the run stood at {facts.SimulatedTime}{again}.");
+        }
+
+        bool isLate = task.EndedAt > task.Due;
+        Sentence time;
+        if (isLate)
+        {
+            time = $"{task.EndedAt - task.Due} late";
+        }
+        else if (LateTasks.CountOf(result) > LateTasks.PastDue(result).Count())
+        {
+            time = $"{task.EndedAt - task.Release} after its release; "
+                + $"only events tell if it kept its limits on the way";
+        }
+        else
+        {
+            time = InTime(task.EndedAt, task.Release, task.Due);
+        }
+
+        return new Conclusion(
+            isLate ? ExplanationOutcome.Late : ExplanationOutcome.Done, Cause.None,
+            $"{task.Name} was done by {facts.Mention(task.Holder)} at {task.EndedAt}, {time}{again}.")
+        {
+            Late = isLate ? task.EndedAt - task.Due : SimDuration.Zero,
+        };
+    }
+}

@@ -1,0 +1,167 @@
+using System.Text.Json.Nodes;
+using Shouldly;
+using TaskSwarm.App;
+using TaskSwarm.Tests.Kinds.Logistics;
+using Xunit;
+
+namespace TaskSwarm.Tests.Reports.Explain;
+
+/// <summary>An explanation follows whoever did the task, and begins with what made the difference.</summary>
+public sealed class DecisiveCauseTests : DispatcherTest
+{
+    private const string Van = """
+        depots: { hub: [0, 0] }
+        vehicles: [{ name: van, depot: hub, speed: 60km/h, shift: 08:00-18:00 }]
+
+        """;
+
+    /// <summary>The van would be at b at 09:20. The jam doubles the ten minutes from a.</summary>
+    [Fact]
+    public void A_short_jam_that_makes_an_order_late_comes_before_a_long_stop_that_was_planned()
+    {
+        Run(Van + """
+            traffic: [{ during: 09:10-10:00, factor: 0.5 }]
+            requests:
+              - { name: a, delivery: { at: [10km, 0km], window: 08:00-08:15, service: 1h } }
+              - { name: b, delivery: { at: [20km, 0km], window: 08:00-09:25 } }
+            """);
+
+        JsonNode json = JsonNode.Parse(Explain("b", "--format", "json"))!;
+
+        $"{json["text"]}".ShouldStartWith("b was done by van at 09:30, 5 min late, because traffic held van up");
+        json["causes"]!.AsArray().Select(cause => ($"{cause!["cause"]}", Math.Round((double)cause["seconds"]!)))
+            .ShouldBe([("traffic", 600), ("queue", 3600)]);
+        json["causes"]![1]!["agents"]!.ToJsonString().ShouldBe("""["van"]""");
+        json["causes"]![1]!["tasks"]!.ToJsonString().ShouldBe("""["a"]""");
+    }
+
+    [Fact]
+    public void A_late_pickup_is_not_blamed_on_a_breakdown_that_came_after_it()
+    {
+        Run(Van + """
+            traffic: [{ during: 08:00-08:20, factor: 0.5 }]
+            requests: [{ name: a, pickup: { at: [10km, 0km], window: 08:00-08:15 }, delivery: { at: [40km, 0km] } }]
+            faults: [{ at: '08:30', crash: van, repair: 1h }]
+            """);
+
+        Explain("a").ShouldContain("5 min late, because traffic held van up: that took 10 min.\n");
+    }
+
+    [Theory]
+    [InlineData("capacity: { kg: 4 }", "1d", "")]
+    [InlineData("range: 5km", "10h", ", and after the run's end")]
+    public void A_window_after_the_shift_is_not_blamed_on_a_vehicle_that_does_not_suit_the_order(
+        string drone, string duration, string remark)
+    {
+        Run($$"""
+            depots: { hub: [0, 0] }
+            vehicles:
+              - { name: van, depot: hub, speed: 60km/h, capacity: { kg: 600 }, shift: [0h, 9h] }
+              - { name: drone, depot: hub, speed: 60km/h, {{drone}} }
+            requests: [{ name: sofa, load: { kg: 300 }, delivery: { at: [10km, 0km], window: 14:00-16:00 } }]
+            """, "--set", $"duration={duration}");
+
+        Explain("sofa").ShouldContain($"its window opens after the shifts of all vehicles that could serve it{remark}: "
+            + "fits with a shift of van that ends 5 h 10 min later");
+    }
+
+    [Theory]
+    [InlineData("repair: 1h", "is down until 1 h 05 min, after the run's end")]
+    [InlineData("permanent: true", "does not come back")]
+    public void Only_an_agent_that_is_lost_for_good_does_not_come_back(string fault, string end)
+    {
+        RunCrew($$"""
+            agents: [{ name: anna }, { name: ben }]
+            tasks: [{ name: pump, duration: 12min }]
+            faults: [{ at: 5min, crash: anna, {{fault}} }]
+            """);
+
+        Explain("pump").ShouldContain($"5 min  anna crashes and {end}\n");
+    }
+
+    /// <summary>Anna works from 10 s to 10 min 10 s, and can report that at 11 min. By then Ben has the task.</summary>
+    [Fact]
+    public void An_agent_that_finishes_while_it_is_taken_for_lost_is_the_holder()
+    {
+        RunCrew("""
+            agents: [{ name: anna }, { name: ben }]
+            tasks: [{ name: pump, duration: 10min, due: 5min }]
+            faults: [{ at: 8min, cut: { between: anna }, for: 3min }]
+            """);
+
+        Explain("pump").ShouldStartWith(
+            "pump was done by anna at 10 min 10 s, 5 min late, because the work itself, begun by anna at 10 s");
+    }
+
+    /// <summary>The crash costs the pump a minute, and Ben's own task then keeps it waiting for 29.</summary>
+    [Fact]
+    public void A_crash_comes_before_the_queue_into_which_it_has_put_a_task()
+    {
+        RunCrew("""
+            agents: [{ name: anna }, { name: ben, skills: [weld] }]
+            tasks: [{ name: seam, skills: [weld], duration: 30min }, { name: pump, duration: 5min, due: 10min }]
+            faults: [{ at: 1min, crash: anna, permanent: true }]
+            """);
+
+        Explain("pump").ShouldContain("25 min late, because anna crashed at 60 s; by its bid, it would have been in "
+            + "time. Besides, ben was at seam first");
+    }
+
+    [Fact]
+    public void A_task_without_a_due_time_says_behind_which_straggler_it_waited()
+    {
+        RunKind("""
+            kind: workflow
+            units: [{ name: node }]
+            stragglers: { share: 100%, factor: [10, 10] }
+            tasks: [{ name: big, work: 6 }, { name: small, work: 1, known: 1s, release: 1s }]
+            """);
+
+        Explain("small").ShouldContain(
+            "for node to begin, because node was at big first (big was a straggler, and took 60 s instead of 6 s)");
+    }
+
+    [Fact]
+    public void The_history_after_twenty_crashes_fits_on_a_screen_and_its_json_has_every_award()
+    {
+        IEnumerable<string> crashes = Enumerable.Range(1, 20).Select(n => $"{{ at: {n}min, crash: anna, repair: 1s }}");
+        RunCrew($$"""
+            agents: [{ name: anna }]
+            tasks: [{ name: pump, duration: 2min }]
+            faults: [{{string.Join(", ", crashes)}}]
+            """);
+
+        string text = Explain("pump");
+
+        text.ShouldContain("and 19 other attempts failed");
+        text.ShouldContain("assigned 18 more times until 18 min 01 s, to anna");
+        text.Split('\n').Length.ShouldBeLessThan(30, text);
+        JsonNode.Parse(Explain("pump", "--format", "json"))!["history"]!.AsArray()
+            .Count(entry => $"{entry!["step"]}" == "award").ShouldBe(21);
+    }
+
+    [Fact]
+    public void A_run_without_events_has_json_without_causes_and_an_unknown_name_is_refused_in_json()
+    {
+        Run(Van + "requests: [{ name: flour, delivery: { at: [10km, 0km] } }]", "--keep", "summary");
+
+        JsonNode json = JsonNode.Parse(Explain("flour", "--format", "json"))!;
+        _out.GetStringBuilder().Clear();
+        Try("explain", "last", "flor", "--format", "json").ShouldBe(ExitCode.Usage);
+
+        $"{json["outcome"]} {json["agent"]} {json["time"]} {json["causes"]}".ShouldBe("done van 08:10 []");
+        $"{JsonNode.Parse(_out.ToString())!["errors"]![0]}".ShouldContain("did you mean \"flour\"?");
+    }
+
+    private void RunCrew(string sections) => RunKind("kind: assignment\nallocation: { heartbeat: 5s }\n" + sections);
+
+    private void RunKind(string sections) =>
+        Do("run", Save("some.yaml", "taskswarm: 1\nname: some\nduration: 2h\n" + sections), "--host", "sequential");
+
+    private string Explain(params string[] words)
+    {
+        _out.GetStringBuilder().Clear();
+        Do(["explain", "last", .. words]);
+        return _out.ToString();
+    }
+}
