@@ -234,7 +234,7 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
         foreach (Exchange bid in task.BidsFor(award)
             .Where(bid => bid.Agent != award.Winner && bid.Rejection == RejectionReason.Joined))
         {
-            _timeline.Add(award.At, EntryKind.Defeat, bid.Agent, $"{facts.Mention(bid.Agent)} joins the team");
+            _timeline.Add(award.At, EntryKind.Work, bid.Agent, $"{facts.Mention(bid.Agent)} joins the team");
         }
     }
 
