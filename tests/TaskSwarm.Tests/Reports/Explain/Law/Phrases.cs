@@ -137,6 +137,8 @@ internal static class Phrases
     [
         new("^{agent} (re-auctions|ends a re-auction|plans)", s => EmitsNow(s) && s.Run.OfTask[s.Task].Any(
             e => e.Name is "TaskAwarded" or "TaskReannounced" or "TaskFailed" && e.Time >= s.Now.Earliest)),
+        new("^{task}: splits it into {number}", s => s.Run.Parts[s.Task].Count() == s.Number
+            && s.Run.OfAgent[s.Agent].Any(e => e.Name == "TaskSplit" && s.Now.Is(e.Time))),
         new("^(is elected to succeed|cannot reach the journal of) {other}", s => s.Run.OfAgent[s.Agent].Any(
             e => s.Now.Is(e.Time) && e.Text("leader") == s.Other)),
         new("^({agent} |{task}: ).*first token at {at}", s => s.Run.OfTask[s.Task].Any(
@@ -177,7 +179,7 @@ internal static class Phrases
         && s.Run.Events(s.Task, "StopServed").Where(stop => stop.Text("kind") != "Pickup" && LateSeconds(stop) > 0)
             .All(stop => s.At.Is(stop.Seconds("began_s") - LateSeconds(stop)));
 
-    /// <summary>Work that is broken off has no event of its own.</summary>
+    /// <summary>Only an upper bound: work that a crash breaks off has no event for its end.</summary>
     private static bool Took(Statement s)
     {
         ExportedLine[] starts = [.. s.Run.Events(s.Task, "TaskStarted")];
