@@ -3,6 +3,7 @@ using TaskSwarm.Crews.Agents;
 using TaskSwarm.Crews.Recovery;
 using TaskSwarm.Crews.Runs;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 
 [assembly: CrewWording]
@@ -21,7 +22,7 @@ internal sealed class CrewWordingAttribute : EventWordingAttribute
         ConditionMeasured { IsMaintained: false } e => $"is inspected: {100 * e.Degradation} % worn",
         AgentUnblocked e => $"goes on, having had no room for its output since {e.Since}",
         TravelBegan e => $"sets off or sets up for {e.Task}, until {e.Until}",
-        InputMoved e => $"gets an input, which takes {new SimDuration(e.Micros)}",
+        InputMoved e => $"gets the output of {new TaskId(e.Item)}, which takes {new SimDuration(e.Micros)}",
         SplitJudged e => $"has all {e.Parts} parts of {e.Task}; agents were idle {100 * e.IdleShare} % of the time",
         AuctionRoundDecided e => $"ends auction round {e.Round}: {e.Awarded} of {TaskCount.Of(e.Offered)} assigned",
         AuctionBidCameLate e => $"gets the bids of {CrewAgents.AgentOf(e.Agent)} for round {e.Round} too late",
@@ -30,6 +31,19 @@ internal sealed class CrewWordingAttribute : EventWordingAttribute
         ReauctionDecided { Moved: 0 } => $"holds a re-auction, in which no task moves",
         BidderDiscounted e => $"multiplies the bids of {CrewAgents.AgentOf(e.Agent)} by {e.Factor}: it broke its word",
         ReauctionOvertaken => $"drops the result of a re-auction, which is out of date",
+        StragglerTakenBack e => $"takes {e.Task} back from {CrewAgents.AgentOf(e.Agent)}, which takes too long",
+        CheckpointRestored e => $"goes on with {e.Task} from its checkpoint at {100 * e.Share} %",
+        HomeReached => $"is back at its home",
         _ => null,
+    };
+
+    public override EventImportance ImportanceOf(DomainEvent domainEvent) => domainEvent switch
+    {
+        CheckpointRestored or StragglerTakenBack => EventImportance.Recovery,
+        AuctionRoundDecided or AuctionBidCameLate or ConsensusReached or ReauctionOvertaken
+            or WorkStopped => EventImportance.Negotiation,
+        WorkBegan or HomeReached or CheckpointWritten or AgentUnblocked or TravelBegan or SplitJudged
+            or BundleClaimed => EventImportance.Routine,
+        _ => base.ImportanceOf(domainEvent),
     };
 }

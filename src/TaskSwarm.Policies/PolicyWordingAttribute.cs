@@ -15,4 +15,10 @@ internal sealed class PolicyWordingAttribute : EventWordingAttribute
         PolicySaved => $"saves the policy",
         _ => null,
     };
+
+    public override EventImportance ImportanceOf(DomainEvent domainEvent) => domainEvent switch
+    {
+        PolicySaved => EventImportance.Routine,
+        _ => base.ImportanceOf(domainEvent),
+    };
 }

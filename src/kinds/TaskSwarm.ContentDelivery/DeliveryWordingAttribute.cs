@@ -19,9 +19,18 @@ internal sealed class DeliveryWordingAttribute : EventWordingAttribute
         ContentStored e => $"stores content {e.Content}",
         ContentEvicted e => $"drops content {e.Content} from its cache",
         AuctionBegan e => $"opens auction {e.Auction}",
-        ContentAwarded e => $"assigns content {e.Content} to {e.Cache}",
+        ContentAwarded e => $"assigns content {e.Content} to {e.Cache}; bids: {e.Bids}",
         AwardMissed e => $"gets no confirmation from {e.Cache} for content {e.Content}",
         AuctionEnded e => $"ends auction {e.Auction}; contents assigned: {e.Awards}",
         _ => null,
+    };
+
+    public override EventImportance ImportanceOf(DomainEvent domainEvent) => domainEvent switch
+    {
+        AwardMissed { IsGivenUp: true } => EventImportance.Recovery,
+        FetchTimedOut or AwardMissed or AuctionBegan or ContentAwarded or AuctionEnded => EventImportance.Negotiation,
+        CacheBegan or HitsServed or RequestMissed or RequestAnswered or ContentServed or ContentStored
+            or ContentEvicted => EventImportance.Routine,
+        _ => base.ImportanceOf(domainEvent),
     };
 }

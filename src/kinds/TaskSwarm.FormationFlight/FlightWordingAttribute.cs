@@ -16,6 +16,16 @@ internal sealed class FlightWordingAttribute : EventWordingAttribute
         DroneLanded { IsEmergency: false } e => $"lands {e.FromHome} m from its pad",
         LightChanged { Rgb: 0 } => $"turns its light off",
         LightChanged e => $"sets its light to #{e.Rgb.ToString("x6", CultureInfo.InvariantCulture)}",
+        LeadershipTaken { Term: > 1 } => $"takes over the lead of the formation",
+        FormationShrank e => $"shrinks the formation; slots left: {e.Slots}",
+        DronesCollided e => $"collides with {e.Other}",
+        SlotMissed e => $"gives up waiting for {e.Drone}, which is {e.Metres} m from its slot",
         _ => null,
+    };
+
+    public override EventImportance ImportanceOf(DomainEvent domainEvent) => domainEvent switch
+    {
+        LeadershipTaken { Term: > 1 } or FormationShrank => EventImportance.Recovery,
+        _ => base.ImportanceOf(domainEvent),
     };
 }

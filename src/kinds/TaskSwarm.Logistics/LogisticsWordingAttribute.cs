@@ -20,4 +20,12 @@ internal sealed class LogisticsWordingAttribute : EventWordingAttribute
         ReauctionEnded { Improvements: 0 } => $"ends a re-auction that finds no better plan",
         _ => null,
     };
+
+    public override EventImportance ImportanceOf(DomainEvent domainEvent) => domainEvent switch
+    {
+        BrokeDownOnTour => EventImportance.Recovery,
+        ReauctionEnded { Improvements: > 0 } or ReauctionCutShort => EventImportance.Negotiation,
+        ReauctionEnded or RoutesDisclosed or BreakBegan or TourBegan or TourEnded => EventImportance.Routine,
+        _ => base.ImportanceOf(domainEvent),
+    };
 }
