@@ -127,7 +127,7 @@ export class EventsPanel implements Panel {
     const isRaw = this.raw.ariaPressed === 'true';
     this.timeline.show(TITLE, this.events.map(({ at, agent, text, sentence }) => isRaw || sentence === undefined
       ? { at, kind: 'event raw', describe: () => [`${agent}  ${text}`] }
-      : { at, kind: 'event', title: text, describe: () => linkedText(this.session, this.run, sentence) }));
+      : { at, kind: 'event', describe: () => linkedText(this.session, this.run, sentence) }));
     this.timeline.follow(true);
   }
 

@@ -9,8 +9,6 @@ export interface Entry {
   at: number;
   /** A word for its looks, such as `award`. */
   kind: string;
-  /** Shown when the pointer rests on it. */
-  title?: string;
   /** Makes its text: links, names and words. */
   describe(): (Node | string)[];
 }
@@ -87,9 +85,9 @@ export class Timeline {
   private make(from: number): void {
     this.from = Math.max(Math.min(from, this.entries.length - MOST), 0);
     const to = Math.min(this.from + MOST, this.entries.length);
-    this.lines = this.entries.slice(this.from, to).map(({ at, kind, title, describe }) => create(
+    this.lines = this.entries.slice(this.from, to).map(({ at, kind, describe }) => create(
       'li', { class: `entry ${kind}` }, timeLink(this.session, at),
-      create('span', { title: title ?? null }, ...describe())));
+      create('span', {}, ...describe())));
     const more = (count: number, text: string, next: number) => (count <= 0 ? [] : [button(
       `Show ${text} ones (${formatNumber(count)})`, () => this.make(next), { class: 'link more' })]);
     this.element.replaceChildren(
