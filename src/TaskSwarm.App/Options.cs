@@ -156,15 +156,30 @@ internal static class Options
             : null;
 }
 
-internal sealed class LogOptions(bool hasDebug)
+internal sealed class LogOptions
 {
-    private readonly Option<bool> _verbose = Options.Flag("--verbose", "Verbose output", "-v");
-    private readonly Option<bool> _debug = Options.Flag("--debug", "Debug output, with stack traces", "-vv");
+    private readonly Option<bool> _verbose = Options.Flag("--verbose", "Log failures and recoveries", "-v");
+    private readonly Option<bool> _debug = Options.Flag("--debug", "Also log negotiation and stack traces", "-vv");
     private readonly Option<string?> _file = Options.Text("--log-file", "FILE", "Log to a file, as JSON lines");
 
-    public IReadOnlyList<Option> All => hasDebug ? [_verbose, _debug, _file] : [_verbose, _file];
+    public IReadOnlyList<Option> All => [_verbose, _debug, _file];
 
-    public LogSettings Read(ParseResult parsed)
+    /// <summary>The options with which another process logs in the same way.</summary>
+    public static IEnumerable<string> WordsOf(LogSettings log)
+    {
+        if (log.Level is not null)
+        {
+            yield return log.Level <= LogEventLevel.Debug ? "--debug" : "--verbose";
+        }
+
+        if (log.File is string file)
+        {
+            yield return "--log-file";
+            yield return Path.GetFullPath(file);
+        }
+    }
+
+    public LogSettings Read(ParseResult parsed, bool keepsOutputFree)
     {
         LogEventLevel? level = null;
         if (parsed.GetValue(_debug))
@@ -176,7 +191,7 @@ internal sealed class LogOptions(bool hasDebug)
             level = LogEventLevel.Information;
         }
 
-        return new LogSettings(level, parsed.GetValue(_file), FindConfiguration());
+        return new(level, parsed.GetValue(_file), FindConfiguration()) { KeepsOutputFree = keepsOutputFree };
     }
 
     /// <summary>The user's settings: in the folder <c>config</c> of the working directory, or else beside the program;

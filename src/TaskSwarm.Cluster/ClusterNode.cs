@@ -99,7 +99,7 @@ public sealed class ClusterNode : IAsyncDisposable
         string me = Akka.Cluster.Cluster.Get(system).SelfAddress.ToString();
         var nodes = new AvailableNodes();
         var placement = new RegionPlacement(nodes, me);
-        var current = new CurrentPart(load)
+        var current = new CurrentPart(load, log)
         {
             System = system,
         };

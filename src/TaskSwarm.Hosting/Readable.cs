@@ -31,6 +31,25 @@ internal static class Readable
     /// <summary>A name in code as words: <c>CallForProposals</c> becomes <c>call for proposals</c>.</summary>
     public static string Words(string name) => JsonNamingPolicy.SnakeCaseLower.ConvertName(name).Replace('_', ' ');
 
+    /// <summary>A list such as <c>a, b and c</c>; beyond a limit, the last ones are only counted.</summary>
+    public static string List(IReadOnlyList<string> words, int limit = 6) => words.Count switch
+    {
+        0 => "none",
+        1 => words[0],
+        _ when words.Count <= limit => $"{string.Join(", ", words.SkipLast(1))} and {words[^1]}",
+        _ => $"{string.Join(", ", words.Take(limit - 1))} and {Count(words.Count - limit + 1)} others",
+    };
+
+    /// <summary>Text for one line of a terminal: control characters, which would break the line or change the screen,
+    /// are escaped as in JSON.</summary>
+    public static string OneLine(string text) => !text.Any(char.IsControl) ? text : string.Concat(text.Select(
+        static c => c switch
+        {
+            '\n' => @"\n",
+            _ when char.IsControl(c) => @"\u" + ((int)c).ToString("x4", CultureInfo.InvariantCulture),
+            _ => new string(c, 1),
+        }));
+
     /// <summary>A member of an enumeration as JSON and tables have it: in lower case.</summary>
     public static string Word(this Enum member) => member.ToString().ToLowerInvariant();
 

@@ -4,6 +4,7 @@ using System.Text.Json;
 using Microsoft.AspNetCore.Http;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Hosting.Stories;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports;
@@ -79,11 +80,13 @@ internal sealed class WatchedRuns(RunArchive archive, ScenarioCatalog catalog, B
             ? run.Events.BeforeAsync(at, -count, cancellation)
             : run.Events.AfterAsync(at, count, cancellation));
         var facts = RunFacts.Of(run.Run);
-        var text = new EventText(facts);
-        var sentences = new EventSentences(facts, run.Run.Ending?.Result.Ledger)
+        if (run.Run.Ending is null)
         {
-            FalseAlarms = run.Playback.FalseAlarms,
-        };
+            facts = facts with { AnnouncedName = run.Playback.NameOf };
+        }
+
+        var text = new EventText(facts) { TaskName = task => facts.AnnouncedName(task) ?? facts.NameOf(task) };
+        var sentences = new EventSentences(facts) { FalseAlarms = run.Playback.FalseAlarms };
         return events.ConvertAll(
             e => new EventLine(e.Time.Seconds, facts.NameOf(e.Agent), text.Briefly(e.Event), sentences.Of(e)));
     }

@@ -19,6 +19,20 @@ public sealed class ProcessTests : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Fact]
+    public void A_console_sink_keeps_out_of_the_json_on_standard_output()
+    {
+        string config = Directory.CreateDirectory(Path.Combine(_folder, "config")).FullName;
+        File.WriteAllText(Path.Combine(config, "serilog.json"), """{"Serilog":{"WriteTo":["Console"]}}""");
+        using var process = TaskSwarmProcess.StartProgram(
+            Repository.Program, _folder, "run", "three-tasks", "--format", "json", "--store", "none");
+
+        TaskSwarmProcess.Ended ended = process.End();
+
+        ended.Json["outcome"]!.GetValue<string>().ShouldBe("completed");
+        ended.Error.ShouldContain("INF] Running three-tasks");
+    }
+
+    [Fact]
     public void Redirected_output_has_no_escape_codes_and_no_progress()
     {
         TaskSwarmProcess.Ended ended = TaskSwarmProcess.Run("run", "three-tasks");

@@ -4,6 +4,7 @@ using TaskSwarm.Cluster;
 using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Hosting.Telemetry;
 
 namespace TaskSwarm.App.Clusters;
 
@@ -148,10 +149,14 @@ internal sealed record ClusterRunSettings(ClusterSettings Cluster, int Nodes, Ti
     /// <summary>Whether a run without a store restarts when a node is lost.</summary>
     public bool Restarts { get; init; }
 
-    /// <summary>Whether to report when nodes start executing the run.</summary>
-    public bool IsVerbose { get; init; }
+    /// <summary>How the command logs, and the nodes that it starts.</summary>
+    public LogSettings Log { get; init; } = LogSettings.Quiet;
 
-    public LocalNodes? StartNodes(ClusterClient of) => JoinsCluster ? null : new(of.Seed, Nodes, Cluster, JoinTimeout);
+    /// <summary>Whether to report when nodes start executing the run.</summary>
+    public bool IsVerbose => Log.Level is not null;
+
+    public LocalNodes? StartNodes(ClusterClient of) =>
+        JoinsCluster ? null : new(of.Seed, Nodes, Cluster, JoinTimeout, Log);
 
     /// <summary>The options that resume a run on the same cluster; none for local nodes, which are gone by then.
     /// </summary>

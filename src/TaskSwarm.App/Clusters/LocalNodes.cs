@@ -3,6 +3,7 @@ using System.Reflection;
 using System.Text;
 using TaskSwarm.App.Output;
 using TaskSwarm.Cluster;
+using TaskSwarm.Hosting.Telemetry;
 
 namespace TaskSwarm.App.Clusters;
 
@@ -28,7 +29,7 @@ internal sealed class LocalNodes : IDisposable
     private bool _over;
 
     /// <exception cref="UsageException">This process should be a node itself.</exception>
-    public LocalNodes(string seed, int count, ClusterSettings cluster, TimeSpan joinTimeout)
+    public LocalNodes(string seed, int count, ClusterSettings cluster, TimeSpan joinTimeout, LogSettings log)
     {
         // Each node would start nodes of its own, without end.
         if (Environment.GetCommandLineArgs() is [_, "node", "--seed-nodes", _, "--once", ..])
@@ -41,6 +42,7 @@ internal sealed class LocalNodes : IDisposable
         [
             "node", "--seed-nodes", seed, "--once", "--join-timeout", $"{(long)joinTimeout.TotalMicroseconds}us",
             .. cluster.ConfigurationFile is string file ? (string[])["--config", file] : [],
+            .. LogOptions.WordsOf(log),
         ];
         _spare = count;
         lock (_lock)

@@ -54,7 +54,7 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
 
     private readonly Option<bool> _once = new("--once") { Hidden = true };
 
-    private readonly LogOptions _log = new(hasDebug: false);
+    private readonly LogOptions _log = new();
 
     public Command Build() => new DocumentedCommand(
         "node", "Start a cluster node",
@@ -98,7 +98,7 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
             EndsWithClients = parsed.GetValue(_once),
             NameTimeout = parsed.GetValue(_joinTimeout) ?? RunOrder.UsualJoinTimeout,
         };
-        using Logger log = RunLog.Open(_log.Read(parsed), terminal.Error);
+        using Logger log = RunLog.Open(_log.Read(parsed, keepsOutputFree: settings.EndsWithClients), terminal.Error);
         try
         {
             return ServeAsync(settings, parsed, log).GetAwaiter().GetResult();

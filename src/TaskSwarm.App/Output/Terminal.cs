@@ -34,6 +34,9 @@ internal sealed class Terminal
     /// <summary>Finds the words with which the user starts this program, for commands in hints.</summary>
     public Func<IReadOnlyList<string>> Program { get; init; } = static () => [CommandLine.Program];
 
+    /// <summary>Whether standard output is a terminal, and no pipe or file.</summary>
+    public bool IsOutWatched { get; init; }
+
     public bool OutInColour { get; init; }
 
     public bool ErrorInColour { get; init; }
@@ -69,6 +72,7 @@ internal sealed class Terminal
             Error = new StatusWriter(Console.Error, watched),
             In = watched && !Console.IsInputRedirected ? Console.In : null,
             Program = Invocation.OfProcess,
+            IsOutWatched = !Console.IsOutputRedirected,
             OutInColour = !Console.IsOutputRedirected && !plain,
             ErrorInColour = watched && !plain,
             Width = Console.IsOutputRedirected ? UsualWidth : WidthOfScreen(),

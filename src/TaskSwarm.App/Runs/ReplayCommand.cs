@@ -5,11 +5,11 @@ using System.Text;
 using TaskSwarm.App.Output;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports;
+using TaskSwarm.Reports.Stories;
 using TaskSwarm.Scenarios;
 
 namespace TaskSwarm.App.Runs;
@@ -35,18 +35,26 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
 
     private readonly Option<bool> _summary = new("--summary") { Description = "Show only the summary" };
 
+    private readonly StoryOptions _story = new();
     private readonly HostOptions _host = new();
     private readonly Option<string?> _format = Options.Format("events and summary");
     private readonly Option<bool> _all = Options.AllMetrics();
     private readonly StoreOption _store = new(terminal, catalog);
 
     public Command Build() => new DocumentedCommand(
-        "replay", "Show the events of a stored run, or verify it",
-        "replay k7f2 --from 20min --to 25min --speed 10", "replay k7f2 --verify")
+        "replay", "Tell the story of a stored run, or verify it",
+        "replay k7f2 --agent van-2", "replay k7f2 --from 20min --to 25min --speed 10", "replay k7f2 --verify")
     {
-        _run, _speed, _from, _to, _summary, _all, _verify, _format, _store, _host.All,
-    }.Does(parsed => _store.Use(parsed, _run, (archive, run) =>
-        parsed.GetValue(_verify) ? Verify(archive, run, parsed) : Replay(archive, run, parsed)));
+        _run, _story.All, _speed, _from, _to, _summary, _all, _verify, _format, _store, _host.All,
+    }.Does(Execute);
+
+    private int Execute(ParseResult parsed)
+    {
+        string? json = parsed.GetValue(_format) == "json" ? "--format json" : null;
+        _story.Check(parsed, Array.Find([_verify, _summary], flag => parsed.GetValue(flag))?.Name ?? json);
+        return _store.Use(parsed, _run, (archive, run) =>
+            parsed.GetValue(_verify) ? Verify(archive, run, parsed) : Replay(archive, run, parsed));
+    }
 
     private int Replay(RunArchive archive, PersistedRun run, ParseResult parsed)
     {
@@ -55,14 +63,21 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
         {
             (SimTime from, SimTime to) = WrittenInstant.Between(parsed.GetValue(_from), parsed.GetValue(_to), run);
             using var signals = new TerminationSignals(() => { });
-            if (run.Gap is null)
-            {
-                ShowEvents(archive, run, from, to, parsed.GetValue(_speed), signals.Token);
-            }
-            else
+            if (run.Gap is not null)
             {
                 WriteGap(terminal, run);
                 ShowSnapshots(archive, run, from, to, signals.Token);
+            }
+            else if (_story.WantsStory(parsed, terminal))
+            {
+                var history = new StoredHistory(archive, run);
+                StoryScope scope = _story.ScopeOf(parsed, history, run.Ending?.Result.Ledger, from, to);
+                Show(StoryOf(history, scope, signals.Token), from, parsed.GetValue(_speed), signals.Token);
+                terminal.Out.WriteLine();
+            }
+            else
+            {
+                Show(EventsOf(archive, run, from, to), from, parsed.GetValue(_speed), signals.Token);
             }
 
             if (signals.Token.IsCancellationRequested)
@@ -86,28 +101,37 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
             ]
             : [run.Gap!]);
 
-    /// <summary>Writes one line per event, buffered: a console needs one system call per write.</summary>
-    private void ShowEvents(
-        RunArchive archive, PersistedRun run, SimTime from, SimTime to, double? speed, CancellationToken cancellation)
+    private static IEnumerable<(SimTime, string)> StoryOf(
+        StoredHistory history, StoryScope scope, CancellationToken cancellation) =>
+        new ReplayStory(history, scope).Lines(cancellation)
+            .DefaultIfEmpty((scope.From, "There is nothing to tell; --events lists all events."));
+
+    private static IEnumerable<(SimTime, string)> EventsOf(
+        RunArchive archive, PersistedRun run, SimTime from, SimTime to)
+    {
+        var clock = RunClock.Of(run.Simulation);
+        var events = new EventText(RunFacts.Of(run), clock);
+        return archive.WindowsAsync(run, from, to).ToBlockingEnumerable().SelectMany(window => window.Events)
+            .Where(e => e.Time >= from && e.Time <= to)
+            .Select(e => (e.Time, $"{TimeOf(e.Time, clock)}  {events.Of(e)}"));
+    }
+
+    /// <summary>Writes lines when they are due, or else buffered: a console needs one system call per write.</summary>
+    private void Show(IEnumerable<(SimTime, string)> timed, SimTime from, double? speed, CancellationToken cancellation)
     {
         const int Full = 1 << 16;
         var clock = Stopwatch.StartNew();
-        var local = RunClock.Of(run.Simulation);
-        var events = new EventText(RunFacts.Of(run), local);
         var lines = new StringBuilder();
-        IEnumerable<WindowRecord> windows =
-            archive.WindowsAsync(run, from, to, CancellationToken.None).ToBlockingEnumerable(CancellationToken.None);
-        foreach (EventRecord record in windows.SelectMany(window => window.Events)
-            .Where(e => e.Time >= from && e.Time <= to).TakeWhile(_ => !cancellation.IsCancellationRequested))
+        foreach ((SimTime at, string line) in timed.TakeWhile(_ => !cancellation.IsCancellationRequested))
         {
-            double wait = speed is double s ? (record.Time - from).Seconds / s - clock.Elapsed.TotalSeconds : 0;
+            double wait = speed is double s ? (at - from).Seconds / s - clock.Elapsed.TotalSeconds : 0;
             if (wait > 0.001)
             {
                 cancellation.WaitHandle.WaitOne(TimeSpan.FromSeconds(Math.Min(wait, int.MaxValue / 1000.0)));
             }
 
-            lines.Append(CultureInfo.InvariantCulture, $"{TimeOf(record.Time, local)}  {events.Of(record)}\n");
-            if (speed is not null || lines.Length >= Full)
+            lines.Append(line).Append('\n');
+            if (speed is not null || terminal.IsOutWatched || lines.Length >= Full)
             {
                 terminal.Out.Write(lines.ToString());
                 lines.Clear();

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Serilog.Core;
 using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Output;
 using TaskSwarm.App.Scenarios;
@@ -6,6 +7,7 @@ using TaskSwarm.App.Viewing;
 using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Hosting.Answers;
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Hosting.Telemetry;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios;
@@ -96,6 +98,7 @@ internal sealed class ContinuationOptions(Terminal terminal, ScenarioCatalog cat
     private readonly HostOptions _host = new();
     private readonly ClusterRunOptions _nodes = new();
     private readonly OutsideOptions _outside = new();
+    private readonly LogOptions _log = new();
     private readonly Option<string?> _format = Options.Format("a summary");
     private readonly Option<bool> _all = Options.AllMetrics();
     private readonly Option<bool> _strict = RunOutput.StrictOption();
@@ -108,14 +111,37 @@ internal sealed class ContinuationOptions(Terminal terminal, ScenarioCatalog cat
     public Argument<string> Run { get; } = StoreOption.Run();
 
     public IReadOnlyList<Option> All =>
-        [_format, _all, _strict, _view, _store, .. _host.All, .. _nodes.All, .. _outside.All, _askLive];
+        [_format, _all, _strict, _view, _store, .. _host.All, .. _nodes.All, .. _outside.All, _askLive, .. _log.All];
 
     /// <summary>Opens the stored run for a command, and returns its exit code.</summary>
     public int Use(ParseResult parsed, Func<Continuation, int> use)
     {
-        ClusterRunSettings? nodes = _nodes.Read(parsed, _host);
-        return _store.Use(
-            parsed, Run, (archive, run) => use(new Continuation(parsed, archive, run, nodes)));
+        LogSettings log = _log.Read(parsed, keepsOutputFree: parsed.GetValue(_format) == "json");
+        ClusterRunSettings? nodes = _nodes.Read(parsed, _host) is { } given ? given with { Log = log } : null;
+        Task<Logger> logging = Task.Run(() => OpenLog(log));
+        try
+        {
+            return _store.Use(
+                parsed, Run, (archive, run) => use(new Continuation(parsed, archive, run, nodes)), logging);
+        }
+        finally
+        {
+            RunLog.Close(logging);
+        }
+    }
+
+    /// <summary>A bad configuration does not keep a stored run from going on, unless a log is asked for.</summary>
+    private Logger OpenLog(LogSettings log)
+    {
+        try
+        {
+            return RunLog.Open(log, terminal.Error);
+        }
+        catch (LogSetupException e) when (log is { Level: null, File: null })
+        {
+            terminal.Error.WriteLine($"warning: {e.Message}");
+            return RunLog.Open(LogSettings.Quiet, terminal.Error);
+        }
     }
 
     public RunOutput Output(Continuation from) => new(

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
 using Serilog.Core;
-using Serilog.Events;
 using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Learning;
 using TaskSwarm.App.Output;
@@ -85,7 +84,7 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
     private readonly Option<bool> _detach = Options.Detach();
     private readonly Option<Uri?> _otlp = TelemetryOptions.Otlp();
 
-    private readonly LogOptions _log = new(hasDebug: true);
+    private readonly LogOptions _log = new();
 
     private FleetOptions Fleet => field ??= new(_store);
 
@@ -143,7 +142,7 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
 
     private RunOptions Read(ParseResult parsed)
     {
-        LogSettings log = _log.Read(parsed);
+        LogSettings log = _log.Read(parsed, keepsOutputFree: parsed.GetValue(_format) == "json");
         string[] travel = parsed.GetValue(_matrix) is { Length: > 0 } path
             ? ["travel.matrix=" + TableImport.ToYaml(Path.GetFullPath(path)), .. _tables.Set(parsed)]
             : _tables.Set(parsed);
@@ -167,7 +166,7 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
                 ? nodes with
                 {
                     Restarts = parsed.GetValue(_restart),
-                    IsVerbose = log.Level <= LogEventLevel.Information,
+                    Log = log,
                 }
                 : null,
             IsWatched = parsed.GetValue(_view),
@@ -264,8 +263,7 @@ internal sealed class ScenarioRun(
         finally
         {
             CloseAsync(opening).GetAwaiter().GetResult();
-            ((IAsyncResult)logging).AsyncWaitHandle.WaitOne();
-            (logging.IsCompletedSuccessfully ? logging.Result : null)?.Dispose();
+            RunLog.Close(logging);
         }
     }
 

@@ -69,6 +69,24 @@ internal sealed class StoreOption : Option<string?>
     public int Use(string? uri, Func<RunArchive, int> use, Func<int>? missing = null, bool create = false)
     {
         using Logger log = RunLog.Open(LogSettings.Quiet, _terminal.Error);
+        return Use(uri, Task.FromResult(log), use, missing, create);
+    }
+
+    /// <summary>Opens a run for an action, and returns its exit code. Without a log, which may still be opening, only
+    /// warnings are shown.</summary>
+    public int Use(
+        ParseResult parsed, Argument<string> run, Func<RunArchive, PersistedRun, int> use, Task<Logger>? log = null)
+    {
+        _ = Task.Run(ScenarioLoader.PrepareCommon);
+        string id = parsed.GetRequiredValue(run);
+        int WithRun(RunArchive archive) => use(archive, archive.OpenAsync(id).GetAwaiter().GetResult());
+        return FileForRun.Guard(_terminal, id, () => log is null
+            ? Use(parsed, WithRun)
+            : Use(parsed.GetValue(this), log, WithRun, missing: null, create: false));
+    }
+
+    private int Use(string? uri, Task<Logger> log, Func<RunArchive, int> use, Func<int>? missing, bool create)
+    {
         RunStore store;
         try
         {
@@ -81,19 +99,11 @@ internal sealed class StoreOption : Option<string?>
 
         try
         {
-            return use(new RunArchive(store, _catalog.Loader, new RunService(log)));
+            return use(new RunArchive(store, _catalog.Loader, new RunService(log.GetAwaiter().GetResult())));
         }
         finally
         {
             store.DisposeAsync().AsTask().GetAwaiter().GetResult();
         }
-    }
-
-    public int Use(ParseResult parsed, Argument<string> run, Func<RunArchive, PersistedRun, int> use)
-    {
-        _ = Task.Run(ScenarioLoader.PrepareCommon);
-        string id = parsed.GetRequiredValue(run);
-        return FileForRun.Guard(
-            _terminal, id, () => Use(parsed, archive => use(archive, archive.OpenAsync(id).GetAwaiter().GetResult())));
     }
 }

@@ -1,7 +1,9 @@
 using Akka.Actor;
+using Serilog;
 using TaskSwarm.Actors;
 using TaskSwarm.Cluster.Members;
 using TaskSwarm.Cluster.Messages;
+using TaskSwarm.Hosting.Telemetry;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Runs;
 
@@ -9,7 +11,8 @@ namespace TaskSwarm.Cluster.Runs;
 
 /// <summary>The part of a run that this process carries, and its exchange for messages from other nodes.</summary>
 /// <param name="load">Creates the simulation for an order: the same on every node.</param>
-internal sealed class CurrentPart(Func<RunOrder, Simulation> load)
+/// <param name="log">Receives what the agents of the part write.</param>
+internal sealed class CurrentPart(Func<RunOrder, Simulation> load, ILogger log)
 {
     private readonly Lock _lock = new();
     private NodeExchange? _exchange;
@@ -146,6 +149,7 @@ internal sealed class CurrentPart(Func<RunOrder, Simulation> load)
 
             Observation.Begin(part.Order, part.Division);
             Observation.Watch(run, part, exchange);
+            RunEventLog.Attach(run, RunLog.Of(log, part.Order.RunId));
             taken(null);
             ActorHost.CarryPart(run, part.Order.HostOptions(System));
         }

@@ -52,6 +52,10 @@ internal sealed record RunFacts
     /// <summary>The fork from which the run started; null if it is not a fork.</summary>
     public RunFork? Fork { get; init; }
 
+    /// <summary>The name under which a task was announced, which the scenario need not know; null if it is unknown.
+    /// </summary>
+    public Func<TaskId, string?> AnnouncedName { get; init; } = static _ => null;
+
     public static RunFacts Of(string name, RunResult result) => new()
     {
         Name = name,
@@ -62,6 +66,7 @@ internal sealed record RunFacts
         Metrics = result.Metrics.Values,
         Digest = result.Digest,
         Audit = result.Audit,
+        AnnouncedName = task => result.Ledger.Find(task)?.Name,
     };
 
     /// <summary>The metadata of a stored run, which may be interrupted.</summary>

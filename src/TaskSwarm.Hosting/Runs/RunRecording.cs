@@ -43,7 +43,7 @@ internal sealed class RunRecording(RunService service, StorageSettings settings,
                     return recorder;
                 },
                 outside.DoorFor(timeline.Last), stop.Token, isDivided: request.Host.Carrier is not null);
-            result = service.Carry(run, request.Host, request.Started, stop.Token);
+            result = service.Carry(run, request, stop.Token);
             if (past.Snapshot is null && result.Outcome == RunOutcome.Completed)
             {
                 outside.WarnOfUnusedRules();

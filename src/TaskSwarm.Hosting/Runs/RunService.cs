@@ -21,13 +21,21 @@ internal sealed class RunService(ILogger log)
         using var outside = new OutsideSession(request.Outside, new AnswerShelf());
         var run = RunCore.AtStart(simulation, request.Host.FirstRegions, request.Host.Carrier is not null);
         run.Door = outside.DoorFor(simulation);
-        RunResult result = Carry(run, request.Host, request.Started, request.Cancellation);
+        RunResult result = Carry(run, request, request.Cancellation);
         if (result.Outcome == RunOutcome.Completed)
         {
             outside.WarnOfUnusedRules();
         }
 
         return new RecordedRun(null, request.EndingOf(result, begun));
+    }
+
+    /// <summary>Executes a run that a user has asked for, and logs its events under its id.</summary>
+    public RunResult Carry(RunCore run, RunRequest request, CancellationToken cancellation)
+    {
+        ILogger named = RunLog.Of(log, request.Spec.Id);
+        RunEventLog.Attach(run, named);
+        return new RunService(named).Carry(run, request.Host, request.Started, cancellation);
     }
 
     /// <summary>Executes a new or restored run to its end. It calls <paramref name="started"/> once, before the first

@@ -1,11 +1,9 @@
 using System.Globalization;
-using Microsoft.Extensions.Configuration;
 using Serilog;
 using Serilog.Core;
 using Serilog.Events;
 using Serilog.Formatting.Compact;
 using Serilog.Formatting.Display;
-using Serilog.Settings.Configuration;
 using TaskSwarm.Actors;
 
 namespace TaskSwarm.Hosting.Telemetry;
@@ -17,36 +15,37 @@ internal static class RunLog
     /// <exception cref="LogSetupException">The configuration cannot be read or the file cannot be written.</exception>
     public static Logger Open(LogSettings settings, TextWriter people)
     {
-        try
-        {
-            LoggerConfiguration configuration = Configured(settings.ConfigFile).WriteTo.Sink(
-                new LineSink(people, inFull: settings.Level <= LogEventLevel.Debug),
-                settings.Level ?? LogEventLevel.Warning);
-            if (settings.Level < LogEventLevel.Information)
-            {
-                configuration.MinimumLevel.Is(settings.Level.Value);
-            }
+        var configuration = new LoggerConfiguration();
+        (LogEventLevel configured, bool hasSinks) = settings.ConfigFile is string config
+            ? LogConfigFile.Apply(config, configuration, settings.KeepsOutputFree, people)
+            : (LogEventLevel.Information, false);
+        LogEventLevel shown = settings.Level ?? LogEventLevel.Warning;
+        configuration.WriteTo.Sink(new LineSink(people, inFull: shown <= LogEventLevel.Debug), shown);
 
-            if (settings.File is string file)
-            {
-                // The file sink does not report a file that it cannot open, so check it first.
-                File.Open(file, FileMode.Append, FileAccess.Write, FileShare.ReadWrite).Dispose();
-                configuration.WriteTo.File(new CompactJsonFormatter(), file);
-            }
+        // A run asks for the level to decide whether it reads its events, so none is enabled that no sink takes.
+        bool isConsoleOnly = !hasSinks && settings.File is null;
+        if (settings.Level < configured || (isConsoleOnly && configured < shown))
+        {
+            configuration.MinimumLevel.Is(shown);
+        }
 
-            return configuration.CreateLogger();
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException
-            or NotSupportedException)
+        if (settings.File is string file)
         {
-            throw new LogSetupException($"{settings.File}: cannot write the log ({e.Message})", e);
+            AddFile(configuration, file, people);
         }
-        catch (Exception e) when (e is InvalidDataException or FormatException or InvalidOperationException)
-        {
-            string cause = e.GetBaseException().Message;
-            throw new LogSetupException($"{settings.ConfigFile}: not a log configuration ({cause})", e);
-        }
+
+        return configuration.CreateLogger();
     }
+
+    /// <summary>Closes a log that was opened in the background, if that succeeds.</summary>
+    public static void Close(Task<Logger> opening)
+    {
+        ((IAsyncResult)opening).AsyncWaitHandle.WaitOne();
+        (opening.IsCompletedSuccessfully ? opening.Result : null)?.Dispose();
+    }
+
+    /// <summary>A log whose entries name a run.</summary>
+    public static ILogger Of(ILogger log, string runId) => log.ForContext("Run", runId);
 
     /// <summary>Logs a failure of the program or a run: one line on the console, the stack trace in the file.</summary>
     public static void WriteFailure(ILogger log, string message, string details)
@@ -54,21 +53,27 @@ internal static class RunLog
         log.ForContext(LineSink.Details, details).Information("Failed: {Failure:l}", message);
     }
 
-    private static LoggerConfiguration Configured(string? file)
+    private static void AddFile(LoggerConfiguration configuration, string file, TextWriter people)
     {
-        LoggerConfiguration configuration = new LoggerConfiguration().MinimumLevel.Is(LogEventLevel.Information);
-        if (file is null)
+        string Problem(string reason) => $"{file}: cannot write the log ({reason})";
+        try
         {
-            return configuration;
+            if (!OperatingSystem.IsWindows())
+            {
+                configuration.WriteTo.Sink(
+                    new AppendingSink(file, why => people.WriteLine("warning: " + Problem(why))));
+                return;
+            }
+
+            // The file sink does not report a file that it cannot open, so check it first.
+            File.Open(file, FileMode.Append, FileAccess.Write, FileShare.ReadWrite).Dispose();
+            configuration.WriteTo.File(new CompactJsonFormatter(), file, fileSizeLimitBytes: null, shared: true);
         }
-
-        IConfigurationRoot settings = new ConfigurationBuilder()
-            .AddJsonFile(Path.GetFullPath(file), optional: false).Build();
-
-        // Serilog searches all assemblies for sinks, which is slow and pointless if the file only sets levels.
-        return settings.GetSection("Serilog").GetChildren().All(static part => part.Key == "MinimumLevel")
-            ? configuration.ReadFrom.Configuration(settings, new ConfigurationReaderOptions(typeof(Log).Assembly))
-            : configuration.ReadFrom.Configuration(settings);
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException
+            or NotSupportedException)
+        {
+            throw new LogSetupException(Problem(e.Message), e);
+        }
     }
 }
 
@@ -80,6 +85,9 @@ internal sealed record LogSettings(Serilog.Events.LogEventLevel? Level, string? 
 {
     /// <summary>Warnings on the console, no file.</summary>
     public static readonly LogSettings Quiet = new(null, null, null);
+
+    /// <summary>Whether a program reads standard output, so that configured console sinks use standard error.</summary>
+    public bool KeepsOutputFree { get; init; }
 }
 
 /// <summary>The log could not be opened; the message is for the user and names the file.</summary>
@@ -102,16 +110,32 @@ internal sealed class LineSink(TextWriter writer, bool inFull) : ILogEventSink
         var message = new StringWriter(CultureInfo.InvariantCulture);
         Message.Format(logEvent, message);
         string cause = logEvent.Exception is Exception e && !inFull ? $" ({e.Message})" : "";
+        string line = Readable.OneLine($"{Word(logEvent.Level)}: {Origin(logEvent)}{message}{cause}");
         lock (_gate)
         {
-            writer.WriteLine($"{Word(logEvent.Level)}: {message}{cause}{(inFull ? InFull(logEvent) : "")}");
+            writer.WriteLine(inFull ? line + InFull(logEvent) : line);
         }
     }
 
+    /// <summary>The simulated time of an entry from within a run, and the agent if that has written it.</summary>
+    private static string Origin(LogEvent logEvent)
+    {
+        if (TextOf(logEvent, RunEventLog.Clock) is not string clock)
+        {
+            return "";
+        }
+
+        return TextOf(logEvent, Constants.SourceContextPropertyName) == RunEventLog.OfAgents
+            ? $"[{clock}] {TextOf(logEvent, RunEventLog.Agent)}: "
+            : $"[{clock}] ";
+    }
+
+    private static string? TextOf(LogEvent logEvent, string property) =>
+        (logEvent.Properties.GetValueOrDefault(property) as ScalarValue)?.Value as string;
+
     private static string InFull(LogEvent logEvent)
     {
-        var details = logEvent.Properties.GetValueOrDefault(Details) as ScalarValue;
-        string?[] parts = [logEvent.Exception?.ToString(), details?.Value as string];
+        string?[] parts = [logEvent.Exception?.ToString(), TextOf(logEvent, Details)];
         return string.Concat(parts.OfType<string>().Select(part => Environment.NewLine + part));
     }
 

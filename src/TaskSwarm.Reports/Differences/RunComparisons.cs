@@ -4,7 +4,6 @@ using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
-using TaskSwarm.Reports.Explain;
 
 namespace TaskSwarm.Reports.Differences;
 

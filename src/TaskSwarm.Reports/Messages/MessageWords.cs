@@ -10,7 +10,6 @@ using TaskSwarm.Kernel.Peers;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
-using TaskSwarm.Reports.Explain;
 
 namespace TaskSwarm.Reports.Messages;
 

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using TaskSwarm.Hosting;
 using TaskSwarm.Kernel.Agents;
@@ -34,8 +35,16 @@ internal sealed class MomentLog(RunAccount account)
     /// <summary>The detections of agents that had not been down since the detection before.</summary>
     public ImmutableHashSet<(SimTime At, AgentId Suspect)> FalseAlarms { get; private set; } = [];
 
+    /// <summary>The names of the tasks so far, which other threads read while the run goes on.</summary>
+    public ConcurrentDictionary<TaskId, string> TaskNames { get; } = new();
+
     public void OnEvent(in EventRecord record)
     {
+        if (record.Event is TaskAnnounced announced)
+        {
+            TaskNames[announced.Task] = announced.TaskName;
+        }
+
         SimTime at = record.Time;
         int agent = record.Agent.Index;
         TimelineMark? mark = record.Event switch

@@ -3,6 +3,7 @@ using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Store;
 
@@ -30,6 +31,9 @@ internal sealed class RunPlayback(RunArchive archive, string id) : IDisposable
 
     /// <summary>Those of the part of the run that has been read.</summary>
     public IReadOnlySet<(SimTime At, AgentId Suspect)>? FalseAlarms => _builder?.Moments.FalseAlarms;
+
+    /// <summary>The name of a task in the part of the run that has been read; else null.</summary>
+    public string? NameOf(TaskId task) => _builder?.Moments.TaskNames.GetValueOrDefault(task);
 
     private bool HasTimeLeft => _spent.Elapsed < Free + (Share * Stopwatch.GetElapsedTime(_opened));
 

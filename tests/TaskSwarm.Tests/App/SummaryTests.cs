@@ -4,7 +4,7 @@ using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Output;
 using TaskSwarm.App.Runs;
 using TaskSwarm.Cluster;
-using TaskSwarm.Reports.Explain;
+using TaskSwarm.Hosting;
 using Xunit;
 
 namespace TaskSwarm.Tests.App;

@@ -120,6 +120,17 @@ public sealed class AgentContext
         Acting.Emit(domainEvent);
     }
 
+    /// <summary>Writes to the program's log at the level Information, with the run, the simulated time and the agent.
+    /// The entry is not stored with the run, and is no part of its digest. Without a log, nothing happens.</summary>
+    /// <param name="messageTemplate">A constant with named properties: <c>"queue has {Length} jobs"</c>.</param>
+    /// <param name="values">The properties' values, in order. Agents and tasks are logged by name.</param>
+    public void Log(string messageTemplate, params ReadOnlySpan<object?> values)
+    {
+        ArgumentNullException.ThrowIfNull(messageTemplate);
+        RunCore run = Acting.Run;
+        run.Log?.Write(run, Self, Now, messageTemplate, values);
+    }
+
     /// <summary>
     /// Requests a new agent. It starts one lookahead from now; then <see cref="AgentSpawned"/> reports its number.
     /// </summary>

@@ -56,6 +56,7 @@ public sealed partial class RunCore
         if (_commitsEvents)
         {
             CommitEvents();
+            Log?.OnWindow(this, _committed, _said);
         }
 
         CommitWorld();

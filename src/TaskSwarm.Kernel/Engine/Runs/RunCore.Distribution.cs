@@ -191,6 +191,7 @@ public sealed partial class RunCore
 
         RunCore whole = Restore(Simulation, _regions.Length, StateReader.Of(state.Content));
         whole.Recorder = Recorder;
+        whole.Log = Log;
         return whole;
     }
 

@@ -309,6 +309,9 @@ public sealed partial class RunCore
 
     internal IMessageTap? Tap { get; set; }
 
+    /// <summary>Null while logging is off.</summary>
+    internal IRunLog? Log { get; set; }
+
     /// <summary>Counts of this process's regions in the window, before they are added to the totals.</summary>
     private WindowTally TallyHere()
     {

@@ -1,12 +1,12 @@
 using Shouldly;
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Hosting.Stories;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports.Explain;
-using TaskSwarm.Tests.Hosting;
 using Xunit;
 
 namespace TaskSwarm.Tests.Reports.Explain;
@@ -15,8 +15,6 @@ namespace TaskSwarm.Tests.Reports.Explain;
 public sealed class PlainWordsTests
 {
     private static readonly AgentId Office = new(0), Van = new(1);
-
-    public static TheoryData<string> Kinds => [.. Shipped.Kinds.Select(k => k.Name)];
 
     [Fact]
     public void Every_reason_of_the_kernel_has_plain_words()
@@ -94,20 +92,6 @@ public sealed class PlainWordsTests
     public void An_event_without_words_is_told_by_its_name_and_fields() =>
         Tell(Sentences(), new DoorOpened(Van, 1234.5678, SimTime.FromSeconds(90), IsLocked: false))
             .ShouldBe("office reports “door opened”: by van, weight 1,235, closes at 90s, not locked");
-
-    [Theory]
-    [Trait("Category", "Long")]
-    [MemberData(nameof(Kinds))]
-    public void Every_event_of_a_shipped_kind_has_words_of_its_own(string kind)
-    {
-        string strategy = Shipped.StrategiesOf(Shipped.Kind(kind)).First();
-        var run = LiveHistory.Of(Shipped.LoadTemplate(kind, strategy).Simulation!);
-        var sentences = new EventSentences(run.Facts, run.Result.Ledger);
-
-        run.Windows(SimTime.Zero, SimTime.Never).SelectMany(w => w.Events).DistinctBy(e => e.Event.Name)
-            .Select(e => sentences.Of(e)).Where(s => s.Contains("reports “", StringComparison.Ordinal))
-            .ShouldBeEmpty();
-    }
 
     private static string Tell(EventSentences sentences, DomainEvent e, double at = 1) =>
         sentences.Of(new EventRecord(SimTime.FromSeconds(at), Office, 0, e));

@@ -1,15 +1,15 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Hosting.Stories;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 
-namespace TaskSwarm.Reports.Explain;
+namespace TaskSwarm.Hosting;
 
 /// <summary>
 /// Patterns for what reports get only as text: strings in stored events, messages, ledgers and audits, and the notes
-/// that kinds give through the public API. What reports say themselves is a <see cref="Sentence"/>.
+/// that kinds give through the public API.
 /// </summary>
 internal static partial class RecordedText
 {
@@ -43,9 +43,8 @@ internal static partial class RecordedText
     /// <summary>As <see cref="Times"/>, in the form of the page.</summary>
     public static string Spans(string text) => Replace(Seconds(), text, Readable.Span);
 
-    /// <summary>A note with the name of its task for the first "it"; null if it has none.</summary>
-    public static string? Naming(string note, string task) =>
-        It().IsMatch(note) ? It().Replace(note, _ => task, 1) : null;
+    /// <summary>A note before and after its first "it", which stands for its task; whole if it has none.</summary>
+    public static string[] AroundIt(string note) => It().Split(note, 2);
 
     /// <summary>Most summaries quote no time, and start faster without a regular expression.</summary>
     private static bool MayHaveSeconds(string text)

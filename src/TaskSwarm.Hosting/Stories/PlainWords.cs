@@ -1,6 +1,6 @@
 using TaskSwarm.Kernel.Tasks;
 
-namespace TaskSwarm.Reports.Explain;
+namespace TaskSwarm.Hosting.Stories;
 
 /// <summary>Reasons in words for people. <see cref="Reason.Text"/> is part of digests and exports and cannot change.
 /// </summary>
@@ -79,7 +79,7 @@ internal static class PlainWords
         return reason.State switch
         {
             TaskState.Announced => reason.Detail is null ? "still waiting for an agent" : $"still waiting: {detail}",
-            TaskState.Awarded => $"{Term.Awarded.Plain}, {reason.Detail}",
+            TaskState.Awarded => $"assigned, {reason.Detail}",
             TaskState.Started => reason.Text,
             _ => detail,
         };

@@ -1,0 +1,173 @@
+using System.Collections.Concurrent;
+using System.Reflection;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Elections;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Hosting.Stories;
+
+/// <summary>Tells any event in the words that its assembly declares (<see cref="EventWordingAttribute"/>).</summary>
+internal sealed class EventSentences(SentenceWriter writer)
+{
+    private static readonly ConcurrentDictionary<Type, EventWordingAttribute?> Wordings = new();
+
+    /// <summary>The last detected failure: the events that take its tasks back follow it, and name no agent.</summary>
+    private (SimTime At, AgentId By, AgentId Failed) _detected = (SimTime.Never, AgentId.None, AgentId.None);
+
+    /// <summary>Sentences for the page, with times in seconds such as <c>12.5s</c>.</summary>
+    public EventSentences(RunFacts facts)
+        : this(PageWriterOf(facts))
+    {
+    }
+
+    /// <summary>The detections of agents that were up; null if they are unknown.</summary>
+    public IReadOnlySet<(SimTime At, AgentId Suspect)>? FalseAlarms { get; init; }
+
+    /// <summary>The sentence for the next event of an excerpt of a run, without a full stop. For a whole run,
+    /// <see cref="RunNarrator"/> knows more.</summary>
+    public string Of(in EventRecord record)
+    {
+        EventCircumstances known = CircumstancesOf(record);
+        if (record.Event is FailureDetected detected)
+        {
+            _detected = (record.Time, record.Agent, detected.Failed);
+            known = known with { IsFalseAlarm = FalseAlarms?.Contains((record.Time, detected.Failed)) == true };
+        }
+        else if (ReasonOf(record.Event)?.Code is ReasonCode.HolderUnheard or ReasonCode.HolderRestarted
+            && (_detected.At, _detected.By) == (record.Time, record.Agent))
+        {
+            known = known with { Holder = _detected.Failed };
+        }
+
+        return ToldEvent.TextOf(PartsOf(record, known));
+    }
+
+    /// <summary>What an event of an election says of its agent; null for other events.</summary>
+    public static string? OfElection(DomainEvent domainEvent, RunFacts facts) =>
+        domainEvent is LeaderElected or InterimBegan or TermRaised
+            ? ToldEvent.TextOf(PageWriterOf(facts).PartsOf(WordingOf(domainEvent)!.Tell(domainEvent)!))
+            : null;
+
+    public static EventImportance ImportanceOf(DomainEvent domainEvent, in EventCircumstances known) =>
+        KernelWordingAttribute.ImportanceOf(domainEvent, known) ?? WordingOf(domainEvent)?.ImportanceOf(domainEvent)
+            ?? EventWordingAttribute.DefaultImportanceOf(domainEvent);
+
+    /// <summary>The circumstances that follow from the scenario alone. Learns the name of an announced task.</summary>
+    public EventCircumstances CircumstancesOf(in EventRecord record)
+    {
+        if (record.Event is TaskAnnounced announced)
+        {
+            writer.Learn(announced.Task, announced.TaskName);
+        }
+
+        return record.Event switch
+        {
+            TaskAwarded e => new() { IsOwnTask = e.Winner == record.Agent && IsOwn(e.Task, e.Winner) },
+            TaskStarted e => new() { IsOwnTask = IsOwn(e.Task, record.Agent) },
+            TaskCompleted e => new() { IsOwnTask = IsOwn(e.Task, e.By) },
+            TaskReannounced e => new() { IsDueToHolder = PlainWords.ConcernsHolder(e.Reason) },
+            AgentCrashed { Directive: SupervisionDirective.Escalate } => new() { Squad = SquadOf(record.Agent) },
+            _ => default,
+        };
+    }
+
+    public List<SentencePart> PartsOf(in EventRecord record, in EventCircumstances known)
+    {
+        if (KernelWordingAttribute.SentenceOf(record, known) is not FormattableString sentence)
+        {
+            return writer.PartsOf($"{record.Agent} {PredicateOf(record.Agent, record.Event)}");
+        }
+
+        string? holder = known.Holder is AgentId agent ? writer.NameOf(agent) : null;
+        return writer.PartsOf(sentence, reason => PlainWords.Of(reason, holder));
+    }
+
+    private static SentenceWriter PageWriterOf(RunFacts facts) =>
+        new(facts.Simulation, facts.NameOf, facts.AnnouncedName) { KeepsSeconds = true };
+
+    private static EventWordingAttribute? WordingOf(DomainEvent e) =>
+        Wordings.GetOrAdd(e.GetType(), static type => type.Assembly.GetCustomAttribute<EventWordingAttribute>());
+
+    private static Reason? ReasonOf(DomainEvent e) =>
+        (e as TaskReannounced)?.Reason ?? (e as TaskFailed)?.Reason ?? (e as TaskCancelled)?.Reason;
+
+    private bool IsOwn(TaskId task, AgentId agent) => writer.NameOf(task) == writer.NameOf(agent);
+
+    private SquadSpec? SquadOf(AgentId agent)
+    {
+        string? name = writer.Simulation.Agents.ElementAtOrDefault(agent.Index)?.Squad;
+        return writer.Simulation.Squads.FirstOrDefault(squad => squad.Name == name);
+    }
+
+    private FormattableString PredicateOf(AgentId agent, DomainEvent e)
+    {
+        if (WordingOf(e)?.Tell(e) is FormattableString declared)
+        {
+            return declared;
+        }
+
+        if ((e as IExplainedEvent)?.Explain() is EventExplanation told)
+        {
+            return About(agent, told.Text, told.Task);
+        }
+
+        return (e as INotableEvent)?.Note switch
+        {
+            { Other: AgentId other } note => $"{About(agent, note.Text, note.Task)} ({other})",
+            { } note => About(agent, note.Text, note.Task),
+            null => Report(e),
+        };
+    }
+
+    /// <summary>Explanations and notes stand in the history of their task, and so call it "it".</summary>
+    private FormattableString About(AgentId agent, string text, TaskId? about)
+    {
+        if (about is not TaskId task || IsOwn(task, agent))
+        {
+            return $"{text}";
+        }
+
+        return RecordedText.AroundIt(text) switch
+        {
+            [string before, ""] => $"{before}{task}",
+            [string before, string after] => $"{before}{task}{after}",
+            _ => (FormattableString)$"{text} ({task})",
+        };
+    }
+
+    /// <summary>An event of which only name and fields are known: <c>reports “door opened”: floor 3</c>.</summary>
+    private static FormattableString Report(DomainEvent e)
+    {
+        FormattableString text = $"reports “{new SentencePart(Readable.Words(FormerRecord.NameOf(e)))}”";
+        var separator = new SentencePart(": ");
+        foreach (RecordProperty property in RecordProperty.Of(e))
+        {
+            if (property.Value(e) is object value)
+            {
+                text = $"{text}{separator}{Field(property.Words, value)}";
+                separator = new SentencePart(", ");
+            }
+        }
+
+        return text;
+    }
+
+    private static FormattableString Field(string words, object value)
+    {
+        bool isQuestion = value is bool && words.StartsWith("is ", StringComparison.Ordinal);
+        var name = new SentencePart(isQuestion ? words[3..] : words);
+        return value switch
+        {
+            true => $"{name}",
+            false => $"not {name}",
+            string text => $"{name} {new SentencePart(text, text)}",
+            SimTime when words.Split(' ')[^1] is not ("at" or "until" or "since" or "from") => $"{name} at {value}",
+            _ => (FormattableString)$"{name} {value}",
+        };
+    }
+}

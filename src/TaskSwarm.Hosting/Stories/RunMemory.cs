@@ -1,0 +1,163 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Elections;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Hosting.Stories;
+
+/// <summary>What the sentences of later events need to know of earlier ones. It grows with the agents and the open
+/// tasks, and not with the events.</summary>
+internal sealed class RunMemory
+{
+    private readonly Dictionary<TaskId, Holding> _open = [];
+
+    /// <summary>The last outage of each agent, which lasts until <see cref="SimTime.Never"/> while it is down.
+    /// </summary>
+    private readonly Dictionary<AgentId, (SimTime From, SimTime Until)> _outages = [];
+    private readonly Dictionary<(AgentId By, AgentId Failed), SimTime> _detections = [];
+    private readonly Dictionary<AgentId, AgentId> _successors = [];
+    private readonly Dictionary<AgentId, SimTime> _lastAwards = [];
+    private readonly HashSet<AgentId> _vacating = [];
+
+    /// <summary>Begins with the state of a run that is resumed or forked.</summary>
+    public void Restore(RunCore run, TaskLedger ledger)
+    {
+        foreach (TaskRecord task in ledger.Tasks.Where(static task => !task.IsFinal))
+        {
+            _open[task.Id] = new Holding { Holder = task.Holder == AgentId.None ? null : task.Holder };
+        }
+
+        foreach (AgentId agent in run.AgentIds)
+        {
+            if (run.World.HasLeft(agent) || run.World.DownSince(agent) < SimTime.Never)
+            {
+                _outages[agent] = (SimTime.Zero, SimTime.Never);
+            }
+        }
+    }
+
+    /// <summary>The agent that has an open task, or had it last.</summary>
+    public AgentId? HolderOf(TaskId task) => _open.GetValueOrDefault(task)?.Holder;
+
+    public void Read(in MessageRecord record)
+    {
+        if (record.Message is not ContractNetMessage message
+            || !_open.TryGetValue(message.Conversation.Task, out Holding? task))
+        {
+            return;
+        }
+
+        if (message is CallForProposals && record.IsSent)
+        {
+            task.CalledAt = record.Time;
+        }
+        else if (message is Propose bid && !record.IsSent)
+        {
+            (task.Bids ??= [])[record.Peer] = bid;
+        }
+    }
+
+    /// <summary>Reads the next event, and adds to its circumstances what the earlier ones say.</summary>
+    public EventCircumstances Read(in EventRecord record, in EventCircumstances known)
+    {
+        AgentId agent = record.Agent;
+        switch (record.Event)
+        {
+            case TaskAnnounced announced:
+                _open.TryAdd(announced.Task, new Holding());
+                return known;
+            case TaskEvent step when _open.TryGetValue(step.Task, out Holding? task):
+                return Step(record.Time, step, task, known);
+            case RoundDecided round when _open.TryGetValue(round.Task, out Holding? task):
+                task.Call = round;
+                return known;
+            case RoleVacated:
+                _vacating.Add(agent);
+                return known;
+            case RoleTakenOver taken when taken.Holder != agent:
+                _successors[agent] = taken.Holder;
+                return known;
+            case AgentCrashed:
+                _outages[agent] = (record.Time, SimTime.Never);
+                return known with { IsVacancy = _vacating.Remove(agent) };
+            case AgentStopped:
+                (SimTime from, SimTime until) = _outages.GetValueOrDefault(agent);
+                _outages[agent] = (record.Time, SimTime.Never);
+                return known with { FollowsFailure = until == SimTime.Never && from < record.Time };
+            case AgentRestarted:
+                _outages[agent] = (_outages.GetValueOrDefault(agent).From, record.Time);
+                return known with { Holder = _successors.Remove(agent, out AgentId holder) ? holder : null };
+            case FailureDetected { Failed: AgentId failed }:
+                SimTime before = _detections.GetValueOrDefault((agent, failed));
+                _detections[(agent, failed)] = record.Time;
+                return known with { IsFalseAlarm = _outages.GetValueOrDefault(failed).Until <= before };
+            default:
+                return known;
+        }
+    }
+
+    private EventCircumstances Step(SimTime now, TaskEvent step, Holding task, EventCircumstances known)
+    {
+        known = known with { Holder = task.Holder };
+        switch (step)
+        {
+            case TaskAwarded award:
+                _open[step.Task] = new Holding { Holder = award.Winner };
+                _lastAwards[award.Winner] = now;
+                RoundDecided? call = known.Call ?? (task.Bids?.ContainsKey(award.Winner) == true ? task.Call : null);
+                return known with
+                {
+                    FollowsFailure = task.Holder is AgentId former && (task.HasFailed || IsDown(former)),
+                    Call = call,
+                    Rival = call is null ? null : RivalOf(award.Winner, task, call.Proposals),
+                };
+            case TaskReannounced again:
+                task.HasFailed |= KernelWordingAttribute.IsFailure(again.Reason);
+                task.Call = null;
+                break;
+            case TaskCompleted or TaskFailed or TaskExpired or TaskCancelled:
+                _open.Remove(step.Task);
+                break;
+        }
+
+        return known;
+    }
+
+    /// <summary>The lowest bid that lost; null unless the bids seen are exactly those that have counted.</summary>
+    private LosingBid? RivalOf(AgentId winner, Holding task, int proposals)
+    {
+        if (task.Bids?.GetValueOrDefault(winner) is not Propose won)
+        {
+            return null;
+        }
+
+        LosingBid[] others =
+        [
+            .. task.Bids.Where(bid => bid.Key != winner && bid.Value.Conversation == won.Conversation).Select(
+                bid => new LosingBid(bid.Key, bid.Value.Cost, _lastAwards.GetValueOrDefault(bid.Key) > task.CalledAt)),
+        ];
+        return others.Length == proposals - 1 ? others.MinBy(static bid => bid.Cost) : null;
+    }
+
+    private bool IsDown(AgentId agent) => _outages.GetValueOrDefault(agent).Until == SimTime.Never;
+
+    /// <summary>An open task since its last award.</summary>
+    private sealed class Holding
+    {
+        public AgentId? Holder { get; init; }
+
+        public bool HasFailed { get; set; }
+
+        /// <summary>The latest bid of each agent.</summary>
+        public SortedDictionary<AgentId, Propose>? Bids { get; set; }
+
+        public SimTime CalledAt { get; set; }
+
+        /// <summary>The last round, whose award may wait for those of other tasks.</summary>
+        public RoundDecided? Call { get; set; }
+    }
+}

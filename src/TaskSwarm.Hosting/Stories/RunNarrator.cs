@@ -1,0 +1,83 @@
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Hosting.Stories;
+
+/// <summary>Tells a run window by window, for its story and its log. A call and its award become one sentence.
+/// </summary>
+/// <param name="writer">Has the names and the clock.</param>
+/// <param name="least">Events of less importance are only remembered.</param>
+/// <param name="from">Events before this instant are skipped; see <see cref="Remember"/>.</param>
+internal sealed class RunNarrator(SentenceWriter writer, EventImportance least, SimTime from)
+{
+    private readonly EventSentences _sentences = new(writer);
+    private readonly SimTime _from = from;
+    private readonly Queue<ToldEvent> _faults = new(ScenarioFaults.Of(writer).Where(fault => fault.Time >= from));
+
+    public RunMemory Memory { get; } = new();
+
+    /// <summary>Reads an event that is not to be told, and returns its circumstances.</summary>
+    public EventCircumstances Remember(in EventRecord record, RoundDecided? call = null) =>
+        Memory.Read(record, _sentences.CircumstancesOf(record) with { Call = call });
+
+    /// <summary>Reads the next window, as far as the result is enumerated.</summary>
+    public IEnumerable<ToldEvent> Tell(IReadOnlyList<EventRecord> events, IReadOnlyList<MessageRecord> messages)
+    {
+        int heard = 0;
+        RoundDecided? call = null;
+        for (int i = 0; i < events.Count; i++)
+        {
+            EventRecord record = events[i];
+            while (heard < messages.Count && messages[heard].Time <= record.Time)
+            {
+                Memory.Read(messages[heard++]);
+            }
+
+            while (NextFault(record.Time) is ToldEvent fault)
+            {
+                yield return fault;
+            }
+
+            if (record.Event is RoundDecided round && i + 1 < events.Count && events[i + 1].Agent == record.Agent
+                && events[i + 1].Event is TaskAwarded award && award.Task == round.Task)
+            {
+                call = round;
+                continue;
+            }
+
+            if (record.Time >= _from && Tell(record, call) is ToldEvent told)
+            {
+                yield return told;
+            }
+
+            call = null;
+        }
+
+        while (heard < messages.Count)
+        {
+            Memory.Read(messages[heard++]);
+        }
+    }
+
+    /// <summary>The next fault of the scenario that has begun by an instant and is not told yet.</summary>
+    public ToldEvent? NextFault(SimTime until) =>
+        _faults.TryPeek(out ToldEvent? next) && next.Time <= until ? _faults.Dequeue() : null;
+
+    private ToldEvent? Tell(in EventRecord record, RoundDecided? call)
+    {
+        EventCircumstances known = Remember(record, call);
+        EventImportance importance = EventSentences.ImportanceOf(record.Event, known);
+        if (importance < least)
+        {
+            return null;
+        }
+
+        return new(record.Time, record.Agent, record.Event.Name, importance, _sentences.PartsOf(record, known))
+        {
+            Event = record.Event,
+            Circumstances = known,
+        };
+    }
+}

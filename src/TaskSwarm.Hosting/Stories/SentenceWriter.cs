@@ -1,0 +1,97 @@
+using System.Collections;
+using System.Globalization;
+using System.Text.RegularExpressions;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Hosting.Stories;
+
+/// <summary>A piece of a sentence as it is shown, with the value that it stands for; null for fixed words.</summary>
+internal readonly record struct SentencePart(string Text, object? Value = null);
+
+/// <summary>Writes the values in a sentence for people: with names, units and the scenario's clock.</summary>
+internal sealed partial class SentenceWriter(
+    Simulation simulation, Func<AgentId, string> agentName, Func<TaskId, string?> taskName)
+{
+    private readonly RunClock? _clock = RunClock.Of(simulation);
+    private readonly Dictionary<TaskId, string> _announced = [];
+
+    public Simulation Simulation => simulation;
+
+    /// <summary>Whether times are seconds such as <c>12.5s</c>, which the page formats and links itself.</summary>
+    public bool KeepsSeconds { get; init; }
+
+    /// <summary>Learns the name of a task, since not every scenario knows its tasks beforehand.</summary>
+    public void Learn(TaskId task, string name) => _announced[task] = name;
+
+    public string NameOf(AgentId agent) => agentName(agent);
+
+    public string NameOf(TaskId task) =>
+        _announced.GetValueOrDefault(task) ?? taskName(task) ?? simulation.Facts?.NameOf(task) ?? task.ToString();
+
+    public string TextOf(SimTime time) => time switch
+    {
+        _ when KeepsSeconds || time == SimTime.Never => time.ToString(),
+        _ when _clock is not null && RunClock.HasDate(time) => _clock.TextOf(time),
+        _ => Readable.Instant(time.Seconds),
+    };
+
+    /// <summary>The parts of a sentence, whose arguments may be clauses with arguments of their own.</summary>
+    /// <param name="sentence">The sentence.</param>
+    /// <param name="why">Words a reason; null if reasons are about the sentence's subject.</param>
+    public List<SentencePart> PartsOf(FormattableString sentence, Func<Reason, string>? why = null)
+    {
+        List<SentencePart> parts = [];
+        foreach (Match token in Token().Matches(sentence.Format))
+        {
+            if (!token.Groups[1].Success)
+            {
+                parts.Add(new SentencePart(token.Value is "{{" or "}}" ? token.Value[..1] : token.Value));
+                continue;
+            }
+
+            object? value = sentence.GetArgument(int.Parse(token.Groups[1].ValueSpan, CultureInfo.InvariantCulture));
+            parts.AddRange(value switch
+            {
+                FormattableString clause => PartsOf(clause, why),
+                Reason reason when why is not null => [new SentencePart(WithTimes(why(reason)), reason)],
+                TaskSpec task => [new SentencePart(task.Name, task.Id)],
+                SentencePart written => [written],
+                _ => [new SentencePart(Word(value), value)],
+            });
+        }
+
+        return parts;
+    }
+
+    private string Word(object? value) => value switch
+    {
+        null => "none",
+        string text => WithTimes(RecordedText.InPlainWords(text, "it")),
+        Reason reason => WithTimes(PlainWords.Clause(reason, "it")),
+        AgentId agent => NameOf(agent),
+        TaskId task => NameOf(task),
+        TaskSpec task => task.Name,
+        SquadSpec squad => squad.Name,
+        SimTime time => TextOf(time),
+        SimDuration span when !KeepsSeconds => Readable.RoundedTime(span.Seconds),
+        IMessage message => Readable.Words(FormerRecord.NameOf(message)),
+        Enum member => Readable.Words(member.ToString()),
+        int or long => Readable.Count(Convert.ToInt64(value, CultureInfo.InvariantCulture)),
+        float or double => Readable.Digits(Convert.ToDouble(value, CultureInfo.InvariantCulture)),
+        IEnumerable items => Readable.List([.. items.Cast<object?>().Select(Word)]),
+        _ => Convert.ToString(value, CultureInfo.InvariantCulture) ?? "",
+    };
+
+    private string WithTimes(string text) => KeepsSeconds ? text : RecordedText.Rounded(text, _clock);
+
+    /// <summary>In a composite format: an escaped brace, an argument with its index, or fixed words.</summary>
+    [GeneratedRegex(@"\{\{|\}\}|\{([0-9]+)[^}]*\}|[^{}]+")]
+    private static partial Regex Token();
+}

@@ -1,0 +1,168 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Elections;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Peers;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
+[assembly: KernelWording]
+
+namespace TaskSwarm.Kernel.Events;
+
+/// <summary>The sentences and the importance of the kernel's events.</summary>
+[AttributeUsage(AttributeTargets.Assembly)]
+internal sealed class KernelWordingAttribute : EventWordingAttribute
+{
+    public override FormattableString? Tell(DomainEvent domainEvent) => domainEvent switch
+    {
+        RoundDecided { Called: 0 } e => $"has nobody to call for {e.Task}",
+        RoundDecided e => $"closes the bidding for {e.Task}: {e.Proposals} of {e.Called} bid, {e.Refusals} refused",
+        BidCameLate e => $"gets the bid of {e.Bidder} for {e.Task} too late",
+        WorkWasRedundant e => $"learns that {e.By} repeated {e.Task}, which was already done",
+        AgentCrashed e when e.UpAt == SimTime.Never => $"crashes{Aside(e.Cause)} and does not come back",
+        AgentCrashed e => $"crashes{Aside(e.Cause)} and is down until {e.UpAt}",
+        AgentRestarted { LostWork.Micros: > 0 } e => $"is back, and has lost {e.LostWork} of work",
+        AgentRestarted => $"is back",
+        AgentStopped e => $"leaves the run{Aside(e.Reason)}",
+        FailureDetected e => $"notices that {e.Failed} has failed",
+        FailureRecovered e => $"has dealt with all tasks of {e.Failed}",
+        RoleTakenOver e => $"is taken over by {e.Holder}, for term {e.Term}",
+        RoleVacated => $"has no holder that reaches its journal",
+        LeaderElected { Votes: 1 } e => $"is elected to succeed {e.Leader}, for term {e.Term}, with 1 vote",
+        LeaderElected e => $"is elected to succeed {e.Leader}, for term {e.Term}, with {e.Votes} votes",
+        InterimBegan e => $"cannot reach the journal of {e.Leader}, and leads its side without it",
+        TermRaised e => $"hears of another leader, and leads on in term {e.Term}",
+        InputReceived e => $"gets “{e.Message}” from outside the run",
+        _ => null,
+    };
+
+    public override EventImportance ImportanceOf(DomainEvent domainEvent) => domainEvent switch
+    {
+        AgentCrashed or TaskFailed or TaskExpired => EventImportance.Failure,
+        AgentRestarted or FailureDetected or WorkWasRedundant or TaskStalled { Obstacle: null } or RoleTakenOver
+            or RoleVacated or LeaderElected or InterimBegan or TermRaised => EventImportance.Recovery,
+        TaskReannounced e when IsFailure(e.Reason) => EventImportance.Recovery,
+
+        // The award tells of the bids, or else the new announcement.
+        RoundDecided { Proposals: > 0 } => EventImportance.Routine,
+        TaskAwarded or TaskReannounced or TaskCancelled or RoundDecided or BidCameLate => EventImportance.Negotiation,
+        TaskEvent or AgentStopped or FailureRecovered => EventImportance.Routine,
+        InputReceived when !InputReceived.IsUnasked(domainEvent) => EventImportance.Routine,
+        _ => base.ImportanceOf(domainEvent),
+    };
+
+    /// <summary>The importance of an event where it depends on the circumstances; else null.</summary>
+    public static EventImportance? ImportanceOf(DomainEvent domainEvent, in EventCircumstances known) =>
+        domainEvent switch
+        {
+            TaskAwarded when known.IsOwnTask => EventImportance.Routine,
+            TaskAwarded or AgentStopped when known.FollowsFailure => EventImportance.Recovery,
+            _ => null,
+        };
+
+    /// <summary>The whole sentence of an event that depends on the circumstances, or whose subject is not its agent;
+    /// else null.</summary>
+    public static FormattableString? SentenceOf(in EventRecord record, in EventCircumstances known)
+    {
+        AgentId agent = record.Agent;
+        return record.Event switch
+        {
+            TaskAnnounced e => $"{e.Task} is announced{Release(e, record.Time)}{Due(e)}",
+            TaskAwarded e => $"{Award(e, agent, known)}{Bids(e, known)}",
+            TaskStarted when known.IsOwnTask => $"{agent} begins its task",
+            TaskStarted e => $"{agent} begins {e.Task}",
+            TaskReannounced e when known.IsDueToHolder => $"{e.Task} is taken back: {e.Reason}",
+            TaskReannounced e => $"{e.Task} is offered again: {e.Reason}",
+            TaskCompleted e when known.IsOwnTask => $"{e.By} has done its task",
+            TaskCompleted e => $"{e.By} has done {e.Task}",
+            TaskFailed e => $"{e.Task} is given up: {e.Reason}",
+            TaskExpired e => $"{e.Task} is given up: the deadline passed",
+            TaskCancelled e => $"{e.Task} is cancelled: {e.Reason}",
+            FailureDetected e when known.IsFalseAlarm => $"{agent} suspects that {e.Failed} has failed, but it is up",
+            AgentCrashed e when known.IsVacancy => $"{agent} stops leading{Aside(e.Cause)}",
+            AgentCrashed { Directive: SupervisionDirective.Escalate } e when known.Squad is { } squad =>
+                $"{agent} crashes{Aside(e.Cause)}, and the supervisor of squad {squad} escalates the failure",
+            AgentCrashed { Directive: SupervisionDirective.Escalate } e =>
+                $"{agent} crashes{Aside(e.Cause)}, and its supervisor escalates the failure",
+            AgentRestarted when known.Holder is AgentId holder => $"{agent} goes on, now run by {holder}",
+            RoleTakenOver e when e.Holder == agent => $"{agent} takes its role back, for term {e.Term}",
+            _ => null,
+        };
+    }
+
+    /// <summary>Whether a task is announced again because an agent has failed, or seems to have.</summary>
+    public static bool IsFailure(Reason reason) => reason.Code is ReasonCode.HolderUnheard or ReasonCode.HolderRestarted
+        or ReasonCode.HolderCrashed or ReasonCode.HolderBrokeDown or ReasonCode.HolderLost or ReasonCode.TeamMemberLost
+        or ReasonCode.AwardNotConfirmed or ReasonCode.InitiatorRestarted;
+
+    private static FormattableString Award(TaskAwarded e, AgentId by, in EventCircumstances known) => known switch
+    {
+        { IsOwnTask: true } when e.Winner == by => $"{e.Winner} takes on its task",
+        { Holder: AgentId former } when former == e.Winner => $"{e.Winner} gets {e.Task} again",
+        { Holder: AgentId former } when known.FollowsFailure || e.Winner == by =>
+            $"{e.Winner} takes over {e.Task} from {former}",
+        { Holder: AgentId former } => $"{by} moves {e.Task} from {former} to {e.Winner}",
+        _ when e.Winner == by => $"{e.Winner} takes on {e.Task}",
+        _ => (FormattableString)$"{by} assigns {e.Task} to {e.Winner}",
+    };
+
+    private static FormattableString Bids(TaskAwarded e, in EventCircumstances known) => known switch
+    {
+        { Call: { } call } => $" for a bid of {e.Cost} ({call.Proposals} of {call.Called} bid{Rival(e, known.Rival)})",
+        _ => (FormattableString)$"",
+    };
+
+    private static FormattableString Rival(TaskAwarded e, LosingBid? rival) => rival switch
+    {
+        { IsStale: true } when rival.Cost < e.Cost => $"; {rival.Bidder} bid {rival.Cost}, but has won another task",
+        not null => $"; {rival.Bidder} bid {rival.Cost}",
+        _ => (FormattableString)$"",
+    };
+
+    private static FormattableString Release(TaskAnnounced e, SimTime now) =>
+        If(e.Release != now, $", released at {e.Release}");
+
+    private static FormattableString Due(TaskAnnounced e) => If(e.Due < SimTime.Never, $", due at {e.Due}");
+
+    /// <summary>That a crash is in the scenario tells a reader nothing.</summary>
+    private static FormattableString Aside(string cause) =>
+        If(cause is not (Reason.ScriptedCrash or ""), $" ({cause})");
+
+    private static FormattableString If(bool applies, FormattableString clause) =>
+        applies ? clause : (FormattableString)$"";
+}
+
+/// <summary>What the scenario and earlier events say about an event of the kernel. The default knows nothing.</summary>
+internal readonly record struct EventCircumstances
+{
+    /// <summary>Who had the task last, or who holds the role of a leader that restarts.</summary>
+    public AgentId? Holder { get; init; }
+
+    /// <summary>Whether the task's holder, or the agent that leaves the run, has failed before.</summary>
+    public bool FollowsFailure { get; init; }
+
+    /// <summary>Whether the reason for announcing a task again lies with its holder.</summary>
+    public bool IsDueToHolder { get; init; }
+
+    /// <summary>Whether the task has the name of its agent, as the trip of a vehicle may.</summary>
+    public bool IsOwnTask { get; init; }
+
+    /// <summary>Whether a suspected agent has been up all the time.</summary>
+    public bool IsFalseAlarm { get; init; }
+
+    /// <summary>Whether a crash only stops the role of a leader; see <see cref="RoleVacated"/>.</summary>
+    public bool IsVacancy { get; init; }
+
+    public SquadSpec? Squad { get; init; }
+
+    /// <summary>The round that has led to an award.</summary>
+    public RoundDecided? Call { get; init; }
+
+    /// <summary>The lowest of the other bids in that round.</summary>
+    public LosingBid? Rival { get; init; }
+}
+
+/// <summary>A bid that has not won. It is stale if its agent has got another award since the call.</summary>
+internal sealed record LosingBid(AgentId Bidder, double Cost, bool IsStale);

@@ -1,0 +1,123 @@
+using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Reports.Stories;
+
+/// <summary>The part of a run that a story tells: an interval with both its ends, and if given an agent and a task.
+/// </summary>
+internal sealed record StoryScope(SimTime From, SimTime To, AgentId? Agent = null, TaskId? Task = null)
+{
+    public bool IsNarrowed => Agent is not null || Task is not null;
+}
+
+/// <summary>The story of a stored run. It is written while the run is read, one passage after another.</summary>
+internal sealed class ReplayStory(IRunHistory history, StoryScope scope)
+{
+    private readonly SentenceWriter _writer = WriterOf(history.Facts);
+
+    /// <summary>The lines for a terminal, each with the instant at which it is due.</summary>
+    public IEnumerable<(SimTime At, string Text)> Lines(CancellationToken cancellation)
+    {
+        // Whole minutes are written shorter, so each end is measured with its neighbouring second.
+        var second = SimDuration.FromSeconds(1);
+        SimTime end = history.Facts.SimulatedTime;
+        SimTime[] samples = [scope.From, scope.From + second, end, end + second];
+        int width = Math.Max("100.5 s".Length, samples.Max(time => _writer.TextOf(time).Length));
+        foreach ((SimTime time, string text, bool continues) in Passages(cancellation).SelectMany(lines => lines))
+        {
+            string margin = continues ? new string(' ', width + 2) : _writer.TextOf(time).PadLeft(width);
+            yield return (time, $"{margin}  {Readable.OneLine(text)}");
+        }
+    }
+
+    private static SentenceWriter WriterOf(RunFacts facts) => new(facts.Simulation, facts.NameOf, facts.AnnouncedName);
+
+    /// <summary>What follows a crash, a restart or another fault is never folded into what came before it.</summary>
+    private IEnumerable<StoryLine[]> Passages(CancellationToken cancellation)
+    {
+        var passage = new StoryPassage(_writer, scope.IsNarrowed);
+        RunFork? fork = history.Facts.Fork is { } made && made.At >= scope.From && made.At <= scope.To ? made : null;
+        SimTime begun = SimTime.Never;
+        foreach (ToldEvent told in Events(cancellation))
+        {
+            if (fork is not null && told.Time >= fork.At)
+            {
+                yield return [.. passage.Close(), LineOf(fork)];
+                fork = null;
+            }
+
+            if (passage.IsFull || (told.Event is null or AgentCrashed or AgentRestarted && told.Time != begun))
+            {
+                yield return passage.Close();
+                begun = told.Time;
+            }
+
+            passage.Add(told);
+        }
+
+        yield return fork is null ? passage.Close() : [.. passage.Close(), LineOf(fork)];
+    }
+
+    private static StoryLine LineOf(RunFork fork)
+    {
+        string changes = string.Join(", ", fork.Changes.Select(static change => $"{change.Path}={change.After}"));
+        return new(fork.At, $"this run forks from {fork.Parent}" + (changes.Length == 0 ? "" : $", with {changes}"));
+    }
+
+    private IEnumerable<ToldEvent> Events(CancellationToken cancellation)
+    {
+        var narrator = new RunNarrator(
+            _writer, scope.IsNarrowed ? EventImportance.Routine : EventImportance.Negotiation, scope.From);
+        IEnumerable<EventRecord> past = scope.From == SimTime.Zero ? [] : history.Events();
+        foreach (EventRecord record in
+            past.TakeWhile(e => e.Time < scope.From && !cancellation.IsCancellationRequested))
+        {
+            narrator.Remember(record);
+        }
+
+        return Tell(narrator, cancellation).Where(told => IsInScope(told, narrator.Memory));
+    }
+
+    private IEnumerable<ToldEvent> Tell(RunNarrator narrator, CancellationToken cancellation)
+    {
+        foreach (WindowRecord window in history.Windows(scope.From, scope.To))
+        {
+            if (cancellation.IsCancellationRequested)
+            {
+                yield break;
+            }
+
+            foreach (ToldEvent told in narrator.Tell(window.Events, window.Messages))
+            {
+                yield return told;
+            }
+        }
+
+        while (narrator.NextFault(history.Facts.SimulatedTime) is ToldEvent fault)
+        {
+            yield return fault;
+        }
+    }
+
+    private bool IsInScope(ToldEvent told, RunMemory memory)
+    {
+        if (told.Time > scope.To || (scope.Agent is AgentId agent && !told.Concerns(agent)))
+        {
+            return false;
+        }
+
+        if (scope.Task is not TaskId task || told.Tasks.Contains(task))
+        {
+            return true;
+        }
+
+        // What befalls its holder is a part of the task's story.
+        return told.Importance >= EventImportance.Recovery && !told.Tasks.Any()
+            && memory.HolderOf(task) is AgentId holder && told.Concerns(holder);
+    }
+}

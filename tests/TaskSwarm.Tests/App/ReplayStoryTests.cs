@@ -1,0 +1,63 @@
+using Shouldly;
+using TaskSwarm.App;
+using Xunit;
+
+namespace TaskSwarm.Tests.App;
+
+public sealed class ReplayStoryTests : TwoRobotsTest
+{
+    private const string Crash = "50 s  anna crashes and is down until 30 min 50 s";
+    private const string Takeover = "ben takes over pump from anna";
+
+    [Fact]
+    public void A_terminal_gets_the_story_and_a_pipe_all_events()
+    {
+        Run();
+        string story = Do("replay", "last", "--story");
+        string events = Do("replay", "last");
+
+        story.ShouldMatch(
+            @"(?s)assigns pump to anna for a bid of 110 \(2 of 2 bid; ben bid 130\).*"
+            + $"{Crash}.*dispatcher notices that anna has failed.*{Takeover}");
+        events.ShouldContain("50.000000  anna  AgentCrashed  cause");
+        Try(isOnTerminal: true, "replay", "last");
+        _out.ToString().ShouldBe(story);
+        Try(isOnTerminal: true, "replay", "last", "--events");
+        _out.ToString().ShouldBe(events);
+    }
+
+    [Fact]
+    public void A_narrowed_story_knows_what_it_leaves_out()
+    {
+        Run();
+
+        Do("replay", "last", "--task", "pump").ShouldMatch($"(?s){Crash}.*{Takeover}.*ben has done pump");
+        Do("replay", "last", "--agent", "ben").Split('\n')[0].ShouldContain(Takeover);
+        Do("replay", "last", "--story", "--from", "55s").ShouldMatch($"^.*notices that anna.*\n.*\n.*{Takeover}");
+        Do("replay", "last", "--story", "--from", "20s", "--to", "49s").ShouldStartWith("There is nothing to tell");
+    }
+
+    [Fact]
+    public void The_story_of_a_fork_tells_its_change_and_a_false_alarm()
+    {
+        Run();
+        Do("fork", "last", "--at", "20s", "--host", "sequential",
+            "--set", "faults[0]={at: 50s, silence: anna, for: 40s}");
+
+        Do("replay", "last", "--story").ShouldMatch(
+            "(?s)20 s  this run forks from .*50 s  anna is silent until 90 s.*suspects that anna has failed, but");
+    }
+
+    [Theory]
+    [InlineData("--agent ana", "--agent: the run has no agent \"ana\"; did you mean \"anna\"?")]
+    [InlineData("--task boiler", "--task: the run has no task \"boiler\"; it has pump")]
+    [InlineData("--story --events", "expected either --story or --events")]
+    [InlineData("--task pump --format json", "expected either --task or --format json")]
+    public void Unknown_names_and_contradicting_options_are_refused(string options, string message)
+    {
+        Run();
+
+        Try(isOnTerminal: false, ["replay", "last", .. options.Split(' ')]).ShouldBe(ExitCode.Usage);
+        _error.ToString().ShouldContain(message);
+    }
+}
