@@ -20,7 +20,7 @@ internal sealed class RunEventLog : IRunLog
 
     public const string Agent = "Agent";
 
-    /// <summary>The source context of what agents write.</summary>
+    /// <summary>The <c>SourceContext</c> of what agents write.</summary>
     public const string OfAgents = "TaskSwarm.Agents";
 
     private const string OfEvents = "TaskSwarm.Events";

@@ -38,7 +38,7 @@ internal sealed class ReplayStory(IRunHistory history, StoryScope scope)
     private static SentenceWriter WriterOf(RunFacts facts) => new(facts.Simulation, facts.NameOf, facts.AnnouncedName);
 
     /// <summary>What follows a crash, a restart or another fault is never folded into what came before it.</summary>
-    private IEnumerable<StoryLine[]> Passages(CancellationToken cancellation)
+    private IEnumerable<PassageLine[]> Passages(CancellationToken cancellation)
     {
         var passage = new StoryPassage(_writer, scope.IsNarrowed);
         RunFork? fork = history.Facts.Fork is { } made && made.At >= scope.From && made.At <= scope.To ? made : null;
@@ -63,7 +63,7 @@ internal sealed class ReplayStory(IRunHistory history, StoryScope scope)
         yield return fork is null ? passage.Close() : [.. passage.Close(), LineOf(fork)];
     }
 
-    private static StoryLine LineOf(RunFork fork)
+    private static PassageLine LineOf(RunFork fork)
     {
         string changes = string.Join(", ", fork.Changes.Select(static change => $"{change.Path}={change.After}"));
         return new(fork.At, $"this run forks from {fork.Parent}" + (changes.Length == 0 ? "" : $", with {changes}"));

@@ -6,7 +6,7 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.Reports.Stories;
 
 /// <summary>A line of a story. One that sums up repetitions continues the line before, and shows no time.</summary>
-internal sealed record StoryLine(SimTime Time, string Text, bool Continues = false);
+internal sealed record PassageLine(SimTime Time, string Text, bool Continues = false);
 
 /// <summary>
 /// A part of a story within which repetition is folded. Of events of one sort, the first are told and the others
@@ -63,9 +63,9 @@ internal sealed class StoryPassage(SentenceWriter writer, bool isNarrowed)
     }
 
     /// <summary>Ends the passage, and begins the next.</summary>
-    public StoryLine[] Close()
+    public PassageLine[] Close()
     {
-        StoryLine[] lines = [.. _entries.SelectMany(LinesOf).OrderBy(static line => line.Time)];
+        PassageLine[] lines = [.. _entries.SelectMany(LinesOf).OrderBy(static line => line.Time)];
         _entries.Clear();
         _latest.Clear();
         return lines;
@@ -103,13 +103,14 @@ internal sealed class StoryPassage(SentenceWriter writer, bool isNarrowed)
 
         return told.Importance switch
         {
+            EventImportance.Negotiation when told.Event is not TaskAwarded && told.Text == latest.First.Text => true,
             _ when isNarrowed => latest.Number >= ToldIfNarrowed,
             EventImportance.Negotiation => isSimultaneous || latest.Number >= ToldOfNegotiation,
             _ => latest.Number >= ToldOfOthers,
         };
     }
 
-    private IEnumerable<StoryLine> LinesOf(Repeats entry)
+    private IEnumerable<PassageLine> LinesOf(Repeats entry)
     {
         ToldEvent first = entry.First;
         string end = writer.TextOf(entry.Last.Time);
