@@ -58,6 +58,7 @@
     - href: reference/tables.md
     - href: reference/imports.md
     - href: reference/exports.md
+    - href: reference/metrics.md
     - href: reference/team-rules.md
     - href: reference/strategies.md
     - href: reference/protocols.md

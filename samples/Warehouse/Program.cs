@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Metrics;
+
 // The program taskswarm with a custom scenario kind and a custom strategy.
 return await TaskSwarmApp.Create(args).AddKind<Warehouse>().AddStrategy<CheapestFirst>().RunAsync();
 
@@ -34,6 +36,16 @@ internal sealed class Warehouse : IScenarioKind<WarehouseSections>
         orders: 20
         """;
 
+    public KindVocabulary Vocabulary => new()
+    {
+        TaskNoun = "order",
+        Metrics = [WalkLog.Walked],
+        Summary = [CommonMetrics.TasksMakespanSeconds, CommonMetrics.TasksResponseSeconds.Mean, WalkLog.Walked],
+        Compared = [WalkLog.Walked],
+    };
+
+    public IReadOnlyList<RunExport> Exports => [new FileExport("picks", "pick list", ".txt", WritePicks)];
+
     public Simulation? Build(ScenarioReading<WarehouseSections> scenario)
     {
         ContractNetOptions options = scenario.Allocation.ContractNet;
@@ -56,6 +68,8 @@ internal sealed class Warehouse : IScenarioKind<WarehouseSections>
             new AgentBlueprint("office", () => new Office(numbers, options, scenario.NewBatchRule(), depot)),
         ]) with
         {
+            CreateReaders = () => [new WalkLog()],
+
             // What the page shows (taskswarm view), beside what happens: orders are seen where they lie.
             Scene = () => new Scene
             {
@@ -63,6 +77,41 @@ internal sealed class Warehouse : IScenarioKind<WarehouseSections>
             },
         };
     }
+
+    private static void WritePicks(ExportInput run, Stream stream)
+    {
+        using var writer = new StreamWriter(stream);
+        foreach (EventRecord record in run.Events)
+        {
+            if (record.Event is Fetched fetched)
+            {
+                writer.WriteLine($"order-{fetched.Order.Number + 1}: {run.AgentNames[record.Agent.Index]}");
+            }
+        }
+    }
+}
+
+internal sealed class WalkLog : IRunReader
+{
+    public static readonly MetricDefinition Walked = new("pickers.walked.km", "distance walked", "km")
+    {
+        Direction = MetricDirection.Lower,
+        GainsByUndoneTasks = true,
+    };
+
+    private readonly SortedDictionary<int, Vec3> _shelves = [];
+    private double _metres;
+
+    public void OnEvent(in EventRecord record)
+    {
+        if (record.Event is Fetched fetched)
+        {
+            _metres += _shelves.GetValueOrDefault(record.Agent.Index).DistanceTo(fetched.Shelf);
+            _shelves[record.Agent.Index] = fetched.Shelf;
+        }
+    }
+
+    public void Report(MetricSet metrics) => metrics.Set(Walked, _metres / 1000);
 }
 
 internal sealed class Office(

@@ -15,6 +15,9 @@ internal sealed class CrewObjective
     /// <summary>A term with less than this share of the greatest weight only breaks ties.</summary>
     public const double LeastShare = 1e-5;
 
+    /// <summary>The name of that term in <see cref="TextOf"/>.</summary>
+    public const string ResponseTime = "response time";
+
     /// <summary>The weight of a tie-break beside the objective's own.</summary>
     private const double Slight = 1e-4;
 
@@ -101,7 +104,7 @@ internal sealed class CrewObjective
         (string Name, double Weight)[] terms =
         [
             (isWeighted ? "weighted tardiness" : "tardiness", o.Tardiness), ("cost", o.Cost), ("makespan", o.Makespan),
-            ("response time", o.Response), ("imbalance", o.Imbalance), ("lost worth", o.Worth),
+            (ResponseTime, o.Response), ("imbalance", o.Imbalance), ("lost worth", o.Worth),
             ("distance", o.Distance),
         ];
         terms = [.. terms.Skip(hasDue || terms.Count(term => term.Weight > 0) == 1 ? 0 : 1)];

@@ -1,4 +1,3 @@
-using System.IO.Enumeration;
 using TaskSwarm.Kernel.Metrics;
 
 namespace TaskSwarm.Hosting;
@@ -9,54 +8,11 @@ namespace TaskSwarm.Hosting;
 /// </summary>
 internal sealed class MetricCatalog(IEnumerable<MetricGoal> ofKind)
 {
-    public const string CompletionRate = "tasks.success.rate";
-
-    private static readonly MetricGoal TasksDone = new(CompletionRate, MetricDirection.Higher);
-
-    private static readonly MetricGoal[] OfAllKinds =
-    [
-        new("objective*", MetricDirection.Lower),
-        new("makespan.seconds", MetricDirection.Lower) { GainsByUndoneTasks = true },
-        new("tasks.makespan.seconds", MetricDirection.Lower) { GainsByUndoneTasks = true },
-        new("gap.*", MetricDirection.Lower),
-        new("*best.known.gap.percent", MetricDirection.Lower),
-        new("*best.known", MetricDirection.Unknown),
-        new("*best.known.*", MetricDirection.Unknown),
-        new("cost.*", MetricDirection.Lower) { GainsByUndoneTasks = true },
-        new("worth.*", MetricDirection.Higher),
-        new("tasks.response.seconds.mean", MetricDirection.Lower) { GainsByUndoneTasks = true },
-        new("tasks.response.seconds.p95", MetricDirection.Lower) { GainsByUndoneTasks = true },
-        new("tardiness.*", MetricDirection.Lower) { GainsByUndoneTasks = true },
-        new("tasks.tardiness.total.seconds", MetricDirection.Lower) { GainsByUndoneTasks = true },
-        new("tasks.satisfaction", MetricDirection.Higher),
-        new("tasks.fairness.jain", MetricDirection.Higher, IsShown: false),
-        new("tasks.throughput.per.second", MetricDirection.Higher, IsShown: false),
-        new("*.utilisation*", MetricDirection.Higher),
-        new("*utilisation*", MetricDirection.Higher),
-        new("network.messages", MetricDirection.Lower) { GainsByUndoneTasks = true },
-        new("*thinking*", MetricDirection.Lower),
-        new("network.bytes", MetricDirection.Lower, IsShown: false) { GainsByUndoneTasks = true },
-        new("tasks.response.*", MetricDirection.Lower, IsShown: false) { GainsByUndoneTasks = true },
-        new("tasks.waiting.*", MetricDirection.Lower, IsShown: false) { GainsByUndoneTasks = true },
-        new("tasks.negotiation.*", MetricDirection.Lower, IsShown: false) { GainsByUndoneTasks = true },
-        new("tasks.deadline.misses", MetricDirection.Lower, IsShown: false),
-        new("tasks.reannouncements", MetricDirection.Lower, IsShown: false),
-        new("tasks.reallocations", MetricDirection.Lower, IsShown: false),
-        new("tasks.redundant", MetricDirection.Lower, IsShown: false),
-        new("tasks.violations", MetricDirection.Lower, IsShown: false),
-        new("negotiation.late", MetricDirection.Lower, IsShown: false),
-        new("failures.recovery.*", MetricDirection.Lower, IsShown: false),
-        new("failures.detection.*", MetricDirection.Lower, IsShown: false),
-        new("failures.lost.work.seconds", MetricDirection.Lower, IsShown: false),
-        new("failures.false.alarms", MetricDirection.Lower, IsShown: false),
-    ];
-
     /// <summary>In display order.</summary>
-    private readonly MetricGoal[] _goals = [TasksDone, .. ofKind, .. OfAllKinds];
+    private readonly MetricGoal[] _goals = [MetricGoal.Of(CommonMetrics.CompletionRate), .. ofKind, .. CommonGoals.All];
 
     /// <summary>The goal of a metric; null if it has none.</summary>
-    public MetricGoal? Find(string name) => Array.Find(
-        _goals, goal => FileSystemName.MatchesSimpleExpression(goal.Pattern, name, ignoreCase: false));
+    public MetricGoal? Find(string name) => Array.Find(_goals, goal => goal.Matches(name));
 
     /// <summary>The direction in which a metric improves, <c>lower</c> or <c>higher</c>; null if it is unknown.
     /// </summary>
@@ -76,7 +32,7 @@ internal sealed class MetricCatalog(IEnumerable<MetricGoal> ofKind)
         from name in names
         let goal = Find(name)
         where goal is { Direction: not MetricDirection.Unknown }
-        let isCommon = OfAllKinds.Contains(goal)
+        let isCommon = CommonGoals.All.Contains(goal)
         where goal.IsShown || !isCommon
         orderby isCommon, !goal.IsShown, Array.IndexOf(_goals, goal)
         select name;
@@ -86,7 +42,7 @@ internal sealed class MetricCatalog(IEnumerable<MetricGoal> ofKind)
 internal static class MetricUnit
 {
     /// <summary>The unit of a share from 0 to 1.</summary>
-    public const string ShareOfOne = "1";
+    public const string ShareOfOne = MetricDefinition.Share;
 
     private static readonly string[] Statistics = [".mean", ".p50", ".p95", ".p99", ".max", ".min"];
 

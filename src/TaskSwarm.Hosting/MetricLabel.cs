@@ -1,9 +1,9 @@
 using System.Globalization;
+using TaskSwarm.Kernel.Metrics;
 
 namespace TaskSwarm.Hosting;
 
-/// <summary>How a metric is shown to people: by its row in <see cref="MetricLabels"/>, or else by the words of its key.
-/// </summary>
+/// <summary>How a metric is shown to people: by its definition, or else by the words of its key.</summary>
 /// <param name="Text">Such as <c>max altitude</c>.</param>
 /// <param name="Unit">As in <see cref="MetricUnit"/>; empty for counts and for the scenario's own units.</param>
 /// <param name="Part">The agent or other part of the run that is measured; empty for the whole run.</param>
@@ -17,26 +17,17 @@ internal sealed record MetricLabel(string Text, string Unit, string Part = "")
     /// <summary>The label with its part, such as <c>van-2: distance</c>.</summary>
     public string Title => Part.Length == 0 ? Text : $"{Part}: {Text}";
 
-    public static MetricLabel Of(string key) => Find(key) ?? new MetricLabel(WordsOf(key), MetricUnit.Of(key) ?? "");
+    public static MetricLabel Of(MetricDefinition metric) => new(metric.Label, metric.Unit, metric.Part);
 
-    /// <summary>The written label; null if there is none, as for most metrics of a user's own kind.</summary>
-    public static MetricLabel? Find(string key)
-    {
-        if (OfRun(key) is { } own)
-        {
-            return own;
-        }
+    public static MetricLabel Of(KindVocabulary vocabulary, string key) =>
+        Of(vocabulary.Find(key) ?? DefaultDefinition(key));
 
-        int dot = key.LastIndexOf('.');
-        string statistic = key[(dot + 1)..];
-        if (dot < 0 || WordFor(statistic) is not { } word || (OfRun(key[..dot]) ?? OfPart(key[..dot])) is not { } whole)
-        {
-            return OfPart(key);
-        }
+    /// <summary>For a metric that no kind declares.</summary>
+    public static MetricDefinition DefaultDefinition(string key) => new(key, WordsOf(key), MetricUnit.Of(key) ?? "");
 
-        string prefix = statistic is "p95" or "p99" ? $"{statistic[1..]}th-percentile" : word;
-        return whole with { Text = $"{prefix} {whole.Text}" };
-    }
+    /// <summary>The declared label; null if there is none.</summary>
+    public static MetricLabel? Find(KindVocabulary vocabulary, string key) =>
+        vocabulary.Find(key) is { } metric ? Of(metric) : null;
 
     /// <summary>A key as words, without its unit. These must not change: <c>--metric</c> accepts them, and they are the
     /// titles in the table of a sweep's curves.</summary>
@@ -105,33 +96,4 @@ internal sealed record MetricLabel(string Text, string Unit, string Part = "")
         "p99" => "99 %",
         _ => null,
     };
-
-    private static MetricLabel? OfRun(string key)
-    {
-        const string Rows = MetricLabels.OfRuns;
-        int start = Rows.IndexOf("\n" + key + " ", StringComparison.Ordinal);
-        return start < 0 ? null : OfRow(Rows[start..Rows.IndexOf('\n', start + 1)], "");
-    }
-
-    private static MetricLabel? OfPart(string key)
-    {
-        foreach (ReadOnlySpan<char> row in MetricLabels.OfParts.AsSpan().EnumerateLines())
-        {
-            ReadOnlySpan<char> before = row[..row.IndexOf('*')];
-            ReadOnlySpan<char> after = row[(before.Length + 1)..row.IndexOf(' ')];
-            if (key.Length > before.Length + after.Length
-                && key.AsSpan().StartsWith(before) && key.AsSpan().EndsWith(after))
-            {
-                return OfRow(row.ToString(), key[before.Length..^after.Length]);
-            }
-        }
-
-        return null;
-    }
-
-    private static MetricLabel OfRow(string row, string part)
-    {
-        string[] cells = row.Split('|', StringSplitOptions.TrimEntries);
-        return new MetricLabel(cells[1], cells[2], part);
-    }
 }

@@ -19,15 +19,7 @@ public sealed class LearningLog(LearningPlan plan, string scenario) : IRunReader
     private readonly SortedDictionary<int, IReadOnlyList<float>> _policies = [];
 
     /// <summary>Metrics of learning, for <see cref="Scenarios.IScenarioKind.MetricGoals"/>.</summary>
-    public static IReadOnlyList<MetricGoal> Goals { get; } =
-    [
-        new("learning.return.mean", MetricDirection.Higher),
-        new("learning.return.first", MetricDirection.Unknown, IsShown: false),
-        new("learning.loss", MetricDirection.Unknown, IsShown: false),
-        new("learning.exploration", MetricDirection.Unknown, IsShown: false),
-        new("learning.episodes", MetricDirection.Unknown, IsShown: false),
-        new("learning.updates", MetricDirection.Unknown, IsShown: false),
-    ];
+    public static IReadOnlyList<MetricGoal> Goals => field ??= LearningMetrics.Vocabulary.Goals();
 
     /// <summary>Whether all agents share one policy.</summary>
     public bool IsShared => plan.IsShared;
@@ -70,12 +62,12 @@ public sealed class LearningLog(LearningPlan plan, string scenario) : IRunReader
             return;
         }
 
-        metrics.Set("learning.episodes", Episodes);
-        metrics.Set("learning.updates", _improvements.Count);
-        metrics.Set("learning.return.first", MeanReturn(0, 0.1));
-        metrics.Set("learning.return.mean", MeanReturn(0.9, 1));
-        metrics.Set("learning.loss", _improvements[^1].Loss);
-        metrics.Set("learning.exploration", _improvements[^1].Exploration);
+        metrics.Set(LearningMetrics.Episodes, Episodes);
+        metrics.Set(LearningMetrics.Updates, _improvements.Count);
+        metrics.Set(LearningMetrics.ReturnFirst, MeanReturn(0, 0.1));
+        metrics.Set(LearningMetrics.ReturnMean, MeanReturn(0.9, 1));
+        metrics.Set(LearningMetrics.Loss, _improvements[^1].Loss);
+        metrics.Set(LearningMetrics.Exploration, _improvements[^1].Exploration);
     }
 
     /// <summary>The mean return of the episodes in a part of the training so far; NaN if none ended in it.</summary>
@@ -129,7 +121,16 @@ public sealed class LearningLog(LearningPlan plan, string scenario) : IRunReader
         [
             new SeriesPanel(
                 "Learning curve", "return of an episode",
-                [new Series("return", [.. curve.Select(p => p.Seconds)], [.. curve.Select(p => p.Return)])], []),
+                [
+                    new Series("return", [.. curve.Select(p => p.Seconds)], [.. curve.Select(p => p.Return)])
+                    {
+                        Caption = "reward",
+                    },
+                ],
+                [])
+            {
+                YCaption = "reward of an episode",
+            },
             new SeriesPanel(
                 plan.IsShared ? "Entropy of the policy" : "Random actions", plan.IsShared ? "nats" : "share",
                 [new Series("exploration", times, [.. _improvements.Select(i => i.Exploration)])], []),

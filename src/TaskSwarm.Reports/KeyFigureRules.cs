@@ -20,20 +20,21 @@ internal static class KeyFigureRules
             && (due.Length > 0 || figure.Metric is not null || figure.Role == FigureRole.Faults);
         return
         [
-            .. run.KeyFigures.Select((f, i) => (Label: f.Title(), Shown: Applies(f) ? show(f, i) : default))
+            .. run.KeyFigures
+                .Select((f, i) => (Label: f.Title(run.Vocabulary), Shown: Applies(f) ? show(f, i) : default))
                 .Where(one => one.Shown is not null).DistinctBy(one => one.Label).Select(one => one.Shown!)
                 .Take(MaxFigures),
         ];
     }
 
     /// <summary>The figure's label; where that is the name of a metric, the label of the metric.</summary>
-    public static string Title(this KeyFigure figure) => figure.Label == figure.Metric
-        ? MetricLabel.Of(figure.Label).Title
-        : MetricLabel.Find(figure.Label)?.Title ?? figure.Label;
+    public static string Title(this KeyFigure figure, KindVocabulary vocabulary) => figure.Label == figure.Metric
+        ? MetricLabel.Of(vocabulary, figure.Label).Title
+        : MetricLabel.Find(vocabulary, figure.Label)?.Title ?? figure.Label;
 
     /// <summary>The figure's unit, as of a metric; empty for a count.</summary>
-    public static string Unit(this KeyFigure figure) =>
-        figure.IsShare ? MetricUnit.ShareOfOne : MetricLabel.Of(figure.Metric ?? "").Unit;
+    public static string Unit(this KeyFigure figure, KindVocabulary vocabulary) =>
+        figure.IsShare ? MetricUnit.ShareOfOne : MetricLabel.Of(vocabulary, figure.Metric ?? "").Unit;
 
     /// <summary>The direction of improvement, <c>lower</c> or <c>higher</c>; null if it is unknown.</summary>
     public static string? Better(this KeyFigure figure, MetricCatalog goals) => figure.Role switch

@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -12,7 +13,7 @@ namespace TaskSwarm.Reports;
 internal static class LateTasks
 {
     /// <summary>The count by kinds with limits on the way, of which the ledger knows nothing.</summary>
-    public const string Metric = "requests.late";
+    public static string Metric => CommonMetrics.RequestsLate;
 
     public static int CountOf(RunResult result) => (int?)result.Metrics.Find(Metric) ?? PastDue(result).Count();
 

@@ -58,12 +58,19 @@ public interface IScenarioKind
     /// <summary>Commands of the kind's own that answer a file.</summary>
     IReadOnlyList<IFileCommand> Commands => [];
 
-    /// <summary>The kind's metrics and their better direction, most informative first; <c>taskswarm compare</c> shows
-    /// them and selects the best strategy by them, and the summary of a run shows the first ones.</summary>
-    IReadOnlyList<MetricGoal> MetricGoals => [];
+    /// <summary>The kind's metrics and nouns, from which summaries, comparisons, plots and the page derive.</summary>
+    KindVocabulary Vocabulary => KindVocabulary.Default;
 
-    /// <summary>The figures that tell at a glance how a run is going, most telling first.</summary>
-    IReadOnlyList<KeyFigure> KeyFigures => KeyFigure.Usual;
+    /// <summary>The files that <c>export</c> and the page offer, beside the tables and traces of every run.</summary>
+    IReadOnlyList<RunExport> Exports => [];
+
+    /// <summary>The better direction of the kind's metrics, most informative first; by default as its
+    /// <see cref="Vocabulary"/> says.</summary>
+    IReadOnlyList<MetricGoal> MetricGoals => Vocabulary.Goals();
+
+    /// <summary>The figures that tell at a glance how a run is going, most telling first; by default the done and the
+    /// late tasks, the metrics of the summary, and the faults.</summary>
+    IReadOnlyList<KeyFigure> KeyFigures => KeyFigure.AllOf(Vocabulary);
 
     /// <summary>Builds the simulation, usually by <see cref="ScenarioReading.Assemble"/>. Called only if all fields are
     /// valid; further problems are reported to <paramref name="scenario"/>.</summary>

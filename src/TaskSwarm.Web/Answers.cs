@@ -44,6 +44,7 @@ internal sealed record Difference(FirstDifference? Event, IEnumerable<MetricPair
     public static Difference Of(RunDifference difference)
     {
         static double? Finite(double? value) => value is double number && double.IsFinite(number) ? number : null;
+        MetricLabel LabelOf(string key) => MetricLabel.Of(difference.First.Simulation.Vocabulary, key);
         var goals = new MetricCatalog(difference.First.Simulation.MetricGoals);
         return new Difference(
             difference.Event is EventDifference e
@@ -52,7 +53,7 @@ internal sealed record Difference(FirstDifference? Event, IEnumerable<MetricPair
                     e.Second?.Sentence)
                 : null,
             difference.AllMetrics.Select(m => new MetricPair(
-                m.Name, MetricLabel.Of(m.Name).Title, MetricLabel.Of(m.Name).Unit, Finite(m.First), Finite(m.Second),
+                m.Name, LabelOf(m.Name).Title, LabelOf(m.Name).Unit, Finite(m.First), Finite(m.Second),
                 goals.Better(m.Name))));
     }
 }

@@ -2,10 +2,7 @@ using System.IO.Compression;
 using System.Text;
 using Microsoft.AspNetCore.Http;
 using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
-using TaskSwarm.Reports.Export.Routes;
-using TaskSwarm.Reports.Export.Trajectories;
+using TaskSwarm.Reports.Export;
 using TaskSwarm.Scenarios.Import;
 using TaskSwarm.Scenarios.Import.Mappings;
 
@@ -32,21 +29,11 @@ internal sealed class RunDownloads(RunArchive archive, PersistedRun run)
 
     private IEnumerable<(RunDownload Offer, Action<Stream> Write)> All()
     {
-        bool isWhole = run is { HasEnded: true, HasEvents: true };
-        if (isWhole && run.Simulation.CreateReaders().OfType<IRouteSource>().Any())
+        var exporter = new KindExporter(archive, run);
+        foreach (ExportOffer offer in exporter.Offers())
         {
-            yield return Routes("route sheets for Excel", "-routes.xlsx");
-            yield return Routes("route sheets as CSV", "-routes.csv");
-            yield return Routes("route sheets to print", "-routes.html");
-        }
-
-        if (isWhole && run.Record.Kind == "formation-flight")
-        {
-            yield return Paths("paths for Skybrush", "skybrush");
-            if (run.Simulation.Map is not null)
-            {
-                yield return Paths("flight plans for QGroundControl", "qgc");
-            }
+            string name = $"-{offer.Format}{offer.Ending}";
+            yield return (new(offer.Title, name), stream => Write(exporter.Prepare(offer.Format, name), name, stream));
         }
 
         if (TableMappings.In(run.Description.Scenarios[^1].Companions).Text is { Length: > 0 } text)
@@ -56,28 +43,16 @@ internal sealed class RunDownloads(RunArchive archive, PersistedRun run)
         }
     }
 
-    private (RunDownload, Action<Stream>) Routes(string title, string ending) =>
-        (new(title, ending), stream => RouteFile.Write(RouteSheet.Of(new StoredHistory(archive, run)), ending, stream));
-
-    private (RunDownload, Action<Stream>) Paths(string title, string name)
+    private static void Write(PreparedExport export, string name, Stream stream)
     {
-        string ending = $"-{name}.zip";
-        return (new(title, ending), Write);
+        export.Write(stream, CancellationToken.None);
 
-        void Write(Stream stream)
+        // A pilot must know what the format loses, and a download has no terminal to say it.
+        if (export.Notes.Count > 0 && name.EndsWith(".zip", StringComparison.Ordinal))
         {
-            TrajectoryFormat format = TrajectoryFormat.All.Single(known => known.Name == name);
-            var set = TrajectorySet.Of(new StoredHistory(archive, run), new(SimTime.Zero, SimTime.Never));
-            IReadOnlyList<string> notes = format.Check(set, ending);
-            format.Write(set, ending, stream, CancellationToken.None);
-
-            // A pilot must know what the format loses, and a download has no terminal to say it.
-            if (notes.Count > 0)
-            {
-                using var zip = new ZipArchive(stream, ZipArchiveMode.Update, leaveOpen: true);
-                using var readme = new StreamWriter(zip.CreateEntry("README.txt").Open());
-                readme.WriteLine(string.Join(Environment.NewLine, notes));
-            }
+            using var zip = new ZipArchive(stream, ZipArchiveMode.Update, leaveOpen: true);
+            using var readme = new StreamWriter(zip.CreateEntry("README.txt").Open());
+            readme.WriteLine(string.Join(Environment.NewLine, export.Notes));
         }
     }
 }

@@ -63,9 +63,9 @@ internal sealed class SampleSeries(SampleSpec spec) : IAgentInspector
         double[] known = [.. _values.Where(double.IsFinite)];
         if (known.Length > 0)
         {
-            metrics.Set($"samples.{spec.Name}.last", known[^1]);
-            metrics.Set($"samples.{spec.Name}.average", known.Average());
-            metrics.Set($"samples.{spec.Name}.peak", known.Max());
+            metrics.Set(CommonMetrics.SamplesLast.Of(spec.Name), known[^1]);
+            metrics.Set(CommonMetrics.SamplesAverage.Of(spec.Name), known.Average());
+            metrics.Set(CommonMetrics.SamplesPeak.Of(spec.Name), known.Max());
         }
     }
 

@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Monitors;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
@@ -126,7 +127,7 @@ public sealed class SwarmResult
             Add("work", $"{EventCount:N0} events, {MessageCount:N0} messages");
             if (Run.Ledger.Count > 0)
             {
-                double response = Metrics.GetValueOrDefault("tasks.response.seconds.mean");
+                double response = Metrics.GetValueOrDefault(CommonMetrics.TasksResponseSeconds.Mean);
                 Add("tasks", $"{Run.Ledger.Done:N0} of {Run.Ledger.Count:N0} done, {response:0.#}s each on average");
             }
 
@@ -143,9 +144,9 @@ public sealed class SwarmResult
                 Add("waiting", $"{advice}");
             }
 
-            if (Metrics["failures.total"] > 0)
+            if (Metrics[CommonMetrics.FailuresTotal] > 0)
             {
-                Add("crashes", $"{Metrics["failures.total"]:N0}");
+                Add("crashes", $"{Metrics[CommonMetrics.FailuresTotal]:N0}");
             }
 
             foreach (IGrouping<string, EventRecord> events in Log

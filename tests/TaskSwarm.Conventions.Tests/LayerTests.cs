@@ -10,13 +10,13 @@ public sealed partial class LayerTests
 {
     private static readonly string[] Layers = ["Engine", "Planning", "Coordination", "Observation"];
 
-    /// <summary>Released members that only carry a higher layer's value, or pass a call on to it.</summary>
+    /// <summary>Members that only carry a higher layer's value, or pass a call on to it.</summary>
     private static readonly string[] ThinForms =
     [
         "RunCore..ctor", "RunCore.Branch", "RunCore.Finish", "RunCore.ResultAt", "SequentialHost.Run",
         "Simulation..ctor", "Simulation.CreateAudits", "Simulation.CreateReferee", "Simulation.Days",
-        "Simulation.Facts", "Simulation.Forks", "Simulation.KeyFigures", "Simulation.MetricGoals",
-        "Simulation.Safeguard", "Simulation.Scene", "Simulation.Unannounced",
+        "Simulation.Exports", "Simulation.Facts", "Simulation.Forks", "Simulation.KeyFigures", "Simulation.MetricGoals",
+        "Simulation.Safeguard", "Simulation.Scene", "Simulation.Unannounced", "Simulation.Vocabulary",
         "Strategy.AwardRule", "StrategyCatalog.CreateAwardRule",
     ];
 

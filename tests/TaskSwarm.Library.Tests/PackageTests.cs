@@ -111,9 +111,12 @@ public sealed class PackageTests : IDisposable
         (await WarehouseAsync($"replay {id} --verify")).ShouldContain(run["digest"]!.GetValue<string>());
         (await WarehouseAsync($"fork {id} --at 1min --set 'faults[0].at=90s'")).ShouldContain("40 of 40 done");
         (await WarehouseAsync($"fork {id} --at 1min --set speed=2m/s")).ShouldContain("40 of 40 done");
+        await WarehouseAsync($"export {id} --out picks.txt");
+        (await File.ReadAllTextAsync(_stranger.PathOf("picks.txt"))).ShouldContain("order-40: picker-");
         (await WarehouseAsync($"explain {id} --agent picker-3")).ShouldContain("picker-3");
-        (await WarehouseAsync("compare depot.yaml --strategies lp,cheapest-first --seeds 1..2"))
-            .ShouldContain("cheapest-first");
+        string comparison = await WarehouseAsync("compare depot.yaml --strategies lp,cheapest-first --seeds 1..2");
+        comparison.ShouldContain("cheapest-first");
+        comparison.ShouldContain("distance walked");
     }
 
     private Task<string> WarehouseAsync(string args) => _stranger.TypeAsync($"dotnet run warehouse.cs -- {args}");

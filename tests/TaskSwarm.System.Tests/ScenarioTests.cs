@@ -64,7 +64,7 @@ public sealed class ScenarioTests(ScenarioTests.Databases databases) : IClassFix
 
         found.Distinct()
             .Where(metric => !listed.Any(l => FileSystemName.MatchesSimpleExpression(l, metric, ignoreCase: false)))
-            .ShouldBeEmpty("is new: add it to src/TaskSwarm.App/Interface/declared.txt");
+            .ShouldBeEmpty("is new: declare it among the metrics of its kind's vocabulary");
         Needs.Scenarios(PublicFiles.Scenarios);
     }
 

@@ -26,8 +26,6 @@ internal static class ComparisonSummary
     /// 2 (columns - 1) / 2^n.</summary>
     public static int FewestPairs(int columns) => (int)Math.Log2(2 * Math.Max(1, columns - 1) / Estimate.Error) + 1;
 
-    public static string NameOf(string metric) => MetricLabel.Of(metric).Title;
-
     /// <summary>One cell: the mean and a mark: * best, = no significant difference from it.</summary>
     public static string Cell(MetricComparison metric, int column) => Mean(metric, column) + Mark(metric, column);
 
@@ -35,7 +33,7 @@ internal static class ComparisonSummary
     public static string Mean(MetricComparison metric, int column)
     {
         Estimate estimate = metric.Estimates[column];
-        Func<double, string> write = MetricLabel.Of(metric.Metric).Write;
+        Func<double, string> write = metric.Label.Write;
         string half = double.IsNaN(estimate.HalfWidth) ? "" : $" ± {write(estimate.HalfWidth)}";
         string runs = estimate.Count < metric.Values[column].Count ? $" (n={estimate.Count})" : "";
         return estimate.Count == 0 ? "-" : write(estimate.Mean) + half + runs;
@@ -45,8 +43,8 @@ internal static class ComparisonSummary
     public static string NameWithRuns(ComparisonResult result, string metric) =>
         result.Metrics.First(m => m.Metric == metric).Estimates.Sum(e => e.Count) is var runs
         && runs < result.All.Count()
-            ? $"{NameOf(metric)} ({Readable.Count(runs)} of {Readable.Of(result.All.Count(), "run")})"
-            : NameOf(metric);
+            ? $"{result.LabelOf(metric).Title} ({Readable.Count(runs)} of {Readable.Of(result.All.Count(), "run")})"
+            : result.LabelOf(metric).Title;
 
     /// <summary>Explains the n of <see cref="Mean"/>; empty if no mean has one.</summary>
     public static string FewerRuns(ComparisonResult result) =>
@@ -64,7 +62,7 @@ internal static class ComparisonSummary
     public static string? AllUnfinished(ComparisonResult result)
     {
         double best = result.All.Where(run => run.IsComplete).Select(run => run.ShareDone).DefaultIfEmpty(1).Max();
-        string share = MetricLabel.Of(MetricCatalog.CompletionRate).Write(best);
+        string share = MetricLabel.Of(CommonMetrics.CompletionRate).Write(best);
         return best < 1 ? $"No run completes all its work: the best does {share}." : null;
     }
 
@@ -79,8 +77,8 @@ internal static class ComparisonSummary
             return null;
         }
 
-        MetricComparison main = Array.Find(ranked, m => m is { Metric: MetricCatalog.CompletionRate, Best: not null })
-            ?? ranked.FirstOrDefault(m => m.Metric != MetricCatalog.CompletionRate, ranked[0]);
+        MetricComparison main = Array.Find(ranked, m => m.Metric == CommonMetrics.CompletionRate && m.Best is not null)
+            ?? ranked.FirstOrDefault(m => m.Metric != CommonMetrics.CompletionRate, ranked[0]);
         return main.Best is null && Array.Find(ranked, m => m.Best is not null) is { } differing
             ? $"{VerdictOn(result, main)} {VerdictOn(result, differing)}"
             : VerdictOn(result, main);
@@ -88,7 +86,7 @@ internal static class ComparisonSummary
 
     private static string VerdictOn(ComparisonResult result, MetricComparison metric)
     {
-        var label = MetricLabel.Of(metric.Metric);
+        MetricLabel label = metric.Label;
         string MeanOf(int column) => label.Write(metric.Estimates[column].Mean);
         int[] known = [.. Enumerable.Range(0, result.Columns.Count).Where(c => metric.Estimates[c].Count > 0)];
         if (metric.Best is not int best)
@@ -121,14 +119,14 @@ internal static class ComparisonSummary
         string[] equal = [.. result.Metrics
             .Where(m => m.Best is null && m.Direction != MetricDirection.Unknown
                 && m.Estimates.Count(e => e.Count > 0) > 1)
-            .Select(m => NameOf(m.Metric))];
+            .Select(m => m.Label.Title)];
         return
         [
             .. result.Metrics.Where(HasClearDifference).Select(
-                m => $"{NameOf(m.Metric)}: {Verdict(m, result.Columns)}"),
+                m => $"{m.Label.Title}: {Verdict(m, result.Columns)}"),
             .. result.Metrics.Where(m => m.Best is not null && !HasClearDifference(m)).GroupBy(
                 m => m.Differences.Any(d => IsTie(m, d)) ? "no significant difference" : "too few seeds to test",
-                m => NameOf(m.Metric), (verdict, names) => $"{verdict}: {string.Join(", ", names)}"),
+                m => m.Label.Title, (verdict, names) => $"{verdict}: {string.Join(", ", names)}"),
             .. equal.Length > 0 ? (string[])[$"no difference: {string.Join(", ", equal)}"] : [],
         ];
     }
@@ -184,13 +182,13 @@ internal static class ComparisonSummary
         string there = result.Columns[divergence.Reference].Name;
         if (divergence.Task is null)
         {
-            return $"{here} first assigns every {KindWords.Task(result.Plan.Kind)} to the same agent as {there}";
+            return $"{here} first assigns every {result.Plan.Vocabulary.TaskNoun} to the same agent as {there}";
         }
 
         MetricComparison? lead = result.Metrics.FirstOrDefault(m => m.Best is not null);
         string led = lead is null
             ? ""
-            : $"; {NameOf(lead.Metric)} {Final(result, divergence.Column, lead.Metric)} instead of "
+            : $"; {lead.Label.Title} {Final(result, divergence.Column, lead.Metric)} instead of "
                 + Final(result, divergence.Reference, lead.Metric);
         return $"{here} diverges from {there} at {Moment(divergence.At)}: {divergence.Task} goes to "
             + $"{Fate(divergence.Here)} instead of {Fate(divergence.There)}{led}";
@@ -212,7 +210,7 @@ internal static class ComparisonSummary
         string sign = difference.Mean > 0 ? "+" : "";
         return Math.Abs(reference) > 1e-9
             ? $"{sign}{Readable.Digits(100 * difference.Mean / Math.Abs(reference))} %"
-            : sign + MetricLabel.Of(metric.Metric).Write(difference.Mean);
+            : sign + metric.Label.Write(difference.Mean);
     }
 
     private static string Chance(PairedDifference difference)
@@ -238,7 +236,7 @@ internal static class ComparisonSummary
 
     private static string Final(ComparisonResult result, int column, string metric) =>
         result.Runs[column][0].Metrics.TryGetValue(metric, out double value)
-            ? MetricLabel.Of(metric).Write(value)
+            ? result.LabelOf(metric).Write(value)
             : "-";
 
     private static string Moment(SimTime time) => Readable.Time(time.Seconds);
@@ -258,7 +256,8 @@ internal static class EffectSummary
             (effect, i) => (IReadOnlyList<string>)
             [
                 i == 0 ? ComparisonSummary.NameWithRuns(result, effect.Metric) : "", effect.Parameter,
-                Write(effect, effect.MeanSize), Write(effect, effect.Deviation),
+                Write(result.LabelOf(effect.Metric), effect.MeanSize),
+                Write(result.LabelOf(effect.Metric), effect.Deviation),
             ]));
 
     public static bool IsAffected(IEnumerable<ParameterEffect> effects) => effects.Any(e => e.MeanSize > 0);
@@ -272,8 +271,8 @@ internal static class EffectSummary
     public static string[] Unaffected(ComparisonResult result) => [.. result.Effects.GroupBy(e => e.Metric)
         .Where(m => !IsAffected(m)).Select(m => ComparisonSummary.NameWithRuns(result, m.Key))];
 
-    private static string Write(ParameterEffect effect, double value) =>
-        double.IsNaN(value) ? "-" : MetricLabel.Of(effect.Metric).Write(value);
+    private static string Write(MetricLabel label, double value) =>
+        double.IsNaN(value) ? "-" : label.Write(value);
 }
 
 /// <summary>Comparisons in formats for other programs.</summary>
@@ -338,7 +337,7 @@ internal static class ComparisonReport
 
         IReadOnlyList<MetricComparison> metrics = ComparisonSummary.InOrder(result);
         string table = Table(
-            [result.Plan.ColumnWord, .. metrics.Select(m => ComparisonSummary.NameOf(m.Metric))], 1,
+            [result.Plan.ColumnWord, .. metrics.Select(m => m.Label.Title)], 1,
             result.Columns.Select((column, c) => metrics.Select(m => Cell(m, c)).Prepend(column.Name)));
         string[] findings =
         [

@@ -109,7 +109,7 @@ internal sealed class ComparisonSession(
     public int Attach(JobClient client, JobChange job)
     {
         _attached = (client, job.Row.Job);
-        ComparisonPlan plan = job.Job!.Plan!;
+        ComparisonPlan plan = job.Job!.Plan! with { Vocabulary = catalog.Loader.VocabularyOf(job.Job.Plan.Kind) };
         return Make(plan with { Metrics = options.Metrics(parsed) is [_, ..] own ? own : plan.Metrics }, (made, stop) =>
         {
             foreach (KeyValuePair<int, ResultsLine> result in job.Results)
@@ -339,6 +339,7 @@ internal sealed class ComparisonSession(
                 Companions = companions,
                 Hash = first.Hash,
                 Goals = simulation.MetricGoals,
+                Vocabulary = simulation.Vocabulary,
                 Design = Design,
                 StressRuns = StressRuns,
                 Storms = Storms,
@@ -380,7 +381,7 @@ internal sealed class ComparisonSession(
             string[] names = [.. known.Where(key => key == metric || MetricLabel.WordsOf(key) == metric)];
             if (names.Length == 0)
             {
-                names = [.. known.Where(key => MetricLabel.Of(key).Title == metric)];
+                names = [.. known.Where(key => result.LabelOf(key).Title == metric)];
             }
 
             found.AddRange(names);

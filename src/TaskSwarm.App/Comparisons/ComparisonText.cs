@@ -174,7 +174,7 @@ internal static class ComparisonText
     private static string HeadOf(MetricComparison metric)
     {
         const int LongestLine = 15;
-        string label = ComparisonSummary.NameOf(metric.Metric);
+        string label = metric.Label.Title;
         int blank = Enumerable.Range(0, label.Length).Where(i => label[i] == ' ')
             .OrderBy(i => Math.Abs((2 * i) - label.Length)).FirstOrDefault();
         return label.Length <= LongestLine || blank == 0 ? label : $"{label[..blank]}\n{label[(blank + 1)..]}";

@@ -14,7 +14,7 @@ internal sealed class StormReport(ComparisonPlan plan, StressFacts calm, StormTr
 {
     private readonly StormGroup[] _groups = trials.Groups;
 
-    private string Noun => KindWords.Task(plan.Kind);
+    private string Noun => plan.Vocabulary.TaskNoun;
 
     public bool IsComplete => trials.Judged == trials.Storms && trials.Error is null;
 

@@ -12,7 +12,7 @@ namespace TaskSwarm.App.Comparisons;
 /// <summary>The result of <c>stress</c> as text, JSON and plot.</summary>
 internal sealed class StressReport(ComparisonPlan plan, StressFacts calm, StressResult result)
 {
-    private string Noun => KindWords.Task(plan.Kind);
+    private string Noun => plan.Vocabulary.TaskNoun;
 
     private string LateThing => calm.HasStops ? "stop" : Noun;
 
@@ -57,7 +57,7 @@ internal sealed class StressReport(ComparisonPlan plan, StressFacts calm, Stress
         foreach (Trial trial in result.Worst)
         {
             yield return "";
-            yield return trial.Trouble.Text;
+            yield return trial.Trouble.Brief;
             yield return "  " + string.Join(", ", CostOf(trial));
             yield return "  " + CommandOf(trial.Trouble);
         }
@@ -103,7 +103,7 @@ internal sealed class StressReport(ComparisonPlan plan, StressFacts calm, Stress
 
     private object Fields(Trial trial) => new
     {
-        trouble = trial.Trouble.Text,
+        trouble = trial.Trouble.Brief,
         settings = trial.Trouble.Settings,
         done = trial.Achievement.Done,
         undone = trial.Achievement.Undone,

@@ -77,10 +77,10 @@ internal sealed record SweepPlot(string File, int Over)
             return [];
         }
 
-        string gain = LabelOf(goals[0].Pattern);
-        string price = LabelOf(goals[0].TradedAgainst!);
-        string across = IsTable ? price : price + UnitOf(goals[0].TradedAgainst!);
-        string up = IsTable ? gain : gain + UnitOf(goals[0].Pattern);
+        string gain = LabelOf(result, goals[0].Pattern);
+        string price = LabelOf(result, goals[0].TradedAgainst!);
+        string across = IsTable ? price : price + UnitOf(result, goals[0].TradedAgainst!);
+        string up = IsTable ? gain : gain + UnitOf(result, goals[0].Pattern);
         return [new BandPanel($"{gain} over {price}", across, up, bands)];
     }
 
@@ -98,8 +98,9 @@ internal sealed record SweepPlot(string File, int Over)
             return [];
         }
 
-        double price = runs.Average(run => run.Metrics[goal.TradedAgainst!]) * ScaleOf(goal.TradedAgainst!);
-        return [PointOf(price, Estimate.Of([.. runs.Select(run => run.Metrics[goal.Pattern])]), ScaleOf(goal.Pattern))];
+        double price = runs.Average(run => run.Metrics[goal.TradedAgainst!]) * ScaleOf(result, goal.TradedAgainst!);
+        var gain = Estimate.Of([.. runs.Select(run => run.Metrics[goal.Pattern])]);
+        return [PointOf(price, gain, ScaleOf(result, goal.Pattern))];
     }
 
     /// <summary>Mu* and sigma of each parameter: what lies right matters; what lies high is not linear or depends on
@@ -107,8 +108,8 @@ internal sealed record SweepPlot(string File, int Over)
     private BandPanel Effects(ComparisonResult result, IGrouping<string, ParameterEffect> effects)
     {
         SweepDesign design = result.Plan.Design!;
-        string unit = UnitOf(effects.Key);
-        double scale = ScaleOf(effects.Key);
+        string unit = UnitOf(result, effects.Key);
+        double scale = ScaleOf(result, effects.Key);
         return new BandPanel(
             TitleOf(result, effects.Key), "mu*" + unit, "sigma" + unit,
             [
@@ -119,19 +120,22 @@ internal sealed record SweepPlot(string File, int Over)
     }
 
     private string TitleOf(ComparisonResult result, string metric) =>
-        IsTable ? LabelOf(metric) : ComparisonSummary.NameWithRuns(result, metric);
+        IsTable ? LabelOf(result, metric) : ComparisonSummary.NameWithRuns(result, metric);
 
-    private string LabelOf(string metric) => IsTable ? MetricLabel.WordsOf(metric) : MetricLabel.Of(metric).Title;
+    private string LabelOf(ComparisonResult result, string metric) =>
+        IsTable ? MetricLabel.WordsOf(metric) : result.LabelOf(metric).Title;
 
-    private string UnitOf(string metric) => (IsTable ? MetricUnit.Of(metric) : MetricLabel.Of(metric).Unit) switch
-    {
-        null or "" => "",
-        MetricUnit.ShareOfOne => IsTable ? "" : " (%)",
-        string unit => $" ({unit})",
-    };
+    private string UnitOf(ComparisonResult result, string metric) =>
+        (IsTable ? MetricUnit.Of(metric) : result.LabelOf(metric).Unit) switch
+        {
+            null or "" => "",
+            MetricUnit.ShareOfOne => IsTable ? "" : " (%)",
+            string unit => $" ({unit})",
+        };
 
     /// <summary>Pictures show shares in percent.</summary>
-    private double ScaleOf(string metric) => !IsTable && MetricLabel.Of(metric).Unit == MetricUnit.ShareOfOne ? 100 : 1;
+    private double ScaleOf(ComparisonResult result, string metric) =>
+        !IsTable && result.LabelOf(metric).Unit == MetricUnit.ShareOfOne ? 100 : 1;
 
     private BandPanel Panel(ComparisonResult result, SweepAxis axis, MetricComparison metric)
     {
@@ -139,8 +143,8 @@ internal sealed record SweepPlot(string File, int Over)
         int[] known = [.. Enumerable.Range(0, design.Points.Count).Where(c => metric.Estimates[c].Count > 0)
             .OrderBy(c => axis.Places[c])];
         IGrouping<string, int>[] groups = [.. known.GroupBy(c => OthersOf(design, c))];
-        string label = LabelOf(metric.Metric) + UnitOf(metric.Metric);
-        double scale = ScaleOf(metric.Metric);
+        string label = LabelOf(result, metric.Metric) + UnitOf(result, metric.Metric);
+        double scale = ScaleOf(result, metric.Metric);
         BandPanel PanelOf(params IEnumerable<Band> bands) =>
             new(TitleOf(result, metric.Metric), axis.Label, label, [.. bands]) { Categories = axis.Categories };
         if (groups.Length == 1 || (design.Method == DesignMethod.Grid && groups.Length <= MaxCurves))

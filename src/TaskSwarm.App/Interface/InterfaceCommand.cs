@@ -7,8 +7,10 @@ using System.Runtime.CompilerServices;
 using TaskSwarm.App.Output;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Hosting.Telemetry;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Reports.Export;
 using TaskSwarm.Scenarios;
+using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Web;
 
 namespace TaskSwarm.App.Interface;
@@ -39,9 +41,17 @@ internal static class InterfaceCommand
                     + $"{c.Type.Name.ToLowerInvariant()}{(c.IsOptional ? "?" : "")} {c.Unit}".TrimEnd()),
                 .. Instruments(), .. RunRequests.Routes.Select(r => "route page " + r),
                 .. HealthEndpoint.Routes.Select(r => "route node GET " + r),
-                .. FieldLines.Of(catalog.Schema()), .. DeclaredLines(),
+                .. FieldLines.Of(catalog.Schema()), .. MetricLines(catalog), .. DeclaredLines(),
             ],
             StringComparer.Ordinal);
+
+    /// <summary>A star stands for a name in the scenario. Runs of a former format keep the name of their old kind.
+    /// </summary>
+    private static IEnumerable<string> MetricLines(ScenarioCatalog catalog) =>
+        from owner in catalog.Kinds.Concat(FormerKind.Of(catalog.Kinds))
+            .Select(kind => (kind.Name, kind.Vocabulary.Metrics)).Append((Name: "any", Metrics: CommonMetrics.All))
+        from key in owner.Metrics.SelectMany(metric => metric.Keys)
+        select $"metric {owner.Name} {key}";
 
     /// <summary>The metrics for OpenTelemetry and Prometheus.</summary>
     private static IEnumerable<string> Instruments()

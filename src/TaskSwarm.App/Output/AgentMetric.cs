@@ -1,4 +1,5 @@
 using TaskSwarm.Hosting;
+using TaskSwarm.Kernel.Metrics;
 
 namespace TaskSwarm.App.Output;
 
@@ -11,8 +12,8 @@ internal sealed record AgentMetric(string Key, string Agent, double Value)
     public string Pattern => $"{Group}.NAME.{Figure}";
 
     /// <summary>Its text does not name the agent.</summary>
-    public MetricLabel Label =>
-        MetricLabel.Find(Key) ?? MetricLabel.Of(Figure) with { Unit = MetricLabel.Of(Key).Unit };
+    public MetricLabel LabelIn(KindVocabulary vocabulary) => MetricLabel.Find(vocabulary, Key)
+        ?? MetricLabel.Of(vocabulary, Figure) with { Unit = MetricUnit.Of(Key) ?? "" };
 
     private string Group => Key[..Key.IndexOf('.', StringComparison.Ordinal)];
 

@@ -1,6 +1,6 @@
 using TaskSwarm.Hosting;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Serving.Teams;
 
 namespace TaskSwarm.App.Output;
 
@@ -14,20 +14,17 @@ internal static class MetricTables
     private const int LabelWidth = 30;
     private const int ValueWidth = 11;
 
-    /// <summary>The models of a team are listed in the order in which they are asked.</summary>
-    private const string Place = "team.NAME.place";
-
     // Metrics common to all runs are the least interesting.
     private static readonly string[] LastGroups = ["tasks", "negotiation", "failures", "network", "kernel"];
 
     public static void Write(ScreenText screen, RunResult result)
     {
-        // The names of agents cannot hold all characters of a model's name.
-        string NameOf(string agent) => (result.Simulation.Facts as TeamFacts)?.TitleOf(agent) ?? agent;
+        KindVocabulary vocabulary = result.Simulation.Vocabulary;
+        string NameOf(string agent) => vocabulary.Rules.TitleOf(result.Simulation, agent);
         ILookup<string, AgentMetric> byAgent = AgentMetric.Of(result.Metrics.Values, result.AgentNames);
         if (byAgent.Count > 0)
         {
-            WriteAgents(screen, byAgent, NameOf);
+            WriteAgents(screen, byAgent, vocabulary, NameOf);
         }
 
         screen.Paragraph();
@@ -35,7 +32,7 @@ internal static class MetricTables
         foreach (string key in result.Metrics.Values.Keys.Except(byAgent.SelectMany(own => own).Select(m => m.Key))
             .OrderBy(key => Array.IndexOf(LastGroups, key.Split('.')[0])).ThenBy(key => key, StringComparer.Ordinal))
         {
-            var label = MetricLabel.Of(key);
+            var label = MetricLabel.Of(vocabulary, key);
             string title = (label with { Part = NameOf(label.Part) }).Title;
             WriteMetric(screen, title, label.Write(result.Metrics.Values[key]), key, Ink.Plain);
         }
@@ -54,16 +51,19 @@ internal static class MetricTables
         screen.Line(key, ink, Math.Clamp(screen.Width - key.Length, Gap, LabelWidth + ValueWidth + (3 * Gap)));
     }
 
-    private static void WriteAgents(ScreenText screen, ILookup<string, AgentMetric> byAgent, Func<string, string> name)
+    private static void WriteAgents(
+        ScreenText screen, ILookup<string, AgentMetric> byAgent, KindVocabulary vocabulary, Func<string, string> name)
     {
+        bool IsPlace(AgentMetric metric) => vocabulary.Rules.AgentOrder?.For(metric.Key) is not null;
         AgentMetric[] columns =
-            [.. byAgent.SelectMany(own => own).DistinctBy(m => m.Pattern).OrderBy(m => m.Pattern != Place)];
-        List<string[]> rows = [["", .. columns.Select(column => column.Label.Text)]];
+            [.. byAgent.SelectMany(own => own).DistinctBy(m => m.Pattern).OrderBy(m => !IsPlace(m))];
+        List<string[]> rows = [["", .. columns.Select(column => column.LabelIn(vocabulary).Text)]];
         foreach (IGrouping<string, AgentMetric> own in
-            byAgent.OrderBy(own => own.FirstOrDefault(m => m.Pattern == Place)?.Value).Take(MaxAgents))
+            byAgent.OrderBy(own => own.FirstOrDefault(IsPlace)?.Value).Take(MaxAgents))
         {
-            string Cell(AgentMetric column) =>
-                own.FirstOrDefault(m => m.Pattern == column.Pattern) is { } one ? one.Label.Write(one.Value) : "";
+            string Cell(AgentMetric column) => own.FirstOrDefault(m => m.Pattern == column.Pattern) is { } one
+                ? one.LabelIn(vocabulary).Write(one.Value)
+                : "";
             rows.Add([name(own.Key), .. columns.Select(Cell)]);
         }
 

@@ -44,7 +44,7 @@ internal sealed class ProgressDisplay : IDisposable
         {
             return make(signals.Token, progress =>
             {
-                var meter = new RunProgressLine(simulation.Name, simulation.End, KindWords.Task(simulation.Kind));
+                var meter = new RunProgressLine(simulation.Name, simulation.End, simulation.Vocabulary.TaskNoun);
                 display = new ProgressDisplay(
                     terminal, line ?? ((elapsed, width) => meter.Of(progress, elapsed, width)));
             });

@@ -3,8 +3,10 @@ using System.Text;
 using TaskSwarm.App.Output;
 using TaskSwarm.Experiments.Robustness;
 using TaskSwarm.Hosting;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Logistics;
 using TaskSwarm.Reports.Export;
 using TaskSwarm.Reports.Export.Routes;
 using TaskSwarm.Scenarios.Format;
@@ -100,10 +102,10 @@ internal sealed class OnTimeOptions(Terminal terminal)
                 + (missed.Any(stop => plan.Driver.Calm.Ledger.Find(stop.Order!.Task)?.Release > SimTime.Zero)
                     ? "; orders that are released during the day get no slack"
                     : "; try wider windows, earlier shifts, a longer maxDuty or another vehicle"));
-        static string Use(RunResult run) => $"{Readable.Digits(run.Metrics.Values["cost.total"])} for "
-            + $"{Readable.Of((long)run.Metrics.Values["requests.served"], "order")} with "
-            + Readable.Of((long)run.Metrics.Values["vehicles.used"], "vehicle");
-        double before = usual.Metrics.Values["cost.total"];
+        static string Use(RunResult run) => $"{Readable.Digits(run.Metrics.Values[CommonMetrics.CostTotal])} for "
+            + $"{Readable.Of((long)run.Metrics.Values[FleetMetrics.RequestsServed], "order")} with "
+            + Readable.Of((long)run.Metrics.Values[FleetMetrics.VehiclesUsed], "vehicle");
+        double before = usual.Metrics.Values[CommonMetrics.CostTotal];
         double more = before > 0 ? (risk.PlannedCost / before) - 1 : 0;
         yield return FormattableString.Invariant(
             $"  slack costs {more:+0.0 %;-0.0 %}: {Use(plan.Driver.Calm)}, against {Use(usual)}");

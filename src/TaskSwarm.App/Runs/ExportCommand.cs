@@ -2,13 +2,13 @@ using System.CommandLine;
 using System.Globalization;
 using TaskSwarm.App.Output;
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Reports.Export;
 using TaskSwarm.Reports.Export.Routes;
 using TaskSwarm.Reports.Export.Trajectories;
 using TaskSwarm.Scenarios;
-using TaskSwarm.Serving.Teams;
 
 namespace TaskSwarm.App.Runs;
 
@@ -16,8 +16,6 @@ namespace TaskSwarm.App.Runs;
 internal sealed class ExportCommand(Terminal terminal, ScenarioCatalog catalog)
 {
     private const string Perfetto = "perfetto";
-    private const string Routes = "routes";
-    private const string Rule = "rule";
 
     public static readonly string[] Examples =
     [
@@ -32,7 +30,11 @@ internal sealed class ExportCommand(Terminal terminal, ScenarioCatalog catalog)
         "--format",
         "Tables, a trace (perfetto), route sheets, a team's rule, or flight trajectories (default: by the ending of "
         + "--out, or else parquet)",
-        ["parquet", "csv", "jsonl", Perfetto, Routes, Rule, .. TrajectoryFormat.All.Select(format => format.Name)]);
+        [
+            "parquet", "csv", "jsonl", Perfetto, KindExporter.RoutesFormat,
+            .. catalog.Kinds.SelectMany(kind => kind.Exports).OfType<FileExport>().Select(file => file.Name).Distinct(),
+            .. TrajectoryFormat.All.Select(format => format.Name),
+        ]);
 
     private readonly Option<string> _out = Options.Required(
         "--out", "PATH", "Output: a folder for tables, a .json or .json.gz file for perfetto, a "
@@ -63,68 +65,57 @@ internal sealed class ExportCommand(Terminal terminal, ScenarioCatalog catalog)
 
     private int Export(RunArchive archive, PersistedRun run, ParseResult parsed)
     {
-        string? name = parsed.GetValue(_format) ?? FormatOf(parsed.GetRequiredValue(_out), run);
-        var export = new StoredExport(terminal, archive, run, parsed.GetRequiredValue(_out), parsed.GetValue(_force));
+        string path = parsed.GetRequiredValue(_out);
+        var ofKind = new KindExporter(archive, run);
+        string name = parsed.GetValue(_format) ?? FormatOf(path, run.Record.Id, ofKind) ?? "parquet";
+        var export = new StoredExport(terminal, archive, run, path, parsed.GetValue(_force));
         (SimTime from, SimTime to) = WrittenInstant.Between(parsed.GetValue(_from), parsed.GetValue(_to), run);
         var request = new TrajectoryRequest(from, to, parsed.GetValue(_rate), parsed.GetValue(_origin));
         bool hasInterval = (parsed.GetValue(_from) ?? parsed.GetValue(_to)) is not null;
         return name switch
         {
-            _ when TrajectoryFormat.All.FirstOrDefault(format => format.Name == name) is { } format =>
-                export.Trajectories(format, request),
+            _ when TrajectoryFormat.All.Any(format => format.Name == name) =>
+                export.Write(ofKind.Prepare(name, path, request)),
             _ when request is not { Rate: null, Map: null } => throw new UsageException(
                 "--rate and --origin require a trajectory format: "
                 + string.Join(", ", TrajectoryFormat.All.Select(format => format.Name))),
             Perfetto => export.Trace(request.From, request.To),
-            Routes => export.Routes(hasInterval),
-            Rule => export.Rule(hasInterval),
             "csv" => export.Tables(ExportFormat.Csv, request.From, request.To),
             "jsonl" => export.Tables(ExportFormat.JsonLines, request.From, request.To),
-            _ => export.Tables(ExportFormat.Parquet, request.From, request.To),
+            "parquet" => export.Tables(ExportFormat.Parquet, request.From, request.To),
+            _ => export.Write(ofKind.Prepare(name, path, hasInterval ? request : null)),
         };
     }
 
     /// <summary>The format that the ending of a path stands for in a run; null for a folder of Parquet files.</summary>
     /// <exception cref="UsageException">The ending is that of a file which no one format makes.</exception>
-    private static string? FormatOf(string path, PersistedRun run)
+    private static string? FormatOf(string path, string id, KindExporter ofKind)
     {
         if (Directory.Exists(path))
         {
             return null;
         }
 
-        bool isFleet = run.Record.Kind == "logistics";
-        string id = run.Record.Id;
         string file = ShellCommand.Quote(path);
         UsageException Instead(string remedy) =>
             new($"{path}: {remedy}. For a folder of tables, add --format parquet.");
-        return Path.GetExtension(path).ToLowerInvariant() switch
+        return ofKind.FormatOf(path) ?? Path.GetExtension(path).ToLowerInvariant() switch
         {
-            _ when isFleet && RouteFile.IsSupported(path) => Routes,
             ".csv" => "csv",
             ".jsonl" or ".ndjson" => "jsonl",
-            ".json" => run.Simulation.Facts is TeamFacts ? Rule : Perfetto,
+            ".json" => Perfetto,
             ".gz" when path.EndsWith(".json.gz", StringComparison.OrdinalIgnoreCase) => Perfetto,
             ".geojson" => "geojson",
             ".plan" => "qgc",
             ".zip" => throw Instead("choose the trajectories with --format skybrush, crazyswarm, qgc or ulog-csv"),
-            ".xlsx" or ".gpx" when run.Record.Kind == "assignment" => Routes,
             ".html" => throw Instead($"a page is made by 'report {id} --out {file}'"),
             ".png" or ".svg" => throw Instead($"a plot is made by 'run FILE --plot {file}'"),
             ".mp4" or ".webm" or ".gif" => throw Instead($"a video is made by 'report {id} --video {file}'"),
             ".xlsx" or ".gpx" or ".xls" or ".ods" or ".pdf" or ".kml" =>
-                throw Instead($"no format of this run has that ending; {EndingsOf(run.Record.Kind)}"),
+                throw Instead($"no format of this run has that ending; {ofKind.EndingsHint}"),
             _ => null,
         };
     }
-
-    private static string EndingsOf(string kind) => kind switch
-    {
-        "logistics" => $"route sheets end in {RouteFile.Endings}",
-        "assignment" => "route sheets end in .xlsx or .gpx",
-        "formation-flight" => "flights end in .geojson or .plan, and --format csv writes tables for Excel",
-        _ => "--format csv writes tables for Excel",
-    };
 
     private static MapProjection? ReadOrigin(string text) => text.Split(',').Select(
         part => double.TryParse(part, NumberStyles.Float, CultureInfo.InvariantCulture, out double n) ? n : double.NaN)

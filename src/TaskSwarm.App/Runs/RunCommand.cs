@@ -394,8 +394,7 @@ internal sealed class ScenarioRun(
             isWritten &= file is null || OutputFile.Report(terminal, file, write(file), written: null) == ExitCode.Done;
 
         Try(options.Plot, file => OutputFile.Write(file, draft => PlotFile.Save(
-            Plot(report), draft, LocalClock.Of(report.Result.Simulation, report.Result.SimulatedTime),
-            report.Result.Simulation.Kind)));
+            Plot(report), draft, LocalClock.Of(report.Result.Simulation, report.Result.SimulatedTime))));
         Try(options.TrainedPolicy, file => TrainedPolicies.Write(terminal, report.Result, file));
         Try(options.Plan, file => report.Result.Reader<IPlanSource>() is IPlanSource plans
             ? OutputFile.WriteText(file, plans.PlanJson())

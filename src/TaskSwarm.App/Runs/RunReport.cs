@@ -7,6 +7,7 @@ using TaskSwarm.App.Output;
 using TaskSwarm.Cluster;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
@@ -46,16 +47,8 @@ internal sealed record RunReport(string Run, StoredEnding Ending)
     /// <summary>The run's outcome as one word.</summary>
     public string Outcome => RunVerdict.Of(Result).Outcome;
 
-    /// <summary>Who chose a fleet's routes; null for other kinds, for a plan that was driven as it is, and for runs of
-    /// versions that did not record it.</summary>
-    public string? RoutePlanning =>
-        (Result.Metrics.Find("planning.disclosed"), Result.Metrics.Find("planning.central")) switch
-        {
-            (null, _) => null,
-            (_, > 0) => "central",
-            ( > 0, _) => "disclosed in groups",
-            _ => "bids only",
-        };
+    /// <inheritdoc cref="SummaryRules.Planning"/>
+    public string? RoutePlanning => SummaryFacts.RulesOf(Result).Planning(Result.Metrics);
 
     public Shortfall Shortfall => Shortfall.Of(Result);
 

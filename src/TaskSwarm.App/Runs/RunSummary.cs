@@ -85,8 +85,8 @@ internal static class RunSummary
         string outcome = report.Outcome;
         string task = SummaryFacts.TaskWord(report.Result);
         TaskLedger ledger = report.Result.Ledger;
-        string reason = KindWords.EndReason(simulation.Kind, report.Result.EndReason, ledger.Done == ledger.Count);
-        bool isOutOfTime = KindWords.IsOutOfTime(report.Result.EndReason);
+        string reason = simulation.Vocabulary.EndReason(report.Result.EndReason, ledger.Done == ledger.Count);
+        bool isOutOfTime = report.Result.EndReason.StartsWith("end of the simulated time", StringComparison.Ordinal);
         string late = SummaryFacts.Late(report.Result);
         string lack = shortfall.IsNone ? "" : RecordedText.Times(shortfall.TextWith(task));
         bool hasFailed = Shortfall.IsFailure(report.Result);
@@ -216,10 +216,12 @@ internal static class RunSummary
                 + "help.");
         }
 
-        if (all && result.Metrics.Find("cbba.rising.gains") is double rising and > 0)
+        if (all)
         {
-            screen.Line($"Gains rose {Readable.Of((long)rising, "time")}: some tasks were worth more in a bundle than "
-                + "alone. CBBA still converges, but its guarantee of half the optimum does not hold.");
+            foreach (string detail in SummaryFacts.RulesOf(result).Details(result.Metrics))
+            {
+                screen.Line(detail);
+            }
         }
     }
 }

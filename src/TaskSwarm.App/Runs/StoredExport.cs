@@ -1,14 +1,9 @@
 using System.IO.Compression;
-using System.Text;
 using TaskSwarm.App.Output;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports.Export;
-using TaskSwarm.Reports.Export.Routes;
-using TaskSwarm.Reports.Export.Trajectories;
-using TaskSwarm.Serving.Teams;
-using TaskSwarm.Serving.Teams.Rules;
 
 namespace TaskSwarm.App.Runs;
 
@@ -41,67 +36,22 @@ internal sealed class StoredExport(
         });
     }
 
-    public int Routes(bool hasInterval)
+    public int Write(PreparedExport export)
     {
-        if (!RouteFile.IsSupported(path))
+        terminal.Error.WriteLines(export.Notes);
+        if (export.Folder is { } folder)
         {
-            Refuse($"expected a file that ends in {RouteFile.Endings}");
-        }
-
-        if (hasInterval)
-        {
-            Refuse("routes are exported whole; omit --from and --to");
-        }
-
-        Refuse(run.Gap ?? OutputFile.Objection(path, mayReplace));
-
-        // Unlike the simulation of the run, its timeline says why a scenario cannot be loaded.
-        _ = run.Timeline;
-        var sheet = RouteSheet.Of(new StoredHistory(archive, run));
-        RouteFile.Check(sheet, path);
-        WarnIfUnfinished("routes");
-        terminal.Error.WriteLines(sheet.Findings.Select(finding => "audit: " + finding));
-        string undone = sheet.Undone.Count == 0 ? "" : $", and {Readable.Of(sheet.Undone.Count, "order")} not done";
-        return OutputFile.Export(
-            terminal, path, $"written, with the stops of {Readable.Of(sheet.Vehicles.Count(), "vehicle")}{undone}",
-            (stream, _) => RouteFile.Write(sheet, path, stream));
-    }
-
-    public int Rule(bool hasInterval)
-    {
-        Refuse(hasInterval ? "a rule has no times; omit --from and --to" : OutputFile.Objection(path, mayReplace));
-
-        // This throws with the reason if the scenario cannot be loaded.
-        _ = run.Timeline;
-        TeamBaselines? team = (RunFacts.Of(run).Simulation.Facts as TeamFacts)?.Baselines;
-        string? lack = team is null ? "it is no run on the outcomes of models" : team.LackOfRule;
-        Refuse(lack is null ? null : $"run {run.Record.Id} has no rule: {lack}");
-        return OutputFile.Export(
-            terminal, path, "written", (stream, _) => stream.Write(Encoding.UTF8.GetBytes(team!.RuleText)));
-    }
-
-    public int Trajectories(TrajectoryFormat format, TrajectoryRequest request)
-    {
-        WarnIfUnfinished("paths");
-        Refuse(run.Gap);
-        var set = TrajectorySet.Of(new StoredHistory(archive, run), request);
-        terminal.Error.WriteLines(format.Check(set, path));
-        string written =
-            $"written, with {Readable.Of(set.Agents.Count, "path")} of {Readable.Time(set.Millis / 1000.0)}";
-        if (!format.IsOneFile(path))
-        {
-            return WriteFolder(set, format, written);
+            return WriteFolder(folder, export.Written);
         }
 
         OutputFile.Require(path, mayReplace);
-        return OutputFile.Export(
-            terminal, path, written, (stream, interrupts) => format.Write(set, path, stream, interrupts));
+        return OutputFile.Export(terminal, path, export.Written, export.Write);
     }
 
-    private int WriteFolder(TrajectorySet set, TrajectoryFormat format, string written)
+    private int WriteFolder(PreparedFolder folder, string written)
     {
-        (string Path, FlightPath Agent)[] files =
-            [.. format.FilesOf(set).Select(f => (Path.Combine(path, f.Name), f.Agent))];
+        (string Path, Action<Stream> Write)[] files =
+            [.. folder.Files.Select(file => (Path.Combine(path, file.Name), file.Write))];
         if (File.Exists(path))
         {
             Refuse("is a file; expected a folder or a .zip");
@@ -115,30 +65,22 @@ internal sealed class StoredExport(
         try
         {
             Directory.CreateDirectory(path);
-            foreach ((string file, FlightPath agent) in files)
+            foreach ((string file, Action<Stream> write) in files)
             {
-                if (OutputFile.WriteStream(file, stream => format.WriteAgent!(set, agent, stream)) is string reason)
+                if (OutputFile.WriteStream(file, write) is string reason)
                 {
                     return OutputFile.Report(terminal, path, reason);
                 }
             }
 
             // A show is all tables of its folder, so one of an earlier export would fly along.
-            int others = Directory.GetFiles(path, "*" + format.Ending).Length - files.Length;
+            int others = Directory.GetFiles(path, "*" + folder.Ending).Length - files.Length;
             string older = others > 0 ? $"; it also has {Readable.Of(others, "older file")}" : "";
             return OutputFile.Report(terminal, path, reason: null, written + older);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
         {
             return OutputFile.Report(terminal, path, Readable.FileError(e));
-        }
-    }
-
-    private void WarnIfUnfinished(string what)
-    {
-        if (!run.HasEnded)
-        {
-            terminal.Error.WriteLine($"Run {run.Record.Id} has not finished; exporting its {what} so far.");
         }
     }
 

@@ -23,9 +23,9 @@ internal static class SummaryFacts
         string task = TaskWord(result);
         AddTasks(facts, result.Ledger, task);
         MainFigures.AddTo(facts, result);
-        if (result.Metrics.Find("plan.moved") is double moved)
+        foreach ((string name, string text) in RulesOf(result).Lines(result.Metrics))
         {
-            facts.Add(new Fact("plan", $"{Readable.Of((long)moved, "order")} moved to another vehicle"));
+            facts.Add(new Fact(name, text));
         }
 
         AddEnd(facts, result);
@@ -62,26 +62,22 @@ internal static class SummaryFacts
         return facts;
     }
 
-    /// <summary>Servers have requests, although a team of models, which is of their kind, has tasks.</summary>
+    public static SummaryRules RulesOf(RunResult result) => result.Simulation.Vocabulary.Rules;
+
     public static string TaskWord(RunResult result) =>
-        result.Metrics.Find("requests.within.level.share") is null ? KindWords.Task(result.Simulation.Kind) : "request";
+        RulesOf(result).TaskNoun(result.Metrics) ?? result.Simulation.Vocabulary.TaskNoun;
 
     /// <summary>How much was late, such as <c>2 orders late</c>; empty if nothing was.</summary>
     public static string Late(RunResult result)
     {
-        // In a shop, only the last operation of a job is due.
-        if (LateTasks.CountOf(result) is > 0 and int tasks)
-        {
-            return $"{Readable.Of(tasks, result.Metrics.Find("jobs.late") >= tasks ? "job" : TaskWord(result))} late";
-        }
-
-        // A stop can be late although its task was not done, or not counted by the version that stored the run.
-        return Whole(result.Metrics, "stops.late") is > 0 and long stops ? $"{Readable.Of(stops, "stop")} late" : "";
+        int tasks = LateTasks.CountOf(result);
+        (long count, string noun) = RulesOf(result).Late(result.Metrics, tasks) ?? (tasks, TaskWord(result));
+        return count > 0 ? $"{Readable.Of(count, noun)} late" : "";
     }
 
     /// <summary>By the run's own metric: the simulation of a stored run is loaded with today's defaults.</summary>
     public static string Lookahead(RunResult result) => Readable.Time(
-        result.Metrics.Find("kernel.lookahead.seconds") ?? result.Simulation.Network.Lookahead.Seconds);
+        result.Metrics.Find(CommonMetrics.KernelLookaheadSeconds) ?? result.Simulation.Network.Lookahead.Seconds);
 
     public static double EventsPerWindow(RunResult result) =>
         result.Windows == 0 ? 0 : (double)result.Events / result.Windows;
@@ -119,7 +115,6 @@ internal static class SummaryFacts
         _ => state.Word(),
     };
 
-    /// <summary>A fleet's day ends with its last vehicle, even if the run goes on for orders that stay open.</summary>
     private static void AddEnd(List<Fact> facts, RunResult result)
     {
         if (RunClock.Of(result.Simulation) is not { } clock)
@@ -127,21 +122,21 @@ internal static class SummaryFacts
             return;
         }
 
-        double? back = result.Outcome == RunOutcome.Completed ? result.Metrics.Find("vehicles.back.seconds") : null;
+        double? back = result.Outcome == RunOutcome.Completed ? RulesOf(result).EndOfWorkSeconds(result.Metrics) : null;
         SimTime end = back is double seconds ? SimTime.FromSeconds(seconds) : result.SimulatedTime;
         facts.Add(new Fact("ended", clock.MinuteAndDayOf(end)));
     }
 
     private static void AddCrashes(List<Fact> facts, MetricSet metrics)
     {
-        long total = Whole(metrics, "failures.total");
+        long total = Whole(metrics, CommonMetrics.FailuresTotal);
         if (total == 0)
         {
             return;
         }
 
-        long unnoticed = total - Whole(metrics, "failures.detected");
-        long open = total - Whole(metrics, "failures.recovered");
+        long unnoticed = total - Whole(metrics, CommonMetrics.FailuresDetected);
+        long open = total - Whole(metrics, CommonMetrics.FailuresRecovered);
         var remarks = new List<string>();
         if (unnoticed > 0)
         {
@@ -152,44 +147,46 @@ internal static class SummaryFacts
         {
             remarks.Add($"{Readable.Count(open)} without recovery");
         }
-        else if (unnoticed == 0 && metrics.Find("failures.detection.seconds.mean") is double seconds)
+        else if (unnoticed == 0 && metrics.Find(CommonMetrics.FailuresDetectionSeconds.Mean) is double seconds)
         {
             // Not the time of recovery, which readers take for that of the repair, or for a delay.
             remarks.Add($"noticed after {Readable.RoundedTime(seconds)}{(total > 1 ? " on average" : "")}");
         }
 
         string text = Readable.Count(total) + (remarks is [] ? "" : $" ({string.Join("; ", remarks)})");
-        facts.Add(new Fact(MetricLabel.Of("failures.total").Title, text, open > 0 ? Ink.Warning : Ink.Plain));
+        facts.Add(new Fact(CommonMetrics.FailuresTotal.Label, text, open > 0 ? Ink.Warning : Ink.Plain));
     }
 
     /// <summary>What the agents did about crashes, or about agents that only seemed to have crashed.</summary>
     private static void AddMistakes(List<Fact> facts, MetricSet metrics, string task)
     {
-        void Add(string key, string remark, Ink ink)
+        void Add(MetricDefinition metric, string remark, Ink ink)
         {
-            if (Whole(metrics, key) is > 0 and long count)
+            if (Whole(metrics, metric) is > 0 and long count)
             {
-                facts.Add(new Fact(MetricLabel.Of(key).Title, Readable.Count(count) + remark, ink));
+                facts.Add(new Fact(metric.Label, Readable.Count(count) + remark, ink));
             }
         }
 
         // A run that was stored before leaders were elected has no elections either.
-        Add("failures.successions", Whole(metrics, "failures.elections") > 0 ? " (elected)" : " (ideal)", Ink.Plain);
-        Add("failures.interim.leaders", " (for agents that were cut off)", Ink.Warning);
+        string how = Whole(metrics, CommonMetrics.FailuresElections) > 0 ? " (elected)" : " (ideal)";
+        Add(CommonMetrics.FailuresSuccessions, how, Ink.Plain);
+        Add(CommonMetrics.FailuresInterimLeaders, " (for agents that were cut off)", Ink.Warning);
 
         // A false alarm costs time only if a task is taken back.
-        if (Whole(metrics, "tasks.reannouncements") > 0)
+        if (Whole(metrics, CommonMetrics.TasksReannouncements) > 0)
         {
-            Add("failures.false.alarms", " (silence was taken for a failure)", Ink.Warning);
+            Add(CommonMetrics.FailuresFalseAlarms, " (silence was taken for a failure)", Ink.Warning);
         }
 
-        Add("tasks.redundant", Whole(metrics, "tasks.redundant") == 1 ? $" {task}" : $" {task}s", Ink.Warning);
+        string noun = Whole(metrics, CommonMetrics.TasksRedundant) == 1 ? $" {task}" : $" {task}s";
+        Add(CommonMetrics.TasksRedundant, noun, Ink.Warning);
     }
 
     /// <summary>Names a lack of bandwidth where it holds messages up for longer than their links do.</summary>
     private static void AddCongestion(List<Fact> facts, RunResult result)
     {
-        double waited = result.Metrics.Find("network.waiting.seconds.mean") ?? 0;
+        double waited = result.Metrics.Find(CommonMetrics.NetworkWaitingSecondsMean) ?? 0;
         if (waited < Math.Max(LongWaitSeconds, result.Simulation.Network.Link(0, 0).Latency.Seconds))
         {
             return;
@@ -206,7 +203,7 @@ internal static class SummaryFacts
     {
         Simulation simulation = result.Simulation;
         MetricSet metrics = result.Metrics;
-        bool hasDirectory = metrics.Find("negotiation.directory.first") is not null;
+        bool hasDirectory = metrics.Find(CommonMetrics.NegotiationDirectoryFirst) is not null;
         var settings = new List<string>();
         if (simulation.Objective is string objective)
         {
@@ -217,7 +214,7 @@ internal static class SummaryFacts
         {
             // With a directory, idle agents are not watched.
             string failure = hasDirectory ? $"the failure of an agent with {TaskWord(result)}s" : "a failure";
-            bool mayBeLater = simulation.HasAccrualDetector && Whole(metrics, "network.lost") > 0;
+            bool mayBeLater = simulation.HasAccrualDetector && Whole(metrics, CommonMetrics.NetworkLost) > 0;
             settings.Add($"{failure} is noticed within {Readable.Time(within.Seconds)}"
                 + (mayBeLater ? ", later after lost heartbeats" : ""));
         }
@@ -234,7 +231,8 @@ internal static class SummaryFacts
 
         if (hasDirectory)
         {
-            double each = (double)Whole(metrics, "negotiation.called") / Whole(metrics, "negotiation.rounds");
+            double each = (double)Whole(metrics, CommonMetrics.NegotiationCalled)
+                / Whole(metrics, CommonMetrics.NegotiationRounds);
             facts.Add(new Fact("asked", $"{Readable.Digits(each)} agents per call, chosen by a directory "
                 + "(all: --set allocation.directory=none)"));
         }

@@ -85,13 +85,13 @@ public sealed class ConsensusMonitor(CrewPlan plan) : IRunMonitor, IMessageReade
             CheckRounds(consensus);
         }
 
-        metrics.Set("cbba.agreements", over.Length);
-        metrics.Set("cbba.rounds", over.Sum(c => (long)c.Reached!.Rounds));
-        metrics.Set("cbba.rounds.bound", over.Sum(c => c.Reached!.Bound));
-        metrics.Set("cbba.messages", _messages);
-        metrics.Set("cbba.conflicts", over.Sum(c => (long)c.Reached!.Conflicts));
-        metrics.Set("cbba.rising.gains", over.Sum(c => c.Reached!.RisingGains));
-        metrics.Set("cbba.disturbed", over.Count(c => !IsPromised(c)));
+        metrics.Set(CbbaMetrics.Agreements, over.Length);
+        metrics.Set(CbbaMetrics.Rounds, over.Sum(c => (long)c.Reached!.Rounds));
+        metrics.Set(CbbaMetrics.RoundsBound, over.Sum(c => c.Reached!.Bound));
+        metrics.Set(CbbaMetrics.Messages, _messages);
+        metrics.Set(CbbaMetrics.Conflicts, over.Sum(c => (long)c.Reached!.Conflicts));
+        metrics.Set(CbbaMetrics.RisingGains, over.Sum(c => c.Reached!.RisingGains));
+        metrics.Set(CbbaMetrics.Disturbed, over.Count(c => !IsPromised(c)));
     }
 
     private bool IsPromised(Consensus consensus) => !consensus.IsDisturbed && consensus.OnTheWay == 0

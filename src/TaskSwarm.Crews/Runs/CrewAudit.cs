@@ -185,7 +185,7 @@ internal sealed class CrewAudit(CrewTasks tasks) : RunAudit
 
     private IEnumerable<AuditFinding> Totals(RunResult result)
     {
-        double span = result.Metrics.Find("crew.makespan.seconds") ?? 0;
+        double span = result.Metrics.Find(CrewMetrics.MakespanSeconds) ?? 0;
         double cost = 0;
         double last = 0;
 
@@ -226,9 +226,9 @@ internal sealed class CrewAudit(CrewTasks tasks) : RunAudit
         // The way home counts in the makespan.
         return
         [
-            .. Total(result, "crew.makespan.seconds", Plan.Whole.HasTravel ? Math.Max(span, last) : last, 1e-3),
-            .. Total(result, "crew.cost", cost, 1e-6 * (1 + Math.Abs(cost))),
-            .. Total(result, "crew.utilisation.mean", busy / span / Plan.Whole.Agents.Count, 1e-4),
+            .. Total(result, CrewMetrics.MakespanSeconds, Plan.Whole.HasTravel ? Math.Max(span, last) : last, 1e-3),
+            .. Total(result, CrewMetrics.Cost, cost, 1e-6 * (1 + Math.Abs(cost))),
+            .. Total(result, CrewMetrics.Utilisation.Mean, busy / span / Plan.Whole.Agents.Count, 1e-4),
         ];
     }
 

@@ -87,8 +87,8 @@ public sealed class CrewLog(CrewPlan plan, string name) : IRunReader, IPlotSourc
         if (best is double known && Ends().Count == Plan.Whole.Tasks.Count)
         {
             double own = reached ?? (Last() - Plan.Opening).Seconds;
-            metrics.Set("best.known", known);
-            metrics.Set("best.known.gap.percent", 100 * (isHigherBetter ? known - own : own - known) / known);
+            metrics.Set(CrewMetrics.BestKnown, known);
+            metrics.Set(CrewMetrics.BestKnownGapPercent, 100 * (isHigherBetter ? known - own : own - known) / known);
         }
     }
 
@@ -157,8 +157,8 @@ public sealed class CrewLog(CrewPlan plan, string name) : IRunReader, IPlotSourc
     {
         ArgumentNullException.ThrowIfNull(metrics);
         SimTime last = Last();
-        metrics.Set("crew.makespan.seconds", (last - Plan.Opening).Seconds);
-        metrics.Set("crew.tasks.done", _done.Count);
+        metrics.Set(CrewMetrics.MakespanSeconds, (last - Plan.Opening).Seconds);
+        metrics.Set(CrewMetrics.TasksDone, _done.Count);
         CrewExecution[] redundant = [.. Redundant()];
         double worth = 0;
         double cost = redundant.Sum(d => CostOf(d) / _parts.GetValueOrDefault(d.Task, 1));
@@ -168,35 +168,35 @@ public sealed class CrewLog(CrewPlan plan, string name) : IRunReader, IPlotSourc
             worth += PlacementBid.Worth(Plan.Whole.Tasks[task.Key], task.Min(d => d.Start.Micros));
         }
 
-        metrics.Set("crew.tardiness.seconds", TardyMicros(metrics.At) / 1e6);
+        metrics.Set(CrewMetrics.TardinessSeconds, TardyMicros(metrics.At) / 1e6);
         var work = new WorkMetrics(_tasks, Periods, [.. Spans(metrics.At)]);
-        metrics.Set("crew.cost", Plan.Prices.Count > 0 ? work.Bill : cost);
-        metrics.Set("crew.worth", worth);
-        metrics.Set("crew.transfers", _transfers.Count);
-        metrics.Set("crew.transfers.bytes", Plan.AreInputsData ? _transfers.Bytes : double.NaN);
-        metrics.Set("crew.transfers.seconds", _transfers.Micros / 1e6);
-        metrics.Set("crew.plans", _thinking.Count);
-        metrics.Set("crew.thinking.seconds", _thinking.Micros / 1e6);
-        metrics.Set("crew.reallocated", _reallocated);
+        metrics.Set(CrewMetrics.Cost, Plan.Prices.Count > 0 ? work.Bill : cost);
+        metrics.Set(CrewMetrics.Worth, worth);
+        metrics.Set(CrewMetrics.Transfers, _transfers.Count);
+        metrics.Set(CrewMetrics.TransfersBytes, Plan.AreInputsData ? _transfers.Bytes : double.NaN);
+        metrics.Set(CrewMetrics.TransfersSeconds, _transfers.Micros / 1e6);
+        metrics.Set(CrewMetrics.Plans, _thinking.Count);
+        metrics.Set(CrewMetrics.ThinkingSeconds, _thinking.Micros / 1e6);
+        metrics.Set(CrewMetrics.Reallocated, _reallocated);
         if (_bounded is not null)
         {
-            metrics.Set("plan.objective", _bounded.Objective);
-            metrics.Set("plan.bound", _bounded.Bound);
-            metrics.Set("plan.gap.percent", _bounded.GapPercent);
+            metrics.Set(CrewMetrics.PlanObjective, _bounded.Objective);
+            metrics.Set(CrewMetrics.PlanBound, _bounded.Bound);
+            metrics.Set(CrewMetrics.PlanGapPercent, _bounded.GapPercent);
         }
 
-        metrics.Set("crew.stragglers.taken.back", _takenBack);
-        metrics.Set("crew.parts", _splits.Parts);
+        metrics.Set(CrewMetrics.StragglersTakenBack, _takenBack);
+        metrics.Set(CrewMetrics.Parts, _splits.Parts);
         if (_splits.Count > 0)
         {
-            metrics.Set("crew.parts.idle.share", _splits.Idle / _splits.Count);
-            metrics.Set("crew.parts.overhead.share", _splits.Overhead / _splits.Count);
+            metrics.Set(CrewMetrics.PartsIdleShare, _splits.Idle / _splits.Count);
+            metrics.Set(CrewMetrics.PartsOverheadShare, _splits.Overhead / _splits.Count);
         }
 
         // The dispatcher counts only what is reported to it before the run ends.
         if (redundant.Length > 0)
         {
-            metrics.Set("tasks.redundant", redundant.Length);
+            metrics.Set(CommonMetrics.TasksRedundant, redundant.Length);
         }
 
         work.Report(metrics, last);
@@ -336,33 +336,10 @@ public sealed class CrewLog(CrewPlan plan, string name) : IRunReader, IPlotSourc
     {
         double[] counts = [.. ByAgent(_done).Select(own => (double)own.Count())];
         double sum = counts.Sum();
-        metrics.Set("tasks.fairness.jain", sum * sum / (Plan.Whole.Agents.Count * counts.Sum(count => count * count)));
+        metrics.Set(
+            CommonMetrics.TasksFairnessJain,
+            sum * sum / (Plan.Whole.Agents.Count * counts.Sum(count => count * count)));
     }
-}
-
-/// <summary>Which direction is better for each crew metric; for the scenario kinds with crews.</summary>
-public static class CrewMetrics
-{
-    /// <summary>The most informative metrics first.</summary>
-    public static IReadOnlyList<MetricGoal> Goals { get; } =
-    [
-        new("crew.makespan.seconds", MetricDirection.Lower) { GainsByUndoneTasks = true },
-        new("crew.tardiness.seconds", MetricDirection.Lower) { GainsByUndoneTasks = true },
-        new("crew.cost", MetricDirection.Lower) { GainsByUndoneTasks = true },
-        new("crew.worth", MetricDirection.Higher),
-        new("crew.utilisation.mean", MetricDirection.Higher),
-        new("crew.utilisation.*", MetricDirection.Higher, IsShown: false),
-        new("work.lost.*", MetricDirection.Lower, IsShown: false),
-        new("work.*", MetricDirection.Unknown, IsShown: false),
-        new("plan.gap.percent", MetricDirection.Lower, IsShown: false),
-        new("plan.*", MetricDirection.Unknown, IsShown: false),
-        new("optimum.ratio", MetricDirection.Lower),
-        new("optimum.excess", MetricDirection.Lower),
-        new("optimum.tasks.missed", MetricDirection.Lower),
-        new("optimum.objective", MetricDirection.Unknown),
-        new("distance.km", MetricDirection.Lower) { GainsByUndoneTasks = true, IsSummarised = true },
-        new("distance.max.km", MetricDirection.Lower, IsShown: false) { GainsByUndoneTasks = true },
-    ];
 }
 
 /// <summary>Counts rounds and bids of auctions.</summary>
@@ -387,10 +364,10 @@ internal sealed class AuctionLog : IRunReader
 
     public void Report(MetricSet metrics)
     {
-        metrics.Set("auction.rounds", _rounds);
-        metrics.Set("auction.asked", _asked);
-        metrics.Set("auction.silent", _silent);
-        metrics.Set("auction.late", _late);
+        metrics.Set(CrewMetrics.AuctionRounds, _rounds);
+        metrics.Set(CrewMetrics.AuctionAsked, _asked);
+        metrics.Set(CrewMetrics.AuctionSilent, _silent);
+        metrics.Set(CrewMetrics.AuctionLate, _late);
     }
 }
 
@@ -416,9 +393,9 @@ internal sealed class ReauctionLog : IRunReader
 
     public void Report(MetricSet metrics)
     {
-        metrics.Set("reauction.decided", _decided);
-        metrics.Set("reauction.overtaken", _overtaken);
-        metrics.Set("reauction.moved", _moved);
-        metrics.Set("reauction.silent", _silent);
+        metrics.Set(CrewMetrics.ReauctionDecided, _decided);
+        metrics.Set(CrewMetrics.ReauctionOvertaken, _overtaken);
+        metrics.Set(CrewMetrics.ReauctionMoved, _moved);
+        metrics.Set(CrewMetrics.ReauctionSilent, _silent);
     }
 }

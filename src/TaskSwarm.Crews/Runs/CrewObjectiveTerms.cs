@@ -17,20 +17,22 @@ internal static class CrewObjectiveTerms
         AllocationObjective weights = whole.Objective;
         bool hasDue = whole.Tasks.Any(static task => task.Due < SimTime.Never);
         ObjectiveTerm lateness = whole.Tasks.Any(static task => task.Weight != 1)
-            ? new("jobs.tardiness.weighted") { TaskWeight = task => tasks[task.Number].Weight }
-            : new("crew.tardiness.seconds");
-        ObjectiveTerm cost = tasks.Plan.IsProfit ? new("assignment.profit") { IsMaximised = true } : new("crew.cost");
+            ? new(CrewKindMetrics.JobsTardinessWeighted) { TaskWeight = task => tasks[task.Number].Weight }
+            : new(CrewMetrics.TardinessSeconds);
+        ObjectiveTerm cost = tasks.Plan.IsProfit
+            ? new(CrewKindMetrics.Profit) { IsMaximised = true }
+            : new(CrewMetrics.Cost);
 
         // The scale turns the unit of a metric into that of its weight.
         (ObjectiveTerm Term, double Weight, double Scale)[] terms =
         [
             (lateness, hasDue ? weights.Tardiness : 0, 1),
             (cost, weights.Cost, 1),
-            (new("crew.makespan.seconds"), weights.Makespan, 1),
-            (new("tasks.response.seconds.mean"), weights.Response, whole.Tasks.Count),
+            (new(CrewMetrics.MakespanSeconds), weights.Makespan, 1),
+            (new(CommonMetrics.TasksResponseSeconds.Mean), weights.Response, whole.Tasks.Count),
             (new("crew.imbalance.seconds") { Formula = Imbalance }, weights.Imbalance, 1),
-            (new("crew.worth") { IsMaximised = true }, weights.Worth, 1),
-            (new("distance.km"), weights.Distance, MetresPerKilometre),
+            (new(CrewMetrics.Worth) { IsMaximised = true }, weights.Worth, 1),
+            (new(CommonMetrics.DistanceKm), weights.Distance, MetresPerKilometre),
         ];
         double least = CrewObjective.LeastShare * terms.Max(static term => term.Weight);
         return
@@ -41,6 +43,6 @@ internal static class CrewObjectiveTerms
     }
 
     /// <summary>The time by which the busiest agent has worked longer than the mean, s.</summary>
-    private static double? Imbalance(MetricSet metrics) => metrics.Find("crew.makespan.seconds")
-        * (metrics.Find("crew.utilisation.max") - metrics.Find("crew.utilisation.mean"));
+    private static double? Imbalance(MetricSet metrics) => metrics.Find(CrewMetrics.MakespanSeconds)
+        * (metrics.Find(CrewMetrics.Utilisation.Max) - metrics.Find(CrewMetrics.Utilisation.Mean));
 }

@@ -84,10 +84,10 @@ public sealed class OptimumReader : IRunMonitor, IBaselineReader
 
     internal void Compare(MetricSet metrics, Assignment optimum, IReadOnlyList<CrewExecution> done)
     {
-        metrics.Set("optimum.objective", optimum.Objective);
+        metrics.Set(CrewMetrics.OptimumObjective, optimum.Objective);
         AllocationProblem whole = _log.Plan.Whole;
         double achieved = ExecutedObjective.Of(whole, done);
-        if (_log.Plan.Prices.Count > 0 && metrics.Find("crew.cost") is double bill)
+        if (_log.Plan.Prices.Count > 0 && metrics.Find(CrewMetrics.Cost) is double bill)
         {
             achieved += whole.Objective.Cost * (bill - done.Sum(d => whole.Cost[d.Agents[0], d.Task]));
         }
@@ -105,19 +105,19 @@ public sealed class OptimumReader : IRunMonitor, IBaselineReader
         int missed = optimum.Placed - done.Select(d => d.Task).Distinct().Count();
         if (missed > 0)
         {
-            metrics.Set("optimum.tasks.missed", missed);
+            metrics.Set(CrewMetrics.OptimumTasksMissed, missed);
         }
         else if (size > tolerance)
         {
-            metrics.Set("optimum.ratio", 1 + ((achieved - optimum.Objective) / size));
+            metrics.Set(CrewMetrics.OptimumRatio, 1 + ((achieved - optimum.Objective) / size));
         }
         else if (Math.Abs(achieved) <= tolerance)
         {
-            metrics.Set("optimum.ratio", 1);
+            metrics.Set(CrewMetrics.OptimumRatio, 1);
         }
         else
         {
-            metrics.Set("optimum.excess", achieved - optimum.Objective);
+            metrics.Set(CrewMetrics.OptimumExcess, achieved - optimum.Objective);
         }
     }
 

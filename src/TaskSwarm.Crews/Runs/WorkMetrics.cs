@@ -19,17 +19,17 @@ internal sealed class WorkMetrics(CrewTasks tasks, CrewPeriods periods, IReadOnl
         double lost = byLoss[true].Sum(SecondsOf);
         double kept = byLoss[false].Sum(SecondsOf);
         double saving = byLoss[false].Sum(static span => span.CheckpointMicros()) / 1e6;
-        metrics.Set("work.useful.seconds", kept - saving);
-        metrics.Set("work.lost.seconds", lost);
-        metrics.Set("work.lost.share", lost > 0 ? lost / (lost + kept) : 0);
+        metrics.Set(CrewMetrics.WorkUsefulSeconds, kept - saving);
+        metrics.Set(CrewMetrics.WorkLostSeconds, lost);
+        metrics.Set(CrewMetrics.WorkLostShare, lost > 0 ? lost / (lost + kept) : 0);
         if (Plan.Prices.Any(static price => price > 0))
         {
-            metrics.Set("work.lost.cost", byLoss[true].Sum(CostOf));
+            metrics.Set(CrewMetrics.WorkLostCost, byLoss[true].Sum(CostOf));
         }
 
         if (Plan.Recoveries.Any(static task => task.Checkpoint is not null))
         {
-            metrics.Set("work.checkpoints.seconds", saving);
+            metrics.Set(CrewMetrics.WorkCheckpointsSeconds, saving);
         }
 
         ReportUtilisation(metrics, last);
@@ -49,9 +49,9 @@ internal sealed class WorkMetrics(CrewTasks tasks, CrewPeriods periods, IReadOnl
             }
         }
 
-        metrics.Set("crew.utilisation.mean", shares.Average());
-        metrics.Set("crew.utilisation.min", shares.Min());
-        metrics.Set("crew.utilisation.max", shares.Max());
+        metrics.Set(CrewMetrics.Utilisation.Mean, shares.Average());
+        metrics.Set(CrewMetrics.Utilisation.Min, shares.Min());
+        metrics.Set(CrewMetrics.Utilisation.Max, shares.Max());
     }
 
     /// <summary>Each member of a team counts.</summary>

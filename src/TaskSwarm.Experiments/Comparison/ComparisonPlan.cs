@@ -63,6 +63,9 @@ internal sealed record ComparisonPlan(
     /// <summary>The directions of the kind's metrics.</summary>
     public IReadOnlyList<MetricGoal> Goals { get; init; } = [];
 
+    /// <summary>The words for its report. They are not stored with a job.</summary>
+    internal KindVocabulary Vocabulary { get; init; } = KindVocabulary.Default;
+
     /// <summary>The design of a sweep, whose points are the columns; null for other comparisons.</summary>
     public SweepDesign? Design { get; init; }
 

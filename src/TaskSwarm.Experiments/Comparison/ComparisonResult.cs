@@ -32,6 +32,8 @@ internal sealed record ComparisonResult(
     /// <summary>Names of all metrics that any run has, in ordinal order.</summary>
     public IReadOnlyList<string> MetricNames => NamesIn(All);
 
+    public MetricLabel LabelOf(string metric) => MetricLabel.Of(Plan.Vocabulary, metric);
+
     public static ComparisonResult Of(ComparisonPlan plan, IReadOnlyList<IReadOnlyList<ComparedRun>> runs)
     {
         runs = MarkIncomplete(OmittedZeros.Restore(runs));
@@ -39,7 +41,8 @@ internal sealed record ComparisonResult(
         IReadOnlyList<string> names = plan.Metrics.Count > 0
             ? plan.Metrics
             : catalog.Choose(NamesIn(runs.SelectMany(c => c)));
-        MetricComparison[] metrics = [.. names.Select(n => MetricComparison.Of(n, runs, catalog))];
+        MetricComparison[] metrics =
+            [.. names.Select(n => MetricComparison.Of(n, MetricLabel.Of(plan.Vocabulary, n), runs, catalog))];
         return new ComparisonResult(
             plan, runs, metrics, DivergencesOf(runs, metrics.FirstOrDefault(m => m.Best is not null)?.Best ?? 0));
     }
@@ -89,14 +92,16 @@ internal sealed record MetricComparison(
     string Metric, MetricDirection Direction, IReadOnlyList<Estimate> Estimates, int? Best,
     IReadOnlyList<PairedDifference> Differences)
 {
+    public required MetricLabel Label { get; init; }
+
     /// <summary>Its values by column and seed; null for runs that do not count.</summary>
     public required IReadOnlyList<IReadOnlyList<double?>> Values { get; init; }
 
     public static MetricComparison Of(
-        string metric, IReadOnlyList<IReadOnlyList<ComparedRun>> runs, MetricCatalog catalog)
+        string metric, MetricLabel label, IReadOnlyList<IReadOnlyList<ComparedRun>> runs, MetricCatalog catalog)
     {
         MetricGoal? goal = catalog.Find(metric);
-        MetricComparison all = Of(metric, runs, goal, isComparable: goal is not { GainsByUndoneTasks: true });
+        MetricComparison all = Of(metric, label, runs, goal, isComparable: goal is not { GainsByUndoneTasks: true });
 
         // Nobody is the best by leaving more undone. But where that makes a run worse, as in the share of tasks done,
         // a mean without it would hide the loss.
@@ -104,13 +109,14 @@ internal sealed record MetricComparison(
         bool Gains(int column, int seed) => runs[column][seed].LeftMoreUndone && Enumerable.Range(0, runs.Count).Any(
             c => !runs[c][seed].LeftMoreUndone && sign * all.Values[column][seed] <= sign * all.Values[c][seed]);
         return all.Best is int best && Enumerable.Range(0, runs[best].Count).Any(seed => Gains(best, seed))
-            ? Of(metric, runs, goal, isComparable: false)
+            ? Of(metric, label, runs, goal, isComparable: false)
             : all;
     }
 
     /// <summary>Runs that left more undone than others count only if the metric is comparable.</summary>
     private static MetricComparison Of(
-        string metric, IReadOnlyList<IReadOnlyList<ComparedRun>> runs, MetricGoal? goal, bool isComparable)
+        string metric, MetricLabel label, IReadOnlyList<IReadOnlyList<ComparedRun>> runs, MetricGoal? goal,
+        bool isComparable)
     {
         double? ValueOf(ComparedRun run) =>
             run.Counts && (isComparable || !run.LeftMoreUndone)
@@ -125,6 +131,7 @@ internal sealed record MetricComparison(
         return new MetricComparison(
             metric, direction, estimates, best, best is int b ? PairedDifference.Against(b, values) : [])
         {
+            Label = label,
             Values = values,
         };
     }
@@ -169,7 +176,7 @@ internal sealed record ComparedRun(int Column, int Seed)
     public IReadOnlyList<MetricGoal> Goals { get; init; } = [];
 
     /// <summary>The share of completed tasks; 1 without tasks.</summary>
-    public double ShareDone => Metrics.GetValueOrDefault("tasks.success.rate", 1);
+    public double ShareDone => Metrics.GetValueOrDefault(CommonMetrics.CompletionRate, 1);
 
     /// <summary>Whether it has a metric that is traded against another, so that doing less for less is the point.
     /// </summary>

@@ -142,7 +142,7 @@ internal sealed class ComparisonService(ScenarioLoader loader, IReadOnlyList<Tri
                 overrides => scenarios[trial.Scenario].Load(loader, overrides), trial.Overrides, cancellation, DoorFor);
             if (storms.CostlyIn is string metric)
             {
-                IReadOnlyList<StormFault> faults = search.Draw(storms.First, cancellation);
+                IReadOnlyList<Trouble> faults = search.Draw(storms.First, cancellation);
                 return line with { Costliest = search.ShrinkCostly(storms.First, faults, metric, cancellation) };
             }
 
@@ -209,7 +209,10 @@ internal static class StoredComparison
                     .. runs.Select(r => new ComparisonColumn(
                         $"{r.Record.Id} ({r.Record.Strategy})", ScenarioOverrides.None)),
                 ],
-                [runs[0].Record.Seed], metrics),
+                [runs[0].Record.Seed], metrics)
+            {
+                Vocabulary = runs[0].Simulation.Vocabulary,
+            },
             [.. runs.Select((run, column) => (ComparedRun[])[Read(archive, run, column)])]);
     }
 

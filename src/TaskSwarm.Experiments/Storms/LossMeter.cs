@@ -116,7 +116,7 @@ internal sealed class LossMeter
 
     private LossMeasure MeasureOf(ObjectiveTerm term)
     {
-        var label = MetricLabel.Of(term.Metric);
+        var label = MetricLabel.Of(_calm.Simulation.Vocabulary, term.Metric);
         return new LossMeasure(term.Metric, label.Title, label.Unit, CalmValueOf(term), term.IsMaximised);
     }
 

@@ -1,5 +1,6 @@
 using TaskSwarm.Experiments.Stress;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Runs;
@@ -35,7 +36,7 @@ internal sealed class StormGenerator
     private readonly AgentId[] _agents;
     private readonly AgentId[] _outsiders;
     private readonly List<Kind> _kinds;
-    private readonly List<StormFault> _faults = [];
+    private readonly List<Trouble> _faults = [];
 
     public StormGenerator(StormRun calm, int number)
     {
@@ -72,20 +73,20 @@ internal sealed class StormGenerator
 
     /// <param name="rehearse">Runs the first faults until an instant. Only they bring the elections and hand-overs at
     /// which the others can be aimed.</param>
-    public IReadOnlyList<StormFault> Draw(Func<IReadOnlyList<StormFault>, SimTime, StormLog> rehearse)
+    public IReadOnlyList<Trouble> Draw(Func<IReadOnlyList<Trouble>, SimTime, StormLog> rehearse)
     {
         int count = 1 + _random.NextInt(MaxFaults);
         int first = OneIn(2) ? count : (count + 1) / 2;
         AgentId[] succeeded = Array.FindAll(_initiators, _calm.Simulation.Roles.ContainsKey);
         if (succeeded.Length > 0 && OneIn(3))
         {
-            _faults.Add(new StormFault.Crash(NamesOf(Pick(succeeded))[0], Around(AnyTarget().At), For: null));
+            _faults.Add(new Trouble.Crash(NamesOf(Pick(succeeded))[0], Around(AnyTarget().At), For: null));
         }
 
         AddUpTo(first, () => _calm.Log.Awards.Count > 0 && OneIn(3) ? Pick(_calm.Log.Awards) : AnyTarget());
 
         StormTarget[] handOvers = [];
-        if (first < count && _faults.OfType<StormFault.Timed>().FirstOrDefault() is { } cause)
+        if (first < count && _faults.OfType<Trouble.Timed>().FirstOrDefault() is { } cause)
         {
             SimTime from = SimTime.Zero + cause.At;
             SimTime until = from + SimDuration.FromSeconds(LongestLeases * _calm.LeaseSeconds);
@@ -93,7 +94,7 @@ internal sealed class StormGenerator
         }
 
         AddUpTo(count, () => handOvers.Length > 0 ? Pick(handOvers) : AnyTarget());
-        return [.. _faults.OrderBy(static fault => (fault as StormFault.Timed)?.At.Micros)];
+        return [.. _faults.OrderBy(static fault => (fault as Trouble.Timed)?.At.Micros)];
     }
 
     private void AddUpTo(int count, Func<StormTarget> aim)
@@ -110,7 +111,7 @@ internal sealed class StormGenerator
         SimTime.Zero + SimDuration.FromSeconds(_random.NextDouble() * _calm.Seconds), Pick(_agents),
         Pick(_initiators.Length > 0 && OneIn(3) ? _initiators : _agents));
 
-    private StormFault At(StormTarget target, Kind kind)
+    private Trouble At(StormTarget target, Kind kind)
     {
         // A target may name the world, a spawned agent, or one agent twice.
         AgentId[] named = _random.Shuffled(_agents.Intersect([target.One, target.Other]));
@@ -124,13 +125,13 @@ internal sealed class StormGenerator
         SimDuration? length = lasting.Length > 0 ? null : Length();
         return kind switch
         {
-            Kind.Crash => new StormFault.Crash(name, at, length),
-            Kind.Restart => new StormFault.Restart(name, at),
-            Kind.Silence => new StormFault.Silence(name, at, length),
-            Kind.Cut => new StormFault.Cut([name], OneIn(2) ? NamesOf(rest[0]) : null, IsOneWay: false, at, length),
-            Kind.OneWayCut when OneIn(3) => new StormFault.Cut([name], NamesOf(rest[0]), IsOneWay: true, at, length),
+            Kind.Crash => new Trouble.Crash(name, at, length),
+            Kind.Restart => new Trouble.Restart(name, at),
+            Kind.Silence => new Trouble.Silence(name, at, length),
+            Kind.Cut => new Trouble.Cut([name], OneIn(2) ? NamesOf(rest[0]) : null, IsOneWay: false, at, length),
+            Kind.OneWayCut when OneIn(3) => new Trouble.Cut([name], NamesOf(rest[0]), IsOneWay: true, at, length),
             Kind.OneWayCut =>
-                new StormFault.Cut(NamesOf(OneIn(2) ? rest : rest[..1]), [name], IsOneWay: true, at, length),
+                new Trouble.Cut(NamesOf(OneIn(2) ? rest : rest[..1]), [name], IsOneWay: true, at, length),
             _ => Partition(victim, rest, at, length),
         };
     }
@@ -142,30 +143,30 @@ internal sealed class StormGenerator
         return SimDuration.FromMillis((long)(1000 * Math.Clamp(seconds, 0, _calm.Simulation.End.Seconds)));
     }
 
-    private StormFault.Cut Partition(AgentId victim, AgentId[] rest, SimDuration at, SimDuration? length)
+    private Trouble.Cut Partition(AgentId victim, AgentId[] rest, SimDuration at, SimDuration? length)
     {
         IEnumerable<AgentId> beside = length is null ? rest.Intersect(_outsiders) : rest.Skip(1).Where(_ => OneIn(2));
-        return new StormFault.Cut(NamesOf([victim, .. beside]), To: null, IsOneWay: false, at, length);
+        return new Trouble.Cut(NamesOf([victim, .. beside]), To: null, IsOneWay: false, at, length);
     }
 
-    private StormFault OfNetwork(Kind kind)
+    private Trouble OfNetwork(Kind kind)
     {
-        const int Step = StormFault.Bursts.Step;
+        const int Step = Trouble.Loss.Step;
         if (kind == Kind.Bursts)
         {
             int percent = Math.Max((int)(100 * Link.Loss), Step * (1 + _random.NextInt(MaxLossPercent / Step)));
-            return new StormFault.Bursts(percent, RoundTime.Of(Between(0.03, 1) * _calm.LeaseSeconds));
+            return new Trouble.Loss(percent, RoundTime.Of(Between(0.03, 1) * _calm.LeaseSeconds));
         }
 
         if (kind == Kind.Delay)
         {
-            return new StormFault.Delay(RoundTime.Of(Link.Jitter.Seconds + (Between(0.05, 0.5) * AnswerSeconds)));
+            return new Trouble.Delay(RoundTime.Of(Link.Jitter.Seconds + (Between(0.05, 0.5) * AnswerSeconds)));
         }
 
         // A link that cannot even carry the calm run leaves no core.
-        double calmBits = 8 * _calm.Ended.Metrics.Values["network.bytes"] / Math.Max(1, _calm.Seconds);
+        double calmBits = 8 * _calm.Ended.Metrics.Values[CommonMetrics.NetworkBytes] / Math.Max(1, _calm.Seconds);
         double bits = Between(2, 8) * Math.Max(calmBits, CallBits * _agents.Length / AnswerSeconds);
-        return new StormFault.Bandwidth(
+        return new Trouble.Bandwidth(
             (long)Math.Ceiling((Link.BitsPerSecond > 0 ? Math.Min(bits, Link.BitsPerSecond) : bits) / 1000));
     }
 

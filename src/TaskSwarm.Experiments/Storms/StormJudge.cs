@@ -59,15 +59,15 @@ internal sealed class StormJudge
         _load, _overrides with { Set = [.. _overrides.Set, .. SettingsWithoutDeadlines] }, _doorFor, cancellation);
 
     /// <summary>Runs some faults until an instant.</summary>
-    public StormLog Rehearse(IEnumerable<StormFault> faults, SimTime until, CancellationToken cancellation)
+    public StormLog Rehearse(IEnumerable<Trouble> faults, SimTime until, CancellationToken cancellation)
     {
-        Simulation simulation = Load(StormFault.SettingsOf(faults), duration: null);
+        Simulation simulation = Load(Trouble.SettingsOf(faults), duration: null);
         return RunOf(simulation with { End = SimTime.Min(until, Calm.Simulation.End) }, cancellation).Log;
     }
 
-    public StormOutcome Judge(IReadOnlyList<StormFault> faults, CancellationToken cancellation)
+    public StormOutcome Judge(IReadOnlyList<Trouble> faults, CancellationToken cancellation)
     {
-        double settled = faults.OfType<StormFault.Timed>()
+        double settled = faults.OfType<Trouble.Timed>()
             .Select(static fault => fault.At.Seconds + (fault.For?.Seconds ?? 0)).Append(0).Max();
         SimDuration enough = RoundTime.Of(
             settled + (CalmRunsToFinish * Calm.Seconds) + (LeasesToRecover * Calm.LeaseSeconds));
@@ -84,9 +84,9 @@ internal sealed class StormJudge
     }
 
     private StormOutcome Judge(
-        IReadOnlyList<StormFault> faults, string? duration, SimTime due, CancellationToken cancellation)
+        IReadOnlyList<Trouble> faults, string? duration, SimTime due, CancellationToken cancellation)
     {
-        StormRun run = RunOf(Load(StormFault.SettingsOf(faults), duration), cancellation);
+        StormRun run = RunOf(Load(Trouble.SettingsOf(faults), duration), cancellation);
         var liveness = new LivenessCheck(Calm, run, due);
         StormFinding? gravest =
             SafetyCheck.Of(run).Concat(liveness.Findings()).MinBy(static finding => finding.Verdict);

@@ -1,3 +1,4 @@
+using TaskSwarm.Experiments.Stress;
 using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
@@ -32,7 +33,7 @@ internal sealed class StormSearch
         StormPrice? total = null;
         foreach (int number in Enumerable.Range(first, count))
         {
-            IReadOnlyList<StormFault> faults = Draw(number, cancellation);
+            IReadOnlyList<Trouble> faults = Draw(number, cancellation);
             StormOutcome outcome = _judge.Judge(faults, cancellation);
             StormPrice price = Price(number, faults, outcome);
             total = total?.Plus(price) ?? price;
@@ -53,9 +54,9 @@ internal sealed class StormSearch
 
     /// <summary>Drops and weakens faults, for as long as their loss in a metric is no less out of proportion.</summary>
     public CostlyStorm ShrinkCostly(
-        int number, IReadOnlyList<StormFault> storm, string metric, CancellationToken cancellation)
+        int number, IReadOnlyList<Trouble> storm, string metric, CancellationToken cancellation)
     {
-        CostlyStorm? Measure(IReadOnlyList<StormFault> faults)
+        CostlyStorm? Measure(IReadOnlyList<Trouble> faults)
         {
             StormOutcome outcome = _judge.Judge(faults, cancellation);
             StormPrice price = Price(number, faults, outcome);
@@ -66,34 +67,34 @@ internal sealed class StormSearch
 
             return new CostlyStorm(
                 rank, metric, SecondsOf(faults, outcome.Run), price.Losses, TextsOf(faults),
-                StormFault.SettingsOf(faults), outcome.Duration);
+                Trouble.SettingsOf(faults), outcome.Duration);
         }
 
         return Shrink(storm, Measure, static (smaller, costly) => smaller.Rank.Ratio >= costly.Rank.Ratio);
     }
 
-    public IReadOnlyList<StormFault> Draw(int number, CancellationToken cancellation) =>
+    public IReadOnlyList<Trouble> Draw(int number, CancellationToken cancellation) =>
         new StormGenerator(_judge.Calm, number).Draw((faults, until) => _judge.Rehearse(faults, until, cancellation));
 
     /// <returns>Null if the run is safe, and does all that the calm one does.</returns>
-    public StormExample? Judge(int number, IReadOnlyList<StormFault> faults, CancellationToken cancellation) =>
+    public StormExample? Judge(int number, IReadOnlyList<Trouble> faults, CancellationToken cancellation) =>
         ExampleOf(number, faults, _judge.Judge(faults, cancellation), cancellation);
 
-    public StormPrice Price(int number, IReadOnlyList<StormFault> faults, CancellationToken cancellation) =>
+    public StormPrice Price(int number, IReadOnlyList<Trouble> faults, CancellationToken cancellation) =>
         Price(number, faults, _judge.Judge(faults, cancellation));
 
-    private static string[] TextsOf(IEnumerable<StormFault> faults) => [.. faults.Select(static fault => fault.Text)];
+    private static string[] TextsOf(IEnumerable<Trouble> faults) => [.. faults.Select(static fault => fault.Text)];
 
     /// <param name="faults">A storm that shows something.</param>
     /// <param name="examine">What a storm shows; null if nothing.</param>
     /// <param name="isAsGood">Whether what a smaller storm shows can stand for what the storm has shown.</param>
     private static T Shrink<T>(
-        IReadOnlyList<StormFault> faults, Func<IReadOnlyList<StormFault>, T?> examine, Func<T, T, bool> isAsGood)
+        IReadOnlyList<Trouble> faults, Func<IReadOnlyList<Trouble>, T?> examine, Func<T, T, bool> isAsGood)
         where T : class
     {
         T smallest = examine(faults) ?? throw new InvalidDataException("the storm to shrink does not repeat");
         HashSet<string> tried = [];
-        bool IsNew(StormFault[] storm) => tried.Add(string.Join(' ', StormFault.SettingsOf(storm)));
+        bool IsNew(Trouble[] storm) => tried.Add(string.Join(' ', Trouble.SettingsOf(storm)));
         while (Smaller(faults).FirstOrDefault(IsNew) is { } next)
         {
             if (examine(next) is { } shown && isAsGood(shown, smallest))
@@ -107,21 +108,21 @@ internal sealed class StormSearch
     }
 
     /// <summary>The storms that lack one fault, and then those in which one is milder.</summary>
-    private static IEnumerable<StormFault[]> Smaller(IReadOnlyList<StormFault> faults)
+    private static IEnumerable<Trouble[]> Smaller(IReadOnlyList<Trouble> faults)
     {
-        StormFault[] With(int index, params StormFault[] instead) =>
+        Trouble[] With(int index, params Trouble[] instead) =>
             [.. faults.Take(index), .. instead, .. faults.Skip(index + 1)];
         return faults.Select((_, index) => With(index))
             .Concat(faults.SelectMany((fault, index) => fault.Milder.Select(milder => With(index, milder))));
     }
 
-    private double SecondsOf(IReadOnlyList<StormFault> faults, StormRun run)
+    private double SecondsOf(IReadOnlyList<Trouble> faults, StormRun run)
     {
         double until = Math.Max(_judge.Calm.Seconds, _meter.EndOfCalmWorkIn(run.Ended).Seconds);
         return faults.Sum(fault => fault.SecondsIn(run, until));
     }
 
-    private StormPrice Price(int number, IReadOnlyList<StormFault> faults, StormOutcome outcome)
+    private StormPrice Price(int number, IReadOnlyList<Trouble> faults, StormOutcome outcome)
     {
         // However short a fault is, it may take a lease to notice it.
         double seconds = SecondsOf(faults, outcome.Run) + (faults.Count * _judge.Calm.LeaseSeconds);
@@ -137,7 +138,7 @@ internal sealed class StormSearch
 
     /// <summary>An undecided storm is run again without deadlines, and gets the verdict of that run.</summary>
     private StormExample? ExampleOf(
-        int number, IReadOnlyList<StormFault> faults, StormOutcome outcome, CancellationToken cancellation)
+        int number, IReadOnlyList<Trouble> faults, StormOutcome outcome, CancellationToken cancellation)
     {
         if (outcome.Finding is not { } finding)
         {
@@ -145,7 +146,7 @@ internal sealed class StormSearch
         }
 
         var example =
-            new StormExample(number, finding, TextsOf(faults), StormFault.SettingsOf(faults), outcome.Duration);
+            new StormExample(number, finding, TextsOf(faults), Trouble.SettingsOf(faults), outcome.Duration);
         if (finding.Verdict != StormVerdict.Undecided || !_judge.HasDeadlines)
         {
             return example;

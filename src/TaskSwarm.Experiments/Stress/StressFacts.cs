@@ -46,8 +46,8 @@ internal sealed record StressFacts(
         SimDuration outage = RoundTime.Of(span / 4);
         IEnumerable<Trouble> At(SimDuration at) =>
         [
-            .. Victims.Select(agent => new Trouble.Crash(agent, at, outage, IsPermanent: true)),
-            .. Sides.Select(side => new Trouble.Cut(side, at, outage)),
+            .. Victims.Select(agent => new Trouble.Crash(agent, at, For: null) { Repair = outage }),
+            .. Sides.Select(side => new Trouble.Cut(side, To: null, IsOneWay: false, at, outage)),
         ];
 
         Trouble[] timed = [.. Instants.SelectMany(share => At(RoundTime.Of(span * share)))];

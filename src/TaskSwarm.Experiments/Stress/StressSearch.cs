@@ -103,12 +103,12 @@ internal sealed class StressSearch(int budget, IReadOnlyDictionary<int, ResultsL
         Harm[] harms = [.. worst.Select(static trial => trial.Harm)];
         for (bool isMilder = true; isMilder;)
         {
-            Try(worst.SelectMany(static trial => trial.Trouble.Milder), calm);
+            Try(worst.SelectMany(static trial => trial.Trouble.NextMilder), calm);
             isMilder = false;
             for (int i = 0; i < worst.Length; i++)
             {
-                if (worst[i].Trouble.Milder.Select(Find).FirstOrDefault(trial => trial?.Harm.IsLike(harms[i]) == true)
-                    is Trial milder)
+                if (worst[i].Trouble.NextMilder.Select(Find)
+                    .FirstOrDefault(trial => trial?.Harm.IsLike(harms[i]) == true) is Trial milder)
                 {
                     worst[i] = milder;
                     isMilder = true;

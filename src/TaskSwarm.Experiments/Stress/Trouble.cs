@@ -1,5 +1,6 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using TaskSwarm.Experiments.Storms;
 using TaskSwarm.Hosting;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
@@ -7,11 +8,12 @@ using static System.FormattableString;
 
 namespace TaskSwarm.Experiments.Stress;
 
-/// <summary>Something that goes wrong in a run, as settings of its scenario.</summary>
+/// <summary>Something that goes wrong in a run, as settings of its scenario: a trial of <c>stress</c>, or one fault
+/// of a storm.</summary>
 internal abstract record Trouble
 {
-    /// <summary>A trouble is made milder by this factor at a time.</summary>
-    private const int Step = 2;
+    /// <summary>Slow links lose no message, so they count like the mildest bursts of loss.</summary>
+    private const double SlowLinkShare = Loss.Step / 100.0;
 
     /// <summary>The assignments for <c>--set</c>.</summary>
     public abstract IReadOnlyList<string> Settings { get; }
@@ -19,95 +21,190 @@ internal abstract record Trouble
     /// <summary>What happens, in words.</summary>
     public abstract string Text { get; }
 
-    /// <summary>The same for troubles that differ only in their instant or size.</summary>
-    public abstract string Subject { get; }
+    /// <summary>What happens in the fewer words of <c>stress</c>, whose cuts are all alike.</summary>
+    public virtual string Brief => Text;
 
-    /// <summary>The troubles that are one step milder.</summary>
+    /// <summary>The same for the troubles of <c>stress</c> that differ only in their instant or size.</summary>
+    public virtual string Subject => GetType().Name;
+
+    /// <summary>The troubles that are one step milder or simpler, the greatest step first. A storm is reduced by them.
+    /// </summary>
     public abstract IEnumerable<Trouble> Milder { get; }
+
+    /// <summary>Only one milder trouble for each part, since <c>stress</c> has a small budget of runs.</summary>
+    public virtual IEnumerable<Trouble> NextMilder => Milder;
 
     /// <summary>Until when a run with the trouble is the calm one. An agent that will restart takes checkpoints from
     /// the start on.</summary>
     public virtual SimTime SameUntil => SimTime.Zero;
 
+    public static string[] SettingsOf(IEnumerable<Trouble> faults) =>
+        [.. faults.SelectMany(static fault => fault.Settings)];
+
+    /// <summary>For how long it has disturbed a run whose work has taken until an instant; both in seconds.</summary>
+    public virtual double SecondsIn(StormRun run, double until) => until;
+
     private static string TimeOf(SimDuration time) => Readable.Time(time.Seconds);
 
     /// <summary>Names may contain any character, so all but plain ones are quoted.</summary>
-    public static string Quoted(string name) =>
+    private static string Quoted(string name) =>
         char.IsAsciiLetter(name[0]) && name.All(static c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_' or '*')
             ? name
             : $"\"{JsonEncodedText.Encode(name, JavaScriptEncoder.UnsafeRelaxedJsonEscaping)}\"";
 
-    private static SimDuration Shorter(SimDuration time) => RoundTime.Of(time.Seconds / Step);
+    private static SimDuration Half(SimDuration time) => RoundTime.Of(time.Seconds / 2);
 
-    /// <summary>An agent crashes at a time from the start of the run, and is down for <paramref name="Repair"/>; if it
-    /// stays down, that is the next milder case.</summary>
-    public sealed record Crash(string Agent, SimDuration At, SimDuration Repair, bool IsPermanent) : Trouble
+    /// <summary>A fault that begins at a time from the start of the run. Without a length it stays for good.</summary>
+    public abstract record Timed(SimDuration At, SimDuration? For) : Trouble
     {
-        public override IReadOnlyList<string> Settings =>
-        [
-            $"faults[]={{at: {At}, crash: {Quoted(Agent)}, {(IsPermanent ? "permanent: true" : $"repair: {Repair}")}}}",
-        ];
+        private const double ShortestSeconds = 0.1;
 
-        public override string Text =>
-            $"{Agent} is {(IsPermanent ? "lost" : $"down for {TimeOf(Repair)}")} at {TimeOf(At)}";
+        /// <summary>The lengths that are tried instead of a fault that stays, s.</summary>
+        private static readonly double[] Lengths = [20, 600];
 
-        public override string Subject => "crash " + Agent;
-
-        public override SimTime SameUntil => IsPermanent ? SimTime.Zero + At : SimTime.Zero;
+        private static readonly double[] Shortenings = [0.1, 0.5, 0.8];
 
         public override IEnumerable<Trouble> Milder
         {
             get
             {
-                if (IsPermanent)
-                {
-                    return [this with { IsPermanent = false }];
-                }
-
-                return Shorter(Repair) < Repair ? [this with { Repair = Shorter(Repair) }] : [];
+                double[] shorter = For is { } length ? [.. Shortenings.Select(by => by * length.Seconds)] : Lengths;
+                return shorter.Where(static seconds => seconds >= ShortestSeconds)
+                    .Select(seconds => this with { For = RoundTime.Of(seconds) })
+                    .Append(this with { At = SimDuration.FromSeconds(Math.Round(At.Seconds)) })
+                    .Where(fault => fault != this);
             }
         }
+
+        public override IEnumerable<Trouble> NextMilder =>
+            For is { } length && Half(length) < length ? [this with { For = Half(length) }] : [];
+
+        protected string HowLong => For is { } length ? $"for {TimeOf(length)}" : "for good";
+
+        protected string When => $"at {TimeOf(At)} {HowLong}";
+
+        protected string Length => For is null ? "" : $", for: {For}";
+
+        public override double SecondsIn(StormRun run, double until) =>
+            Math.Clamp(until - At.Seconds, 0, For?.Seconds ?? double.PositiveInfinity);
+
+        protected string[] Entry(string fields) => [$"faults[]={{at: {At}, {fields}}}"];
     }
 
-    /// <summary>Some agents are cut off from all others for a while.</summary>
-    public sealed record Cut(IReadOnlyList<string> Agents, SimDuration At, SimDuration For) : Trouble
+    public sealed record Crash(string Agent, SimDuration At, SimDuration? For) : Timed(At, For)
     {
         public override IReadOnlyList<string> Settings =>
-            [$"faults[]={{at: {At}, cut: {{between: [{string.Join(", ", Agents.Select(Quoted))}]}}, for: {For}}}"];
+            Entry($"crash: {Quoted(Agent)}, {(For is null ? "permanent: true" : $"repair: {For}")}");
 
-        public override string Text =>
-            (Agents.Count == 1 ? $"{Agents[0]} is" : Invariant($"{Agents[0]} and {Agents.Count - 1} more are"))
-            + $" cut off for {TimeOf(For)} at {TimeOf(At)}";
+        public override string Text => $"{Agent} goes down {When}";
 
-        public override string Subject => Invariant($"cut {Agents[0]} {Agents.Count}");
+        /// <summary>The outage that is the next milder case of a crash for good.</summary>
+        public SimDuration? Repair { get; init; }
+
+        public override string Brief => $"{Agent} is {(For is null ? "lost" : $"down {HowLong}")} at {TimeOf(At)}";
+
+        public override string Subject => "crash " + Agent;
+
+        public override SimTime SameUntil => For is null ? SimTime.Zero + At : SimTime.Zero;
+
+        public override IEnumerable<Trouble> NextMilder =>
+            For is null && Repair is not null ? [this with { For = Repair }] : base.NextMilder;
+    }
+
+    /// <summary>A crash after which the agent's supervisor decides.</summary>
+    public sealed record Restart(string Agent, SimDuration At) : Timed(At, SimDuration.Zero)
+    {
+        public override IReadOnlyList<string> Settings => Entry($"crash: {Quoted(Agent)}");
+
+        public override string Text => $"{Agent} crashes at {TimeOf(At)}, and its supervisor decides";
+
+        public override double SecondsIn(StormRun run, double until) => run.Log.Outages
+            .Where(outage => outage.From == SimTime.Zero + At && run.Ended.AgentNames[outage.Agent.Index] == Agent)
+            .Sum(outage => Math.Max(0, Math.Min(outage.Until.Seconds, until) - At.Seconds));
+    }
+
+    public sealed record Silence(string Agent, SimDuration At, SimDuration? For) : Timed(At, For)
+    {
+        public override IReadOnlyList<string> Settings => Entry($"silence: {Quoted(Agent)}{Length}");
+
+        public override string Text => $"{Agent} falls silent {When}";
+    }
+
+    /// <summary>Messages from some agents to others are lost; null stands for all others.</summary>
+    public sealed record Cut(string[] From, string[]? To, bool IsOneWay, SimDuration At, SimDuration? For)
+        : Timed(At, For)
+    {
+        public override IReadOnlyList<string> Settings
+        {
+            get
+            {
+                string others = To is null ? "" : $", and: {ListOf(To)}";
+                return Entry($"cut: {{between: {ListOf(From)}{others}{(IsOneWay ? ", oneWay: true" : "")}}}{Length}");
+            }
+        }
+
+        public override string Text => IsOneWay
+            ? $"the link from {NamesOf(From)} to {NamesOf(To)} is cut {When}"
+            : $"{NamesOf(From)} {(From.Length == 1 ? "is" : "are")} cut off from {NamesOf(To)} {When}";
+
+        public override string Brief =>
+            (From.Length == 1 ? $"{From[0]} is" : Invariant($"{From[0]} and {From.Length - 1} more are"))
+            + $" cut off {HowLong} at {TimeOf(At)}";
+
+        public override string Subject => Invariant($"cut {From[0]} {From.Length}");
 
         public override SimTime SameUntil => SimTime.Zero + At;
 
-        public override IEnumerable<Trouble> Milder => Shorter(For) < For ? [this with { For = Shorter(For) }] : [];
+        public override IEnumerable<Trouble> Milder => From.Where(_ => From.Length > 1)
+            .Select(spared => this with { From = [.. From.Except([spared])] }).Concat(base.Milder);
+
+        private static string ListOf(string[] agents) => $"[{string.Join(", ", agents.Select(Quoted))}]";
+
+        private static string NamesOf(string[]? agents) => agents is null ? "all others" : string.Join(", ", agents);
     }
 
-    /// <summary>The network loses a share of all messages, in percent.</summary>
-    public sealed record Loss(int Percent) : Trouble
+    /// <summary>In the whole run, a share of all messages is lost: singly, or in bursts of a mean length.</summary>
+    public sealed record Loss(int Percent, SimDuration? Burst = null) : Trouble
     {
-        public override IReadOnlyList<string> Settings => [Invariant($"network.loss={Percent}%")];
+        public const int Step = 5;
 
-        public override string Text => Invariant($"{Percent} % of messages are lost");
+        public override IReadOnlyList<string> Settings => Burst is null ? [Share] : [Share, $"network.burst={Burst}"];
 
-        public override string Subject => "loss";
+        public override string Text => Invariant($"{Percent} % of messages are lost")
+            + (Burst is { } length ? $", in bursts of {TimeOf(length)}" : "");
 
-        public override IEnumerable<Trouble> Milder => Percent > 5 ? [new Loss(Percent - 5)] : [];
+        public override IEnumerable<Trouble> Milder =>
+            Percent > Step ? [this with { Percent = Percent - Step }] : [];
+
+        private string Share => Invariant($"network.loss={Percent}%");
+
+        public override double SecondsIn(StormRun run, double until) => Percent / 100.0 * until;
     }
 
-    /// <summary>Each message takes up to some time longer.</summary>
+    /// <summary>In the whole run, each message takes up to some time longer.</summary>
     public sealed record Delay(SimDuration Jitter) : Trouble
     {
         public override IReadOnlyList<string> Settings => [$"network.jitter={Jitter}"];
 
         public override string Text => $"messages take up to {TimeOf(Jitter)} longer";
 
-        public override string Subject => "delay";
+        public override IEnumerable<Trouble> Milder => Half(Jitter) < Jitter ? [new Delay(Half(Jitter))] : [];
 
-        public override IEnumerable<Trouble> Milder => Shorter(Jitter) < Jitter ? [new Delay(Shorter(Jitter))] : [];
+        public override double SecondsIn(StormRun run, double until) => SlowLinkShare * until;
+    }
+
+    /// <summary>In the whole run, each agent has a bandwidth, kbit/s.</summary>
+    public sealed record Bandwidth(long Kilobits) : Trouble
+    {
+        private const long Ample = 100_000;
+
+        public override IReadOnlyList<string> Settings => [Invariant($"network.bandwidth={Kilobits}kbit/s")];
+
+        public override string Text => $"the bandwidth is {Readable.Count(Kilobits)} kbit/s";
+
+        public override IEnumerable<Trouble> Milder => Kilobits < Ample ? [new Bandwidth(2 * Kilobits)] : [];
+
+        public override double SecondsIn(StormRun run, double until) => SlowLinkShare * until;
     }
 
     /// <summary>A condition at one of its levels.</summary>
@@ -126,14 +223,14 @@ internal abstract record Trouble
     {
         public override IReadOnlyList<string> Settings => [.. First.Settings, .. Second.Settings];
 
-        public override string Text => $"{First.Text}, and {Second.Text}";
+        public override string Text => $"{First.Brief}, and {Second.Brief}";
 
         public override string Subject => $"{First.Subject}, {Second.Subject}";
 
         public override SimTime SameUntil => SimTime.Min(First.SameUntil, Second.SameUntil);
 
-        public override IEnumerable<Trouble> Milder => First.Milder.Select(milder => this with { First = milder })
-            .Concat(Second.Milder.Select(milder => this with { Second = milder }));
+        public override IEnumerable<Trouble> Milder => First.NextMilder.Select(milder => this with { First = milder })
+            .Concat(Second.NextMilder.Select(milder => this with { Second = milder }));
     }
 }
 

@@ -33,7 +33,7 @@ internal sealed class PersistedRun
             }
             catch (RunArchiveException)
             {
-                return StandIn.For(record, description, EndingData.Find(record.Ending, formerEnding));
+                return loader.Describe(StandIn.For(record, description, EndingData.Find(record.Ending, formerEnding)));
             }
         });
         _ending = new Lazy<StoredEnding?>(

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports.Export.Routes;
@@ -155,8 +156,8 @@ internal sealed record PlanDifference(
         var totals = new PlanTotals(
             facts.Name, orders.Count - sheet.Undone.Count, sheet.Undone.Count, stops.Count(s => s.Stop.Late.Micros > 0),
             facts.Audit?.Count ?? 0, used.Count,
-            facts.Metrics.GetValueOrDefault("cost.total", sheet.Routes.Tours.Sum(tour => tour.Cost)),
-            facts.Metrics.GetValueOrDefault("distance.km", stops.Sum(s => s.Stop.Metres) / 1000),
+            facts.Metrics.GetValueOrDefault(CommonMetrics.CostTotal, sheet.Routes.Tours.Sum(tour => tour.Cost)),
+            facts.Metrics.GetValueOrDefault(CommonMetrics.DistanceKm, stops.Sum(s => s.Stop.Metres) / 1000),
             sheet.Vehicles.Sum(tours => facts.Metrics.GetValueOrDefault(
                 $"vehicle.{tours.Key}.hours",
                 tours.Sum(t => (t.Stops[^1].Served - t.Stops[0].Began).Seconds) / 3600)));

@@ -1,6 +1,7 @@
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports.Explain;
 
@@ -79,7 +80,7 @@ internal sealed record RunDifference(
 
         string Change(string key)
         {
-            var label = MetricLabel.Of(key);
+            var label = MetricLabel.Of(First.Simulation.Vocabulary, key);
             string before = label.Write(First.Metrics[key]);
             string after = label.Write(Second.Metrics[key]);
             string moves = Second.Metrics[key] > First.Metrics[key] ? "rises" : "falls";
@@ -89,7 +90,7 @@ internal sealed record RunDifference(
         IEnumerable<string> changed =
             Shown.Where(m => m is { First: not null, Second: not null }).Select(m => m.Name);
         string[] main = [.. new MetricCatalog(First.Simulation.MetricGoals).Rank(changed)
-            .OrderBy(key => key != MetricCatalog.CompletionRate).Take(MaxNamed).Select(Change)];
+            .OrderBy(key => key != CommonMetrics.CompletionRate).Take(MaxNamed).Select(Change)];
         return $"From {First.Name} to {Second.Name}, "
             + (main is [] ? "no main figure that both have changes." : $"{string.Join(", and ", main)}.");
     }
@@ -140,7 +141,7 @@ internal sealed record RunDifference(
 
     private Sentence MetricLine(MetricDifference metric)
     {
-        var label = MetricLabel.Of(metric.Name);
+        var label = MetricLabel.Of(First.Simulation.Vocabulary, metric.Name);
         string Write(double? value) => value is double known ? label.Write(known) : "none";
 
         // The change tells values apart that are rounded to the same text.

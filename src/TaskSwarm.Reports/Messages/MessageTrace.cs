@@ -3,6 +3,7 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Elections;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Peers;
 using TaskSwarm.Kernel.Runs;
@@ -76,7 +77,7 @@ internal sealed class MessageTrace : IMessageTap
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         var history = new StoredHistory(archive, run);
         var trace = new MessageTrace(history.Facts, at, stop.Cancel);
-        bool isSmall = history.Facts.Metrics.GetValueOrDefault("network.messages") <= MaxMessages;
+        bool isSmall = history.Facts.Metrics.GetValueOrDefault(CommonMetrics.NetworkMessages) <= MaxMessages;
         var host = new HostSettings(HostKind.Sequential, Workers: 1, Regions: 1);
         Verification repeated =
             await archive.VerifyAsync(run, isSmall ? SimTime.Zero : at, host, static _ => { }, stop.Token, trace);

@@ -20,8 +20,8 @@ internal static class PlotFile
     public static bool IsSupported(string path) => Array.Exists([".png", ".csv", ".svg"], path.EndsWithIgnoringCase);
 
     /// <summary>Draws a plot to a file; the extension selects the format. Without a clock, times count from the start
-    /// of the run. <paramref name="kind"/> is that of the run's scenario.</summary>
-    public static void Save(RunPlot picture, string path, LocalClock? clock = null, string? kind = null)
+    /// of the run.</summary>
+    public static void Save(RunPlot picture, string path, LocalClock? clock = null)
     {
         if (path.EndsWithIgnoringCase(".csv"))
         {
@@ -35,7 +35,7 @@ internal static class PlotFile
             .SelectMany(p => p.Series.SelectMany(s => s.Seconds).Concat(p.Moments.Select(m => m.Seconds)));
         var time = TimeAxis.Of(seconds, clock);
         (Plot Plot, int Height)[] panels =
-            [.. picture.Panels.Select(p => PanelDrawing.Of(CurveLabels.Apply(kind, p), colours, time, clock))];
+            [.. picture.Panels.Select(p => PanelDrawing.Of(WithCaptions(p), colours, time, clock))];
         int height = TitleHeight + panels.Sum(p => p.Height);
         // Skia writes from native code, which cannot propagate exceptions: a full disk would end the process.
         using var memory = new MemoryStream();
@@ -54,6 +54,21 @@ internal static class PlotFile
         }
 
         File.WriteAllBytes(path, memory.ToArray());
+    }
+
+    private static PlotPanel WithCaptions(PlotPanel panel)
+    {
+        if (panel is not SeriesPanel chart)
+        {
+            return panel;
+        }
+
+        return chart with
+        {
+            Title = chart.Caption is [var first, .. var rest] ? char.ToUpperInvariant(first) + rest : chart.Title,
+            YLabel = chart.YCaption ?? chart.YLabel,
+            Series = [.. chart.Series.Select(line => line with { Name = line.Caption ?? line.Name })],
+        };
     }
 
     private static void Draw(SKCanvas canvas, string title, IEnumerable<(Plot Plot, int Height)> panels)

@@ -27,13 +27,15 @@ internal static class FigureColumns
     public static PlaybackFigure[] Write(
         PlaybackFile file, PlaybackBuilder run, PlaybackMetric[] metrics, Func<TaskLife, SimDuration> lateBy)
     {
+        KindVocabulary vocabulary = run.Simulation.Vocabulary;
         var goals = new MetricCatalog(run.Simulation.MetricGoals);
         TaskLife[] tasks = [.. run.Account.Lives.Values.Where(task => task.End is not TaskCancelled)];
         TaskLife[] late = [.. tasks.Where(task => lateBy(task).Micros > 0)];
         PlaybackFigure? Of(KeyFigure figure, int number)
         {
-            PlaybackFigure In(string times, string values, int? total = null) =>
-                new(figure.Title(), figure.Role.Word(), figure.Unit(), times, values, figure.Better(goals), total);
+            PlaybackFigure In(string times, string values, int? total = null) => new(
+                figure.Title(vocabulary), figure.Role.Word(), figure.Unit(vocabulary), times, values,
+                figure.Better(goals), total);
             if (figure.Metric is string name)
             {
                 return Array.Find(metrics, metric => metric.Name == name) is { } curve

@@ -100,7 +100,7 @@ internal sealed class MetricCurves(Simulation simulation)
         {
             string column = FormattableString.Invariant($"curve.{i}");
             file.Add(column, points.Select(p => (float)p.Metrics.GetValueOrDefault(name, double.NaN)));
-            var label = MetricLabel.Of(name);
+            var label = MetricLabel.Of(simulation.Vocabulary, name);
             yield return new PlaybackMetric(name, label.Title, label.Unit, column);
         }
     }

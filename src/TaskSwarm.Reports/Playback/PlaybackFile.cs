@@ -3,7 +3,6 @@ using System.IO.Compression;
 using System.Runtime.InteropServices;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Time;
 
@@ -144,7 +143,7 @@ internal sealed record PlaybackRun(
     IReadOnlyList<PlaybackUndone> Undone)
 {
     /// <summary>What people call a task of this kind.</summary>
-    public string Noun => KindWords.Task(Kind);
+    public string Noun { get; init; } = "task";
 }
 
 /// <summary>A number of tasks that are not done for the same reason.</summary>

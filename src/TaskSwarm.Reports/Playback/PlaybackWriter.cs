@@ -85,11 +85,14 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunFacts facts, Playba
     private PlaybackRun RunOf(Simulation simulation, PlaybackState state) => new(
         facts.Name, simulation.Name, simulation.Kind, simulation.Strategy,
         FormattableString.Invariant($"{simulation.Seed}"), state.Word,
-        KindWords.EndReason(simulation.Kind, state.EndReason, IsAllDone(state)), state.Reproduce,
+        simulation.Vocabulary.EndReason(state.EndReason, IsAllDone(state)), state.Reproduce,
         facts.Fork is RunFork fork ? new PlaybackFork(fork.Parent, fork.At.Seconds, fork.Changes) : null,
-        simulation.Description, RecordedText.Spans(state.Shortfall?.TextWith(KindWords.Task(simulation.Kind)) ?? ""),
+        simulation.Description, RecordedText.Spans(state.Shortfall?.TextWith(simulation.Vocabulary.TaskNoun) ?? ""),
         [.. (state.Shortfall?.Findings ?? []).Take(MaxFindings).Select(RecordedText.Spans)],
-        [.. (state.Shortfall?.Undone ?? []).Select(u => new PlaybackUndone(PlainWords.Undone(u.Why), u.Tasks.Count))]);
+        [.. (state.Shortfall?.Undone ?? []).Select(u => new PlaybackUndone(PlainWords.Undone(u.Why), u.Tasks.Count))])
+    {
+        Noun = simulation.Vocabulary.TaskNoun,
+    };
 
     private bool IsAllDone(PlaybackState state) =>
         state.Shortfall is { Count: 0 } && run.Account.Lives.Values.All(life => life.End is TaskCompleted);

@@ -16,7 +16,7 @@ internal sealed class DirectoryMetrics(DirectoryOptions directory) : IRunReader
     {
         if (_hasCalled)
         {
-            metrics.Set("negotiation.directory.first", directory.First);
+            metrics.Set(CommonMetrics.NegotiationDirectoryFirst, directory.First);
         }
     }
 }

@@ -34,6 +34,10 @@ internal sealed class FormerKind(IScenarioKind kind, FormerFormat format) : ISce
 
     public string Template => kind.Template;
 
+    public KindVocabulary Vocabulary => kind.Vocabulary;
+
+    public IReadOnlyList<RunExport> Exports => kind.Exports;
+
     public IReadOnlyList<MetricGoal> MetricGoals => kind.MetricGoals;
 
     public IReadOnlyList<KeyFigure> KeyFigures => kind.KeyFigures;

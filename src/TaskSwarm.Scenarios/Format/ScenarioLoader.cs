@@ -4,6 +4,7 @@ using System.Text.RegularExpressions;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Forks;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
@@ -343,10 +344,29 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
         var source = new ScenarioContext(
             kind, known, found, problems, companions, setting, new UnusedFields(map, setting.Notes));
         ScenarioReading reading = ((IScenarioFields)read).ReadFrom(source);
-        return kind.Build(reading) is { } simulation
-            ? new(read, simulation with { MetricGoals = kind.MetricGoals, KeyFigures = kind.KeyFigures })
-            : null;
+        return kind.Build(reading) is { } simulation ? new(read, Describe(simulation, kind)) : null;
     }
+
+    /// <summary>Gives a simulation that was not loaded what its kind declares, if this program has that kind.</summary>
+    internal Simulation Describe(Simulation simulation) =>
+        kinds.FirstOrDefault(k => k.Name == simulation.Kind) is { } kind
+            ? Describe(simulation, kind)
+            : simulation with { Vocabulary = WithOtherKinds(KindVocabulary.Default) };
+
+    /// <summary>The vocabulary of a kind; the default if this program does not have the kind.</summary>
+    internal KindVocabulary VocabularyOf(string kind) =>
+        WithOtherKinds(kinds.FirstOrDefault(k => k.Name == kind)?.Vocabulary ?? KindVocabulary.Default);
+
+    private Simulation Describe(Simulation simulation, IScenarioKind kind) => simulation with
+    {
+        Vocabulary = WithOtherKinds(kind.Vocabulary),
+        Exports = kind.Exports,
+        MetricGoals = kind.MetricGoals,
+        KeyFigures = kind.KeyFigures,
+    };
+
+    private KindVocabulary WithOtherKinds(KindVocabulary own) =>
+        own with { OfOtherKinds = kinds.SelectMany(static kind => kind.Vocabulary.Metrics) };
 
     /// <summary>Builds the shapes that all kinds share ahead of their use; on any thread.</summary>
     internal static void PrepareCommon() => SectionFields.Of(typeof(CommonSections));

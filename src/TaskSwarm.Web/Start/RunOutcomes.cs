@@ -40,22 +40,24 @@ internal sealed class RunOutcomes(RunArchive archive)
     private static FinalOutcome Of(RunResult result)
     {
         var shortfall = Shortfall.Of(result);
+        KindVocabulary vocabulary = result.Simulation.Vocabulary;
         var goals = new MetricCatalog(result.Simulation.MetricGoals);
         TaskRecord[] tasks = [.. result.Ledger.Tasks.Where(task => task.State != TaskState.Cancelled)];
         int late = LateTasks.CountOf(result);
         double? ValueOf(KeyFigure figure) => figure switch
         {
             { Metric: string name } => result.Metrics.Find(name),
-            { Role: FigureRole.Faults } => (result.Metrics.Find("failures.total") ?? 0)
+            { Role: FigureRole.Faults } => (result.Metrics.Find(CommonMetrics.FailuresTotal) ?? 0)
                 + SupervisionLog.FaultsOf(result.Simulation, result.SimulatedTime).Count(),
             { Role: FigureRole.Late } => late,
             _ => tasks.Count(task => task.State == TaskState.Done),
         };
         FinalFigure? Final(KeyFigure figure) => ValueOf(figure) is double value && double.IsFinite(value)
-            ? new FinalFigure(figure.Title(), figure.Role.Word(), figure.Unit(), value, figure.Better(goals))
+            ? new FinalFigure(
+                figure.Title(vocabulary), figure.Role.Word(), figure.Unit(vocabulary), value, figure.Better(goals))
             : null;
         return new FinalOutcome(
-            shortfall.TextWith(KindWords.Task(result.Simulation.Kind)), shortfall.Count,
+            shortfall.TextWith(vocabulary.TaskNoun), shortfall.Count,
             KeyFigureRules.Shown(result.Simulation, [.. tasks.Select(t => t.Due)], late, (f, _) => Final(f)));
     }
 }

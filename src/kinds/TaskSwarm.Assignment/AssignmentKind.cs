@@ -26,7 +26,16 @@ public sealed class AssignmentKind : IScenarioKind<AssignmentSections>
     public string DefaultStrategy => "contract-net";
 
     /// <inheritdoc/>
-    public IReadOnlyList<MetricGoal> MetricGoals => CrewMetrics.Goals;
+    IReadOnlyList<KeyFigure> IScenarioKind.KeyFigures => KeyFigure.Usual;
+
+    /// <inheritdoc/>
+    public IReadOnlyList<RunExport> Exports => [RunExport.Routes(".xlsx", ".gpx")];
+
+    /// <inheritdoc/>
+    public KindVocabulary Vocabulary => AssignmentMetrics.Vocabulary;
+
+    /// <inheritdoc/>
+    public IReadOnlyList<MetricGoal> MetricGoals => field ??= Vocabulary.Goals();
 
     /// <inheritdoc/>
     public IReadOnlyList<IScenarioImporter> Importers { get; } =

@@ -33,10 +33,10 @@ internal sealed class AssignmentLog(CrewLog log, PairTable written, bool isProfi
         // Work that is done twice costs twice, but earns once.
         double sum = log.Done.Concat(isProfit ? [] : log.Redundant()).OrderBy(d => d.Task)
             .Sum(d => d.Agents.Sum(a => written[a, d.Task]));
-        metrics.Set("crew.cost", isProfit ? -sum : sum);
+        metrics.Set(CrewMetrics.Cost, isProfit ? -sum : sum);
         if (isProfit)
         {
-            metrics.Set("assignment.profit", sum);
+            metrics.Set(CrewKindMetrics.Profit, sum);
         }
 
         AllocationObjective weights = _plan.Whole.Objective;
@@ -47,7 +47,7 @@ internal sealed class AssignmentLog(CrewLog log, PairTable written, bool isProfi
         }
         else if (weights.Worth > 0)
         {
-            reached = metrics.Find("crew.worth") ?? double.NaN;
+            reached = metrics.Find(CrewMetrics.Worth) ?? double.NaN;
         }
 
         log.ReportGap(metrics, best, reached, isHigherBetter: weights.Worth > 0 || isProfit);

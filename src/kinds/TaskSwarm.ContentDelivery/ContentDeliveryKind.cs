@@ -28,19 +28,17 @@ public sealed class ContentDeliveryKind : IScenarioKind
         new("model-collaboration", "collaboration.protocol", "content-delivery", typeof(FormerSections));
 
     /// <inheritdoc/>
-    public IReadOnlyList<KeyFigure> KeyFigures { get; } =
+    public IReadOnlyList<KeyFigure> KeyFigures => field ??=
     [
-        KeyFigure.Of("delivery.hit.ratio"), KeyFigure.Of("delivery.requests.answered"),
-        KeyFigure.Of("delivery.latency.mean.seconds"), KeyFigure.Of("delivery.origin.bytes"), KeyFigure.Faults,
+        KeyFigure.Of(DeliveryMetrics.HitRatio), KeyFigure.Of(DeliveryMetrics.RequestsAnswered),
+        KeyFigure.Of(DeliveryMetrics.LatencyMeanSeconds), KeyFigure.Of(DeliveryMetrics.OriginBytes), KeyFigure.Faults,
     ];
 
     /// <inheritdoc/>
-    public IReadOnlyList<MetricGoal> MetricGoals { get; } =
-    [
-        new("delivery.latency.*", MetricDirection.Lower) { GainsByUndoneTasks = true },
-        new("delivery.hit.ratio", MetricDirection.Higher),
-        new("delivery.origin.bytes", MetricDirection.Lower),
-    ];
+    public KindVocabulary Vocabulary => DeliveryMetrics.Vocabulary;
+
+    /// <inheritdoc/>
+    public IReadOnlyList<MetricGoal> MetricGoals => field ??= Vocabulary.Goals();
 
     /// <inheritdoc/>
     public string Template => """

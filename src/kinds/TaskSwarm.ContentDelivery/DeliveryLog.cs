@@ -21,11 +21,11 @@ internal sealed class DeliveryLog(DeliveryPlan plan) : IRunReader, IPlotSource
     private readonly SortedDictionary<long, DeliveryInterval> _spans = [];
     private readonly List<Moment> _moments = [];
     private readonly EventSums _sums = new EventSums()
-        .Count<FetchTimedOut>("delivery.timeouts")
-        .Count<ContentEvicted>("delivery.evictions")
-        .Count<AuctionEnded>("delivery.auctions")
-        .Sum<AuctionEnded>("delivery.awards", ended => ended.Awards)
-        .Count<AwardMissed>("delivery.awards.missed");
+        .Count<FetchTimedOut>(DeliveryMetrics.Timeouts)
+        .Count<ContentEvicted>(DeliveryMetrics.Evictions)
+        .Count<AuctionEnded>(DeliveryMetrics.Auctions)
+        .Sum<AuctionEnded>(DeliveryMetrics.Awards, ended => ended.Awards)
+        .Count<AwardMissed>(DeliveryMetrics.AwardsMissed);
 
     private SimDuration Span => new(Math.Max(1, plan.End.Micros / Spans));
 
@@ -61,13 +61,13 @@ internal sealed class DeliveryLog(DeliveryPlan plan) : IRunReader, IPlotSource
             all.Add(span);
         }
 
-        metrics.Set("delivery.requests.answered", all.Answered);
-        metrics.Set("delivery.hit.ratio", (double)all.Hits / all.Answered);
-        metrics.Set("delivery.neighbour.ratio", (double)all.FromNeighbours / all.Answered);
-        metrics.Set("delivery.latency.mean.seconds", all.MeanSeconds);
-        metrics.Set("delivery.latency.p95.seconds", all.PercentileSeconds(0.95));
-        metrics.Set("delivery.origin.bytes", all.OriginBytes);
-        metrics.Set("delivery.neighbour.bytes", all.NeighbourBytes);
+        metrics.Set(DeliveryMetrics.RequestsAnswered, all.Answered);
+        metrics.Set(DeliveryMetrics.HitRatio, (double)all.Hits / all.Answered);
+        metrics.Set(DeliveryMetrics.NeighbourRatio, (double)all.FromNeighbours / all.Answered);
+        metrics.Set(DeliveryMetrics.LatencyMeanSeconds, all.MeanSeconds);
+        metrics.Set(DeliveryMetrics.LatencyP95Seconds, all.PercentileSeconds(0.95));
+        metrics.Set(DeliveryMetrics.OriginBytes, all.OriginBytes);
+        metrics.Set(DeliveryMetrics.NeighbourBytes, all.NeighbourBytes);
         _sums.Report(metrics);
     }
 
@@ -96,7 +96,10 @@ internal sealed class DeliveryLog(DeliveryPlan plan) : IRunReader, IPlotSource
                     [Of("mean", s => s.MeanSeconds), Of("95th percentile", s => s.PercentileSeconds(0.95))],
                     moments),
                 new SeriesPanel(
-                    "Sent by the origin", "Mbit/s", [Of("origin", s => s.OriginBytes * 8e-6 / Span.Seconds)], moments),
+                    "Sent by the origin", "Mbit/s", [Of("origin", s => s.OriginBytes * 8e-6 / Span.Seconds)], moments)
+                {
+                    Caption = DeliveryMetrics.OriginBytes.Label,
+                },
             ]);
     }
 
@@ -226,9 +229,9 @@ internal sealed class DeliveryMonitor(DeliveryPlan plan) : IRunMonitor
 
     public void Report(MetricSet metrics)
     {
-        metrics.Set("delivery.requests", _requests);
-        metrics.Set("delivery.requests.open", _open.Count);
-        metrics.Set("delivery.requests.lost", _lost);
+        metrics.Set(DeliveryMetrics.Requests, _requests);
+        metrics.Set(DeliveryMetrics.RequestsOpen, _open.Count);
+        metrics.Set(DeliveryMetrics.RequestsLost, _lost);
     }
 
     private void Count(in EventRecord record, long first, int count)

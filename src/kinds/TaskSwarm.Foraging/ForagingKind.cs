@@ -50,14 +50,17 @@ public sealed class ForagingKind : IScenarioKind<ForagingSections>
     ];
 
     /// <inheritdoc/>
-    public IReadOnlyList<KeyFigure> KeyFigures { get; } =
+    public IReadOnlyList<KeyFigure> KeyFigures => field ??=
     [
-        KeyFigure.Of("foraging.episodes"), KeyFigure.Of("foraging.loads.collected.share"),
-        KeyFigure.Of("foraging.return.mean"), KeyFigure.Of("foraging.steps.mean"), KeyFigure.Faults,
+        KeyFigure.Of(ForagingMetrics.Episodes), KeyFigure.Of(ForagingMetrics.LoadsCollectedShare),
+        KeyFigure.Of(ForagingMetrics.ReturnMean), KeyFigure.Of(ForagingMetrics.StepsMean), KeyFigure.Faults,
     ];
 
     /// <inheritdoc/>
-    public IReadOnlyList<MetricGoal> MetricGoals { get; } = [.. ForagingLog.Goals, .. LearningLog.Goals];
+    public KindVocabulary Vocabulary => ForagingMetrics.Vocabulary;
+
+    /// <inheritdoc/>
+    public IReadOnlyList<MetricGoal> MetricGoals => field ??= Vocabulary.Goals();
 
     /// <inheritdoc/>
     public string Template => """

@@ -38,7 +38,7 @@ internal static class FlightStrains
         IEnumerable<StrainLevel> delays = DelayMillis.Where(millis => millis > 1000 * scenario.Link.Jitter.Seconds)
             .Select(millis => new StrainLevel(Invariant($"{millis} ms"), [Invariant($"network.jitter={millis}ms")]));
         return new Safeguard(
-            "separation", "separation.smallest.m", asked, MissionVerdict.Allowance * asked,
+            "separation", DroneMetrics.SeparationSmallestM, asked, MissionVerdict.Allowance * asked,
             [
                 new Strain("loss", [.. losses]), new Strain("delay", [.. delays]), new Strain("wind", [.. Winds(plan)]),
                 new Strain("GPS noise", [.. Noises(scenario.Sections.Drones, plan)]),

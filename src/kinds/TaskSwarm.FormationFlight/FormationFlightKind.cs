@@ -44,40 +44,23 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
     }
 
     /// <inheritdoc/>
-    public IReadOnlyList<KeyFigure> KeyFigures { get; } =
+    public IReadOnlyList<KeyFigure> KeyFigures => field ??=
     [
-        KeyFigure.Of("search.targets.found"), KeyFigure.Of("search.coverage"), KeyFigure.Of("formation.coverage"),
-        KeyFigure.Of("formation.rmse.m.mean"), KeyFigure.Of("collisions"), KeyFigure.Of("order.phi.corr.final"),
-        KeyFigure.Of("separation.smallest.m"), KeyFigure.Faults, KeyFigure.Of("battery.swaps"),
-        KeyFigure.Of("pads.waiting.seconds"), KeyFigure.Of("distance.km"),
+        KeyFigure.Of(DroneMetrics.SearchTargetsFound), KeyFigure.Of(DroneMetrics.SearchCoverage),
+        KeyFigure.Of(DroneMetrics.FormationCoverage), KeyFigure.Of(DroneMetrics.FormationRmseM.Mean),
+        KeyFigure.Of(DroneMetrics.Collisions), KeyFigure.Of(DroneMetrics.OrderPhiCorrFinal),
+        KeyFigure.Of(DroneMetrics.SeparationSmallestM), KeyFigure.Faults, KeyFigure.Of(DroneMetrics.BatterySwaps),
+        KeyFigure.Of(DroneMetrics.PadsWaitingSeconds), KeyFigure.Of(CommonMetrics.DistanceKm),
     ];
 
     /// <inheritdoc/>
-    public IReadOnlyList<MetricGoal> MetricGoals { get; } =
-    [
-        new("search.targets.found", MetricDirection.Higher),
-        new("search.coverage", MetricDirection.Higher),
-        new("formation.coverage", MetricDirection.Higher),
-        new("battery.*", MetricDirection.Lower) { GainsByUndoneTasks = true },
-        new("pads.waiting.seconds", MetricDirection.Lower),
-        new("formation.halted.seconds", MetricDirection.Lower),
-        new("distance.km", MetricDirection.Lower) { GainsByUndoneTasks = true },
-        new("formation.rmse.final.m", MetricDirection.Lower),
-        new("formation.rmse.m.mean", MetricDirection.Lower),
-        new("formation.*.seconds.mean", MetricDirection.Lower),
-        new("collisions", MetricDirection.Lower) { IsSummarised = true },
-        new("energy.kj", MetricDirection.Lower) { GainsByUndoneTasks = true, IsSummarised = true },
-        new("drones.fallen", MetricDirection.Lower, IsShown: false),
-        new("formation.slots.missed", MetricDirection.Lower, IsShown: false),
-        new("formation.fallbacks", MetricDirection.Lower, IsShown: false),
-        new("formation.rmse.*", MetricDirection.Lower, IsShown: false),
-        new("formation.losses.recovered", MetricDirection.Higher, IsShown: false),
-        new("collisions.*", MetricDirection.Lower, IsShown: false),
-        new("separation.smallest.m", MetricDirection.Higher, IsShown: false) { IsSummarised = true },
-        new("height.highest.m", MetricDirection.Unknown, IsShown: false) { IsSummarised = true },
-        new("speed.highest.metres.per.second", MetricDirection.Unknown, IsShown: false) { IsSummarised = true },
-        new("distance.max.km", MetricDirection.Lower, IsShown: false) { GainsByUndoneTasks = true },
-    ];
+    public IReadOnlyList<RunExport> Exports => [RunExport.Flights];
+
+    /// <inheritdoc/>
+    public KindVocabulary Vocabulary => DroneMetrics.Vocabulary;
+
+    /// <inheritdoc/>
+    public IReadOnlyList<MetricGoal> MetricGoals => field ??= Vocabulary.Goals();
 
     /// <inheritdoc/>
     public IReadOnlyList<IScenarioImporter> Importers => FlightImporter.All;

@@ -69,27 +69,20 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
     }
 
     /// <inheritdoc/>
-    public IReadOnlyList<KeyFigure> KeyFigures { get; } =
+    public IReadOnlyList<KeyFigure> KeyFigures => field ??=
     [
-        KeyFigure.Done("orders"), KeyFigure.Late("orders"), KeyFigure.Delay, KeyFigure.Of("cost.total"),
-        KeyFigure.Faults, KeyFigure.Of("distance.km"),
+        KeyFigure.Done("orders"), KeyFigure.Late("orders"), KeyFigure.Delay, KeyFigure.Of(CommonMetrics.CostTotal),
+        KeyFigure.Faults, KeyFigure.Of(CommonMetrics.DistanceKm),
     ];
 
     /// <inheritdoc/>
-    public IReadOnlyList<MetricGoal> MetricGoals { get; } =
-    [
-        new("requests.served", MetricDirection.Higher),
-        new("vehicles.used", MetricDirection.Lower) { GainsByUndoneTasks = true },
-        new("distance.km", MetricDirection.Lower) { GainsByUndoneTasks = true },
-        new("stops.on.time.share", MetricDirection.Higher, IsShown: false),
-        new("stops.late", MetricDirection.Lower, IsShown: false),
-        new("stops.tardiness.*", MetricDirection.Lower, IsShown: false) { GainsByUndoneTasks = true },
-        new("stops.lateness.*", MetricDirection.Lower, IsShown: false),
-        new("vehicles.standing.hours", MetricDirection.Lower, IsShown: false),
-        new("vehicles.tours", MetricDirection.Lower, IsShown: false),
-        new(VainTrips.Metric, MetricDirection.Lower, IsShown: false),
-        new("distance.max.km", MetricDirection.Lower, IsShown: false) { GainsByUndoneTasks = true },
-    ];
+    public IReadOnlyList<RunExport> Exports => [RunExport.Routes()];
+
+    /// <inheritdoc/>
+    public KindVocabulary Vocabulary => FleetMetrics.Vocabulary;
+
+    /// <inheritdoc/>
+    public IReadOnlyList<MetricGoal> MetricGoals => field ??= Vocabulary.Goals();
 
     /// <inheritdoc/>
     public IReadOnlyList<IScenarioImporter> Importers { get; } =

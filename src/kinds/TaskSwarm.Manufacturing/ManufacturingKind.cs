@@ -27,26 +27,18 @@ public sealed class ManufacturingKind : IScenarioKind<ManufacturingSections>
     public string DefaultStrategy => "contract-net";
 
     /// <inheritdoc/>
-    public IReadOnlyList<KeyFigure> KeyFigures { get; } =
+    public IReadOnlyList<KeyFigure> KeyFigures => field ??=
     [
-        KeyFigure.Done("jobs") with { Metric = "jobs.done" }, KeyFigure.Late("jobs"),
-        KeyFigure.Of("jobs.flow.seconds.mean"), KeyFigure.Of("machines.busy.share"), KeyFigure.Faults,
-        KeyFigure.Of("tasks.makespan.seconds"),
+        KeyFigure.Done("jobs") with { Metric = CrewKindMetrics.JobsDone }, KeyFigure.Late("jobs"),
+        KeyFigure.Of(ShopMetrics.JobsFlowSeconds.Mean), KeyFigure.Of(ShopMetrics.MachinesBusyShare), KeyFigure.Faults,
+        KeyFigure.Of(CommonMetrics.TasksMakespanSeconds),
     ];
 
     /// <inheritdoc/>
-    public IReadOnlyList<MetricGoal> MetricGoals { get; } =
-    [
-        new("jobs.tardiness.weighted", MetricDirection.Lower) { GainsByUndoneTasks = true },
-        new("jobs.late", MetricDirection.Lower),
-        new("jobs.done", MetricDirection.Higher),
-        .. CrewMetrics.Goals,
-        new("jobs.flow.seconds.*", MetricDirection.Lower, IsShown: false) { GainsByUndoneTasks = true },
-        new("machines.busy.share", MetricDirection.Higher),
-        new("machines.setup.share", MetricDirection.Lower),
-        new("machines.breakdowns", MetricDirection.Lower),
-        new("machines.maintained", MetricDirection.Lower),
-    ];
+    public KindVocabulary Vocabulary => ShopMetrics.Vocabulary;
+
+    /// <inheritdoc/>
+    public IReadOnlyList<MetricGoal> MetricGoals => field ??= Vocabulary.Goals();
 
     /// <inheritdoc/>
     public IReadOnlyList<IScenarioImporter> Importers { get; } =

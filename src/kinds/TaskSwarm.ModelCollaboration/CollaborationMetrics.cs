@@ -42,12 +42,12 @@ internal sealed class LearningCurve
 
     public void Report(MetricSet metrics)
     {
-        metrics.Set("learning.rounds", _rounds.Count);
+        metrics.Set(ModelMetrics.LearningRounds, _rounds.Count);
         if (_rounds.Count > 0)
         {
-            metrics.Set("model.accuracy", _rounds[^1].Accuracy);
-            metrics.Set("model.accuracy.best", _rounds.Max(r => r.Accuracy));
-            metrics.Set("model.loss", _rounds[^1].Loss >= 0 ? _rounds[^1].Loss : double.NaN);
+            metrics.Set(ModelMetrics.ModelAccuracy, _rounds[^1].Accuracy);
+            metrics.Set(ModelMetrics.ModelAccuracyBest, _rounds.Max(r => r.Accuracy));
+            metrics.Set(ModelMetrics.ModelLoss, _rounds[^1].Loss >= 0 ? _rounds[^1].Loss : double.NaN);
         }
     }
 
@@ -62,7 +62,10 @@ internal sealed class LearningCurve
             title,
             [
                 new SeriesPanel("Accuracy on test images", "share", [accuracy, bestSoFar], moments),
-                new SeriesPanel("Loss on test images", "cross-entropy, nats", [loss], moments),
+                new SeriesPanel("Loss on test images", "cross-entropy, nats", [loss], moments)
+                {
+                    Caption = ModelMetrics.ModelLoss.Label,
+                },
             ]);
     }
 }
@@ -88,10 +91,10 @@ internal sealed class PeerEvaluations
 
     public void Report(MetricSet metrics)
     {
-        metrics.Set("model.accuracy.alone.mean", _before.Values.DefaultIfEmpty(double.NaN).Average());
-        metrics.Set("model.accuracy.alone.best", _before.Values.DefaultIfEmpty(double.NaN).Max());
-        metrics.Set("model.accuracy.mean", _after.Values.DefaultIfEmpty(double.NaN).Average());
-        metrics.Set("model.accuracy.best", _after.Values.DefaultIfEmpty(double.NaN).Max());
+        metrics.Set(ModelMetrics.ModelAccuracyAloneMean, _before.Values.DefaultIfEmpty(double.NaN).Average());
+        metrics.Set(ModelMetrics.ModelAccuracyAloneBest, _before.Values.DefaultIfEmpty(double.NaN).Max());
+        metrics.Set(ModelMetrics.ModelAccuracyMean, _after.Values.DefaultIfEmpty(double.NaN).Average());
+        metrics.Set(ModelMetrics.ModelAccuracyBest, _after.Values.DefaultIfEmpty(double.NaN).Max());
     }
 }
 

@@ -30,28 +30,22 @@ public sealed class ModelCollaborationKind : IScenarioKind<CollaborationSections
     public string DefaultStrategy => "contract-net";
 
     /// <inheritdoc/>
-    public IReadOnlyList<KeyFigure> KeyFigures { get; } =
+    public IReadOnlyList<KeyFigure> KeyFigures => field ??=
     [
-        KeyFigure.Of("model.accuracy"), KeyFigure.Of("model.accuracy.mean"), KeyFigure.Of("model.accuracy.alone.mean"),
-        KeyFigure.Of("serving.accuracy"), KeyFigure.Of("serving.cases.decided"),
-        KeyFigure.Of("serving.latency.seconds.mean"), KeyFigure.Of("model.loss"), KeyFigure.Of("learning.rounds"),
-        KeyFigure.Of("fusion.rounds"), KeyFigure.Of("gossip.exchanges"), KeyFigure.Of("consensus.steps"),
-        KeyFigure.Of("sharing.taken"), KeyFigure.Faults, KeyFigure.Of("learning.dropouts"),
-        KeyFigure.Of("serving.offloaded.ratio"),
+        KeyFigure.Of(ModelMetrics.ModelAccuracy), KeyFigure.Of(ModelMetrics.ModelAccuracyMean),
+        KeyFigure.Of(ModelMetrics.ModelAccuracyAloneMean), KeyFigure.Of(ModelMetrics.ServingAccuracy),
+        KeyFigure.Of(ModelMetrics.ServingCasesDecided), KeyFigure.Of(ModelMetrics.ServingLatencySeconds.Mean),
+        KeyFigure.Of(ModelMetrics.ModelLoss), KeyFigure.Of(ModelMetrics.LearningRounds),
+        KeyFigure.Of(ModelMetrics.FusionRounds), KeyFigure.Of(ModelMetrics.GossipExchanges),
+        KeyFigure.Of(ModelMetrics.ConsensusSteps), KeyFigure.Of(ModelMetrics.SharingTaken), KeyFigure.Faults,
+        KeyFigure.Of(ModelMetrics.LearningDropouts), KeyFigure.Of(ModelMetrics.ServingOffloadedRatio),
     ];
 
     /// <inheritdoc/>
-    public IReadOnlyList<MetricGoal> MetricGoals { get; } =
-    [
-        new("model.accuracy", MetricDirection.Higher, IsShown: false),
-        new("model.accuracy.mean", MetricDirection.Higher, IsShown: false),
-        new("serving.accuracy", MetricDirection.Higher, IsShown: false),
-        new("member.accuracy.best", MetricDirection.Higher, IsShown: false),
-        new("model.loss", MetricDirection.Lower, IsShown: false),
-        new("serving.latency.seconds.mean", MetricDirection.Lower, IsShown: false),
-        new("*.disagreement", MetricDirection.Lower, IsShown: false),
-        new("sharing.missing", MetricDirection.Lower, IsShown: false),
-    ];
+    public KindVocabulary Vocabulary => ModelMetrics.Vocabulary;
+
+    /// <inheritdoc/>
+    public IReadOnlyList<MetricGoal> MetricGoals => field ??= Vocabulary.Goals();
 
     /// <inheritdoc/>
     public string Template => """

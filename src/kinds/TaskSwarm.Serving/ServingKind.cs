@@ -40,46 +40,25 @@ public sealed class ServingKind : IScenarioKind<ServingSections>
     public IReadOnlyList<IScenarioImporter> Importers { get; } = [new OutcomeImporter()];
 
     /// <inheritdoc/>
-    public IReadOnlyList<KeyFigure> KeyFigures { get; } =
+    public IReadOnlyList<KeyFigure> KeyFigures => field ??=
     [
-        KeyFigure.Done("requests"), KeyFigure.Late("requests"), KeyFigure.Of("ttft.seconds.mean"),
-        KeyFigure.Of("cost.usd"),
+        KeyFigure.Done("requests"), KeyFigure.Late("requests"), KeyFigure.Of(ServingMetrics.TtftSeconds.Mean),
+        KeyFigure.Of(ServingMetrics.CostUsd),
 
         // While a run plays, they count the tasks that are closed. The endings of older runs have only the totals.
-        KeyFigure.Of("outcomes.correct.share") with { Metric = "outcomes.answered.correct.share" },
-        KeyFigure.Of("outcomes.cost.per.task.usd") with { Metric = "outcomes.answered.cost.per.task.usd" },
-        KeyFigure.Of("outcomes.correct.share"), KeyFigure.Of("outcomes.cost.per.task.usd"), KeyFigure.Faults,
+        KeyFigure.Of(TeamMetrics.CorrectShare) with { Metric = TeamMetrics.AnsweredCorrectShare },
+        KeyFigure.Of(TeamMetrics.CostPerTaskUsd) with { Metric = TeamMetrics.AnsweredCostPerTaskUsd },
+        KeyFigure.Of(TeamMetrics.CorrectShare), KeyFigure.Of(TeamMetrics.CostPerTaskUsd), KeyFigure.Faults,
     ];
 
     /// <inheritdoc/>
-    public IReadOnlyList<MetricGoal> MetricGoals { get; } =
-    [
-        OverPrice("outcomes"),
-        new("outcomes.cost.per.task.usd", MetricDirection.Lower),
-        new("outcomes.calls.per.task", MetricDirection.Lower),
-        OverPrice("outcomes.best") with { Direction = MetricDirection.Unknown, IsShown = false },
-        OverPrice("outcomes.hindsight") with { Direction = MetricDirection.Unknown, IsShown = false },
-        new("requests.within.level.share", MetricDirection.Higher),
-        new("requests.right.share", MetricDirection.Higher),
-        Lower("cost.per.thousand.usd"),
-        Lower("ttft.seconds.p50"),
-        Lower("ttft.seconds.p99"),
-        Lower("tpot.seconds.p50"),
-        Lower("tpot.seconds.p99"),
-        Lower("latency.seconds.p50"),
-        Lower("latency.seconds.p99"),
-        new("requests.goodput.per.second", MetricDirection.Higher),
-        Lower("instances.hours"),
-        Lower("energy.kwh"),
-        .. LearningLog.Goals,
+    public IReadOnlyList<RunExport> Exports => [TeamFacts.RuleExport];
 
-        // Others say the same once more.
-        .. new[]
-        {
-            "ttft.*", "tpot.*", "latency.*", "cost.usd", "tasks.response.*", "tasks.makespan.*", "tasks.tardiness.*",
-        }.Select(name => Lower(name) with { IsShown = false }),
-        new("tasks.satisfaction", MetricDirection.Higher, IsShown: false),
-    ];
+    /// <inheritdoc/>
+    public KindVocabulary Vocabulary => ServingMetrics.Vocabulary;
+
+    /// <inheritdoc/>
+    public IReadOnlyList<MetricGoal> MetricGoals => field ??= Vocabulary.Goals();
 
     /// <inheritdoc/>
     public string Template => """
@@ -154,11 +133,6 @@ public sealed class ServingKind : IScenarioKind<ServingSections>
                 .Select(group => new AgentGroup(plan.Models[group.Key].Name, [.. group.Select(i => i.Id)])),
         ],
     };
-
-    private static MetricGoal OverPrice(string name) =>
-        new($"{name}.correct.share", MetricDirection.Higher) { TradedAgainst = $"{name}.cost.per.task.usd" };
-
-    private static MetricGoal Lower(string name) => new(name, MetricDirection.Lower) { GainsByUndoneTasks = true };
 
     /// <inheritdoc/>
     Simulation? IScenarioKind<ServingSections>.Build(ScenarioReading<ServingSections> scenario)

@@ -47,34 +47,18 @@ public sealed class TrafficKind : IScenarioKind<TrafficSections>
     }
 
     /// <inheritdoc/>
-    public IReadOnlyList<KeyFigure> KeyFigures { get; } =
+    public IReadOnlyList<KeyFigure> KeyFigures => field ??=
     [
-        KeyFigure.Done("trips"), KeyFigure.Of("traffic.travel.seconds.mean"),
-        KeyFigure.Of("traffic.delay.seconds.mean"), KeyFigure.Of("traffic.stops.mean"), KeyFigure.Of("traffic.co2.kg"),
+        KeyFigure.Done("trips"), KeyFigure.Of(TrafficMetrics.TravelSeconds.Mean),
+        KeyFigure.Of(TrafficMetrics.DelaySeconds.Mean), KeyFigure.Of(TrafficMetrics.StopsMean),
+        KeyFigure.Of(TrafficMetrics.Co2Kg),
     ];
 
     /// <inheritdoc/>
-    public IReadOnlyList<MetricGoal> MetricGoals { get; } =
-    [
-        new("traffic.travel.seconds.mean", MetricDirection.Lower),
-        new("traffic.travel.seconds.p95", MetricDirection.Lower),
-        new("traffic.delay.seconds.mean", MetricDirection.Lower),
-        new("traffic.stops.mean", MetricDirection.Lower),
-        new("traffic.queue.vehicles.mean", MetricDirection.Lower),
-        new("traffic.vehicles.arrived", MetricDirection.Higher),
-        new("traffic.co2.kg", MetricDirection.Lower),
-        new("traffic.fairness.directions", MetricDirection.Higher),
-        .. LearningLog.Goals,
-        new("traffic.travel.*", MetricDirection.Lower, IsShown: false),
-        new("traffic.delay.*", MetricDirection.Lower, IsShown: false),
-        new("traffic.spillback.*", MetricDirection.Lower, IsShown: false),
-        new("traffic.throughput.*", MetricDirection.Higher, IsShown: false),
+    public KindVocabulary Vocabulary => TrafficMetrics.Vocabulary;
 
-        // Others say the same once more.
-        .. new[] { "tasks.response.*", "tasks.makespan.*", "tasks.tardiness.*" }
-            .Select(name => new MetricGoal(name, MetricDirection.Lower, IsShown: false)),
-        new("tasks.satisfaction", MetricDirection.Higher, IsShown: false),
-    ];
+    /// <inheritdoc/>
+    public IReadOnlyList<MetricGoal> MetricGoals => field ??= Vocabulary.Goals();
 
     /// <inheritdoc/>
     public string Template => """

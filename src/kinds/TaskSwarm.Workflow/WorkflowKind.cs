@@ -1,5 +1,4 @@
 using TaskSwarm.Crews;
-using TaskSwarm.Crews.Runs;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
@@ -27,17 +26,13 @@ public sealed class WorkflowKind : IScenarioKind<WorkflowSections>
     public string DefaultStrategy => "contract-net";
 
     /// <inheritdoc/>
-    public IReadOnlyList<MetricGoal> MetricGoals { get; } =
-    [
-        .. CrewMetrics.Goals,
-        new("jobs.done", MetricDirection.Higher),
-        new("jobs.response.seconds.mean", MetricDirection.Lower) { GainsByUndoneTasks = true },
-        new("jobs.response.seconds.p95", MetricDirection.Lower) { GainsByUndoneTasks = true },
-        new("jobs.phase.*.response.seconds.mean", MetricDirection.Lower) { GainsByUndoneTasks = true },
-        new("jobs.deadline.misses", MetricDirection.Lower),
-        new("jobs.*.seconds*", MetricDirection.Lower, IsShown: false) { GainsByUndoneTasks = true },
-        new("lost.*", MetricDirection.Lower, IsShown: false),
-    ];
+    IReadOnlyList<KeyFigure> IScenarioKind.KeyFigures => KeyFigure.Usual;
+
+    /// <inheritdoc/>
+    public KindVocabulary Vocabulary => WorkflowMetrics.Vocabulary;
+
+    /// <inheritdoc/>
+    public IReadOnlyList<MetricGoal> MetricGoals => field ??= Vocabulary.Goals();
 
     /// <inheritdoc/>
     public IReadOnlyList<IScenarioImporter> Importers { get; } = [new StgImporter(), new WfFormatImporter()];

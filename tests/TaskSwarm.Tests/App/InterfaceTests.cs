@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.IO.Enumeration;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
@@ -30,8 +29,8 @@ namespace TaskSwarm.Tests.App;
 /// <para>To rename an option, give it the new name and the old one as an alias: <c>new("--new", "--old")</c>. Aliases
 /// that begin with two dashes work, but help does not show them. A command keeps its old name in <c>Aliases</c>. To
 /// rename a field of JSON output, a column or a metric, print it under both names.</para>
-/// <para>Most lines follow from definitions. Those of <c>declared.txt</c> are compared with runs and sources here, and
-/// metrics with the runs of all shipped scenarios in <c>ScenarioTests</c>; new ones are added by hand.</para>
+/// <para>Most lines follow from definitions. Those of <c>declared.txt</c> are compared with runs and sources here; new
+/// ones are added by hand. <c>ScenarioTests</c> compares the metrics with the runs of all shipped scenarios.</para>
 /// <para>A release adds its list with the environment variable TASKSWARM_RELEASE, such as <c>TASKSWARM_RELEASE=0.3.0
 /// dotnet test -c Release tests/TaskSwarm.Tests --filter InterfaceTests</c>. Lists are never overwritten.</para>
 /// </remarks>
@@ -223,24 +222,6 @@ public sealed partial class InterfaceTests : CommandLineTest
             select listed.FirstOrDefault(line => line.EndsWith("." + key, StringComparison.Ordinal), "setting " + key));
     }
 
-    /// <summary>Some metrics need a strategy or a failure that no shipped scenario has.</summary>
-    [Fact]
-    public void Metrics_that_the_sources_set_are_listed()
-    {
-        string[] listed = [.. Interface().Where(line => line.StartsWith("metric ", StringComparison.Ordinal))
-            .Select(line => line.Split(' ')[2]).Distinct()];
-        HashSet<string> texts = [.. Sources.Value.SelectMany(text => MetricText().Matches(text))
-            .Select(match => Inserted().Replace(match.Groups[1].Value, "*"))];
-        string[] patterns = [.. texts.Where(text => text.Contains('*', StringComparison.Ordinal))];
-
-        Sources.Value.SelectMany(text => MetricSet().Matches(text)).Select(match => match.Groups[1].Value).Distinct()
-            .Where(name => !listed.Any(l => l == name || l.StartsWith(name + ".", StringComparison.Ordinal)))
-            .ShouldBeEmpty("is new: add it to src/TaskSwarm.App/Interface/declared.txt");
-        listed.Where(name => !texts.Contains(name) && !texts.Contains(Statistic().Replace(name, ""))
-                && !patterns.Any(text => FileSystemName.MatchesSimpleExpression(text, name, ignoreCase: false)))
-            .ShouldBeEmpty("is gone: set the metric under its old name, too");
-    }
-
     /// <summary>Compares what was found with the lines that are listed of the same things.</summary>
     private void ShouldBeListed(IEnumerable<string> lines)
     {
@@ -313,6 +294,7 @@ public sealed partial class InterfaceTests : CommandLineTest
         simulation = simulation with { Assumptions = [new("orders.csv", "Slot", "it is ignored", ["read it"], [2])] };
         var host = new HostSettings(HostKind.Sequential, 1, 1);
         AuditFinding[] found = [new("windows", "order-1", "is served early", SimTime.Zero)];
+        simulation = simulation with { Vocabulary = Shipped.Kind("logistics").Vocabulary };
         RunResult result = SequentialHost.Run(simulation) with { Audit = new(["windows"], 1, found, found, []) };
         result.Metrics.Set("planning.disclosed", 0);
         return new RunReport("k7f2", new(result, host, 1, "taskswarm run"))
@@ -343,19 +325,6 @@ public sealed partial class InterfaceTests : CommandLineTest
 
     [GeneratedRegex(@"""(taskswarm\.[a-z_.]+)""")]
     private static partial Regex Name();
-
-    /// <summary>A text that may be a metric's name, with what is inserted into it.</summary>
-    [GeneratedRegex(@"""([a-z][a-z0-9-]*(?:\.(?:[a-z0-9-]+|\{[^""{}]*\}))*)""")]
-    private static partial Regex MetricText();
-
-    [GeneratedRegex(@"\{[^{}]*\}")]
-    private static partial Regex Inserted();
-
-    [GeneratedRegex(@"[mM]etrics\.(?:Set|Add)\(""([a-z0-9.]+)""")]
-    private static partial Regex MetricSet();
-
-    [GeneratedRegex(@"\.(?:max|mean|p\d\d)$")]
-    private static partial Regex Statistic();
 
     [GeneratedRegex("\"([A-Z]{2,}(?:_[A-Z]+)*)\"")]
     private static partial Regex Variable();

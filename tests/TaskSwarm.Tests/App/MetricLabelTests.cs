@@ -1,11 +1,15 @@
 using Shouldly;
 using TaskSwarm.Hosting;
+using TaskSwarm.Kernel.Metrics;
 using Xunit;
 
 namespace TaskSwarm.Tests.App;
 
 public sealed class MetricLabelTests : CommandLineTest
 {
+    /// <summary>A kind that declares nothing gets the labels of the shipped ones.</summary>
+    private static readonly KindVocabulary OfUser = Shipped.Loader.VocabularyOf("warehouse");
+
     /// <summary>Other tests hold that <c>interface</c> lists every metric that the sources set.</summary>
     [Fact]
     public void Every_shipped_metric_has_a_written_label_that_no_other_of_its_kind_has()
@@ -15,9 +19,9 @@ public sealed class MetricLabelTests : CommandLineTest
             .Where(words => words[0] == "metric").ToLookup(words => words[1], words => words[2].Replace('*', 'x'));
 
         keys["logistics"].ShouldNotBeEmpty();
-        keys.SelectMany(kind => kind).Where(key => MetricLabel.Find(key) is null)
-            .ShouldBeEmpty("has no label: add it to src/TaskSwarm.Hosting/MetricLabels.cs");
-        keys.SelectMany(kind => kind.Union(keys["any"]).CountBy(key => MetricLabel.Of(key).Title))
+        keys.SelectMany(kind => kind).Where(key => MetricLabel.Find(OfUser, key) is null)
+            .ShouldBeEmpty("has no label: give it a MetricDefinition");
+        keys.SelectMany(kind => kind.Union(keys["any"]).CountBy(key => MetricLabel.Of(OfUser, key).Title))
             .Where(label => label.Value > 1).ShouldBeEmpty();
     }
 
@@ -34,8 +38,8 @@ public sealed class MetricLabelTests : CommandLineTest
     [InlineData("energy.kj", 900, "energy of all drones", "250 Wh")]
     public void A_metric_is_shown_with_its_label_and_unit(string key, double value, string label, string text)
     {
-        MetricLabel.Of(key).Title.ShouldBe(label);
-        MetricLabel.Of(key).WriteRounded(value).ShouldBe(text);
+        MetricLabel.Of(OfUser, key).Title.ShouldBe(label);
+        MetricLabel.Of(OfUser, key).WriteRounded(value).ShouldBe(text);
     }
 
     [Theory]
@@ -46,7 +50,7 @@ public sealed class MetricLabelTests : CommandLineTest
     [InlineData("bumps", 3, "bumps", "3")]
     public void A_metric_of_a_user_is_shown_by_the_words_of_its_key(string key, double value, string label, string text)
     {
-        MetricLabel.Of(key).Title.ShouldBe(label);
-        MetricLabel.Of(key).Write(value).ShouldBe(text);
+        MetricLabel.Of(OfUser, key).Title.ShouldBe(label);
+        MetricLabel.Of(OfUser, key).Write(value).ShouldBe(text);
     }
 }

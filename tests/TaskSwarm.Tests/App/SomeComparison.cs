@@ -14,7 +14,10 @@ internal static class SomeComparison
         new ComparisonPlan(
             "some.yaml", "some", "drill", "strategy",
             [.. columns.Select(c => new ComparisonColumn(c, ScenarioOverrides.None))],
-            [.. Enumerable.Range(1, seeds).Select(s => (ulong)s)], []),
+            [.. Enumerable.Range(1, seeds).Select(s => (ulong)s)], [])
+        {
+            Vocabulary = Shipped.Loader.VocabularyOf("formation-flight"),
+        },
         [
             .. figures.Select((column, c) => Enumerable.Range(0, seeds).Select(s => new ComparedRun(c, s)
             {

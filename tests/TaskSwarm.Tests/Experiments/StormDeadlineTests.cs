@@ -1,5 +1,6 @@
 using Shouldly;
 using TaskSwarm.Experiments.Storms;
+using TaskSwarm.Experiments.Stress;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Regret;
 using Xunit;
@@ -92,5 +93,5 @@ public sealed class StormDeadlineTests
         """;
 
     private static StormExample Judge(string text, int at, int downFor) => StormScenarios.SearchOf(text)
-        .Judge(1, [new StormFault.Crash("anna", at.Seconds(), downFor.Seconds())], default).ShouldNotBeNull();
+        .Judge(1, [new Trouble.Crash("anna", at.Seconds(), downFor.Seconds())], default).ShouldNotBeNull();
 }

@@ -1,5 +1,6 @@
 using Shouldly;
 using TaskSwarm.Experiments.Storms;
+using TaskSwarm.Experiments.Stress;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
@@ -18,7 +19,7 @@ public sealed class StormPriceTests
     private const string Makespan = "crew.makespan.seconds";
 
     /// <summary>Anna is lost before the work begins, so ben does it.</summary>
-    private static readonly StormFault[] AnnaLost = [new StormFault.Crash("anna", SimDuration.Zero, For: null)];
+    private static readonly Trouble[] AnnaLost = [new Trouble.Crash("anna", SimDuration.Zero, For: null)];
 
     [Theory]
     [InlineData("", "", Makespan, 100, 200)]
@@ -154,10 +155,10 @@ public sealed class StormPriceTests
             agents: [{ name: anna }, { name: ben }]
             tasks: [{ name: weld, only: [anna], duration: 30min }]
             """);
-        StormFault[] storm =
+        Trouble[] storm =
         [
-            new StormFault.Silence("ben", 100.Seconds(), 600.Seconds()),
-            new StormFault.Crash("anna", 1750.Seconds(), 300.Seconds()),
+            new Trouble.Silence("ben", 100.Seconds(), 600.Seconds()),
+            new Trouble.Crash("anna", 1750.Seconds(), 300.Seconds()),
         ];
 
         CostlyStorm shrunk = search.ShrinkCostly(1, storm, Makespan, default);
@@ -178,7 +179,7 @@ public sealed class StormPriceTests
 
         """;
 
-    private static StormPrice PriceOf(string text, StormFault[] faults) =>
+    private static StormPrice PriceOf(string text, Trouble[] faults) =>
         StormScenarios.SearchOf(text).Price(1, faults, default);
 
     private static LossTally LossIn(string metric, StormPrice price) =>

@@ -65,6 +65,10 @@ public sealed class ReferenceTests
         .ShouldBe(parameters);
 
     [Fact]
+    public void The_metrics_are_those_that_the_kinds_declare() =>
+        ManualPage.ShouldHave("reference/metrics.md", "metrics", MetricReference.Of(Shipped.Kinds));
+
+    [Fact]
     public void The_columns_are_those_that_are_exported()
     {
         IEnumerable<ExportColumn> ofRoutes = RouteTable.Of(["kg"], null).Columns

@@ -59,7 +59,7 @@ internal sealed class NegotiationMetrics : IRunReader
         // Strategies without calls do work twice too.
         if (_rounds + _redundant > 0 || HasPeers)
         {
-            metrics.Set("tasks.redundant", _redundant);
+            metrics.Set(CommonMetrics.TasksRedundant, _redundant);
         }
 
         if (_rounds == 0)
@@ -67,11 +67,11 @@ internal sealed class NegotiationMetrics : IRunReader
             return;
         }
 
-        metrics.Set("negotiation.rounds", _rounds);
-        metrics.Set("negotiation.called", _called);
-        metrics.Set("negotiation.proposals", _proposals);
-        metrics.Set("negotiation.refusals", _refusals);
-        metrics.Set("negotiation.silent", _called - _proposals - _refusals);
-        metrics.Set("negotiation.late", _late);
+        metrics.Set(CommonMetrics.NegotiationRounds, _rounds);
+        metrics.Set(CommonMetrics.NegotiationCalled, _called);
+        metrics.Set(CommonMetrics.NegotiationProposals, _proposals);
+        metrics.Set(CommonMetrics.NegotiationRefusals, _refusals);
+        metrics.Set(CommonMetrics.NegotiationSilent, _called - _proposals - _refusals);
+        metrics.Set(CommonMetrics.NegotiationLate, _late);
     }
 }

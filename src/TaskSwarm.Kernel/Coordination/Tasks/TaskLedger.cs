@@ -215,9 +215,9 @@ public sealed class TaskLedger : IRunMonitor, IRunLedger
     public void Report(MetricSet metrics)
     {
         TaskMetrics.Report(this, metrics);
-        metrics.Set("tasks.violations", _violations.Count);
-        metrics.Set("tasks.starts.overtaken", _overtaken);
-        metrics.Set("tasks.starts.repeated", _begunAgain);
+        metrics.Set(CommonMetrics.TasksViolations, _violations.Count);
+        metrics.Set(CommonMetrics.TasksStartsOvertaken, _overtaken);
+        metrics.Set(CommonMetrics.TasksStartsRepeated, _begunAgain);
     }
 
     private void Announce(in EventRecord record, TaskAnnounced announced, TaskRecord? known)
@@ -440,12 +440,12 @@ internal static class TaskMetrics
         }
 
         int wanted = total - ledger.Tasks.Count(IsRemovedFromScenario);
-        metrics.Set("tasks.success.rate", wanted == 0 ? 1 : (double)ledger.Done / wanted);
-        metrics.Set("tasks.reannouncements", ledger.Tasks.Sum(t => t.Reannouncements));
-        metrics.Set("tasks.reallocations", ledger.Tasks.Sum(t => Math.Max(0, t.Attempts - 1)));
+        metrics.Set(CommonMetrics.CompletionRate, wanted == 0 ? 1 : (double)ledger.Done / wanted);
+        metrics.Set(CommonMetrics.TasksReannouncements, ledger.Tasks.Sum(t => t.Reannouncements));
+        metrics.Set(CommonMetrics.TasksReallocations, ledger.Tasks.Sum(t => Math.Max(0, t.Attempts - 1)));
 
         // The readers that notice work done twice come later, and replace this.
-        metrics.Set("tasks.redundant", 0);
+        metrics.Set(CommonMetrics.TasksRedundant, 0);
         Times(ledger, metrics);
         Lateness(ledger, metrics);
         Fairness(ledger, metrics);
@@ -462,18 +462,18 @@ internal static class TaskMetrics
 
         TaskRecord[] tasks = [.. ledger.Tasks];
         TaskRecord[] done = Array.FindAll(tasks, t => t.State == TaskState.Done);
-        ReportSpans("tasks.negotiation.seconds", tasks.Select(t => (t.AnnouncedAt, t.FirstAwardAt)));
-        ReportSpans("tasks.waiting.seconds", tasks.Select(t => (t.Release, t.StartedAt)));
-        ReportSpans("tasks.response.seconds", done.Select(t => (t.Release, t.EndedAt)));
+        ReportSpans(CommonMetrics.TasksNegotiationSeconds, tasks.Select(t => (t.AnnouncedAt, t.FirstAwardAt)));
+        ReportSpans(CommonMetrics.TasksWaitingSeconds, tasks.Select(t => (t.Release, t.StartedAt)));
+        ReportSpans(CommonMetrics.TasksResponseSeconds, done.Select(t => (t.Release, t.EndedAt)));
         if (done.Length > 0)
         {
             double makespan = (done.Max(t => t.EndedAt) - tasks.Min(t => t.Release)).Seconds;
-            metrics.Set("tasks.makespan.seconds", makespan);
-            metrics.Set("tasks.throughput.per.second", makespan > 0 ? ledger.Done / makespan : double.NaN);
+            metrics.Set(CommonMetrics.TasksMakespanSeconds, makespan);
+            metrics.Set(CommonMetrics.TasksThroughputPerSecond, makespan > 0 ? ledger.Done / makespan : double.NaN);
         }
         else
         {
-            metrics.Set("tasks.throughput.per.second", 0);
+            metrics.Set(CommonMetrics.TasksThroughputPerSecond, 0);
         }
     }
 
@@ -491,9 +491,9 @@ internal static class TaskMetrics
             tardiness += late;
         }
 
-        metrics.Set("tasks.tardiness.total.seconds", tardiness / 1e6);
-        metrics.Set("tasks.deadline.misses", misses);
-        metrics.Set("tasks.satisfaction", 1 - ((double)misses / ledger.Count));
+        metrics.Set(CommonMetrics.TasksTardinessTotalSeconds, tardiness / 1e6);
+        metrics.Set(CommonMetrics.TasksDeadlineMisses, misses);
+        metrics.Set(CommonMetrics.TasksSatisfaction, 1 - ((double)misses / ledger.Count));
     }
 
     /// <summary>Fairness index of Jain, Chiu and Hawe 1984: (sum x)^2 / (n sum x^2), over all workers, or over those
@@ -504,6 +504,6 @@ internal static class TaskMetrics
             .CountBy(t => t.Holder.Index).Select(load => (double)load.Value)];
         double sum = loads.Sum();
         double squares = loads.Sum(x => x * x);
-        metrics.Set("tasks.fairness.jain", sum * sum / (Math.Max(ledger.Workers, loads.Length) * squares));
+        metrics.Set(CommonMetrics.TasksFairnessJain, sum * sum / (Math.Max(ledger.Workers, loads.Length) * squares));
     }
 }

@@ -14,8 +14,8 @@ public sealed class MetricSet
     public IReadOnlyDictionary<string, double> Values => _values;
 
     /// <summary>Sets a metric.</summary>
-    /// <param name="name">Lower-case words with dots; the unit last where it is not obvious
-    /// (<c>distance.km</c>).</param>
+    /// <param name="name">A <see cref="MetricDefinition"/>, or lower-case words with dots; the unit last where it is
+    /// not obvious (<c>distance.km</c>).</param>
     /// <param name="value">Ignored if not finite.</param>
     public void Set(string name, double value)
     {
@@ -35,6 +35,9 @@ public sealed class MetricSet
 public sealed class Distribution
 {
     private readonly List<double> _samples = [];
+
+    /// <summary>The last words of the keys that <see cref="Report"/> sets.</summary>
+    public static IReadOnlyList<string> Statistics { get; } = ["mean", "p50", "p95", "max"];
 
     /// <summary>How many samples there are.</summary>
     public int Count => _samples.Count;

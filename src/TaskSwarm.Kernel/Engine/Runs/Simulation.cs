@@ -156,6 +156,12 @@ public sealed record Simulation
     /// <summary>Describes the fixed parts of the run's animation. Called only when somebody watches.</summary>
     public Func<Scene> Scene { get; init; } = static () => new Scene();
 
+    /// <summary>How the kind describes its runs.</summary>
+    public KindVocabulary Vocabulary { get; internal init; } = KindVocabulary.Default;
+
+    /// <summary>The files that the kind offers of its runs.</summary>
+    internal IReadOnlyList<RunExport> Exports { get; init; } = [];
+
     /// <summary>Desired directions of the kind's own metrics.</summary>
     public IReadOnlyList<MetricGoal> MetricGoals { get; init; } = [];
 

@@ -78,17 +78,17 @@ internal sealed class FailureMetrics : IRunReader
 
     public void Report(MetricSet metrics)
     {
-        metrics.Set("failures.total", _crashes);
-        metrics.Set("failures.agents.stopped", _stopped);
-        metrics.Set("failures.detected", _detected);
-        metrics.Set("failures.false.alarms", _falseAlarms);
-        metrics.Set("failures.lost.work.seconds", _lostWork.Seconds);
-        metrics.Set("failures.successions", _successions);
-        metrics.Set("failures.elections", _elections);
-        metrics.Set("failures.interim.leaders", _interims);
-        _detection.Report(metrics, "failures.detection.seconds");
+        metrics.Set(CommonMetrics.FailuresTotal, _crashes);
+        metrics.Set(CommonMetrics.FailuresAgentsStopped, _stopped);
+        metrics.Set(CommonMetrics.FailuresDetected, _detected);
+        metrics.Set(CommonMetrics.FailuresFalseAlarms, _falseAlarms);
+        metrics.Set(CommonMetrics.FailuresLostWorkSeconds, _lostWork.Seconds);
+        metrics.Set(CommonMetrics.FailuresSuccessions, _successions);
+        metrics.Set(CommonMetrics.FailuresElections, _elections);
+        metrics.Set(CommonMetrics.FailuresInterimLeaders, _interims);
+        _detection.Report(metrics, CommonMetrics.FailuresDetectionSeconds);
         _recoveries.Report(metrics);
-        _down.Report(metrics, "failures.downtime.seconds");
+        _down.Report(metrics, CommonMetrics.FailuresDowntimeSeconds);
     }
 
     /// <summary>The first detection counts; a detection without a crash is a false alarm.</summary>

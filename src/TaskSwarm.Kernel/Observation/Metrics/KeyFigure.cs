@@ -11,13 +11,11 @@ public sealed record KeyFigure(string Label, string? Metric)
     public static KeyFigure Faults { get; } = new("faults", null) { Role = FigureRole.Faults };
 
     /// <summary>The sum of the times by which tasks were late.</summary>
-    public static KeyFigure Delay { get; } = new("delay", "tasks.tardiness.total.seconds");
+    public static KeyFigure Delay { get; } =
+        new(CommonMetrics.TasksTardinessTotalSeconds.Label, CommonMetrics.TasksTardinessTotalSeconds);
 
     /// <summary>The figures of a kind that names none.</summary>
-    public static IReadOnlyList<KeyFigure> Usual { get; } =
-    [
-        Done("tasks"), Late("tasks"), Of("tasks.makespan.seconds"), Of("tasks.response.seconds.mean"), Faults,
-    ];
+    public static IReadOnlyList<KeyFigure> Usual { get; } = AllOf(KindVocabulary.Default);
 
     /// <summary>What the figure means for the verdict.</summary>
     public FigureRole Role { get; init; }
@@ -26,7 +24,7 @@ public sealed record KeyFigure(string Label, string? Metric)
     public bool IsShare { get; init; }
 
     /// <summary>A metric that is shown with the label and unit that it has in summaries.</summary>
-    /// <param name="metric">The metric's name, which also stands in for <see cref="Label"/>.</param>
+    /// <param name="metric">Its definition or key, which also stands in for <see cref="Label"/>.</param>
     public static KeyFigure Of(string metric) => new(metric, metric);
 
     /// <summary>Completed tasks.</summary>
@@ -36,6 +34,15 @@ public sealed record KeyFigure(string Label, string? Metric)
     /// <summary>Tasks that were completed late; left out of a run in which no task is due.</summary>
     /// <inheritdoc cref="Done" path="/param"/>
     public static KeyFigure Late(string tasks) => new($"late {tasks}", null) { Role = FigureRole.Late };
+
+    /// <summary>The figures that follow from a kind's noun and summary.</summary>
+    internal static KeyFigure[] AllOf(KindVocabulary vocabulary)
+    {
+        string tasks = vocabulary.TaskNoun + "s";
+        IReadOnlyList<MetricDefinition> metrics =
+            vocabulary.Summary ?? [CommonMetrics.TasksMakespanSeconds, CommonMetrics.TasksResponseSeconds.Mean];
+        return [Done(tasks), Late(tasks), .. metrics.Select(static metric => Of(metric)), Faults];
+    }
 }
 
 /// <summary>What a <see cref="KeyFigure"/> means for the verdict on a run.</summary>

@@ -1,8 +1,10 @@
+using System.IO.Enumeration;
 using System.Text.Json.Serialization;
 
 namespace TaskSwarm.Kernel.Metrics;
 
-/// <summary>The desired direction of a metric, for comparisons of runs.</summary>
+/// <summary>The desired direction of a metric, for comparisons of runs. Goals follow from a
+/// <see cref="KindVocabulary"/>; a kind without one can state them itself.</summary>
 /// <param name="Pattern">The metric's name; a star matches any characters.</param>
 /// <param name="Direction">The desired direction.</param>
 /// <param name="IsShown">Whether comparisons show it by default.</param>
@@ -19,17 +21,14 @@ public sealed record MetricGoal(string Pattern, MetricDirection Direction, bool 
     /// this one over that.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? TradedAgainst { get; init; }
-}
 
-/// <summary>The desired direction of a metric.</summary>
-public enum MetricDirection
-{
-    /// <summary>Unknown, or neither direction is better.</summary>
-    Unknown,
+    /// <summary>The goal of a metric, which also holds for its statistics.</summary>
+    internal static MetricGoal Of(MetricDefinition metric, bool isShown = true) =>
+        new(metric.Statistics.Count > 0 ? metric.Key + ".*" : metric.Key, metric.Direction, isShown)
+        {
+            GainsByUndoneTasks = metric.GainsByUndoneTasks,
+            TradedAgainst = metric.TradedAgainst?.Key,
+        };
 
-    /// <summary>Less is better.</summary>
-    Lower,
-
-    /// <summary>More is better.</summary>
-    Higher,
+    internal bool Matches(string key) => FileSystemName.MatchesSimpleExpression(Pattern, key, ignoreCase: false);
 }

@@ -66,9 +66,9 @@ internal sealed class Recoveries
     public void Report(MetricSet metrics)
     {
         List<Crash> recovered = _crashes.FindAll(static crash => crash is { Waiting: 0, DealtWithAt: not null });
-        metrics.Set("failures.recovered", recovered.Count);
+        metrics.Set(CommonMetrics.FailuresRecovered, recovered.Count);
         recovered.Select(static crash => (crash.DealtWithAt!.Value - crash.At).Seconds).ToDistribution()
-            .Report(metrics, "failures.recovery.seconds");
+            .Report(metrics, CommonMetrics.FailuresRecoverySeconds);
     }
 
     private void Follow(in EventRecord record, TaskEvent step)

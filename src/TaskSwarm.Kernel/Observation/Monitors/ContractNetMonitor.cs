@@ -100,7 +100,7 @@ internal sealed class ContractNetMonitor(int maxWatched = 1_000_000) : IRunMonit
     {
         if (_unwatched > 0)
         {
-            metrics.Set("monitors.contract.net.unwatched", _unwatched);
+            metrics.Set(CommonMetrics.MonitorsContractNetUnwatched, _unwatched);
         }
     }
 

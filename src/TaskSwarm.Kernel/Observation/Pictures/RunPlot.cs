@@ -35,7 +35,15 @@ public sealed record MapPanel(string Title, IReadOnlyList<Track> Tracks, IReadOn
 /// <param name="Series">The lines.</param>
 /// <param name="Moments">Events marked by vertical lines, such as failures.</param>
 public sealed record SeriesPanel(
-    string Title, string YLabel, IReadOnlyList<Series> Series, IReadOnlyList<Moment> Moments) : PlotPanel(Title);
+    string Title, string YLabel, IReadOnlyList<Series> Series, IReadOnlyList<Moment> Moments) : PlotPanel(Title)
+{
+    /// <summary>What pictures show instead of the title, such as the label of a metric; it gets a capital. Tables of
+    /// curves keep the title, by which scripts find their rows.</summary>
+    public string? Caption { get; init; }
+
+    /// <summary>What pictures show instead of <see cref="YLabel"/>.</summary>
+    public string? YCaption { get; init; }
+}
 
 /// <summary>A Gantt chart.</summary>
 /// <param name="Title">Above the panel.</param>
@@ -118,7 +126,11 @@ public enum MarkKind
 }
 
 /// <summary>One line of a chart: its name in the legend, ascending times, and a value for each.</summary>
-public sealed record Series(string Name, IReadOnlyList<double> Seconds, IReadOnlyList<double> Values);
+public sealed record Series(string Name, IReadOnlyList<double> Seconds, IReadOnlyList<double> Values)
+{
+    /// <summary>What pictures show instead of the name, which tables of curves keep.</summary>
+    public string? Caption { get; init; }
+}
 
 /// <summary>An event marked by a vertical line.</summary>
 /// <param name="Seconds">Time of the event.</param>

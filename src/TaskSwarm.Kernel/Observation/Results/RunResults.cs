@@ -71,34 +71,35 @@ internal static class RunResults
 
         ReportTraffic(run, stop.Traffic, metrics);
         ReportTallies(run.Tallies, metrics);
-        metrics.Set("kernel.lookahead.seconds", run.Simulation.Network.Lookahead.Seconds);
-        metrics.Set("kernel.events.per.window", run.Window.Number == 0 ? 0 : (double)stop.Events / run.Window.Number);
+        metrics.Set(CommonMetrics.KernelLookaheadSeconds, run.Simulation.Network.Lookahead.Seconds);
+        metrics.Set(
+            CommonMetrics.KernelEventsPerWindow, run.Window.Number == 0 ? 0 : (double)stop.Events / run.Window.Number);
         return metrics;
     }
 
     private static void ReportTraffic(RunCore run, TrafficCounts traffic, MetricSet metrics)
     {
-        metrics.Set("network.messages", traffic.Sent);
-        metrics.Set("network.bytes", traffic.Bytes);
-        metrics.Set("network.lost", traffic.Lost);
-        metrics.Set("network.undelivered", traffic.Dropped);
+        metrics.Set(CommonMetrics.NetworkMessages, traffic.Sent);
+        metrics.Set(CommonMetrics.NetworkBytes, traffic.Bytes);
+        metrics.Set(CommonMetrics.NetworkLost, traffic.Lost);
+        metrics.Set(CommonMetrics.NetworkUndelivered, traffic.Dropped);
         double agents = Math.Max(1, run.CellCount - run.Simulation.Agents.Count(static agent => agent.IsEnvironment));
-        metrics.Set("network.per.agent.messages", traffic.Sent / agents);
-        metrics.Set("network.per.agent.bytes", traffic.Bytes / agents);
-        metrics.Set("network.waiting.seconds.mean", traffic.Waited / 1e6 / Math.Max(1, traffic.Sent));
+        metrics.Set(CommonMetrics.NetworkPerAgentMessages, traffic.Sent / agents);
+        metrics.Set(CommonMetrics.NetworkPerAgentBytes, traffic.Bytes / agents);
+        metrics.Set(CommonMetrics.NetworkWaitingSecondsMean, traffic.Waited / 1e6 / Math.Max(1, traffic.Sent));
     }
 
     private static void ReportTallies(IReadOnlyList<AgentTally> tallies, MetricSet metrics)
     {
         if (tallies.Count > 0)
         {
-            metrics.Set("network.per.agent.messages.max", tallies.Max(static tally => tally.Sent));
+            metrics.Set(CommonMetrics.NetworkPerAgentMessagesMax, tallies.Max(static tally => tally.Sent));
         }
 
         if (tallies.Max(static tally => tally.Metres) is double longest)
         {
-            metrics.Set("distance.km", tallies.Sum(static tally => tally.Metres ?? 0) / 1000);
-            metrics.Set("distance.max.km", longest / 1000);
+            metrics.Set(CommonMetrics.DistanceKm, tallies.Sum(static tally => tally.Metres ?? 0) / 1000);
+            metrics.Set(CommonMetrics.DistanceMaxKm, longest / 1000);
         }
     }
 }

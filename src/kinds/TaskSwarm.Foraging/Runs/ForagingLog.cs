@@ -16,15 +16,6 @@ internal sealed class ForagingLog : IRunReader
     private long _loads;
     private long _complete;
 
-    public static IReadOnlyList<MetricGoal> Goals { get; } =
-    [
-        new("foraging.return.mean", MetricDirection.Higher),
-        new("foraging.steps.mean", MetricDirection.Lower) { GainsByUndoneTasks = true },
-        new("foraging.loads.collected.share", MetricDirection.Higher),
-        new("foraging.complete.share", MetricDirection.Higher, IsShown: false),
-        new("foraging.*", MetricDirection.Unknown, IsShown: false),
-    ];
-
     public void OnEvent(in EventRecord record)
     {
         if (record.Event is EpisodeEnded ended)
@@ -41,18 +32,18 @@ internal sealed class ForagingLog : IRunReader
 
     public void Report(MetricSet metrics)
     {
-        metrics.Set("foraging.episodes", _episodes);
-        metrics.Set("foraging.steps", _steps);
+        metrics.Set(ForagingMetrics.Episodes, _episodes);
+        metrics.Set(ForagingMetrics.Steps, _steps);
         if (_episodes == 0)
         {
             return;
         }
 
         double mean = _returns / _episodes;
-        metrics.Set("foraging.return.mean", mean);
-        metrics.Set("foraging.return.deviation", Math.Sqrt(Math.Max(0, (_squares / _episodes) - (mean * mean))));
-        metrics.Set("foraging.steps.mean", (double)_steps / _episodes);
-        metrics.Set("foraging.loads.collected.share", (double)_collected / _loads);
-        metrics.Set("foraging.complete.share", (double)_complete / _episodes);
+        metrics.Set(ForagingMetrics.ReturnMean, mean);
+        metrics.Set(ForagingMetrics.ReturnDeviation, Math.Sqrt(Math.Max(0, (_squares / _episodes) - (mean * mean))));
+        metrics.Set(ForagingMetrics.StepsMean, (double)_steps / _episodes);
+        metrics.Set(ForagingMetrics.LoadsCollectedShare, (double)_collected / _loads);
+        metrics.Set(ForagingMetrics.CompleteShare, (double)_complete / _episodes);
     }
 }

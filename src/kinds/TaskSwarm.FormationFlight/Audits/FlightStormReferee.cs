@@ -4,6 +4,7 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -22,10 +23,10 @@ internal sealed class FlightStormReferee(FlightPlan plan, Simulation simulation)
     /// <summary>The time of the mission, and how well it was flown.</summary>
     public override IReadOnlyList<ObjectiveTerm> Objective =>
     [
-        new("tasks.makespan.seconds"),
-        new("search.coverage") { IsMaximised = true },
-        new("formation.rmse.m.mean"),
-        new("order.phi.corr") { IsMaximised = true },
+        new(CommonMetrics.TasksMakespanSeconds),
+        new(DroneMetrics.SearchCoverage) { IsMaximised = true },
+        new(DroneMetrics.FormationRmseM.Mean),
+        new(DroneMetrics.OrderPhiCorr) { IsMaximised = true },
     ];
 
     public override void OnEvent(in EventRecord record)

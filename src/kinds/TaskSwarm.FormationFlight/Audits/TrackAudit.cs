@@ -2,6 +2,7 @@ using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
@@ -71,8 +72,8 @@ internal sealed class TrackAudit(FlightPlan plan) : RunAudit
     public override IEnumerable<AuditFinding> Conclude(RunResult result) =>
     [
         .. _tracks.Select(track => track.Breach).OfType<AuditFinding>(),
-        .. Total(result, "distance.km", _tracks.Sum(track => track.Metres) / 1000, 0.001),
-        .. Total(result, "energy.kj", _tracks.Sum(track => track.Last?.Energy ?? 0) / 1000, 0.001),
+        .. Total(result, CommonMetrics.DistanceKm, _tracks.Sum(track => track.Metres) / 1000, 0.001),
+        .. Total(result, DroneMetrics.EnergyKj, _tracks.Sum(track => track.Last?.Energy ?? 0) / 1000, 0.001),
     ];
 
     /// <summary>The distance to the nearest limit, m; negative beyond it.</summary>

@@ -11,7 +11,7 @@ internal sealed class SearchedGround(FlightPlan plan) : GroundSeen(plan)
     [Transient]
     private readonly SearchLeg? _search = plan.Search;
 
-    public override string Metric => "search.coverage";
+    public override string Metric => DroneMetrics.SearchCoverage;
 
     public override string Name => "search area";
 

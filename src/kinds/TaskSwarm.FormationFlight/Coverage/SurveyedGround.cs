@@ -9,7 +9,7 @@ namespace TaskSwarm.FormationFlight.Coverage;
 /// <summary>What the holders of slots have seen on the legs that have a swath.</summary>
 internal sealed class SurveyedGround(FlightPlan plan) : GroundSeen(plan)
 {
-    public override string Metric => "formation.coverage";
+    public override string Metric => DroneMetrics.FormationCoverage;
 
     public override string Name => "field";
 

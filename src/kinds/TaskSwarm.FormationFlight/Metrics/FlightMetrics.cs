@@ -26,7 +26,7 @@ internal static class FlightMetrics
         }
 
         double near = reader.Instants.Select(i => i.Separation).Where(double.IsFinite).DefaultIfEmpty(double.NaN).Min();
-        metrics.Set("separation.smallest.m", near);
+        metrics.Set(DroneMetrics.SeparationSmallestM, near);
         if (plan.Control.Law == ControlLaw.Flocking)
         {
             Flocking(reader, metrics);
@@ -66,20 +66,20 @@ internal static class FlightMetrics
             }
         }
 
-        all.Report(metrics, "formation.rmse.m");
-        standing.Report(metrics, "formation.rmse.formed.m");
+        all.Report(metrics, DroneMetrics.FormationRmseM);
+        standing.Report(metrics, DroneMetrics.FormationRmseFormedM);
 
         // Drones give up their slots one after another, as they hear that the leg is over.
         FlightInstant last = reader.Instants.LastOrDefault(i => i.Holders > 0);
         FlightInstant complete = reader.Instants.LastOrDefault(
             i => i.Leg == last.Leg && i.Holders > 0 && i.Holders >= last.Slots, last);
         FlightInstant final = last.At - complete.At <= LongestRelease ? complete : last;
-        metrics.Set("formation.rmse.final.m", final.Holders > 0 ? final.Error : double.NaN);
-        metrics.Set("order.correlation.mean", order.Mean);
-        reader.TimesToForm().ToDistribution().Report(metrics, "formation.time.to.form.seconds");
-        reader.TimesToReform().ToDistribution().Report(metrics, "formation.time.to.reform.seconds");
-        metrics.Set("formation.losses", reader.Losses);
-        metrics.Set("formation.losses.recovered", reader.TimesToReform().Count());
+        metrics.Set(DroneMetrics.FormationRmseFinalM, final.Holders > 0 ? final.Error : double.NaN);
+        metrics.Set(DroneMetrics.OrderCorrelationMean, order.Mean);
+        reader.TimesToForm().ToDistribution().Report(metrics, DroneMetrics.FormationTimeToFormSeconds);
+        reader.TimesToReform().ToDistribution().Report(metrics, DroneMetrics.FormationTimeToReformSeconds);
+        metrics.Set(DroneMetrics.FormationLosses, reader.Losses);
+        metrics.Set(DroneMetrics.FormationLossesRecovered, reader.TimesToReform().Count());
     }
 
     /// <summary>Graph measures of the sensing graph at the last instant in the air.</summary>
@@ -95,9 +95,9 @@ internal static class FlightMetrics
             ProximityPairs.Within([.. reader.LastFlying.Select(s => s.Position)], plan.Control.Sensing);
         var graph = new InteractionGraph(count, pairs.Select(p => (p.A, p.B)));
         metrics.Set(
-            "order.final", SwarmMeasures.Order([.. reader.LastFlying.Select(s => s.Velocity)], graph));
-        metrics.Set("order.union.final", SwarmMeasures.Union(graph));
-        metrics.Set("order.connectivity.final", SwarmMeasures.Connectivity(graph));
+            DroneMetrics.OrderFinal, SwarmMeasures.Order([.. reader.LastFlying.Select(s => s.Velocity)], graph));
+        metrics.Set(DroneMetrics.OrderUnionFinal, SwarmMeasures.Union(graph));
+        metrics.Set(DroneMetrics.OrderConnectivityFinal, SwarmMeasures.Connectivity(graph));
     }
 
     /// <summary>Order parameters, averaged over the second half of the run to exclude the transient.</summary>
@@ -105,14 +105,14 @@ internal static class FlightMetrics
     {
         FlockSnapshot[] all = [.. reader.Instants.Select(i => i.Flock)];
         FlockSnapshot[] late = all[(all.Length / 2)..];
-        metrics.Set("order.phi.corr", late.Sum(s => s.Correlation) / late.Length);
-        metrics.Set("order.phi.vel", late.Sum(s => s.Speed) / late.Length);
-        metrics.Set("order.phi.coll", all.Sum(s => s.CollidingShare) / all.Length);
-        metrics.Set("order.phi.wall.m", late.Sum(s => s.WallPenetration) / late.Length);
-        metrics.Set("order.clusters.mean", late.Sum(s => (double)s.Clusters) / late.Length);
-        metrics.Set("order.cluster.smallest", late.Min(s => s.SmallestCluster));
-        metrics.Set("order.disconnected.mean", late.Sum(s => (double)s.Disconnected) / late.Length);
-        metrics.Set("order.phi.corr.final", all[^1].Correlation);
+        metrics.Set(DroneMetrics.OrderPhiCorr, late.Sum(s => s.Correlation) / late.Length);
+        metrics.Set(DroneMetrics.OrderPhiVel, late.Sum(s => s.Speed) / late.Length);
+        metrics.Set(DroneMetrics.OrderPhiColl, all.Sum(s => s.CollidingShare) / all.Length);
+        metrics.Set(DroneMetrics.OrderPhiWallM, late.Sum(s => s.WallPenetration) / late.Length);
+        metrics.Set(DroneMetrics.OrderClustersMean, late.Sum(s => (double)s.Clusters) / late.Length);
+        metrics.Set(DroneMetrics.OrderClusterSmallest, late.Min(s => s.SmallestCluster));
+        metrics.Set(DroneMetrics.OrderDisconnectedMean, late.Sum(s => (double)s.Disconnected) / late.Length);
+        metrics.Set(DroneMetrics.OrderPhiCorrFinal, all[^1].Correlation);
     }
 
     /// <summary>The measured convergence rate and the theoretical ones, in continuous time and for the control
@@ -126,12 +126,13 @@ internal static class FlightMetrics
         double tick = plan.Control.Tick.Value.Seconds;
         double expected = gain * theory.Lambda2;
         double measured = DecayFit.Rate(series, FitFrom, FitTo);
-        metrics.Set("consensus.lambda2", theory.Lambda2);
-        metrics.Set("consensus.rate.theory.per.second", expected);
-        metrics.Set("consensus.rate.measured.per.second", measured);
-        metrics.Set("consensus.rate.difference", (measured / expected) - 1);
-        metrics.Set("consensus.rate.discrete.per.second", -StableMath.Log(theory.StepFactor(gain * tick)) / tick);
-        metrics.Set("consensus.delay.margin.seconds", theory.DelayMargin(gain));
+        metrics.Set(DroneMetrics.ConsensusLambda2, theory.Lambda2);
+        metrics.Set(DroneMetrics.ConsensusRateTheoryPerSecond, expected);
+        metrics.Set(DroneMetrics.ConsensusRateMeasuredPerSecond, measured);
+        metrics.Set(DroneMetrics.ConsensusRateDifference, (measured / expected) - 1);
+        metrics.Set(
+            DroneMetrics.ConsensusRateDiscretePerSecond, -StableMath.Log(theory.StepFactor(gain * tick)) / tick);
+        metrics.Set(DroneMetrics.ConsensusDelayMarginSeconds, theory.DelayMargin(gain));
     }
 }
 

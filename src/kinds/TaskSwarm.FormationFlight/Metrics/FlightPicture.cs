@@ -58,7 +58,7 @@ internal static class FlightPicture
             new MapPanel("Tracks and last slots", tracks, marks) { Areas = [.. reader.Gaps] },
             .. paths is [] ? [] : SideViews(plan, reader, paths, seconds).OfType<MapPanel>().Take(MaxSideViews),
             .. Charts(plan, reader, moments),
-            new SeriesPanel("Height", "m", [.. Heights(paths, seconds)], moments),
+            new SeriesPanel("Height", "m", [.. Heights(paths, seconds)], moments) { Caption = "altitude" },
         ]);
     }
 
@@ -119,28 +119,29 @@ internal static class FlightPicture
         if (plan.Control.Law == ControlLaw.Flocking)
         {
             yield return Chart(
-                "Order parameters", "share", ("phi_corr", i => i.Flock.Correlation), ("phi_vel", i => i.Flock.Speed));
+                "Order parameters", "order of the flock", "share",
+                Line("phi_corr", i => i.Flock.Correlation) with { Caption = "alignment" },
+                Line("phi_vel", i => i.Flock.Speed) with { Caption = "speed" });
         }
         else if (reader.Instants.Any(i => i.Holders > 0))
         {
             yield return Chart(
-                "Formation error", "RMSE, m", ("distance from slots", i => i.Holders > 0 ? i.Error : double.NaN));
+                "Formation error", DroneMetrics.FormationRmseM.Label, "RMSE, m",
+                Line("distance from slots", i => i.Holders > 0 ? i.Error : double.NaN));
         }
 
         if (reader.Instants.Any(i => double.IsFinite(i.Separation)))
         {
             yield return Chart(
-                "Smallest separation", "m",
-                ("nearest two drones", i => double.IsFinite(i.Separation) ? i.Separation : double.NaN));
+                "Smallest separation", DroneMetrics.SeparationSmallestM.Label, "m",
+                Line("nearest two drones", i => double.IsFinite(i.Separation) ? i.Separation : double.NaN));
         }
 
-        SeriesPanel Chart(string title, string unit, params (string Name, Func<FlightInstant, double> Value)[] lines)
-        {
-            IEnumerable<FlightInstant> instants = reader.Instants;
-            double[] seconds = [.. instants.Select(i => i.At.Seconds)];
-            IEnumerable<Series> series = lines.Select(l => new Series(l.Name, seconds, [.. instants.Select(l.Value)]));
-            return new SeriesPanel(title, unit, [.. series], moments);
-        }
+        Series Line(string name, Func<FlightInstant, double> value) =>
+            new(name, [.. reader.Instants.Select(i => i.At.Seconds)], [.. reader.Instants.Select(value)]);
+
+        SeriesPanel Chart(string title, string caption, string unit, params Series[] lines) =>
+            new(title, unit, lines, moments) { Caption = caption };
     }
 
     private static Mark MarkOf(SolidObstacle obstacle) => obstacle switch

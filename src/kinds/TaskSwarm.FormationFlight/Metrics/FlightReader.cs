@@ -188,15 +188,15 @@ internal sealed class FlightReader(FlightPlan plan)
         FlightMetrics.Report(plan, this, metrics);
         _verdict.Report(metrics);
         _coverage.Report(metrics);
-        metrics.Set("height.highest.m", _highest);
-        metrics.Set("speed.highest.metres.per.second", Math.Round(_fastest, 3));
-        metrics.Set("collisions", _collisions);
-        metrics.Set("collisions.obstacles", _obstacleHits);
-        metrics.Set("drones.retired", _retired);
-        metrics.Set("formation.leaders", _leaders);
-        metrics.Set("distance.km", _metres / 1000);
-        metrics.Set("distance.max.km", _metresOf.Values.DefaultIfEmpty().Max() / 1000);
-        metrics.Set("energy.kj", ByDrone(_last).Sum(last => last.Value.Energy) / 1000);
+        metrics.Set(DroneMetrics.HeightHighestM, _highest);
+        metrics.Set(DroneMetrics.SpeedHighestMetresPerSecond, Math.Round(_fastest, 3));
+        metrics.Set(DroneMetrics.Collisions, _collisions);
+        metrics.Set(DroneMetrics.CollisionsObstacles, _obstacleHits);
+        metrics.Set(DroneMetrics.DronesRetired, _retired);
+        metrics.Set(DroneMetrics.FormationLeaders, _leaders);
+        metrics.Set(CommonMetrics.DistanceKm, _metres / 1000);
+        metrics.Set(CommonMetrics.DistanceMaxKm, _metresOf.Values.DefaultIfEmpty().Max() / 1000);
+        metrics.Set(DroneMetrics.EnergyKj, ByDrone(_last).Sum(last => last.Value.Energy) / 1000);
     }
 
     /// <summary>Seconds from each leg's start until its formation was first complete; other legs are left

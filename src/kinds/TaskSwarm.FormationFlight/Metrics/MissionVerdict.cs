@@ -151,31 +151,34 @@ internal sealed class MissionVerdict(FlightPlan plan)
 
     public void Report(MetricSet metrics)
     {
-        metrics.Set("drones.fallen", _fallen.Values.Sum());
+        metrics.Set(DroneMetrics.DronesFallen, _fallen.Values.Sum());
         if (plan.Legs.Any(leg => leg is FormationLeg))
         {
-            metrics.Set("formation.slots.missed", _missed.Count);
-            metrics.Set("formation.halted.seconds", plan.HasPads || _halted > 0 ? _halted : double.NaN);
+            metrics.Set(DroneMetrics.FormationSlotsMissed, _missed.Count);
+            metrics.Set(DroneMetrics.FormationHaltedSeconds, plan.HasPads || _halted > 0 ? _halted : double.NaN);
         }
 
         if (plan.Control.Law is ControlLaw.LeaderFollower or ControlLaw.Consensus)
         {
-            metrics.Set("formation.fallbacks", _fallbacks.Count);
+            metrics.Set(DroneMetrics.FormationFallbacks, _fallbacks.Count);
         }
 
         foreach (bool isSwap in plan.BatteryPads.Select(pad => pad.Section.Swap is not null).Distinct())
         {
-            metrics.Set(isSwap ? "battery.swaps" : "battery.charges", _renewals.Count(each => each.IsSwap == isSwap));
-            metrics.Set("pads.waiting.seconds", _renewals.Sum(each => each.Waited));
+            metrics.Set(
+                isSwap ? DroneMetrics.BatterySwaps : DroneMetrics.BatteryCharges,
+                _renewals.Count(each => each.IsSwap == isSwap));
+            metrics.Set(DroneMetrics.PadsWaitingSeconds, _renewals.Sum(each => each.Waited));
         }
 
-        metrics.Set("drones.landed", _landed.Count);
-        metrics.Set("landing.from.home.largest.m", _landings.Select(l => l.FromHome).DefaultIfEmpty(double.NaN).Max());
-        metrics.Set("fence.breaches", plan.Airspace.Fence is null ? double.NaN : _breaches);
+        metrics.Set(DroneMetrics.DronesLanded, _landed.Count);
+        metrics.Set(
+            DroneMetrics.LandingFromHomeLargestM, _landings.Select(l => l.FromHome).DefaultIfEmpty(double.NaN).Max());
+        metrics.Set(DroneMetrics.FenceBreaches, plan.Airspace.Fence is null ? double.NaN : _breaches);
         if (plan.Search is not null)
         {
-            metrics.Set("search.targets.found", _found.Count);
-            metrics.Set("search.last.found.seconds", _found.Values.DefaultIfEmpty(double.NaN).Max());
+            metrics.Set(DroneMetrics.SearchTargetsFound, _found.Count);
+            metrics.Set(DroneMetrics.SearchLastFoundSeconds, _found.Values.DefaultIfEmpty(double.NaN).Max());
         }
     }
 

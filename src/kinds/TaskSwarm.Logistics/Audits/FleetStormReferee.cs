@@ -1,5 +1,6 @@
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Audits;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -12,7 +13,7 @@ internal sealed class FleetStormReferee(FleetPlan plan, AllocationObjective? wei
 {
     /// <summary>Vehicles keep windows whatever that costs, so lateness comes first and has no weight.</summary>
     public override IReadOnlyList<ObjectiveTerm> Objective =>
-        HasWindows ? [new("stops.tardiness.seconds"), .. WeightedTerms] : WeightedTerms;
+        HasWindows ? [new(FleetMetrics.StopsTardinessSeconds), .. WeightedTerms] : WeightedTerms;
 
     public override IReadOnlyList<string> SettingsWithoutDeadlines =>
         HasWindows || plan.Fleet.Any(static vehicle => vehicle.Shift.Due < TimeWindow.Latest)
@@ -28,14 +29,14 @@ internal sealed class FleetStormReferee(FleetPlan plan, AllocationObjective? wei
         {
             if (weights is null || weights.Response + weights.Makespan == 0)
             {
-                return [new("cost.total")];
+                return [new(CommonMetrics.CostTotal)];
             }
 
             ObjectiveTerm[] terms =
             [
-                new("cost.total", weights.Cost),
-                new("tasks.response.seconds.mean", weights.Response * plan.Requests.Count),
-                new("vehicles.back.seconds", weights.Makespan),
+                new(CommonMetrics.CostTotal, weights.Cost),
+                new(CommonMetrics.TasksResponseSeconds.Mean, weights.Response * plan.Requests.Count),
+                new(FleetMetrics.VehiclesBackSeconds, weights.Makespan),
             ];
             return Array.FindAll(terms, static term => term.Weight > 0);
         }

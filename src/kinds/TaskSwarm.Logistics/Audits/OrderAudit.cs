@@ -100,8 +100,8 @@ internal sealed class OrderAudit(FleetPlan plan, LoadUnits units) : RunAudit
         .. plan.Requests.Where(order => result.Ledger.Find(new TaskId(order.Id)) is null)
             .Where(order => !plan.Cancelled.Contains(order.Id))
             .Select(order => new AuditFinding(AuditFinding.Tasks, order.Name, "is missing from the run")),
-        .. Total(result, "requests.served", _served.Count, 0),
-        .. Total(result, "stops.late", _late, 0),
+        .. Total(result, FleetMetrics.RequestsServed, _served.Count, 0),
+        .. Total(result, FleetMetrics.StopsLate, _late, 0),
     ];
 
     private Hold HoldOf(int van) => _holds.GetValueOrDefault(van) ?? (_holds[van] = new Hold());

@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Forks;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Runs;
@@ -61,7 +62,8 @@ internal sealed class SlackPlanner : ISlackPlanner
                 [.. plan.Requests.Where(order => order.ReleaseMicros == 0 && !plan.Cancelled.Contains(order.Id))],
         };
         Usual = SequentialHost.Run(run);
-        _costOfOrder = Math.Max(1, Usual.Metrics.Values["cost.total"] * PlanTerms.Unit / plan.Requests.Count);
+        _costOfOrder =
+            Math.Max(1, Usual.Metrics.Values[CommonMetrics.CostTotal] * PlanTerms.Unit / plan.Requests.Count);
         _slack = new SlackTerm(
             new ExpectedDelays(plan, scenario.Sections.Variation, vehicles), chance, plan.Requests.Count);
     }

@@ -20,5 +20,5 @@ internal sealed class MovedOrders(KeptPlan plan) : IRunReader
         }
     }
 
-    public void Report(MetricSet metrics) => metrics.Set("plan.moved", _moved.Count);
+    public void Report(MetricSet metrics) => metrics.Set(FleetMetrics.PlanMoved, _moved.Count);
 }

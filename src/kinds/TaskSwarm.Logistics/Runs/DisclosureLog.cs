@@ -71,8 +71,8 @@ internal sealed class DisclosureLog
         bool isByBids = _hasAwards && plan.Kept is not { IsAsIs: true } && metrics.At.Micros >= plan.PlanningEndMicros;
         if (isDisclosed || isByBids)
         {
-            metrics.Set("planning.disclosed", isDisclosed ? 1 : 0);
-            metrics.Set("planning.central", isCentral ? 1 : 0);
+            metrics.Set(FleetMetrics.PlanningDisclosed, isDisclosed ? 1 : 0);
+            metrics.Set(FleetMetrics.PlanningCentral, isCentral ? 1 : 0);
         }
     }
 

@@ -141,54 +141,54 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
     {
         double kilometres = _logs.Sum(l => l.Millimetres) / 1e6;
         int used = _logs.Count(l => l.Tours.Count > 0);
-        metrics.Set("distance.km", kilometres);
-        metrics.Set("distance.max.km", _logs.Select(l => l.Millimetres).DefaultIfEmpty().Max() / 1e6);
-        metrics.Set("vehicles.used", used);
-        metrics.Set("vehicles.tours", _logs.Sum(l => l.Tours.Count));
-        metrics.Set("vehicles.back.seconds", used > 0 ? _logs.Max(log => log.BusyUntil.Seconds) : double.NaN);
-        metrics.Set("requests.total", plan.Requests.Count - plan.Cancelled.Count);
-        metrics.Set("requests.late", _doneLate);
-        metrics.Set("requests.served", _delivered.Count);
+        metrics.Set(CommonMetrics.DistanceKm, kilometres);
+        metrics.Set(CommonMetrics.DistanceMaxKm, _logs.Select(l => l.Millimetres).DefaultIfEmpty().Max() / 1e6);
+        metrics.Set(FleetMetrics.VehiclesUsed, used);
+        metrics.Set(FleetMetrics.VehiclesTours, _logs.Sum(l => l.Tours.Count));
+        metrics.Set(FleetMetrics.VehiclesBackSeconds, used > 0 ? _logs.Max(log => log.BusyUntil.Seconds) : double.NaN);
+        metrics.Set(FleetMetrics.RequestsTotal, plan.Requests.Count - plan.Cancelled.Count);
+        metrics.Set(CommonMetrics.RequestsLate, _doneLate);
+        metrics.Set(FleetMetrics.RequestsServed, _delivered.Count);
 
         // The dispatcher counts only what is reported to it before the run ends.
         if (_deliveredAgain > 0)
         {
-            metrics.Set("tasks.redundant", _deliveredAgain);
+            metrics.Set(CommonMetrics.TasksRedundant, _deliveredAgain);
         }
 
-        metrics.Set("stops.served", _served);
-        metrics.Set("stops.on.time.share", (double)(_onTime - _unordered) / (_served - _unordered));
-        metrics.Set("stops.late", _served - _onTime);
-        metrics.Set("stops.tardiness.seconds", _lateMicros / 1e6);
-        metrics.Set("vehicles.standing.hours", _logs.Sum(l => l.StoodMicros) / 3.6e9);
-        _lateness.Report(metrics, "stops.lateness.seconds");
-        metrics.Set("load.utilisation", kilometres > 0 ? _loadKilometres / kilometres : double.NaN);
+        metrics.Set(FleetMetrics.StopsServed, _served);
+        metrics.Set(FleetMetrics.StopsOnTimeShare, (double)(_onTime - _unordered) / (_served - _unordered));
+        metrics.Set(FleetMetrics.StopsLate, _served - _onTime);
+        metrics.Set(FleetMetrics.StopsTardinessSeconds, _lateMicros / 1e6);
+        metrics.Set(FleetMetrics.VehiclesStandingHours, _logs.Sum(l => l.StoodMicros) / 3.6e9);
+        _lateness.Report(metrics, FleetMetrics.StopsLatenessSeconds);
+        metrics.Set(FleetMetrics.LoadUtilisation, kilometres > 0 ? _loadKilometres / kilometres : double.NaN);
         var prices = new FleetPrices(plan, Past);
-        metrics.Set("cost.total", _logs.Select(prices.CostOf).Sum() / 1e9);
+        metrics.Set(CommonMetrics.CostTotal, _logs.Select(prices.CostOf).Sum() / 1e9);
         if (prices.HasWages)
         {
-            metrics.Set("vehicles.working.hours", _logs.Sum(l => l.WorkedMicros) / 3.6e9);
-            metrics.Set("cost.wages", _logs.Select(prices.WagesOf).Sum() / 1e9);
+            metrics.Set(FleetMetrics.VehiclesWorkingHours, _logs.Sum(l => l.WorkedMicros) / 3.6e9);
+            metrics.Set(FleetMetrics.CostWages, _logs.Select(prices.WagesOf).Sum() / 1e9);
         }
 
-        metrics.Set("reauction.rounds", _rounds);
-        metrics.Set("reauction.improvements", _improvements);
-        metrics.Set("reauction.swaps", _swaps);
+        metrics.Set(FleetMetrics.ReauctionRounds, _rounds);
+        metrics.Set(FleetMetrics.ReauctionImprovements, _improvements);
+        metrics.Set(FleetMetrics.ReauctionSwaps, _swaps);
         if (_missedRounds > 0)
         {
-            metrics.Set("reauction.rounds.missed", _missedRounds);
+            metrics.Set(FleetMetrics.ReauctionRoundsMissed, _missedRounds);
         }
 
         if (_plannings > 0)
         {
-            metrics.Set("planning.sessions", _plannings);
-            metrics.Set("planning.effort", _planningEffort);
+            metrics.Set(FleetMetrics.PlanningSessions, _plannings);
+            metrics.Set(FleetMetrics.PlanningEffort, _planningEffort);
         }
 
         _disclosure.Report(metrics, plan);
-        metrics.Set("requests.passed.on", _transfers);
-        metrics.Set("breakdowns.loads.stranded", _strandedLoads);
-        metrics.Set("breakdowns.loads.kept", _broughtOn);
+        metrics.Set(FleetMetrics.RequestsPassedOn, _transfers);
+        metrics.Set(FleetMetrics.BreakdownsLoadsStranded, _strandedLoads);
+        metrics.Set(FleetMetrics.BreakdownsLoadsKept, _broughtOn);
         foreach ((int v, VehicleLog log) in _logs.Index().Where(l => used <= MaxVehicles && l.Item.Tours.Count > 0))
         {
             log.Report(metrics, prices.CostOf(log, v));
@@ -196,8 +196,8 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
 
         if (best is not null)
         {
-            metrics.Set("gap.vehicles", used - best.Vehicles);
-            metrics.Set("gap.distance.percent", 100 * ((kilometres / best.Distance) - 1));
+            metrics.Set(FleetMetrics.GapVehicles, used - best.Vehicles);
+            metrics.Set(FleetMetrics.GapDistancePercent, 100 * ((kilometres / best.Distance) - 1));
         }
     }
 
@@ -310,11 +310,11 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
     /// <summary>Reports the vehicle's own metrics. Its hours are those from leaving the depot to the return.</summary>
     public void Report(MetricSet metrics, double cost)
     {
-        metrics.Set($"vehicle.{vehicle.Name}.stops", Served);
-        metrics.Set($"vehicle.{vehicle.Name}.distance.km", Millimetres / 1e6);
-        metrics.Set($"vehicle.{vehicle.Name}.hours", Spans.Sum(s => s.To - s.From) / 3600);
-        metrics.Set($"vehicle.{vehicle.Name}.load.share", FullestPermille / 1e3);
-        metrics.Set($"vehicle.{vehicle.Name}.cost", cost / 1e9);
+        metrics.Set(FleetMetrics.VehicleStops.Of(vehicle.Name), Served);
+        metrics.Set(FleetMetrics.VehicleDistanceKm.Of(vehicle.Name), Millimetres / 1e6);
+        metrics.Set(FleetMetrics.VehicleHours.Of(vehicle.Name), Spans.Sum(s => s.To - s.From) / 3600);
+        metrics.Set(FleetMetrics.VehicleLoadShare.Of(vehicle.Name), FullestPermille / 1e3);
+        metrics.Set(FleetMetrics.VehicleCost.Of(vehicle.Name), cost / 1e9);
     }
 
     /// <summary>The use before an instant; a leg that lasts beyond it counts in proportion.</summary>

@@ -12,8 +12,6 @@ namespace TaskSwarm.Logistics.Runs;
 /// misses at one place in a row make one trip.</summary>
 internal sealed class VainTrips(FleetPlan plan) : IRunReader, ITroubleSource
 {
-    public const string Metric = "trips.in.vain";
-
     /// <summary>The vehicles that have driven since they last served a stop or missed a load.</summary>
     private readonly SortedSet<int> _driven = [];
 
@@ -53,7 +51,7 @@ internal sealed class VainTrips(FleetPlan plan) : IRunReader, ITroubleSource
         }
     }
 
-    public void Report(MetricSet metrics) => metrics.Set(Metric, _trips);
+    public void Report(MetricSet metrics) => metrics.Set(FleetMetrics.TripsInVain, _trips);
 
     private void Count(int vehicle, int request)
     {

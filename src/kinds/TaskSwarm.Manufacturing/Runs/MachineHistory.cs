@@ -187,21 +187,23 @@ internal sealed class MachineHistory(CrewPlan plan, Func<CrewPeriods> periods)
     public void Report(MetricSet metrics, SimTime end)
     {
         int machines = plan.Whole.Agents.Count;
-        metrics.Set("machines.breakdowns", _breakdowns);
-        metrics.Set("machines.maintained", _maintained + PlannedMaintenances(end));
+        metrics.Set(ShopMetrics.MachinesBreakdowns, _breakdowns);
+        metrics.Set(ShopMetrics.MachinesMaintained, _maintained + PlannedMaintenances(end));
         SortedDictionary<string, double>[] shares = [.. Shares(end)];
-        foreach (string state in shares[0].Keys)
+        (string State, MetricDefinition OfAll, MetricDefinition OfOne, bool IsPossible)[] states =
+        [
+            ("blocked", ShopMetrics.MachinesBlockedShare, ShopMetrics.MachineBlockedShare, plan.Buffer is not null),
+            ("busy", ShopMetrics.MachinesBusyShare, ShopMetrics.MachineBusyShare, true),
+            ("down", ShopMetrics.MachinesDownShare, ShopMetrics.MachineDownShare, true),
+            ("setup", ShopMetrics.MachinesSetupShare, ShopMetrics.MachineSetupShare, plan.Whole.Travel is not null),
+            ("starved", ShopMetrics.MachinesStarvedShare, ShopMetrics.MachineStarvedShare, true),
+        ];
+        foreach ((string state, MetricDefinition ofAll, MetricDefinition ofOne, bool isPossible) in states)
         {
-            metrics.Set($"machines.{state}.share", shares.Average(s => s[state]));
-            bool isPossible = state switch
-            {
-                "blocked" => plan.Buffer is not null,
-                "setup" => plan.Whole.Travel is not null,
-                _ => true,
-            };
+            metrics.Set(ofAll, shares.Average(s => s[state]));
             for (int m = 0; m < machines && machines <= MaxListed && isPossible; m++)
             {
-                metrics.Set($"machine.{plan.Whole.Agents[m].Name}.{state}.share", shares[m][state]);
+                metrics.Set(ofOne.Of(plan.Whole.Agents[m].Name), shares[m][state]);
             }
         }
     }

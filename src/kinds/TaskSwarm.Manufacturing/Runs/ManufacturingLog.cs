@@ -63,16 +63,16 @@ internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<ShopJob> jobs
             }
         }
 
-        metrics.Set("jobs.total", wanted);
-        metrics.Set("jobs.done", flow.Count);
-        flow.Report(metrics, "jobs.flow.seconds");
-        metrics.Set("operations.reworked", _reworked);
-        metrics.Set("operations.scrapped", _scrapped);
+        metrics.Set(CrewKindMetrics.JobsTotal, wanted);
+        metrics.Set(CrewKindMetrics.JobsDone, flow.Count);
+        flow.Report(metrics, ShopMetrics.JobsFlowSeconds);
+        metrics.Set(ShopMetrics.OperationsReworked, _reworked);
+        metrics.Set(ShopMetrics.OperationsScrapped, _scrapped);
         if (jobs.Any(j => j.Due < SimTime.Never))
         {
-            metrics.Set("jobs.late", late);
-            metrics.Set("jobs.tardiness.seconds", tardy / 1e6);
-            metrics.Set("jobs.tardiness.weighted", weighted);
+            metrics.Set(ShopMetrics.JobsLate, late);
+            metrics.Set(CrewKindMetrics.JobsTardinessSeconds, tardy / 1e6);
+            metrics.Set(CrewKindMetrics.JobsTardinessWeighted, weighted);
         }
 
         _machines.Report(metrics, _machines.IsWorking ? SimTime.Max(metrics.At, End()) : End());

@@ -135,10 +135,11 @@ internal sealed class TrainingAudit(ModelPlan plan, TrainingTerms terms)
 
     public override IEnumerable<AuditFinding> Conclude(RunResult result) =>
     [
-        .. Total(result, "learning.rounds", _ended, 0), .. Total(result, "fusion.rounds", _ended, 0),
-        .. Total(result, "model.accuracy", _accuracy, 1e-9),
-        .. Total(result, "model.accuracy.best", _finished.Values.Append(_best).Max(), 1e-9),
-        .. Total(result, "model.accuracy.mean", _finished.Values.DefaultIfEmpty().Average(), 1e-9),
+        .. Total(result, ModelMetrics.LearningRounds, _ended, 0),
+        .. Total(result, ModelMetrics.FusionRounds, _ended, 0),
+        .. Total(result, ModelMetrics.ModelAccuracy, _accuracy, 1e-9),
+        .. Total(result, ModelMetrics.ModelAccuracyBest, _finished.Values.Append(_best).Max(), 1e-9),
+        .. Total(result, ModelMetrics.ModelAccuracyMean, _finished.Values.DefaultIfEmpty().Average(), 1e-9),
     ];
 
     private static string NameOf(int round) => Invariant($"round {round}");

@@ -47,8 +47,8 @@ internal sealed class ConsensusLog(PeerPlan plan, double step) : IRunReader, IPl
 
     public void Report(MetricSet metrics)
     {
-        metrics.Set("consensus.links.changed", _repairs);
-        metrics.Set("consensus.steps", _steps.Count == 0 ? 0 : _steps[^1].Step);
+        metrics.Set(ModelMetrics.ConsensusLinksChanged, _repairs);
+        metrics.Set(ModelMetrics.ConsensusSteps, _steps.Count == 0 ? 0 : _steps[^1].Step);
         _evaluations.Report(metrics);
         if (_steps.Count == 0 || plan.Graph.Count < 2)
         {
@@ -60,10 +60,10 @@ internal sealed class ConsensusLog(PeerPlan plan, double step) : IRunReader, IPl
             [.. _steps.Select(s => ((double)s.Step, s.Disagreement))], FitFrom, FitTo));
         (double second, double largest) = LaplacianSpectrum.Of(plan.Graph, static (_, _) => 1);
         double promised = Math.Max(Math.Abs(1 - (step * second)), Math.Abs(1 - (step * largest)));
-        metrics.Set("consensus.disagreement", _steps[^1].Disagreement);
-        metrics.Set("consensus.factor", measured);
-        metrics.Set("consensus.factor.theory", promised);
-        metrics.Set("consensus.factor.error.percent", 100 * Math.Abs((measured / promised) - 1));
+        metrics.Set(ModelMetrics.ConsensusDisagreement, _steps[^1].Disagreement);
+        metrics.Set(ModelMetrics.ConsensusFactor, measured);
+        metrics.Set(ModelMetrics.ConsensusFactorTheory, promised);
+        metrics.Set(ModelMetrics.ConsensusFactorErrorPercent, 100 * Math.Abs((measured / promised) - 1));
     }
 
     public RunPlot Plot(IReadOnlyList<string> agentNames)

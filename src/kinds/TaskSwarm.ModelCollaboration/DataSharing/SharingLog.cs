@@ -16,9 +16,9 @@ internal sealed class SharingLog(SharingPlan plan) : IRunReader, IPlotSource
     private readonly PeerEvaluations _evaluations = new();
     private readonly List<(double Seconds, double Collected, double Taken)> _points = [];
     private readonly EventSums _sums = new EventSums()
-        .Sum<RecordsCollected>("sharing.records", collected => collected.Count)
-        .Sum<RecordsTaken>("sharing.taken", taken => taken.Count)
-        .Count<RecordsRefused>("sharing.refusals");
+        .Sum<RecordsCollected>(ModelMetrics.SharingRecords, collected => collected.Count)
+        .Sum<RecordsTaken>(ModelMetrics.SharingTaken, taken => taken.Count)
+        .Count<RecordsRefused>(ModelMetrics.SharingRefusals);
 
     private long _doubled;
     private long _upgraded;
@@ -52,11 +52,11 @@ internal sealed class SharingLog(SharingPlan plan) : IRunReader, IPlotSource
     {
         _sums.Report(metrics);
         _evaluations.Report(metrics);
-        metrics.Set("sharing.missing", Missing());
-        metrics.Set("sharing.doubled", _doubled);
-        metrics.Set("sharing.miscounted", _miscounted);
-        metrics.Set("sharing.upgraded", _upgraded);
-        metrics.Set("sharing.seconds", _points.Count == 0 ? double.NaN : _points[^1].Seconds);
+        metrics.Set(ModelMetrics.SharingMissing, Missing());
+        metrics.Set(ModelMetrics.SharingDoubled, _doubled);
+        metrics.Set(ModelMetrics.SharingMiscounted, _miscounted);
+        metrics.Set(ModelMetrics.SharingUpgraded, _upgraded);
+        metrics.Set(ModelMetrics.SharingSeconds, _points.Count == 0 ? double.NaN : _points[^1].Seconds);
     }
 
     public RunPlot Plot(IReadOnlyList<string> agentNames)
@@ -67,7 +67,8 @@ internal sealed class SharingLog(SharingPlan plan) : IRunReader, IPlotSource
         return new RunPlot("Shared data", [new SeriesPanel("Records", "records", [collected, held], [])]);
     }
 
-    private void AddPoint(double seconds) => _points.Add((seconds, _sums["sharing.records"], _sums["sharing.taken"]));
+    private void AddPoint(double seconds) =>
+        _points.Add((seconds, _sums[ModelMetrics.SharingRecords], _sums[ModelMetrics.SharingTaken]));
 
     /// <summary>Number of missing records, without those that a member cannot read.</summary>
     private long Missing() => plan.Members.Sum(member => plan.Members

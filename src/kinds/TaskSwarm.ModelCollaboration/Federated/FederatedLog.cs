@@ -12,12 +12,12 @@ internal sealed class FederatedLog(FederatedPlan plan) : IRunReader, IPlotSource
     private readonly LearningCurve _curve = new();
     private readonly List<Moment> _adjustments = [];
     private readonly EventSums _sums = new EventSums()
-        .Count<ModelTrained>("learning.trainings")
-        .Sum<ModelTrained>("learning.examples", trained => trained.Examples)
-        .Count<MemberDroppedOut>("learning.dropouts")
-        .Count<UpdateRefused>("learning.updates.late", refused => refused.IsLate)
-        .Count<UpdateRefused>("learning.updates.refused", refused => !refused.IsLate)
-        .Count<TermsAdjusted>("learning.adjustments");
+        .Count<ModelTrained>(ModelMetrics.LearningTrainings)
+        .Sum<ModelTrained>(ModelMetrics.LearningExamples, trained => trained.Examples)
+        .Count<MemberDroppedOut>(ModelMetrics.LearningDropouts)
+        .Count<UpdateRefused>(ModelMetrics.LearningUpdatesLate, refused => refused.IsLate)
+        .Count<UpdateRefused>(ModelMetrics.LearningUpdatesRefused, refused => !refused.IsLate)
+        .Count<TermsAdjusted>(ModelMetrics.LearningAdjustments);
 
     private int _void;
     private long _bytes;
@@ -50,12 +50,13 @@ internal sealed class FederatedLog(FederatedPlan plan) : IRunReader, IPlotSource
     {
         _sums.Report(metrics);
         _curve.Report(metrics);
-        metrics.Set("learning.bytes.up", _bytes);
-        metrics.Set("learning.rounds.void", plan.Options.Secure is not null ? _void : double.NaN);
+        metrics.Set(ModelMetrics.LearningBytesUp, _bytes);
+        metrics.Set(ModelMetrics.LearningRoundsVoid, plan.Options.Secure is not null ? _void : double.NaN);
         metrics.Set(
-            "learning.updates.mean", _curve.Rounds.Select(r => (double)r.Updates).DefaultIfEmpty(double.NaN).Average());
+            ModelMetrics.LearningUpdatesMean,
+            _curve.Rounds.Select(r => (double)r.Updates).DefaultIfEmpty(double.NaN).Average());
         metrics.Set(
-            "learning.rounds.target",
+            ModelMetrics.LearningRoundsTarget,
             LearningCurve.RoundsTo(_curve.Rounds, plan.Options.Round.Target) ?? double.NaN);
     }
 

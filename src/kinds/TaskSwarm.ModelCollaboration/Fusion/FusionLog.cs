@@ -45,10 +45,10 @@ internal sealed class FusionLog : IRunReader, IPlotSource
     private readonly SortedDictionary<int, List<(double Seconds, double Accuracy, double Weight)>> _members = [];
     private readonly List<Moment> _changes = [];
     private readonly EventSums _sums = new EventSums()
-        .Count<OpinionsFused>("fusion.rounds")
-        .Count<FusionRuleChanged>("fusion.rule.changes")
-        .Count<MemberDroppedOut>("learning.dropouts")
-        .Count<UpdateRefused>("fusion.opinions.refused");
+        .Count<OpinionsFused>(ModelMetrics.FusionRounds)
+        .Count<FusionRuleChanged>(ModelMetrics.FusionRuleChanges)
+        .Count<MemberDroppedOut>(ModelMetrics.LearningDropouts)
+        .Count<UpdateRefused>(ModelMetrics.FusionOpinionsRefused);
 
     public void OnEvent(in EventRecord record)
     {
@@ -77,14 +77,14 @@ internal sealed class FusionLog : IRunReader, IPlotSource
         }
 
         OpinionsFused last = _curve[^1].Fused;
-        metrics.Set("model.accuracy", last.Accuracy);
-        metrics.Set("model.accuracy.best", _curve.Max(p => p.Fused.Accuracy));
-        metrics.Set("model.loss", last.Loss);
-        metrics.Set("member.accuracy.best", last.Best);
-        metrics.Set("member.accuracy.mean", _members.Values.Average(m => m[^1].Accuracy));
-        metrics.Set("fusion.gain.points", 100 * (last.Accuracy - last.Best));
-        metrics.Set("fusion.kkt.residual", _curve.Max(p => p.Fused.KktResidual));
-        metrics.Set("fusion.members.mean", _curve.Average(p => (double)p.Fused.Members));
+        metrics.Set(ModelMetrics.ModelAccuracy, last.Accuracy);
+        metrics.Set(ModelMetrics.ModelAccuracyBest, _curve.Max(p => p.Fused.Accuracy));
+        metrics.Set(ModelMetrics.ModelLoss, last.Loss);
+        metrics.Set(ModelMetrics.MemberAccuracyBest, last.Best);
+        metrics.Set(ModelMetrics.MemberAccuracyMean, _members.Values.Average(m => m[^1].Accuracy));
+        metrics.Set(ModelMetrics.FusionGainPoints, 100 * (last.Accuracy - last.Best));
+        metrics.Set(ModelMetrics.FusionKktResidual, _curve.Max(p => p.Fused.KktResidual));
+        metrics.Set(ModelMetrics.FusionMembersMean, _curve.Average(p => (double)p.Fused.Members));
     }
 
     public RunPlot Plot(IReadOnlyList<string> agentNames)

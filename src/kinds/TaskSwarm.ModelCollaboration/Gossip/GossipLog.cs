@@ -21,18 +21,19 @@ internal sealed class GossipLog(PeerPlan plan) : IRunReader, IPlotSource, ITroub
     private readonly List<double> _meanAtFirst = [];
     private readonly PeerEvaluations _evaluations = new();
     private readonly EventSums _sums = new EventSums()
-        .Count<ModelAveraged>("gossip.exchanges", averaged => !averaged.HasAsked)
-        .Count<ExchangeRefused>("gossip.refused")
-        .Count<ExchangeAbandoned>("gossip.abandoned");
+        .Count<ModelAveraged>(ModelMetrics.GossipExchanges, averaged => !averaged.HasAsked)
+        .Count<ExchangeRefused>(ModelMetrics.GossipRefused)
+        .Count<ExchangeAbandoned>(ModelMetrics.GossipAbandoned);
 
     private double _first;
     private long _measured;
     private double _factors;
     private double _expected;
 
-    public IReadOnlyList<string> Troubles => _sums["gossip.exchanges"] == 0 && _sums["gossip.abandoned"] > 0
-        ? ["no exchange got through, so each member has only the model that it trained alone"]
-        : [];
+    public IReadOnlyList<string> Troubles =>
+        _sums[ModelMetrics.GossipExchanges] == 0 && _sums[ModelMetrics.GossipAbandoned] > 0
+            ? ["no exchange got through, so each member has only the model that it trained alone"]
+            : [];
 
     public void OnEvent(in EventRecord record)
     {
@@ -58,19 +59,19 @@ internal sealed class GossipLog(PeerPlan plan) : IRunReader, IPlotSource, ITroub
     public void Report(MetricSet metrics)
     {
         _sums.Report(metrics);
-        metrics.Set("gossip.factor.theory", GossipTheory.FactorOf(plan.Graph));
+        metrics.Set(ModelMetrics.GossipFactorTheory, GossipTheory.FactorOf(plan.Graph));
         _evaluations.Report(metrics);
         if (_measured == 0)
         {
             return;
         }
 
-        metrics.Set("gossip.disagreement", _points[^1].Distance);
-        metrics.Set("gossip.factor", _factors / _measured);
-        metrics.Set("gossip.factor.expected", _expected / _measured);
+        metrics.Set(ModelMetrics.GossipDisagreement, _points[^1].Distance);
+        metrics.Set(ModelMetrics.GossipFactor, _factors / _measured);
+        metrics.Set(ModelMetrics.GossipFactorExpected, _expected / _measured);
         if (_models.IsComplete)
         {
-            metrics.Set("gossip.drift", Drift());
+            metrics.Set(ModelMetrics.GossipDrift, Drift());
         }
     }
 
@@ -112,7 +113,7 @@ internal sealed class GossipLog(PeerPlan plan) : IRunReader, IPlotSource, ITroub
         }
 
         double after = _models.Squared;
-        _points.Add((record.Time.Seconds, _sums["gossip.exchanges"], Math.Sqrt(after)));
+        _points.Add((record.Time.Seconds, _sums[ModelMetrics.GossipExchanges], Math.Sqrt(after)));
         if (before > LeastShare * _first)
         {
             _measured++;

@@ -16,10 +16,10 @@ internal sealed class EnsembleLog : IRunReader, IPlotSource
     private readonly SortedDictionary<int, double> _accuracies = [];
     private readonly List<Moment> _distrusts = [];
     private readonly EventSums _sums = new EventSums()
-        .Count<CaseCame>("serving.cases")
-        .Count<CaseDecided>("serving.cases.decided")
-        .Count<CaseDecided>("serving.cases.undecided", decided => decided.Said < 0)
-        .Count<MemberDistrusted>("serving.members.distrusted");
+        .Count<CaseCame>(ModelMetrics.ServingCases)
+        .Count<CaseDecided>(ModelMetrics.ServingCasesDecided)
+        .Count<CaseDecided>(ModelMetrics.ServingCasesUndecided, decided => decided.Said < 0)
+        .Count<MemberDistrusted>(ModelMetrics.ServingMembersDistrusted);
 
     public void OnEvent(in EventRecord record)
     {
@@ -41,8 +41,8 @@ internal sealed class EnsembleLog : IRunReader, IPlotSource
     public void Report(MetricSet metrics)
     {
         _sums.Report(metrics);
-        metrics.Set("member.accuracy.best", _accuracies.Values.DefaultIfEmpty(double.NaN).Max());
-        metrics.Set("member.accuracy.mean", _accuracies.Values.DefaultIfEmpty(double.NaN).Average());
+        metrics.Set(ModelMetrics.MemberAccuracyBest, _accuracies.Values.DefaultIfEmpty(double.NaN).Max());
+        metrics.Set(ModelMetrics.MemberAccuracyMean, _accuracies.Values.DefaultIfEmpty(double.NaN).Average());
         if (_decided.Count == 0)
         {
             return;
@@ -50,12 +50,12 @@ internal sealed class EnsembleLog : IRunReader, IPlotSource
 
         double Mean(Func<CaseDecided, double> value) => _decided.Average(d => value(d.Decision));
         double accuracy = Mean(d => d.IsRight ? 1 : 0);
-        metrics.Set("serving.accuracy", accuracy);
-        metrics.Set("serving.gain.points", 100 * (accuracy - _accuracies.Values.DefaultIfEmpty(0).Max()));
-        metrics.Set("serving.opinions.mean", Mean(d => d.Opinions));
-        metrics.Set("serving.offloaded.ratio", Mean(d => d.Outside > 0 ? 1 : 0));
-        metrics.Set("serving.energy.mean.joules", Mean(d => d.Energy));
-        _decided.Select(d => d.Decision.Seconds).ToDistribution().Report(metrics, "serving.latency.seconds");
+        metrics.Set(ModelMetrics.ServingAccuracy, accuracy);
+        metrics.Set(ModelMetrics.ServingGainPoints, 100 * (accuracy - _accuracies.Values.DefaultIfEmpty(0).Max()));
+        metrics.Set(ModelMetrics.ServingOpinionsMean, Mean(d => d.Opinions));
+        metrics.Set(ModelMetrics.ServingOffloadedRatio, Mean(d => d.Outside > 0 ? 1 : 0));
+        metrics.Set(ModelMetrics.ServingEnergyMeanJoules, Mean(d => d.Energy));
+        _decided.Select(d => d.Decision.Seconds).ToDistribution().Report(metrics, ModelMetrics.ServingLatencySeconds);
     }
 
     public RunPlot Plot(IReadOnlyList<string> agentNames)

@@ -64,12 +64,12 @@ internal sealed class ShardLog : IRunReader, IPlotSource
 {
     private readonly LearningCurve _curve = new();
     private readonly EventSums _sums = new EventSums()
-        .Count<ModelTrained>("learning.trainings")
-        .Count<MemberDroppedOut>("learning.dropouts")
-        .Count<UpdateRefused>("learning.updates.refused")
-        .Count<ShardTaken>("shards.taken")
-        .Count<ShardMoved>("shards.moved")
-        .Sum<ShardMoved>("shards.moved.bytes", moved => moved.Bytes);
+        .Count<ModelTrained>(ModelMetrics.LearningTrainings)
+        .Count<MemberDroppedOut>(ModelMetrics.LearningDropouts)
+        .Count<UpdateRefused>(ModelMetrics.LearningUpdatesRefused)
+        .Count<ShardTaken>(ModelMetrics.ShardsTaken)
+        .Count<ShardMoved>(ModelMetrics.ShardsMoved)
+        .Sum<ShardMoved>(ModelMetrics.ShardsMovedBytes, moved => moved.Bytes);
 
     public void OnEvent(in EventRecord record)
     {
@@ -85,8 +85,9 @@ internal sealed class ShardLog : IRunReader, IPlotSource
         _sums.Report(metrics);
         _curve.Report(metrics);
         metrics.Set(
-            "shards.trained.vainly",
-            _sums["learning.trainings"] - _sums["shards.taken"] - _sums["learning.updates.refused"]);
+            ModelMetrics.ShardsTrainedVainly,
+            _sums[ModelMetrics.LearningTrainings] - _sums[ModelMetrics.ShardsTaken]
+                - _sums[ModelMetrics.LearningUpdatesRefused]);
     }
 
     public RunPlot Plot(IReadOnlyList<string> agentNames) => _curve.Plot("Training on shards", []);

@@ -4,6 +4,7 @@ using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Forks;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -120,9 +121,11 @@ internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : 
         IEnumerable<AuditFinding> Sum(string metric, double right) => Total(result, metric, right, 1e-6 * right);
         return
         [
-            .. lost, .. Total(result, "tasks.done", _done, 0), .. Total(result, "requests.late", _late, 0),
-            .. Sum("requests.within.level.share", (double)(_done - _late) / arrived), .. Sum("cost.usd", dollars),
-            .. Sum("instances.hours", seconds / 3600), .. Sum("instances.utilisation", _workedSeconds / seconds),
+            .. lost, .. Total(result, "tasks.done", _done, 0), .. Total(result, CommonMetrics.RequestsLate, _late, 0),
+            .. Sum(ServingMetrics.RequestsWithinLevelShare, (double)(_done - _late) / arrived),
+            .. Sum(ServingMetrics.CostUsd, dollars),
+            .. Sum(ServingMetrics.InstancesHours, seconds / 3600),
+            .. Sum(ServingMetrics.InstancesUtilisation, _workedSeconds / seconds),
         ];
     }
 

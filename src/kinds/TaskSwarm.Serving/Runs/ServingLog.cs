@@ -108,22 +108,22 @@ internal sealed class ServingLog(ServingPlan plan, string title)
     {
         ReportLatency(metrics);
         long arrived = plan.ArrivingBefore(metrics.At).Count() + _laterTurns;
-        metrics.Set("requests.within.level.share", (double)_answered.Count(a => a.IsWithinLevel) / arrived);
-        metrics.Set("requests.late", _answered.Count(a => !a.IsWithinLevel));
+        metrics.Set(ServingMetrics.RequestsWithinLevelShare, (double)_answered.Count(a => a.IsWithinLevel) / arrived);
+        metrics.Set(CommonMetrics.RequestsLate, _answered.Count(a => !a.IsWithinLevel));
         int good = _answered.Count(a => a.IsWithinLevel);
-        metrics.Set("requests.goodput.per.second", good == 0 ? 0 : good / _last.Seconds);
-        metrics.Set("requests.right.share", (double)_answered.Count(a => a.IsRight) / _answered.Count);
-        metrics.Set("requests.preemptions", _preemptions);
-        metrics.Set("requests.doubtful", _doubtful);
-        metrics.Set("prompts.cached.share", (double)_cached / _prompts);
+        metrics.Set(ServingMetrics.RequestsGoodputPerSecond, good == 0 ? 0 : good / _last.Seconds);
+        metrics.Set(ServingMetrics.RequestsRightShare, (double)_answered.Count(a => a.IsRight) / _answered.Count);
+        metrics.Set(ServingMetrics.RequestsPreemptions, _preemptions);
+        metrics.Set(ServingMetrics.RequestsDoubtful, _doubtful);
+        metrics.Set(ServingMetrics.PromptsCachedShare, (double)_cached / _prompts);
         double cost = _cost + _instances.Zip(plan.Instances, (record, instance) =>
             instance.PricePerHour * record.OnUntil(_last).Seconds / 3600).Sum();
-        metrics.Set("cost.usd", cost);
-        metrics.Set("cost.per.thousand.usd", 1000 * cost / _answered.Count);
+        metrics.Set(ServingMetrics.CostUsd, cost);
+        metrics.Set(ServingMetrics.CostPerThousandUsd, 1000 * cost / _answered.Count);
         for (int model = 0; model < plan.Models.Count; model++)
         {
             metrics.Set(
-                $"requests.share.{plan.Models[model].Name}",
+                ServingMetrics.RequestsShareOfModel.Of(plan.Models[model].Name),
                 (double)_answered.Count(a => a.Model == model) / _answered.Count);
         }
 
@@ -174,15 +174,15 @@ internal sealed class ServingLog(ServingPlan plan, string title)
 
     private void ReportLatency(MetricSet metrics)
     {
-        Report("ttft.seconds", _answered.Select(a => (a.FirstToken - a.Arrival).Seconds));
-        Report("tpot.seconds", _answered.Where(a => a.Output > 1).Select(a => a.PerToken));
-        Report("latency.seconds", _answered.Select(a => (a.End - a.Arrival).Seconds));
+        Report(ServingMetrics.TtftSeconds, _answered.Select(a => (a.FirstToken - a.Arrival).Seconds));
+        Report(ServingMetrics.TpotSeconds, _answered.Where(a => a.Output > 1).Select(a => a.PerToken));
+        Report(ServingMetrics.LatencySeconds, _answered.Select(a => (a.End - a.Arrival).Seconds));
 
-        void Report(string name, IEnumerable<double> samples)
+        void Report(MetricDefinition metric, IEnumerable<double> samples)
         {
             var distribution = samples.ToDistribution();
-            distribution.Report(metrics, name);
-            metrics.Set(name + ".p99", distribution.Percentile(0.99));
+            distribution.Report(metrics, metric);
+            metrics.Set(metric.P99, distribution.Percentile(0.99));
         }
     }
 
@@ -205,9 +205,9 @@ internal sealed class ServingLog(ServingPlan plan, string title)
             _spans.Where(span => !span.IsLoading), power => power.Instance, span => span.Instance,
             (power, span) => power.Watts * Math.Max(0, (SimTime.Min(span.Until, power.Until) - span.From).Seconds))
             .Sum();
-        metrics.Set("instances.hours", on / 3600);
-        metrics.Set("instances.utilisation", worked / on);
-        metrics.Set("energy.kwh", joules / 3.6e6);
+        metrics.Set(ServingMetrics.InstancesHours, on / 3600);
+        metrics.Set(ServingMetrics.InstancesUtilisation, worked / on);
+        metrics.Set(ServingMetrics.EnergyKwh, joules / 3.6e6);
     }
 }
 

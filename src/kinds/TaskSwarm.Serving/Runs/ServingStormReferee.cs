@@ -1,4 +1,6 @@
 using TaskSwarm.Kernel.Audits;
+using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Serving.Teams;
 using static System.FormattableString;
 
 namespace TaskSwarm.Serving.Runs;
@@ -8,11 +10,15 @@ internal sealed class ServingStormReferee(ServingSections sections) : StormRefer
 {
     /// <summary>Accuracy comes last, since it changes by chance whenever another model answers.</summary>
     public override IReadOnlyList<ObjectiveTerm> Objective => sections.Outcomes is null
-        ? [new("latency.seconds.mean"), new("cost.usd"), new("requests.right.share") { IsMaximised = true }]
+        ?
+        [
+            new(ServingMetrics.LatencySeconds.Mean), new(ServingMetrics.CostUsd),
+            new(ServingMetrics.RequestsRightShare) { IsMaximised = true },
+        ]
         :
         [
-            new("tasks.response.seconds.mean"), new("outcomes.cost.per.task.usd"),
-            new("outcomes.correct.share") { IsMaximised = true },
+            new(CommonMetrics.TasksResponseSeconds.Mean), new(TeamMetrics.CostPerTaskUsd),
+            new(TeamMetrics.CorrectShare) { IsMaximised = true },
         ];
 
     public override IReadOnlyList<string> SettingsWithoutDeadlines

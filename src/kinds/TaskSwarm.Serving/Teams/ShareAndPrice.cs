@@ -1,4 +1,5 @@
 using System.Globalization;
+using TaskSwarm.Kernel.Metrics;
 using static System.FormattableString;
 
 namespace TaskSwarm.Serving.Teams;
@@ -46,17 +47,20 @@ internal sealed class ShareAndPrice(IReadOnlyList<Prospect> tasks)
         return Invariant($"{rounded:0.############}");
     }
 
-    /// <summary>Its metrics, by the ends of their names.</summary>
-    public IEnumerable<(string Name, double Value)> Figures(bool hasPrices)
+    /// <summary>Sets its metrics: those of a rival, or the team's own if that is null.</summary>
+    public void Report(MetricSet metrics, string? rival, bool hasPrices)
     {
-        yield return ("correct.share", Share);
-        yield return ("correct.low.share", ShareInterval.Low);
-        yield return ("correct.high.share", ShareInterval.High);
+        void Set(MetricDefinition ofTeam, MetricDefinition ofRival, double value) =>
+            metrics.Set(rival is null ? ofTeam : ofRival.Of(rival), value);
+
+        Set(TeamMetrics.CorrectShare, TeamMetrics.RivalCorrectShare, Share);
+        Set(TeamMetrics.CorrectLowShare, TeamMetrics.RivalCorrectLowShare, ShareInterval.Low);
+        Set(TeamMetrics.CorrectHighShare, TeamMetrics.RivalCorrectHighShare, ShareInterval.High);
         if (hasPrices)
         {
-            yield return ("cost.per.task.usd", Price);
-            yield return ("cost.low.usd", PriceInterval.Low);
-            yield return ("cost.high.usd", PriceInterval.High);
+            Set(TeamMetrics.CostPerTaskUsd, TeamMetrics.RivalCostPerTaskUsd, Price);
+            Set(TeamMetrics.CostLowUsd, TeamMetrics.RivalCostLowUsd, PriceInterval.Low);
+            Set(TeamMetrics.CostHighUsd, TeamMetrics.RivalCostHighUsd, PriceInterval.High);
         }
     }
 

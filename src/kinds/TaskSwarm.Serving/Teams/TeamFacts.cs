@@ -1,3 +1,4 @@
+using System.Text;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Runs;
@@ -9,6 +10,14 @@ namespace TaskSwarm.Serving.Teams;
 /// <summary>The tasks of a team by name, for explanations, and its rule, for exports.</summary>
 internal sealed class TeamFacts(TeamPlan plan, TeamBaselines baselines) : IScenarioFacts
 {
+    public static FileExport RuleExport => new("rule", "the team's rule", ".json", WriteRule)
+    {
+        NeedsEvents = false,
+        OwnsEnding = static run => run.Facts is TeamFacts,
+        Objection = static run =>
+            run.Facts is TeamFacts team ? team.Baselines.LackOfRule : "it is no run on the outcomes of models",
+    };
+
     public TeamBaselines Baselines => baselines;
 
     public IReadOnlyList<AgentId> Workers => plan.Models;
@@ -29,4 +38,7 @@ internal sealed class TeamFacts(TeamPlan plan, TeamBaselines baselines) : IScena
     public IEnumerable<TaskSpec> Unannounced(Predicate<TaskId> isAnnounced) => Enumerable.Range(0, plan.Tasks.Length)
         .Select(number => new TaskId(number)).Where(task => !isAnnounced(task))
         .Select(task => new TaskSpec(task, plan.NameOf(task)) { Release = plan.Start + (plan.Every * task.Number) });
+
+    private static void WriteRule(ExportInput run, Stream stream) =>
+        stream.Write(Encoding.UTF8.GetBytes(((TeamFacts)run.Simulation.Facts!).Baselines.RuleText));
 }

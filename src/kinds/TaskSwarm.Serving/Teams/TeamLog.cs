@@ -115,24 +115,23 @@ internal sealed class TeamLog(TeamPlan plan, TeamBaselines baselines) : IRunRead
     public void Report(MetricSet metrics)
     {
         double tasks = plan.Tasks.Length;
-        foreach ((string prefix, _, ShareAndPrice result) in new TeamComparison(plan, baselines, Team).Results())
+        foreach ((string? rival, _, ShareAndPrice result) in new TeamComparison(plan, baselines, Team).Results())
         {
-            foreach ((string name, double value) in result.Figures(plan.HasPrices))
-            {
-                metrics.Set($"{prefix}.{name}", value);
-            }
+            result.Report(metrics, rival, plan.HasPrices);
         }
 
-        metrics.Set("outcomes.tasks", tasks);
-        metrics.Set("outcomes.learnt", plan.Learnt.Length);
-        metrics.Set("outcomes.calls.per.task", _calls.Sum() / tasks);
-        metrics.Set("outcomes.refusals", _refusals.Values.Sum());
+        metrics.Set(TeamMetrics.Tasks, tasks);
+        metrics.Set(TeamMetrics.Learnt, plan.Learnt.Length);
+        metrics.Set(TeamMetrics.CallsPerTask, _calls.Sum() / tasks);
+        metrics.Set(TeamMetrics.Refusals, _refusals.Values.Sum());
         double spent = _usd.Sum() - _answers.Keys.Sum(open => _usd[open]);
-        ReportPoint(metrics, "answered", (double)Right / _closed, spent / _closed);
+        metrics.Set(TeamMetrics.AnsweredCorrectShare, (double)Right / _closed);
+        metrics.Set(TeamMetrics.AnsweredCostPerTaskUsd, IfPriced(spent / _closed));
         for (int model = 0; model < plan.Table.Models.Length; model++)
         {
             ShareAndPrice rival = baselines.Alone[model];
-            ReportPoint(metrics, $"alone.{plan.Members[model].Name}", rival.Share, rival.Price);
+            metrics.Set(TeamMetrics.AloneCorrectShare.Of(plan.Members[model].Name), rival.Share);
+            metrics.Set(TeamMetrics.AloneCostPerTaskUsd.Of(plan.Members[model].Name), IfPriced(rival.Price));
         }
 
         // Who is asked first comes first, and among those who is asked most.
@@ -140,21 +139,17 @@ internal sealed class TeamLog(TeamPlan plan, TeamBaselines baselines) : IRunRead
             .OrderBy(m => _parts[m].Turns / (_parts[m].Calls + 1e-9)).ThenByDescending(m => _parts[m].Calls);
         foreach ((int place, int model) in team.Index())
         {
-            string name = $"team.{plan.Members[model].Name}";
-            metrics.Set($"{name}.place", place + 1);
-            metrics.Set($"{name}.asked.share", AskedShare(model));
-            metrics.Set($"{name}.right.share", _parts[model].Right / tasks);
-            metrics.Set($"{name}.usd", plan.HasPrices ? _parts[model].Usd : double.NaN);
+            string name = plan.Members[model].Name;
+            metrics.Set(TeamMetrics.TeamPlace.Of(name), place + 1);
+            metrics.Set(TeamMetrics.TeamAskedShare.Of(name), AskedShare(model));
+            metrics.Set(TeamMetrics.TeamRightShare.Of(name), _parts[model].Right / tasks);
+            metrics.Set(TeamMetrics.TeamUsd.Of(name), plan.HasPrices ? _parts[model].Usd : double.NaN);
         }
     }
 
     private double AskedShare(int model) => Math.Min(1, (double)_parts[model].Calls / plan.Tasks.Length);
 
-    private void ReportPoint(MetricSet metrics, string name, double share, double usd)
-    {
-        metrics.Set($"outcomes.{name}.correct.share", share);
-        metrics.Set($"outcomes.{name}.cost.per.task.usd", plan.HasPrices && _closed > 0 ? usd : double.NaN);
-    }
+    private double IfPriced(double usd) => plan.HasPrices && _closed > 0 ? usd : double.NaN;
 
     private void Pay(int model, ModelPaid paid)
     {

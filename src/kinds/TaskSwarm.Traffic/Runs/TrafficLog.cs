@@ -75,25 +75,25 @@ internal sealed class TrafficLog(TrafficPlan plan, string name) : IRunReader, IP
         int seconds = (int)Math.Ceiling(_now.Seconds);
         int[] started = [.. Enumerable.Range(0, plan.Trips.Count).Where(i => plan.Trips[i].Start < seconds)];
         VehicleArrived[] arrived = [.. _arrived.OfType<VehicleArrived>()];
-        started.Select(i => TravelSeconds(i, seconds)).ToDistribution().Report(metrics, "traffic.travel.seconds");
+        started.Select(i => TravelSeconds(i, seconds)).ToDistribution().Report(metrics, TrafficMetrics.TravelSeconds);
         foreach (IGrouping<int, int> type in
             started.GroupBy(i => plan.Trips[i].Type).Where(type => type.Count() < started.Length))
         {
             metrics.Set(
-                $"traffic.travel.seconds.mean.{plan.Types[type.Key].Name}",
+                TrafficMetrics.TravelSecondsOfType.Of(plan.Types[type.Key].Name),
                 type.Average(i => TravelSeconds(i, seconds)));
         }
 
-        arrived.Select(a => a.Delay.Seconds).ToDistribution().Report(metrics, "traffic.delay.seconds");
-        metrics.Set("traffic.vehicles.arrived", arrived.Length);
-        metrics.Set("traffic.vehicles.underway", started.Length - arrived.Length);
-        metrics.Set("traffic.throughput.per.hour", arrived.Length * 3600.0 / seconds);
-        metrics.Set("traffic.stops.mean", arrived.Sum(a => (double)a.Log.Stops) / arrived.Length);
-        metrics.Set("traffic.queue.vehicles.mean", _roads.Sum(r => (double)r.Standing) / seconds);
-        metrics.Set("traffic.spillback.lane.minutes", _roads.Sum(r => (double)r.Spilled) / 60);
-        metrics.Set("traffic.distance.km", _roads.Sum(r => r.Metres) / 1000);
-        metrics.Set("traffic.co2.kg", _carbon / 1000);
-        metrics.Set("traffic.fairness.directions", Fairness());
+        arrived.Select(a => a.Delay.Seconds).ToDistribution().Report(metrics, TrafficMetrics.DelaySeconds);
+        metrics.Set(TrafficMetrics.VehiclesArrived, arrived.Length);
+        metrics.Set(TrafficMetrics.VehiclesUnderway, started.Length - arrived.Length);
+        metrics.Set(TrafficMetrics.ThroughputPerHour, arrived.Length * 3600.0 / seconds);
+        metrics.Set(TrafficMetrics.StopsMean, arrived.Sum(a => (double)a.Log.Stops) / arrived.Length);
+        metrics.Set(TrafficMetrics.QueueVehiclesMean, _roads.Sum(r => (double)r.Standing) / seconds);
+        metrics.Set(TrafficMetrics.SpillbackLaneMinutes, _roads.Sum(r => (double)r.Spilled) / 60);
+        metrics.Set(TrafficMetrics.DistanceKm, _roads.Sum(r => r.Metres) / 1000);
+        metrics.Set(TrafficMetrics.Co2Kg, _carbon / 1000);
+        metrics.Set(TrafficMetrics.FairnessDirections, Fairness());
     }
 
     public RunPlot Plot(IReadOnlyList<string> agentNames) => new(
@@ -106,7 +106,10 @@ internal sealed class TrafficLog(TrafficPlan plan, string name) : IRunReader, IP
                     "standing", [.. _queues.Select(q => (double)q.Second)],
                     [.. _queues.Select(q => (double)q.Standing / RoadsAgent.CountEvery)])],
                 [.. plan.Incidents.Select(i => new Moment(
-                    i.From, $"{plan.Network.Junctions[i.Crossing].Name} {i.Text}"))]),
+                    i.From, $"{plan.Network.Junctions[i.Crossing].Name} {i.Text}"))])
+            {
+                Caption = "vehicles queuing",
+            },
             _corridor.Plot(_now.Seconds),
         ]);
 

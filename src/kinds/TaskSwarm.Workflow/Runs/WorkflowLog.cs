@@ -38,11 +38,15 @@ internal sealed class WorkflowLog(CrewLog crew, WorkflowPlans plans, IReadOnlyLi
         _crew.Report(metrics);
         _splits.Report(metrics, _tasks);
         WorkSpan[] lost = [.. _crew.OtherSpans().Where(static span => span.IsLost)];
-        ReportLost(metrics, lost, "in.crashes", AttemptState.Crashed);
-        ReportLost(metrics, lost, "taken.back", AttemptState.Stopped);
+        ReportLost(
+            metrics, lost, AttemptState.Crashed, WorkflowMetrics.LostInCrashes, WorkflowMetrics.LostInCrashesSeconds);
+        ReportLost(
+            metrics, lost, AttemptState.Stopped, WorkflowMetrics.LostTakenBack, WorkflowMetrics.LostTakenBackSeconds);
         if (_tasks.Any(task => task.Declared.Failure is not null))
         {
-            ReportLost(metrics, lost, "in.failures", AttemptState.Failed);
+            ReportLost(
+                metrics, lost, AttemptState.Failed, WorkflowMetrics.LostInFailures,
+                WorkflowMetrics.LostInFailuresSeconds);
         }
 
         JobMetrics.Report(metrics, _jobs, _crew);
@@ -69,11 +73,12 @@ internal sealed class WorkflowLog(CrewLog crew, WorkflowPlans plans, IReadOnlyLi
         let place = _crew.PlaceOf(span.Attempt.Task)
         select new UnitWork(place.Task, place.Part, span.Attempt.Team[0], span.From, span.Until, span.IsLost);
 
-    private void ReportLost(MetricSet metrics, WorkSpan[] spans, string cause, AttemptState state)
+    private void ReportLost(
+        MetricSet metrics, WorkSpan[] spans, AttemptState state, MetricDefinition count, MetricDefinition seconds)
     {
         IEnumerable<WorkSpan> lost = spans.Where(span => span.Attempt.State == state);
-        metrics.Set($"lost.{cause}", _crew.History.All.Count(attempt => attempt.State == state));
-        metrics.Set($"lost.{cause}.seconds", lost.Sum(span => (span.Until - span.From).Micros) / 1e6);
+        metrics.Set(count, _crew.History.All.Count(attempt => attempt.State == state));
+        metrics.Set(seconds, lost.Sum(span => (span.Until - span.From).Micros) / 1e6);
     }
 }
 
@@ -94,19 +99,19 @@ internal static class JobMetrics
             .. jobs.Select(job => (job, Enumerable.Range(job.FirstTask, job.Tasks)
                 .Max(t => ends.GetValueOrDefault(t, SimTime.Never)))),
         ];
-        metrics.Set("jobs.total", jobs.Count);
-        metrics.Set("jobs.done", ended.Count(j => j.End < SimTime.Never));
-        Report(metrics, "jobs.response.seconds", ended);
+        metrics.Set(CrewKindMetrics.JobsTotal, jobs.Count);
+        metrics.Set(CrewKindMetrics.JobsDone, ended.Count(j => j.End < SimTime.Never));
+        Report(metrics, WorkflowMetrics.JobsResponseSeconds, ended);
         foreach (IGrouping<string, (PlannedJob Job, SimTime End)> phase in ended.GroupBy(j => j.Job.Phase))
         {
-            Report(metrics, $"jobs.phase.{phase.Key}.response.seconds", phase);
+            Report(metrics, WorkflowMetrics.JobsPhaseResponseSeconds.Of(phase.Key), phase);
         }
 
         if (jobs.Any(j => j.Due < SimTime.Never))
         {
-            metrics.Set("jobs.deadline.misses", ended.Count(
+            metrics.Set(WorkflowMetrics.JobsDeadlineMisses, ended.Count(
                 j => crew.IsLate(j.Job.FirstTask, j.Job.Tasks, j.Job.Due, SimTime.Min(j.End, metrics.At))));
-            metrics.Set("jobs.tardiness.seconds", ended.Sum(
+            metrics.Set(CrewKindMetrics.JobsTardinessSeconds, ended.Sum(
                 j => Math.Max(0, SimTime.Min(j.End, metrics.At).Micros - j.Job.Due.Micros)) / 1e6);
         }
     }
@@ -143,24 +148,24 @@ internal sealed class SplitMetrics(CrewLog crew)
 
     public void Report(MetricSet metrics, IReadOnlyList<PlannedTask> tasks)
     {
-        metrics.Set("splits", _splits.Count);
+        metrics.Set(WorkflowMetrics.Splits, _splits.Count);
         int[] steps =
         [
             .. _splits.GroupBy(split => tasks[IndexOf(split.Task)].Declared.Family, split => split.Grain)
                 .SelectMany(grains => grains.Zip(grains.Skip(1), (before, after) => after.CompareTo(before))),
         ];
-        metrics.Set("splits.made.finer", steps.Count(step => step > 0));
-        metrics.Set("splits.made.coarser", steps.Count(step => step < 0));
+        metrics.Set(WorkflowMetrics.SplitsMadeFiner, steps.Count(step => step > 0));
+        metrics.Set(WorkflowMetrics.SplitsMadeCoarser, steps.Count(step => step < 0));
         for (int s = 0; s < Math.Min(_splits.Count, MaxListed); s++)
         {
             TaskSplit split = _splits[s];
-            string name = Invariant($"split.{s + 1:00}.{tasks[IndexOf(split.Task)].Name}");
-            metrics.Set(name + ".parts", split.Parts);
-            metrics.Set(name + ".grain", split.Grain);
+            string name = Invariant($"{s + 1:00}.{tasks[IndexOf(split.Task)].Name}");
+            metrics.Set(WorkflowMetrics.SplitParts.Of(name), split.Parts);
+            metrics.Set(WorkflowMetrics.SplitGrain.Of(name), split.Grain);
             if (_judged.TryGetValue(IndexOf(split.Task), out SplitJudged? judged))
             {
-                metrics.Set(name + ".idle.share", judged.IdleShare);
-                metrics.Set(name + ".overhead.share", judged.OverheadShare);
+                metrics.Set(WorkflowMetrics.SplitIdleShare.Of(name), judged.IdleShare);
+                metrics.Set(WorkflowMetrics.SplitOverheadShare.Of(name), judged.OverheadShare);
             }
         }
     }

@@ -1,5 +1,6 @@
 using Shouldly;
 using TaskSwarm.Experiments.Storms;
+using TaskSwarm.Experiments.Stress;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Regret;
@@ -37,11 +38,11 @@ public sealed class StormLaws
     {
         StormSearch search = StormScenarios.SearchOf(new StormScenarios("serving", 1).Draw());
 
-        IReadOnlyList<StormFault>[] storms = [.. Enumerable.Range(1, 50).Select(n => search.Draw(n, default))];
+        IReadOnlyList<Trouble>[] storms = [.. Enumerable.Range(1, 50).Select(n => search.Draw(n, default))];
 
         storms.Select(storm => storm.Count).Distinct().Order().ShouldBe([1, 2, 3, 4, 5, 6]);
         storms.SelectMany(storm => storm).Select(fault => fault.GetType().Name).Distinct().ShouldBe(
-            ["Crash", "Restart", "Silence", "Cut", "Bursts", "Delay", "Bandwidth"], ignoreOrder: true);
+            ["Crash", "Restart", "Silence", "Cut", "Loss", "Delay", "Bandwidth"], ignoreOrder: true);
     }
 
     [Theory]
@@ -119,7 +120,7 @@ public sealed class StormLaws
 
     private static void ShouldRestoreAlike(string text, int storm)
     {
-        IReadOnlyList<StormFault> faults = StormScenarios.SearchOf(text).Draw(storm, default);
+        IReadOnlyList<Trouble> faults = StormScenarios.SearchOf(text).Draw(storm, default);
         Simulation simulation = LoadText(text, [.. faults.SelectMany(fault => fault.Settings)]);
 
         RunResult whole = SequentialHost.Run(simulation);

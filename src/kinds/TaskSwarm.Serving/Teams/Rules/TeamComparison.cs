@@ -8,24 +8,24 @@ internal sealed class TeamComparison(TeamPlan plan, TeamBaselines baselines, Sha
     /// <summary>A price counts as lower than another below this share of it.</summary>
     private const double Cheaper = 0.95;
 
-    /// <summary>Each result with the start of its metrics' names, and its name for people.</summary>
-    public IEnumerable<(string Metric, string Title, ShareAndPrice Result)> Results()
+    /// <summary>Each result with its name in metrics, which the team's lacks, and its name for people.</summary>
+    public IEnumerable<(string? Rival, string Title, ShareAndPrice Result)> Results()
     {
-        yield return ("outcomes", "team", team);
+        yield return (null, "team", team);
         if (baselines.LackOfRule is null)
         {
-            yield return ("outcomes.rule", "its rule", baselines.OfRule);
+            yield return (TeamMetrics.Rule, "its rule", baselines.OfRule);
         }
 
         foreach (Rival rival in baselines.Rivals)
         {
-            yield return ($"outcomes.{rival.Key}", rival.Title, rival.Result);
+            yield return (rival.Key, rival.Title, rival.Result);
         }
 
         if (baselines.Alone is not [])
         {
-            yield return ("outcomes.best", "best alone", baselines.Alone[baselines.Best]);
-            yield return ("outcomes.hindsight", "hindsight", baselines.Hindsight);
+            yield return (TeamMetrics.Best, "best alone", baselines.Alone[baselines.Best]);
+            yield return (TeamMetrics.Hindsight, "hindsight", baselines.Hindsight);
         }
     }
 

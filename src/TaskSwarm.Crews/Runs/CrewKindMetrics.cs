@@ -1,0 +1,20 @@
+using TaskSwarm.Kernel.Metrics;
+using static TaskSwarm.Kernel.Metrics.MetricDirection;
+
+namespace TaskSwarm.Crews.Runs;
+
+/// <summary>Metrics that only some kinds with crews report, but that kinds share or objectives name.</summary>
+internal static class CrewKindMetrics
+{
+    public static readonly MetricDefinition Profit = new("assignment.profit", "profit");
+
+    public static readonly MetricDefinition JobsDone = new("jobs.done", "jobs done") { Direction = Higher };
+
+    public static readonly MetricDefinition JobsTardinessSeconds =
+        new("jobs.tardiness.seconds", "total lateness of jobs", "s") { Matters = static (value, _) => value != 0 };
+
+    public static readonly MetricDefinition JobsTardinessWeighted =
+        new("jobs.tardiness.weighted", "weighted lateness", "s") { Direction = Lower, GainsByUndoneTasks = true };
+
+    public static readonly MetricDefinition JobsTotal = new("jobs.total", "jobs");
+}

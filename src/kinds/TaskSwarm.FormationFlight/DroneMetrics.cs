@@ -1,0 +1,169 @@
+using TaskSwarm.Kernel.Metrics;
+using static TaskSwarm.Kernel.Metrics.MetricDirection;
+
+namespace TaskSwarm.FormationFlight;
+
+/// <summary>The metrics of the kind <c>formation-flight</c>, and how its runs are described.</summary>
+internal static class DroneMetrics
+{
+    public static readonly MetricDefinition BatteryCharges = new("battery.charges", "battery charges")
+    {
+        Direction = Lower,
+        GainsByUndoneTasks = true,
+        Matters = static (value, _) => value != 0,
+    };
+
+    public static readonly MetricDefinition BatterySwaps = new("battery.swaps", "battery swaps")
+    {
+        Direction = Lower,
+        GainsByUndoneTasks = true,
+        Matters = static (value, _) => value != 0,
+    };
+
+    public static readonly MetricDefinition Collisions = new("collisions", "collisions") { Direction = Lower };
+
+    public static readonly MetricDefinition CollisionsObstacles =
+        new("collisions.obstacles", "obstacles hit") { Direction = Lower };
+
+    public static readonly MetricDefinition ConsensusDelayMarginSeconds =
+        new("consensus.delay.margin.seconds", "longest tolerable delay", "s");
+
+    public static readonly MetricDefinition ConsensusLambda2 = new("consensus.lambda2", "algebraic connectivity");
+
+    public static readonly MetricDefinition ConsensusRateDifference =
+        new("consensus.rate.difference", "convergence against theory", MetricDefinition.Share);
+
+    public static readonly MetricDefinition ConsensusRateDiscretePerSecond =
+        new("consensus.rate.discrete.per.second", "convergence rate in steps", "1/s");
+
+    public static readonly MetricDefinition ConsensusRateMeasuredPerSecond =
+        new("consensus.rate.measured.per.second", "convergence rate", "1/s");
+
+    public static readonly MetricDefinition ConsensusRateTheoryPerSecond =
+        new("consensus.rate.theory.per.second", "convergence rate in theory", "1/s");
+
+    public static readonly MetricDefinition DronesFallen = new("drones.fallen", "drones fallen") { Direction = Lower };
+    public static readonly MetricDefinition DronesLanded = new("drones.landed", "drones landed");
+    public static readonly MetricDefinition DronesRetired = new("drones.retired", "drones retired");
+
+    public static readonly MetricDefinition EnergyKj =
+        new("energy.kj", "energy of all drones", "kJ") { Direction = Lower, GainsByUndoneTasks = true };
+
+    public static readonly MetricDefinition FenceBreaches = new("fence.breaches", "geofence breaches");
+
+    public static readonly MetricDefinition FormationCoverage =
+        new("formation.coverage", "field seen", MetricDefinition.Share) { Direction = Higher };
+
+    public static readonly MetricDefinition FormationFallbacks =
+        new("formation.fallbacks", "fallbacks of the formation") { Direction = Lower };
+
+    public static readonly MetricDefinition FormationHaltedSeconds =
+        new("formation.halted.seconds", "time halted", "s") { Direction = Lower };
+
+    public static readonly MetricDefinition FormationLeaders = new("formation.leaders", "leaders");
+    public static readonly MetricDefinition FormationLosses = new("formation.losses", "drones lost from formation");
+
+    public static readonly MetricDefinition FormationLossesRecovered =
+        new("formation.losses.recovered", "gaps closed") { Direction = Higher };
+
+    public static readonly MetricDefinition FormationRmseFinalM =
+        new("formation.rmse.final.m", "final position error", "m") { Direction = Lower };
+
+    public static readonly MetricDefinition FormationRmseFormedM =
+        new("formation.rmse.formed.m", "error once formed", "m")
+        {
+            Direction = Lower,
+            Statistics = Distribution.Statistics,
+        };
+
+    public static readonly MetricDefinition FormationRmseM =
+        new("formation.rmse.m", "position error", "m") { Direction = Lower, Statistics = Distribution.Statistics };
+
+    public static readonly MetricDefinition FormationSlotsMissed =
+        new("formation.slots.missed", "positions not reached") { Direction = Lower };
+
+    public static readonly MetricDefinition FormationTimeToFormSeconds =
+        new("formation.time.to.form.seconds", "time to form up", "s") { Statistics = Distribution.Statistics };
+
+    public static readonly MetricDefinition FormationTimeToReformSeconds =
+        new("formation.time.to.reform.seconds", "time to close a gap", "s") { Statistics = Distribution.Statistics };
+
+    public static readonly MetricDefinition HeightHighestM = new("height.highest.m", "max altitude", "m");
+
+    public static readonly MetricDefinition LandingFromHomeLargestM =
+        new("landing.from.home.largest.m", "farthest landing from home", "m");
+
+    public static readonly MetricDefinition OrderClusterSmallest =
+        new("order.cluster.smallest", "drones in the smallest group");
+
+    public static readonly MetricDefinition OrderClustersMean = new("order.clusters.mean", "mean number of groups");
+
+    public static readonly MetricDefinition OrderConnectivityFinal =
+        new("order.connectivity.final", "final connectivity");
+
+    public static readonly MetricDefinition OrderCorrelationMean =
+        new("order.correlation.mean", "mean velocity correlation");
+
+    public static readonly MetricDefinition OrderDisconnectedMean =
+        new("order.disconnected.mean", "mean number of lone drones");
+
+    public static readonly MetricDefinition OrderFinal = new("order.final", "final order (0 to 1)");
+    public static readonly MetricDefinition OrderPhiColl = new("order.phi.coll", "collision risk");
+
+    public static readonly MetricDefinition OrderPhiCorr =
+        new("order.phi.corr", "settled alignment", MetricDefinition.Share);
+
+    public static readonly MetricDefinition OrderPhiCorrFinal =
+        new("order.phi.corr.final", "alignment", MetricDefinition.Share);
+
+    public static readonly MetricDefinition OrderPhiVel =
+        new("order.phi.vel", "share of the preferred speed", MetricDefinition.Share);
+
+    public static readonly MetricDefinition OrderPhiWallM = new("order.phi.wall.m", "distance beyond the walls", "m");
+    public static readonly MetricDefinition OrderUnionFinal = new("order.union.final", "final cohesion (0 to 1)");
+
+    public static readonly MetricDefinition PadsWaitingSeconds =
+        new("pads.waiting.seconds", "wait for pads", "s") { Direction = Lower };
+
+    public static readonly MetricDefinition SearchCoverage =
+        new("search.coverage", "area searched", MetricDefinition.Share) { Direction = Higher };
+
+    public static readonly MetricDefinition SearchLastFoundSeconds =
+        new("search.last.found.seconds", "time to the last target", "s");
+
+    public static readonly MetricDefinition SearchTargetsFound =
+        new("search.targets.found", "targets found") { Direction = Higher };
+
+    public static readonly MetricDefinition SeparationSmallestM =
+        new("separation.smallest.m", "least separation", "m") { Direction = Higher };
+
+    public static readonly MetricDefinition SpeedHighestMetresPerSecond =
+        new("speed.highest.metres.per.second", "max speed", "m/s");
+
+    public static KindVocabulary Vocabulary => field ??= new()
+    {
+        Metrics =
+        [
+            .. MetricDefinition.AllIn(typeof(DroneMetrics)), CommonMetrics.DistanceKm, CommonMetrics.DistanceMaxKm,
+        ],
+        Summary =
+        [
+            SearchTargetsFound, SearchCoverage, FormationCoverage, FormationRmseFinalM, OrderPhiCorrFinal,
+            ConsensusRateMeasuredPerSecond, ConsensusRateTheoryPerSecond, CommonMetrics.DistanceKm, BatteryCharges,
+            BatterySwaps, Collisions, EnergyKj, SeparationSmallestM, HeightHighestM, SpeedHighestMetresPerSecond,
+        ],
+        Compared =
+        [
+            SearchTargetsFound, SearchCoverage, FormationCoverage, BatteryCharges, BatterySwaps, PadsWaitingSeconds,
+            FormationHaltedSeconds, CommonMetrics.DistanceKm, FormationRmseFinalM, FormationRmseM.Mean,
+            FormationTimeToFormSeconds.Mean with { Direction = Lower },
+            FormationTimeToReformSeconds.Mean with { Direction = Lower }, Collisions, EnergyKj,
+        ],
+        Secondary =
+        [
+            DronesFallen, FormationSlotsMissed, FormationFallbacks, FormationRmseFormedM, FormationRmseM,
+            FormationLossesRecovered, CollisionsObstacles, SeparationSmallestM, HeightHighestM,
+            SpeedHighestMetresPerSecond, CommonMetrics.DistanceMaxKm,
+        ],
+    };
+}

@@ -1,0 +1,35 @@
+using TaskSwarm.Kernel.Metrics;
+using static System.FormattableString;
+
+namespace TaskSwarm.Logistics;
+
+/// <summary>What the summary of a fleet says of its stops, its day and its plan.</summary>
+internal sealed class FleetSummaryRules : SummaryRules
+{
+    /// <summary>A stop can be late although its order was not done, or not counted by the version that stored the run.
+    /// </summary>
+    public override (long Count, string Noun)? Late(MetricSet metrics, int tasks) =>
+        tasks == 0 && metrics.Find(FleetMetrics.StopsLate) is double stops ? ((long)stops, "stop") : null;
+
+    /// <summary>The day ends with its last vehicle, even if the run goes on for orders that stay open.</summary>
+    public override double? EndOfWorkSeconds(MetricSet metrics) => metrics.Find(FleetMetrics.VehiclesBackSeconds);
+
+    /// <summary>Null for a plan that was driven as it is, and for runs of versions that did not record it.</summary>
+    public override string? Planning(MetricSet metrics) =>
+        (metrics.Find(FleetMetrics.PlanningDisclosed), metrics.Find(FleetMetrics.PlanningCentral)) switch
+        {
+            (null, _) => null,
+            (_, > 0) => "central",
+            ( > 0, _) => "disclosed in groups",
+            _ => "bids only",
+        };
+
+    public override IEnumerable<(string Name, string Text)> Lines(MetricSet metrics)
+    {
+        if (metrics.Find(FleetMetrics.PlanMoved) is double moved)
+        {
+            string orders = moved == 1 ? "1 order" : Invariant($"{moved:N0} orders");
+            yield return ("plan", $"{orders} moved to another vehicle");
+        }
+    }
+}
