@@ -87,7 +87,8 @@ internal sealed class KindExporter(RunArchive archive, PersistedRun run)
 
         if (part is not null)
         {
-            string whole = format == RoutesFormat ? "routes are exported whole" : $"the format {format} has no interval";
+            string whole =
+                format == RoutesFormat ? "routes are exported whole" : $"the format {format} has no interval";
             Refuse(path, $"{whole}; omit --from and --to");
         }
 

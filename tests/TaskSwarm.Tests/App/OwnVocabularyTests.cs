@@ -23,7 +23,7 @@ public sealed class OwnVocabularyTests : CommandLineTest
 
     private static readonly MetricDefinition Heat = new("hearth.*.heat", "heat", MetricDefinition.Share);
     private static readonly MetricDefinition Burns = new("burns", "burns") { Matters = (value, _) => value > 0 };
-    private static readonly ScenarioCatalog Catalog = Shipped.With([new Smithy()]);
+    private static readonly ScenarioCatalog Catalog = Shipped.With([new Smithy(), Shipped.Kind("assignment")]);
 
     private string Store => Path.Combine(_folder, "runs.db");
 
