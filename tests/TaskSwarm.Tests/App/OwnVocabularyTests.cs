@@ -64,9 +64,10 @@ public sealed class OwnVocabularyTests : CommandLineTest
 
     /// <summary>The tasks take 20 and 40 minutes, and the second arrives after the first is done, or with it.</summary>
     [Theory]
-    [InlineData("1h", true)]
-    [InlineData("0s", false)]
-    public void A_crew_shows_its_mean_response_time_if_tasks_arrive_during_the_run(string release, bool isShown)
+    [InlineData("10min", "1h", true)]
+    [InlineData("0s", "0s", false)]
+    public void A_crew_shows_its_mean_response_time_if_tasks_arrive_during_the_run(
+        string first, string second, bool isShown)
     {
         string summary = Run($$"""
             taskswarm: 1
@@ -75,7 +76,9 @@ public sealed class OwnVocabularyTests : CommandLineTest
             duration: 3h
             network: { latency: 1ms }
             agents: [{ name: anna }]
-            tasks: [{ name: a, duration: 20min }, { name: b, duration: 40min, release: {{release}} }]
+            tasks:
+              - { name: a, duration: 20min, known: {{first}} }
+              - { name: b, duration: 40min, known: {{second}} }
             """);
 
         summary.ShouldMatch(isShown ? @"mean response time +30 min\s" : @"\(makespan\) +1 h\s+mean utilisation");
