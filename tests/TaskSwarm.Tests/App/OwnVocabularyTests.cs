@@ -77,8 +77,8 @@ public sealed class OwnVocabularyTests : CommandLineTest
             network: { latency: 1ms }
             agents: [{ name: anna }]
             tasks:
-              - { name: a, duration: 20min, known: {{first}} }
-              - { name: b, duration: 40min, known: {{second}} }
+              - { name: a, duration: 20min, known: {{first}}, release: {{first}} }
+              - { name: b, duration: 40min, known: {{second}}, release: {{second}} }
             """);
 
         summary.ShouldMatch(isShown ? @"mean response time +30 min\s" : @"\(makespan\) +1 h\s+mean utilisation");
