@@ -13,6 +13,8 @@
     - href: how-to/install.md
     - href: how-to/watch.md
     - href: how-to/stored-runs.md
+    - href: how-to/story.md
+    - href: how-to/explain.md
     - href: how-to/check-results.md
     - href: how-to/compare.md
     - href: how-to/export.md

@@ -1,5 +1,7 @@
 using TaskSwarm.Kernel.Metrics;
 
+[assembly: WarehouseWording]
+
 // The program taskswarm with a custom scenario kind and a custom strategy.
 return await TaskSwarmApp.Create(args).AddKind<Warehouse>().AddStrategy<CheapestFirst>().RunAsync();
 
@@ -165,4 +167,14 @@ internal sealed record Fetched(TaskId Order, Vec3 Shelf) : DomainEvent, IMovemen
 {
     // Where the picker is now; it walks in a straight line from one shelf to the next.
     Movement IMovementEvent.Movement => new(Shelf, Shelf);
+}
+
+// How stories, the log and the page tell the events of this program.
+[AttributeUsage(AttributeTargets.Assembly)]
+internal sealed class WarehouseWordingAttribute : EventWordingAttribute
+{
+    public override FormattableString? Tell(DomainEvent domainEvent) =>
+        domainEvent is Fetched fetched ? (FormattableString)$"fetches {fetched.Order}" : null;
+
+    public override EventImportance ImportanceOf(DomainEvent domainEvent) => EventImportance.Routine;
 }

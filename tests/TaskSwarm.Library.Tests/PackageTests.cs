@@ -114,6 +114,7 @@ public sealed class PackageTests : IDisposable
         await WarehouseAsync($"export {id} --out picks.txt");
         (await File.ReadAllTextAsync(_stranger.PathOf("picks.txt"))).ShouldContain("order-40: picker-");
         (await WarehouseAsync($"explain {id} --agent picker-3")).ShouldContain("picker-3");
+        (await WarehouseAsync($"replay {id} --task order-40")).ShouldContain("fetches order-40");
         string comparison = await WarehouseAsync("compare depot.yaml --strategies lp,cheapest-first --seeds 1..2");
         comparison.ShouldContain("cheapest-first");
         comparison.ShouldContain("distance walked");

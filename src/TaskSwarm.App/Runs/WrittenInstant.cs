@@ -4,7 +4,6 @@ using System.Text.RegularExpressions;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
-using TaskSwarm.Reports.Explain;
 using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.App.Runs;

@@ -125,7 +125,8 @@ internal sealed record StragglerTakenBack(TaskId Task, int Agent) : DomainEvent,
 public sealed record TaskSplit(TaskId Task, int Parts, int Idle, double Grain) : DomainEvent, IExplainedEvent
 {
     /// <inheritdoc/>
-    public EventExplanation Explain() => new(ExplanationKind.Split, Task, Invariant($"splits it into {Parts} parts"))
+    public EventExplanation Explain() => new(
+        ExplanationKind.Split, Task, Parts == 1 ? "leaves it in one part" : Invariant($"splits it into {Parts} parts"))
     {
         Parts = Parts,
     };

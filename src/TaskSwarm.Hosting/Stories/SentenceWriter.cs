@@ -19,7 +19,7 @@ internal readonly record struct SentencePart(string Text, object? Value = null);
 internal sealed partial class SentenceWriter(
     Simulation simulation, Func<AgentId, string> agentName, Func<TaskId, string?> taskName)
 {
-    private readonly RunClock? _clock = RunClock.Of(simulation);
+    private readonly RunClock? _clock = ExplanationClock.Of(simulation);
     private readonly Dictionary<TaskId, string> _announced = [];
 
     public Simulation Simulation => simulation;

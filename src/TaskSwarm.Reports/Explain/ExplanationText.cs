@@ -1,6 +1,7 @@
 using System.Globalization;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Hosting.Stories;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -46,7 +47,7 @@ internal static class ExplanationText
     public static Quote Plainly(Reason reason, string? holder) => new(PlainWords.Of(reason, holder));
 
     /// <summary>What the run's kind calls a task.</summary>
-    public static string TaskNoun(RunFacts facts) => KindWords.Task(facts.Simulation.Kind);
+    public static string TaskNoun(RunFacts facts) => facts.Simulation.Vocabulary.TaskNoun;
 
     /// <summary>An instant, with a remark if the run ended before it.</summary>
     public static Sentence Ahead(RunFacts facts, SimTime at) =>
@@ -54,7 +55,7 @@ internal static class ExplanationText
 
     /// <summary>Why the run has ended, for a task that is not done.</summary>
     public static Quote EndOf(RunFacts facts) =>
-        new(KindWords.EndReason(facts.Simulation.Kind, facts.EndReason, isAllDone: false));
+        new(facts.Simulation.Vocabulary.EndReason(facts.EndReason, isAllDone: false));
 
     public static Sentence TooLate(Exchange bid) => bid.WasNotAwaited
         ? (Sentence)$"comes too late: it was not expected to be worth the wait"
@@ -66,13 +67,8 @@ internal static class ExplanationText
         : $"{ended - release} after its release";
 
     /// <summary>A list of words, shortened if there are many.</summary>
-    public static string Enumerate(IReadOnlyList<string> words) => words.Count switch
-    {
-        0 => "nobody",
-        1 => words[0],
-        <= MaxNames => string.Join(", ", words.SkipLast(1)) + " and " + words[^1],
-        _ => $"{string.Join(", ", words.Take(MaxNames - 1))} and {words.Count - MaxNames + 1} others",
-    };
+    public static string Enumerate(IReadOnlyList<string> words) =>
+        words.Count == 0 ? "nobody" : Readable.List(words, MaxNames);
 
     /// <summary>The components of a bid, in brackets; null if the bidder did not report them.</summary>
     public static Sentence? Terms(Reply answer)

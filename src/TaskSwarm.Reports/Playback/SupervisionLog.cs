@@ -1,4 +1,5 @@
 using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Stories;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Elections;
 using TaskSwarm.Kernel.Events;

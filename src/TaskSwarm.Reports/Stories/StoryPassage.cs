@@ -1,4 +1,5 @@
 using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Stories;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;

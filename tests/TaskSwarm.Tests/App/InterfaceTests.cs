@@ -147,6 +147,25 @@ public sealed partial class InterfaceTests : CommandLineTest
     }
 
     [Fact]
+    public void Explanations_have_the_fields_that_are_listed()
+    {
+        string file = Path.Combine(_folder, "crew.yaml");
+        File.WriteAllText(file, """
+            taskswarm: 1
+            kind: assignment
+            name: crew
+            duration: 2h
+            agents: [{ name: anna }, { name: ben, skills: [weld] }]
+            tasks: [{ name: seam, skills: [weld], duration: 30min }, { name: pump, duration: 5min, due: 10min }]
+            faults: [{ at: 1min, crash: anna, permanent: true }]
+            """);
+        Json("run", Shipped.Catalog, file);
+        IEnumerable<string> Of(string name) => Fields("explain", Json("explain", Shipped.Catalog, "last", name));
+
+        ShouldBeListed([.. Of("pump"), .. Of("ben")]);
+    }
+
+    [Fact]
     public void Differences_have_the_fields_that_are_listed()
     {
         string file = Path.Combine(_folder, "town.yaml");

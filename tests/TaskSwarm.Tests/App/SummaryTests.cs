@@ -32,8 +32,8 @@ public sealed class SummaryTests : CommandLineTest
 
     [Fact]
     public void An_agent_may_be_named_like_the_beginning_of_a_figure() => AgentMetric
-        .Of(new Dictionary<string, double> { ["machine.s.setup.share"] = 0.5 }, ["s"])["s"].Single().Label.Text
-        .ShouldBe("in set-up");
+        .Of(new Dictionary<string, double> { ["machine.s.setup.share"] = 0.5 }, ["s"])["s"].Single()
+        .LabelIn(Shipped.Kind("manufacturing").Vocabulary).Text.ShouldBe("in set-up");
 
     [Fact]
     [Trait("Category", "Long")]

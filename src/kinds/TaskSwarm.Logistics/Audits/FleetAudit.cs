@@ -2,6 +2,7 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
@@ -106,11 +107,11 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
             $"is not back when the run ends{(d.Value.HasBrokenDown ? ", since it has broken down" : "")}; "
             + "distance and cost lack its last leg",
             IsDelay: true)),
-        .. Total(result, "distance.km", _millimetres / 1e6, 1e-3),
-        .. Total(result, "vehicles.used", _days.Values.Count(day => day.Since is not null), 0),
+        .. Total(result, CommonMetrics.DistanceKm, _millimetres / 1e6, 1e-3),
+        .. Total(result, FleetMetrics.VehiclesUsed, _days.Values.Count(day => day.Since is not null), 0),
 
         // A leg or a wait across a change of prices has both.
-        .. _isRepriced ? [] : Total(result, "cost.total", _cost / 1e9, 0.005 + (_cost / 1e18)),
+        .. _isRepriced ? [] : Total(result, CommonMetrics.CostTotal, _cost / 1e9, 0.005 + (_cost / 1e18)),
     ];
 
     public override string TrueEndReason(string stated)

@@ -1,12 +1,11 @@
-using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 
-namespace TaskSwarm.Reports.Explain;
+namespace TaskSwarm.Hosting.Runs;
 
-/// <summary>The clock of explanations: the scenario's own, and for a fleet without one that of its route sheet.
-/// </summary>
+/// <summary>The clock of explanations and stories: the scenario's own, and for a fleet without one that of its route
+/// sheet.</summary>
 internal static class ExplanationClock
 {
     /// <summary>Null if instants count from the start of the run.</summary>
