@@ -20,7 +20,7 @@ internal sealed class StoryOptions
         "--events", "List all events with their recorded fields (default in a pipe)");
 
     private readonly Option<string?> _agent = Options.Text("--agent", "NAME", "Tell the story of one agent");
-    private readonly Option<string?> _task = Options.Text("--task", "NAME", "Tell the story of one task");
+    private readonly Option<string?> _task = Options.Text("--task", "NAME", "Tell the story of one task or job");
 
     public IReadOnlyList<Option> All => [_story, _agent, _task, _events];
 
@@ -46,11 +46,12 @@ internal sealed class StoryOptions
         // A run that has not ended has no ledger.
         IEnumerable<(TaskId, string)> tasks = ledger?.Tasks.Select(static task => (task.Id, task.Name))
             ?? history.Events().Select(static e => e.Event).OfType<TaskAnnounced>().Select(e => (e.Task, e.TaskName));
-        return new StoryScope(from, to, Find(parsed, _agent, agents), Find(parsed, _task, tasks));
+        return new StoryScope(from, to, Find(parsed, _agent, agents)?[0], Find(parsed, _task, tasks));
     }
 
-    private static T? Find<T>(ParseResult parsed, Option<string?> option, IEnumerable<(T Id, string Name)> known)
-        where T : struct
+    /// <summary>What has the given name, or else its parts, which are called NAME/PART; null without the option.
+    /// </summary>
+    private static T[]? Find<T>(ParseResult parsed, Option<string?> option, IEnumerable<(T Id, string Name)> known)
     {
         if (parsed.GetValue(option) is not string wanted)
         {
@@ -58,14 +59,24 @@ internal sealed class StoryOptions
         }
 
         List<string> names = [];
+        List<T> parts = [];
         foreach ((T id, string name) in known)
         {
             if (name == wanted)
             {
-                return id;
+                return [id];
             }
 
             names.Add(name);
+            if (name.StartsWith(wanted + "/", StringComparison.Ordinal))
+            {
+                parts.Add(id);
+            }
+        }
+
+        if (parts.Count > 0)
+        {
+            return [.. parts];
         }
 
         string hint = Suggestion.DidYouMean(wanted, names) ?? $"it has {Readable.List(names)}";

@@ -1,6 +1,7 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 
@@ -22,8 +23,17 @@ internal static class ScenarioFaults
         });
         IEnumerable<ToldEvent> cuts = writer.Simulation.Network.Cuts.Where(static cut => cut.SideA.Count > 0)
             .Select(cut => Tell(cut, cut.From, cut.SideA.Min(), Cut(cut), cut.Until));
-        return faults.OfType<ToldEvent>().Concat(cuts).OrderBy(static told => told.Time);
+        return faults.OfType<ToldEvent>().Concat(cuts).Concat(Maintenance(writer)).OrderBy(static told => told.Time);
     }
+
+    private static IEnumerable<ToldEvent> Maintenance(SentenceWriter writer) =>
+        from index in Enumerable.Range(0, writer.Simulation.Agents.Count)
+        let agent = new AgentId(index)
+        from absence in writer.Simulation.Facts?.Absences(agent, SimTime.Zero, writer.Simulation.End) ?? []
+        where absence.Use == TimeUse.Repair
+        select new ToldEvent(
+            absence.From, agent, nameof(Maintenance), EventImportance.Failure,
+            writer.PartsOf($"{agent} is in maintenance {End(absence.Until)}"));
 
     private static FormattableString End(SimTime until) =>
         until == SimTime.Never ? $"for good" : (FormattableString)$"until {until}";

@@ -108,7 +108,7 @@ internal static partial class LogConfigFile
         string withoutTimestamp = message.Split('\n')[0].Split(' ', 2)[^1].TrimEnd();
         return UnknownMethod().Match(withoutTimestamp) is { Success: true } unknown
             ? $"\"{unknown.Groups[1].Value}\" is ignored: it is unknown, or lacks an argument "
-                + "(the built-in sinks are Console and File)"
+                + "(the built-in sinks are Console and File, which needs a path)"
             : withoutTimestamp;
     }
 

@@ -29,7 +29,7 @@ internal sealed class KernelWordingAttribute : EventWordingAttribute
         FailureDetected e => $"notices that {e.Failed} has failed",
         FailureRecovered e => $"has dealt with all tasks of {e.Failed}",
         RoleTakenOver e => $"is taken over by {e.Holder}, for term {e.Term}",
-        RoleVacated => $"has no holder that reaches its journal",
+        RoleVacated => $"leaves its role vacant",
         LeaderElected { Votes: 1 } e => $"is elected to succeed {e.Leader}, for term {e.Term}, with 1 vote",
         LeaderElected e => $"is elected to succeed {e.Leader}, for term {e.Term}, with {e.Votes} votes",
         InterimBegan e => $"cannot reach the journal of {e.Leader}, and leads its side without it",
@@ -92,10 +92,10 @@ internal sealed class KernelWordingAttribute : EventWordingAttribute
         };
     }
 
-    /// <summary>Whether a task is announced again because an agent has failed, or seems to have.</summary>
+    /// <summary>Whether a task is announced again because an agent has failed, or seemed to have.</summary>
     public static bool IsFailure(Reason reason) => reason.Code is ReasonCode.HolderUnheard or ReasonCode.HolderRestarted
         or ReasonCode.HolderCrashed or ReasonCode.HolderBrokeDown or ReasonCode.HolderLost or ReasonCode.TeamMemberLost
-        or ReasonCode.AwardNotConfirmed or ReasonCode.InitiatorRestarted;
+        or ReasonCode.AwardNotConfirmed or ReasonCode.InitiatorRestarted || reason == Reason.WorkResumed;
 
     private static FormattableString Award(TaskAwarded e, AgentId by, in EventCircumstances known) => known switch
     {

@@ -137,7 +137,10 @@ internal sealed record AwardRecord(int Attempt, SimTime At, AgentId Winner, doub
     public AgentId Initiator { get; set; } = AgentId.None;
 
     /// <summary>Whether the award was made without bids: by a plan or a re-auction.</summary>
-    public bool IsDirect { get; set; }
+    public bool IsDirect => Round == 0;
+
+    /// <summary>The round that its first message names; a repetition after a restart names none.</summary>
+    public int? Round { get; set; }
 
     /// <summary>Whether an interim leader made it, whose calls are not recorded.</summary>
     public bool IsByInterim { get; set; }

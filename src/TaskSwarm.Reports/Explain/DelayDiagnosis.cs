@@ -161,15 +161,31 @@ internal sealed class DelayDiagnosis(RunFacts facts, RunTimes times)
             return null;
         }
 
-        var root = Disruption.LongestBefore(task, time, times, step => Divide(step));
-        if (root.Took * 2 < task.Late || root.Task.FinalAward is null)
+        Diagnosis Blame(Disruption step, Diagnosis why, SimDuration took)
         {
-            return null;
+            Sentence held =
+                step.Task == task ? (Sentence)$"it" : $"{times.Mention(step.Task.Id)}, which comes before it,";
+            return why with { Clause = $"{why.Clause}: that delayed {held} by {took}", Took = took };
         }
 
-        Diagnosis why = _parts.Of(root.Task, root.Time, root.Use);
-        Sentence held = root.Task == task ? (Sentence)$"it" : $"{times.Mention(root.Task.Id)}, which comes before it,";
-        return why with { Clause = $"{why.Clause}: that delayed {held} by {root.Took}", Took = root.Took };
+        List<Disruption> path = Disruption.OnPathTo(task, time, times, step => Divide(step))
+            .FindAll(step => step.Task.FinalAward is not null);
+        Disruption root = path.MaxBy(step => step.Took)!;
+        if (root.Took * 2 >= task.Late)
+        {
+            return Blame(root, _parts.Of(root.Task, root.Time, root.Use), root.Took);
+        }
+
+        root = path.MaxBy(step => _parts.Slowest(step.Task, step.Time, TimeUse.Work).Lost)!;
+        if (_parts.Slowest(root.Task, root.Time, TimeUse.Work) is ({ } slow, var lost) && lost * 2 >= task.Late)
+        {
+            return Blame(root, _parts.Of(slow), lost);
+        }
+
+        // Closed shifts are planned, so they count only if the task would have been in time without them.
+        root = path.MaxBy(step => step.Time.Of(TimeUse.Shift))!;
+        SimDuration closed = root.Time.Of(TimeUse.Shift);
+        return closed >= task.Late ? Blame(root, _parts.Of(root.Task, root.Time, TimeUse.Shift), closed) : null;
     }
 
     /// <summary>The distance as the cause, if more than half of the lateness would remain on the direct way.</summary>

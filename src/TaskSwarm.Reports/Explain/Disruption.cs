@@ -19,8 +19,8 @@ internal sealed record Disruption(TaskLife Task, TimeDivision Time, Outages Outa
 
     public TimeUse Use => Time.Of(TimeUse.Lost) > Time.Of(TimeUse.Repair) ? TimeUse.Lost : TimeUse.Repair;
 
-    /// <summary>The longest on the critical path to a completed task, which leads through each last input.</summary>
-    public static Disruption LongestBefore(
+    /// <summary>Those of a completed task and of the critical path to it, through each last input.</summary>
+    public static List<Disruption> OnPathTo(
         TaskLife task, TimeDivision time, RunTimes times, Func<TaskLife, TimeDivision> divide)
     {
         List<Disruption> path = [new(task, time, times.Outages)];
@@ -30,7 +30,7 @@ internal sealed record Disruption(TaskLife Task, TimeDivision Time, Outages Outa
             path.Add(new Disruption(before, divide(before), times.Outages));
         }
 
-        return path.MaxBy(step => step.Took)!;
+        return path;
     }
 
     /// <summary>The input that came last; null if there is none, or if the agent was not free for the task by then.

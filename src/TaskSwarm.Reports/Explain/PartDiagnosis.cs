@@ -88,6 +88,10 @@ internal sealed class PartDiagnosis(RunFacts facts, RunTimes times)
         };
     }
 
+    public Diagnosis Of(Fault.SlowDown slow) => new(
+        Cause.SlowDown,
+        $"a fault slowed {facts.Mention(slow.Agent)} to {100 * slow.Factor:0.#} % of its speed from {slow.At} on");
+
     /// <summary>Why a completed task was announced more than once.</summary>
     public Diagnosis Reannounced(TaskLife task)
     {
@@ -137,9 +141,7 @@ internal sealed class PartDiagnosis(RunFacts facts, RunTimes times)
             return null;
         }
 
-        Sentence clause = $"a fault slowed {facts.Mention(slow.Agent)} to {100 * slow.Factor:0.#} % of its speed "
-            + $"from {slow.At} on: that cost {lost}";
-        return new Diagnosis(Cause.SlowDown, clause) { Took = lost };
+        return new Diagnosis(Cause.SlowDown, $"{Of(slow).Clause}: that cost {lost}") { Took = lost };
     }
 
     private Diagnosis WithEarlierHolder(TaskLife task, TimeDivision time)

@@ -74,6 +74,10 @@ internal sealed class RunTimes(RunFacts facts, RunAccount account)
     /// <summary>How long an agent worked, was on its way or was down; times that overlap count once.</summary>
     public SimDuration BusyOrDown(AgentId agent) => BusyOrDown(agent, []);
 
+    /// <summary>When a vehicle's shift begins, before which a breakdown costs no time; zero for other agents.</summary>
+    public SimTime ShiftStartOf(AgentId agent) =>
+        new((facts.Simulation.Facts as IRoutingFacts)?.VehicleOf(agent)?.Shift.Ready ?? 0);
+
     /// <summary>How long an agent was out of its shifts, and neither busy nor down.</summary>
     public SimDuration OffDuty(AgentId agent)
     {
@@ -81,8 +85,7 @@ internal sealed class RunTimes(RunFacts facts, RunAccount account)
             [.. TimesOf(agent, SimTime.Zero, facts.SimulatedTime).Where(t => t.Use == TimeUse.Shift)];
 
         // A vehicle's absences leave out the planning, which also lies before its shift.
-        long ready = (facts.Simulation.Facts as IRoutingFacts)?.VehicleOf(agent)?.Shift.Ready ?? 0;
-        return BusyOrDown(agent, [.. closed, new(TimeUse.Shift, SimTime.Zero, new(ready))]) - BusyOrDown(agent);
+        return BusyOrDown(agent, [.. closed, new(TimeUse.Shift, SimTime.Zero, ShiftStartOf(agent))]) - BusyOrDown(agent);
     }
 
     private SimDuration BusyOrDown(AgentId agent, TimeSpent[] besides)

@@ -40,7 +40,10 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
 
         TimeDivision time = _delays.Divide(task);
         Diagnosis[] causes = _delays.OfLateness(task, time);
-        Sentence how = task.Missed is { } missed ? (Sentence)$"but {new Quote(missed.Text)}" : $"{task.Late} late";
+        bool isPickupLate = times.HasStops && task.EndedAt <= task.Due && task.LateStopAt < task.EndedAt;
+        Sentence how = task.Missed is { } missed
+            ? (Sentence)$"but {new Quote(missed.Text)}"
+            : $"{(isPickupLate ? "but picked up " : "")}{task.Late} late";
         return new Conclusion(
             ExplanationOutcome.Late, causes[0].Cause, $"{by}, {how}, {Because(causes)}{Paused(task, time)}")
         {
@@ -187,6 +190,7 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
             TimeUse.Planned or TimeUse.Work => null,
             TimeUse.Input when goesOn =>
                 new Diagnosis(Cause.Input, $"it still needed the output of {times.Mention(wait.Task!.Value)}"),
+            TimeUse.Input or TimeUse.Release when last.StartedAt < SimTime.Never => null,
             TimeUse.Shift when goesOn => new Diagnosis(Cause.Shift, $"{name} was out of its shift from {wait.From} on"),
             TimeUse.Break or TimeUse.Charging when goesOn =>
                 new Diagnosis(Cause.Shift, $"{name} had paused since {wait.From}"),

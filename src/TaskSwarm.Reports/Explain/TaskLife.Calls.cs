@@ -93,7 +93,7 @@ internal sealed partial class TaskLife
                 if (Find(accept.Attempt, participant) is AwardRecord accepted)
                 {
                     accepted.Initiator = initiator;
-                    accepted.IsDirect = accept.Round == 0;
+                    accepted.Round ??= accept.Round;
                     accepted.Message.Add(record);
                 }
 

@@ -227,7 +227,7 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
         double ahead = Math.Abs(bids[1].Answer!.Cost - bids[0].Answer!.Cost);
         return place + (ahead > 0
             ? $", ahead by {Number(ahead)}"
-            : ", level with the next, which has a higher number");
+            : ", in a tie with the next");
     }
 
     private void AddTeam(AwardRecord award)

@@ -141,7 +141,8 @@ internal sealed class TimeDivision
                 .Max(time => (SimTime?)time.Until);
             if (following is not null && award.HasFailed)
             {
-                Add(TimeUse.Lost, carriedUntil ?? diagnosis.LostFrom(award), next);
+                SimTime lost = carriedUntil ?? diagnosis.LostFrom(award);
+                Add(TimeUse.Lost, SimTime.Max(lost, _times.ShiftStartOf(award.Winner)), next);
             }
 
             AddHolding(award, over, isCarried: carriedUntil is not null);
@@ -160,7 +161,9 @@ internal sealed class TimeDivision
             Add(TimeUse.Planned, award.At, over);
             foreach (TimeSpent part in OfHolder(task.Id, _times, award, over, isCarried))
             {
-                Add(part.Use, SimTime.Max(part.From, award.At), SimTime.Min(part.Until, over), part.Task);
+                SimTime since =
+                    part.Use == TimeUse.Repair ? SimTime.Max(award.At, _times.ShiftStartOf(award.Winner)) : award.At;
+                Add(part.Use, SimTime.Max(part.From, since), SimTime.Min(part.Until, over), part.Task);
             }
         }
     }

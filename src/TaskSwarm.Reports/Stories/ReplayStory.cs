@@ -9,11 +9,11 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Reports.Stories;
 
-/// <summary>The part of a run that a story tells: an interval with both its ends, and if given an agent and a task.
-/// </summary>
-internal sealed record StoryScope(SimTime From, SimTime To, AgentId? Agent = null, TaskId? Task = null)
+/// <summary>The part of a run that a story tells: an interval with both its ends, and if given an agent, and a task
+/// or those of a job.</summary>
+internal sealed record StoryScope(SimTime From, SimTime To, AgentId? Agent = null, TaskId[]? Tasks = null)
 {
-    public bool IsNarrowed => Agent is not null || Task is not null;
+    public bool IsNarrowed => Agent is not null || Tasks is not null;
 }
 
 /// <summary>The story of a stored run. It is written while the run is read, one passage after another.</summary>
@@ -112,13 +112,13 @@ internal sealed class ReplayStory(IRunHistory history, StoryScope scope)
             return false;
         }
 
-        if (scope.Task is not TaskId task || told.Tasks.Contains(task))
+        if (scope.Tasks is not { } tasks || told.Tasks.Any(tasks.Contains))
         {
             return true;
         }
 
         // What befalls its holder is a part of the task's story.
         return told.Importance >= EventImportance.Recovery && !told.Tasks.Any()
-            && memory.HolderOf(task) is AgentId holder && told.Concerns(holder);
+            && tasks.Any(task => memory.HolderOf(task) is AgentId holder && told.Concerns(holder));
     }
 }

@@ -48,6 +48,16 @@ public sealed class ReplayStoryTests : TwoRobotsTest
             "(?s)20 s  this run forks from .*50 s  anna is silent until 90 s.*suspects that anna has failed, but");
     }
 
+    [Fact]
+    public void A_task_that_returns_to_its_holder_after_a_false_alarm_is_a_recovery()
+    {
+        Run();
+        Do("fork", "last", "--at", "20s", "--host", "sequential", "-v",
+            "--set", "faults[0]={at: 50s, silence: anna, for: 40s}");
+
+        _error.ToString().ShouldContain("anna takes over pump from ben");
+    }
+
     [Theory]
     [InlineData("--agent ana", "--agent: the run has no agent \"ana\"; did you mean \"anna\"?")]
     [InlineData("--task boiler", "--task: the run has no task \"boiler\"; it has pump")]

@@ -15,6 +15,17 @@ public sealed class DecisiveCauseTests : DispatcherTest
 
         """;
 
+    private const string Milk =
+        "requests: [{ name: milk, load: { kg: 1 }, delivery: { at: [30km, 0km], window: 08:00-08:35 } }]\n";
+
+    private const string Shop = """
+        kind: manufacturing
+        machines: [{ name: saw }, { name: drill }]
+        products:
+          - { name: part, at: [0h], due: 35min, operations: [{ on: saw, takes: 20min }, { on: drill, takes: 10min }] }
+
+        """;
+
     /// <summary>The van would be at b at 09:20. The jam doubles the ten minutes from a.</summary>
     [Fact]
     public void A_short_jam_that_makes_an_order_late_comes_before_a_long_stop_that_was_planned()
@@ -44,7 +55,7 @@ public sealed class DecisiveCauseTests : DispatcherTest
             faults: [{ at: '08:30', crash: van, repair: 1h }]
             """);
 
-        Explain("a").ShouldContain("5 min late, because traffic held van up: that took 10 min.\n");
+        Explain("a").ShouldContain("but picked up 5 min late, because traffic held van up: that took 10 min.\n");
     }
 
     [Theory]
@@ -152,6 +163,69 @@ public sealed class DecisiveCauseTests : DispatcherTest
         $"{json["outcome"]} {json["agent"]} {json["time"]} {json["causes"]}".ShouldBe("done van 08:10 []");
         $"{JsonNode.Parse(_out.ToString())!["errors"]![0]}".ShouldContain("did you mean \"flour\"?");
     }
+
+    /// <summary>The van is down from 07:00 to 08:40, and is soon called again after that.</summary>
+    [Fact]
+    public void A_breakdown_costs_nothing_before_the_shift_begins()
+    {
+        Run(Van + Milk + "faults: [{ at: '07:00', crash: van, repair: 100min }]");
+
+        Explain("milk").ShouldMatch("because van crashed at 07:00: that took 4[01] min");
+    }
+
+    [Fact]
+    public void An_award_that_is_repeated_after_a_short_breakdown_keeps_its_bid()
+    {
+        Run(Van + Milk + "faults: [{ at: '08:20', crash: van, repair: 2min }]");
+
+        Explain("milk").ShouldContain("assigned to van for 60");
+    }
+
+    /// <summary>At half its speed, the box needs 120 s for the 60 s of the build.</summary>
+    [Fact]
+    public void A_slow_down_in_an_earlier_task_is_the_cause_of_a_late_input()
+    {
+        RunKind(Pipeline(testSeconds: 30) + "faults: [{ at: 10s, slow: box, factor: 0.5, for: 2min }]");
+
+        Explain("test").ShouldMatch("50 s late, because a fault slowed box .* delayed build, .* by 60 s");
+    }
+
+    [Fact]
+    public void An_input_that_came_is_not_why_the_run_ended_first()
+    {
+        RunKind(Pipeline(testSeconds: 3600, buildSeconds: 7000));
+
+        $"{JsonNode.Parse(Explain("test", "--format", "json"))!["causes"]![0]!["cause"]}".ShouldBe("run-ended");
+    }
+
+    [Fact]
+    public void A_closed_shift_before_the_first_operation_is_the_cause_of_a_late_job()
+    {
+        RunKind(Shop + "shifts: { every: 1d, open: [{ from: 1h, for: 8h }] }");
+
+        Explain("part-1").ShouldMatch("55 min late, because the shift of saw was closed .* by 1 h");
+    }
+
+    [Fact]
+    public void Stories_tell_of_maintenance_and_of_all_operations_of_a_job()
+    {
+        RunKind(Shop + "maintenance: [{ on: drill, at: 15min, takes: 30min }]");
+        _out.GetStringBuilder().Clear();
+
+        Do("replay", "last", "--story");
+        Do("replay", "last", "--task", "part-1");
+
+        _out.ToString().ShouldMatch("(?s)drill [a-z ]*maint.*completed.*saw has done part-1/1.*drill has done");
+    }
+
+    private static string Pipeline(int testSeconds, int buildSeconds = 60) => $$"""
+        kind: workflow
+        units: [{ name: box }]
+        tasks:
+          - { name: build, work: {{buildSeconds}} }
+          - { name: test, work: {{testSeconds}}, after: [build], due: 100s }
+
+        """;
 
     private void RunCrew(string sections) => RunKind("kind: assignment\nallocation: { heartbeat: 5s }\n" + sections);
 

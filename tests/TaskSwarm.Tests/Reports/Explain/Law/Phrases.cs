@@ -15,7 +15,7 @@ internal static class Phrases
     private static Phrase[] Outcomes() =>
     [
         new("^{task} was done by {agent} at {at}", IsDone),
-        new(", {span} late(?=, because)", IsLate),
+        new(", (but picked up )?{span} late(?=, because)", IsLate),
         new("{span} after its release", s => s.Span.Is(s.Run.EndOf(s.Task) - s.Run.Seconds(s.Task, "release_s"))),
         new("{span} to spare", s => s.Run.EndOf(s.Task) + s.Span.Earliest <= s.Run.Seconds(s.Task, "due_s")),
         new("{task} (was given up|expired|was cancelled) at {at}", EndsUndone),
