@@ -2,6 +2,7 @@ using TaskSwarm.Crews;
 using TaskSwarm.Crews.Agents;
 using TaskSwarm.Crews.Recovery;
 using TaskSwarm.Crews.Runs;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -14,7 +15,7 @@ internal sealed class CrewWordingAttribute : EventWordingAttribute
 {
     public override FormattableString? Tell(DomainEvent domainEvent) => domainEvent switch
     {
-        WorkBegan { Team.Count: > 1 } e => $"starts work on {e.Task} in a team of {e.Team.Count}",
+        WorkBegan { Team.Count: > 1 } e => $"starts work on {e.Task} in a team of {AgentsOf(e.Team)}",
         WorkBegan e => $"starts work on {e.Task}",
         WorkCommitted e => $"works on {e.Task} from {e.Start} to {e.End}",
         WorkStopped e => $"stops work on {e.Task}: {e.Reason}",
@@ -42,8 +43,13 @@ internal sealed class CrewWordingAttribute : EventWordingAttribute
         CheckpointRestored or StragglerTakenBack => EventImportance.Recovery,
         AuctionRoundDecided or AuctionBidCameLate or ConsensusReached or ReauctionOvertaken
             or WorkStopped => EventImportance.Negotiation,
+
+        // The start of the task says as much.
+        WorkBegan { Team.Count: <= 1 } => EventImportance.Sample,
         WorkBegan or HomeReached or CheckpointWritten or AgentUnblocked or TravelBegan or SplitJudged
             or BundleClaimed => EventImportance.Routine,
         _ => base.ImportanceOf(domainEvent),
     };
+
+    private static AgentId[] AgentsOf(IEnumerable<int> team) => [.. team.Select(CrewAgents.AgentOf)];
 }

@@ -11,8 +11,6 @@ namespace TaskSwarm.Crews.Recovery;
 /// <summary>Lets a worker's running jobs write their checkpoints, and fail by their chance.</summary>
 internal sealed class Attempts(CrewMember member, WorkQueue queue, Teamwork teamwork)
 {
-    public const string Failed = "the attempt has failed";
-
     public CheckpointTransfers Transfers { get; } = new(member, queue);
 
     /// <summary>Sets the checkpoints and the failure of a job that starts now.</summary>
@@ -99,7 +97,7 @@ internal sealed class Attempts(CrewMember member, WorkQueue queue, Teamwork team
         }
 
         bool isFinal = failures > member.Tasks.RecoveryOf(job.Task).Failure?.Retries;
-        teamwork.GiveUp(context, job, isFinal ? Reason.NoRetriesLeft : Failed);
+        teamwork.GiveUp(context, job, isFinal ? Reason.NoRetriesLeft : Reason.AttemptFailed);
     }
 
     internal sealed record ProgressTag(int Task, int Version) : IUnrecordedMessage;

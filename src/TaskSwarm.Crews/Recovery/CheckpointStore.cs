@@ -28,7 +28,7 @@ internal sealed class CheckpointStore(CrewState crew)
     /// <summary>Counts a failure, and tells the bidders how much is left of a task that has lost its holder.</summary>
     public void OnInterrupted(AgentContext context, int task, Reason reason)
     {
-        if (reason.Detail == Attempts.Failed)
+        if (reason.Detail == Reason.AttemptFailed)
         {
             crew.RestorePoints.AddFailure(task);
         }

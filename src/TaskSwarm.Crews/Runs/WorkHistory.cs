@@ -38,7 +38,7 @@ internal sealed class WorkHistory
                 attempt.End = work.End;
                 break;
             case WorkStopped stopped:
-                bool hasFailed = stopped.Reason.Detail is Attempts.Failed or Reason.NoRetriesLeft;
+                bool hasFailed = stopped.Reason.Detail is Reason.AttemptFailed or Reason.NoRetriesLeft;
                 LatestOf(stopped.Task, agent)
                     ?.Break(hasFailed ? AttemptState.Failed : AttemptState.Stopped, record.Time);
                 break;

@@ -13,7 +13,10 @@ internal static class ScenarioFaults
     public static IEnumerable<ToldEvent> Of(SentenceWriter writer)
     {
         ToldEvent Tell(object fault, SimTime at, AgentId agent, FormattableString what, SimTime until) => new(
-            at, agent, fault.GetType().Name, EventImportance.Failure, writer.PartsOf($"{what} {End(until)}"));
+            at, agent, fault.GetType().Name, EventImportance.Failure, writer.PartsOf($"{what} {End(until)}"))
+        {
+            Until = until,
+        };
         IEnumerable<ToldEvent?> faults = writer.Simulation.Faults.Select(fault => fault switch
         {
             Fault.Silence f => Tell(f, f.At, f.Agent, $"{f.Agent} is silent", f.Until),
@@ -33,7 +36,10 @@ internal static class ScenarioFaults
         where absence.Use == TimeUse.Repair
         select new ToldEvent(
             absence.From, agent, nameof(Maintenance), EventImportance.Failure,
-            writer.PartsOf($"{agent} is in maintenance {End(absence.Until)}"));
+            writer.PartsOf($"{agent} is in maintenance {End(absence.Until)}"))
+        {
+            Until = absence.Until,
+        };
 
     private static FormattableString End(SimTime until) =>
         until == SimTime.Never ? $"for good" : (FormattableString)$"until {until}";

@@ -12,6 +12,9 @@ internal sealed record ToldEvent(
     /// <summary>Null for what the scenario does without an event.</summary>
     public DomainEvent? Event { get; init; }
 
+    /// <summary>When a fault of the scenario ends.</summary>
+    public SimTime Until { get; init; }
+
     public EventCircumstances Circumstances { get; init; }
 
     public string Text => TextOf(Parts);

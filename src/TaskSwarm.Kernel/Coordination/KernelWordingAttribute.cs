@@ -73,7 +73,7 @@ internal sealed class KernelWordingAttribute : EventWordingAttribute
             TaskAwarded e => $"{Award(e, agent, known)}{Bids(e, known)}",
             TaskStarted when known.IsOwnTask => $"{agent} begins its task",
             TaskStarted e => $"{agent} begins {e.Task}",
-            TaskReannounced e when known.IsDueToHolder => $"{e.Task} is taken back: {e.Reason}",
+            TaskReannounced e when known.IsDueToHolder || e.Reason.IsFinal => $"{e.Task} is taken back: {e.Reason}",
             TaskReannounced e => $"{e.Task} is offered again: {e.Reason}",
             TaskCompleted e when known.IsOwnTask => $"{e.By} has done its task",
             TaskCompleted e => $"{e.By} has done {e.Task}",
@@ -92,10 +92,12 @@ internal sealed class KernelWordingAttribute : EventWordingAttribute
         };
     }
 
-    /// <summary>Whether a task is announced again because an agent has failed, or seemed to have.</summary>
+    /// <summary>Whether a task is announced again because an agent or its attempt has failed, or seemed to have.
+    /// </summary>
     public static bool IsFailure(Reason reason) => reason.Code is ReasonCode.HolderUnheard or ReasonCode.HolderRestarted
         or ReasonCode.HolderCrashed or ReasonCode.HolderBrokeDown or ReasonCode.HolderLost or ReasonCode.TeamMemberLost
-        or ReasonCode.AwardNotConfirmed or ReasonCode.InitiatorRestarted || reason == Reason.WorkResumed;
+        or ReasonCode.AwardNotConfirmed or ReasonCode.InitiatorRestarted
+        || reason.Detail is Reason.WorkResumed or Reason.AttemptFailed;
 
     private static FormattableString Award(TaskAwarded e, AgentId by, in EventCircumstances known) => known switch
     {

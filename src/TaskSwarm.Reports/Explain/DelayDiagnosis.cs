@@ -47,7 +47,8 @@ internal sealed class DelayDiagnosis(RunFacts facts, RunTimes times)
             where took.Micros >= NotableShare * task.Late.Micros
             orderby took descending
             select _parts.Measured(task, time, use);
-        return [.. Decisive(task, award, time).Concat(others).DistinctBy(cause => cause.Cause).Take(MaxCauses)];
+        Diagnosis[] first = AnnouncedLate(task) is Diagnosis late ? [late] : Decisive(task, award, time);
+        return [.. first.Concat(others).DistinctBy(cause => cause.Cause).Take(MaxCauses)];
     }
 
     /// <summary>How long a task that is in time waited to begin. It has causes only if that took longer than the rest.
@@ -81,6 +82,20 @@ internal sealed class DelayDiagnosis(RunFacts facts, RunTimes times)
         static bool IsNotReady(TimeUse use) => use is TimeUse.Release or TimeUse.Window or TimeUse.Input;
         SimTime ready = time.Counted.LastOrDefault(part => IsNotReady(part.Use)).Until;
         return IsNotReady(use) ? time.Of(use) : time.Of(use, ready, time.Until);
+    }
+
+    /// <summary>An outage that has delayed the announcement by at least half of the lateness. It lies before the parts
+    /// of the task's time.</summary>
+    private Diagnosis? AnnouncedLate(TaskLife task)
+    {
+        if (times.Outages.BeforeAnnouncement(task) is not Outage outage)
+        {
+            return null;
+        }
+
+        SimDuration delay = task.AnnouncedAt - SimTime.Max(outage.From, task.Release);
+        Sentence clause = $"{facts.Mention(task.Announcer)} was down{outage.Aside}: that delayed the call by {delay}";
+        return delay * 2 >= task.Late ? new Diagnosis(Cause.Crash, clause) : null;
     }
 
     /// <summary>The decisive cause, and after a fault that took little time itself, what it has led to.</summary>

@@ -4,6 +4,7 @@ using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Elections;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -21,6 +22,7 @@ internal sealed class Explainer
     private readonly RunFacts _facts;
     private readonly RunAccount _account;
     private readonly RunTimes _times;
+    private readonly FaultEntries _faults;
     private readonly HashSet<TaskId> _tasks;
     private readonly Dictionary<AgentId, AgentHistory> _agents;
 
@@ -41,6 +43,7 @@ internal sealed class Explainer
         _tasks = [.. tasks];
         _account = new RunAccount(_facts.Simulation.Facts);
         _times = new RunTimes(_facts, _account);
+        _faults = new FaultEntries(_facts);
         _agents = agents.ToDictionary(a => a, a => new AgentHistory(_facts, _times, a));
         var history = new TaskHistory();
         foreach (WindowRecord window in run.Windows(SimTime.Zero, SimTime.Never))
@@ -103,7 +106,7 @@ internal sealed class Explainer
             return new Explanation(name, life.Notes, Unannounced(life, name));
         }
 
-        IReadOnlyList<HistoryEntry> history = new TaskTimeline(_facts, life, Outages).Entries();
+        IReadOnlyList<HistoryEntry> history = new TaskTimeline(_facts, life, Outages).Entries(_faults.Of(life));
         Conclusion conclusion = new TaskDiagnosis(_facts, _times).Conclude(life);
         return new Explanation(name, history, conclusion)
         {
@@ -146,6 +149,9 @@ internal sealed class Explainer
                 break;
             case LeaderElected or InterimBegan or TermRaised:
                 _agents.GetValueOrDefault(record.Agent)?.AddLead(record);
+                break;
+            case ITeamEvent work:
+                _account.Find(work.Task)?.Team = [.. work.Members];
                 break;
             case WorkWasRedundant redundant:
                 Note(redundant.Task, new HistoryEntry(

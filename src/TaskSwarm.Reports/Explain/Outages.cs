@@ -109,6 +109,10 @@ internal sealed class Outages
     public Outage? Within(AgentId agent, SimTime from, SimTime to) =>
         Find(agent).FirstOrDefault(o => o.From <= to && o.Until > from);
 
+    /// <summary>The outage of its announcer for whose end a released task has had to wait; null for none.</summary>
+    public Outage? BeforeAnnouncement(TaskLife task) =>
+        Find(task.Announcer).FirstOrDefault(outage => outage.Until == task.AnnouncedAt && outage.Until > task.Release);
+
     /// <summary>Why a message was never received, as a clause that starts with the message.</summary>
     public Diagnosis FateOf(RunFacts facts, Sentence what, AgentId from, AgentId to, SimTime sentAt)
     {

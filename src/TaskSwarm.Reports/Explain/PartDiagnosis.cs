@@ -62,7 +62,7 @@ internal sealed class PartDiagnosis(RunFacts facts, RunTimes times)
         Mention? other = longest.Task is TaskId about ? times.Mention(about) : null;
         return use switch
         {
-            TimeUse.Lost => Costliest(Failures(task.CountedAwards)),
+            TimeUse.Lost when Failures(task.CountedAwards) is [_, ..] failures => Costliest(failures),
             TimeUse.EarlierHolder => WithEarlierHolder(task, time),
             TimeUse.Release => new(Cause.Window, $"it was released only at {longest.Until}"),
             TimeUse.Window => new(Cause.Window, $"its {WindowOf(task, longest)} opened only at {longest.Until}"),
@@ -83,6 +83,7 @@ internal sealed class PartDiagnosis(RunFacts facts, RunTimes times)
             TimeUse.Transfer => new(Cause.Transfer, $"the output of {other} was on its way to {name}"),
             TimeUse.Shift => new(Cause.Shift, $"the shift of {name} was closed until {longest.Until}"),
             TimeUse.Unplaced => BeforeAward(task),
+            TimeUse.Planned when BusyMember(task, longest) is Diagnosis member => member,
             _ when time.PlannedIncludesTravel => new(Cause.Plan, $"{name} was on its way or waiting until {begun}"),
             _ => new(Cause.Plan, $"{name} was to begin it only at {begun}"),
         };
@@ -144,6 +145,20 @@ internal sealed class PartDiagnosis(RunFacts facts, RunTimes times)
         return new Diagnosis(Cause.SlowDown, $"{Of(slow).Clause}: that cost {lost}") { Took = lost };
     }
 
+    /// <summary>The other member of its team that was last at other work during a wait; null if none was.</summary>
+    private Diagnosis? BusyMember(TaskLife task, TimeSpent wait)
+    {
+        IEnumerable<Diagnosis?> busy =
+            from member in task.Team.Except([task.FinalAward!.Winner])
+            from work in times.TimesOf(member, wait.From, wait.Until)
+            where work is { Use: TimeUse.Work, Task: TaskId other } && other != task.Id
+            orderby work.Until descending
+            select (Diagnosis?)new Diagnosis(
+                Cause.Queue,
+                $"its team waited for {facts.Mention(member)}, which was at {times.Mention(work.Task!.Value)}");
+        return busy.FirstOrDefault();
+    }
+
     private Diagnosis WithEarlierHolder(TaskLife task, TimeDivision time)
     {
         const TimeUse Use = TimeUse.EarlierHolder;
@@ -166,6 +181,13 @@ internal sealed class PartDiagnosis(RunFacts facts, RunTimes times)
         SimTime from = counted[0].From;
         SimTime until = counted[^1].Until;
         TimeSpent[] ahead = [.. spans.Where(s => s.Until > from && s.From < until).OrderBy(s => s.From)];
+
+        // Work that went on beside the task is not what it has waited for.
+        if (use == TimeUse.Busy && !times.HasStops && Array.Exists(ahead, span => span.Until <= task.BegunAt))
+        {
+            ahead = Array.FindAll(ahead, span => span.Until <= task.BegunAt || span.From >= task.BegunAt);
+        }
+
         IEnumerable<TaskId> tasks = Array.FindAll(ahead, span => span.Task is null) is [var first, ..] batches
             ? times.UnderWay(agent, SimTime.Max(first.From, from), SimTime.Min(batches[^1].Until, until))
             : [];
@@ -195,7 +217,7 @@ internal sealed class PartDiagnosis(RunFacts facts, RunTimes times)
     /// <summary>The awards that came to nothing: why, and how much time each has cost.</summary>
     private Diagnosis[] Failures(List<AwardRecord> awards) =>
     [
-        .. awards.Zip(awards.Skip(1)).Where(a => a.First.HasFailed)
+        .. awards.Zip(awards.Skip(1)).Where(a => a.First.HasFailed && a.First.Reason != Reason.WorkResumed)
             .Select(a => _awards.Of(a.First) with { Took = a.Second.At - _awards.LostFrom(a.First) }),
     ];
 

@@ -17,7 +17,7 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
 
     private readonly Timeline _timeline = new();
 
-    public IReadOnlyList<HistoryEntry> Entries()
+    public IReadOnlyList<HistoryEntry> Entries(IEnumerable<HistoryEntry> faults)
     {
         SimTime deadline = task.Spec?.Deadline ?? SimTime.Never;
         _timeline.AddIfReached(task.AnnouncedAt, EntryKind.Release, AgentId.None,
@@ -37,6 +37,11 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
         }
 
         AddOutages();
+        foreach (HistoryEntry fault in faults)
+        {
+            _timeline.Add(fault.At, fault.Kind, fault.Agent, fault.Sentence);
+        }
+
         foreach (AwardRecord award in task.Awards)
         {
             AddAward(award);
@@ -248,6 +253,11 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
             from outage in outages.Find(award.Winner)
             where outage.Until > award.At && outage.From <= (award == final ? task.EndedAt : award.OverAt)
             select (award.Winner, outage);
+        if (outages.BeforeAnnouncement(task) is Outage delay)
+        {
+            struck = struck.Prepend((task.Announcer, delay));
+        }
+
         foreach ((AgentId agent, Outage outage) in struck.Distinct())
         {
             _timeline.Add(outage.From, EntryKind.Failure, agent, $"{facts.Mention(agent)} {outage.Describe(facts)}");

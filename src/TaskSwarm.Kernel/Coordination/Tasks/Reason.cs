@@ -99,6 +99,9 @@ public readonly record struct Reason(ReasonCode Code, string? Detail = null) : I
     /// <summary>The last attempt that the task allows has failed.</summary>
     internal const string NoRetriesLeft = "the attempt has failed, and no retry is left";
 
+    /// <summary>The same while the task may be tried again.</summary>
+    internal const string AttemptFailed = "the attempt has failed";
+
     /// <summary>The next award goes to an earlier holder that has kept the task in its queue.</summary>
     internal const string HolderBack = "its earlier holder is back";
 

@@ -70,7 +70,8 @@ internal sealed record FormationResumed(double Waited) : DomainEvent, INotableEv
 /// <summary>A leg of the mission, numbered from 0, has begun.</summary>
 internal sealed record LegBegan(int Leg, string Formation, int Slots) : DomainEvent, INotableEvent
 {
-    EventNote? INotableEvent.Note => new(Invariant($"begins leg {Leg + 1}: {Formation} of {Slots}"));
+    EventNote? INotableEvent.Note =>
+        new(Invariant($"begins leg {Leg + 1}: {Formation}") + (Slots > 0 ? Invariant($" of {Slots}") : ""));
 }
 
 /// <summary>The formation lost its last slot, because there are fewer drones than slots.</summary>

@@ -29,7 +29,7 @@ public sealed class BidOrderTests
     [InlineData(true, "14 13 12 11 10 9 8 7 6 5 4 3")]
     [InlineData(false, "1 2 3 4 5 6 7 8 9 10 11 12")]
     public void A_history_lists_the_twelve_best_bids(bool highestWins, string bidders) => string.Join(
-        ' ', new TaskTimeline(_facts, Auction(highestWins), _account.Outages).Entries()
+        ' ', new TaskTimeline(_facts, Auction(highestWins), _account.Outages).Entries([])
             .Where(e => e.Kind == EntryKind.Bid && e.Agent != AgentId.None).Select(e => e.Agent.Index))
         .ShouldBe(bidders);
 

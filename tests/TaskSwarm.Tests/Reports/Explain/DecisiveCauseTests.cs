@@ -218,6 +218,73 @@ public sealed class DecisiveCauseTests : DispatcherTest
         _out.ToString().ShouldMatch("(?s)drill [a-z ]*maint.*completed.*saw has done part-1/1.*drill has done");
     }
 
+    /// <summary>It is released at 5 min 10 s, and the dispatcher is back at 20 min.</summary>
+    [Fact]
+    public void A_dispatcher_that_was_down_is_the_cause_of_a_late_call()
+    {
+        RunCrew("""
+            supervision: { succession: none }
+            agents: [{ name: anna }]
+            tasks: [{ name: pump, duration: 5min, known: 5min, release: 5min, due: 15min }]
+            faults: [{ at: 2min, crash: dispatcher, repair: 18min }]
+            """);
+
+        Explain("pump").ShouldMatch("(?s)because dispatcher was down: .* by 14 min 50 s.*2 min  dispatcher crashes");
+    }
+
+    [Fact]
+    public void A_team_waits_for_its_busy_member_whose_story_has_the_task()
+    {
+        RunCrew("""
+            agents: [{ name: crane, skills: [lift] }, { name: welder, skills: [weld] }]
+            tasks:
+              - { name: seam, skills: [weld], duration: 20min }
+              - { name: beam, team: true, skills: [lift, weld], known: 1min, duration: 5min, due: 10min }
+            """);
+
+        Explain("beam").ShouldContain("15 min late, because its team waited for welder, which was at seam");
+        Do("replay", "last", "--agent", "welder");
+        _out.ToString().ShouldContain("beam in a team of crane and welder");
+    }
+
+    [Fact]
+    public void A_cut_is_in_the_history_and_the_return_from_it_is_no_cause()
+    {
+        RunCrew("""
+            agents: [{ name: anna }, { name: ben }]
+            tasks: [{ name: pump, duration: 10min }]
+            faults: [{ at: 2min, cut: { between: anna }, for: 4min }]
+            """);
+
+        Explain("pump").ShouldMatch("(?s)because the messages of anna.*2 min  anna is cut off from the others until 6");
+    }
+
+    [Fact]
+    public void A_task_that_ran_beside_another_is_not_what_that_has_waited_for()
+    {
+        RunKind("""
+            kind: workflow
+            units: [{ name: box, cores: 4, memory: 16GB }]
+            tasks:
+              - { name: tail, work: 400, memory: 1GB }
+              - { name: train, work: 300, memory: 12GB }
+              - { name: query, work: 10, memory: 8GB, known: 20s, due: 60s }
+            """);
+
+        Explain("query").ShouldContain("because box was at train first");
+    }
+
+    [Fact]
+    public void A_task_without_retries_is_not_said_to_be_offered_again()
+    {
+        RunKind("kind: workflow\nunits: [{ name: ci }]\n"
+            + "tasks: [{ name: build, work: 60, failure: { chance: 1, retries: 1 } }]");
+
+        Do("replay", "last", "--story");
+
+        _out.ToString().Split('\n').Count(line => line.Contains("offered again", StringComparison.Ordinal)).ShouldBe(1);
+    }
+
     private static string Pipeline(int testSeconds, int buildSeconds = 60) => $$"""
         kind: workflow
         units: [{ name: box }]

@@ -59,8 +59,19 @@ public sealed class ExplanationLaws : DispatcherTest
         {
             findings.AddRange(referee.Check(told.Subject, told.ToText(clock)));
             findings.AddRange(new JsonReferee(referee, JsonSerializer.SerializeToNode(json.Of(told))!).Check());
+            findings.AddRange(UntoldSlowDowns(told, tables, scenario));
         }
 
         return findings;
     }
+
+    /// <summary>An explanation must also be complete: it tells what has slowed the agent that did the task.</summary>
+    private static IEnumerable<string> UntoldSlowDowns(Explanation told, ExportedTables run, FaultyScenario scenario) =>
+        from slow in scenario.SlowDowns
+        let task = told.Subject
+        where run.Tasks.ContainsKey(task) && run.IsDone(task) && run.Events(task, "TaskAwarded").Count() == 1
+        where run.Awards(task, slow.Agent).Any(award => award.Time < slow.From) && slow.From < run.EndOf(task)
+        where !run.Events(task, "TaskReannounced").Any()
+        where !told.ToText(null).Contains($"{slow.Agent} works at", StringComparison.Ordinal)
+        select $"{task}: the slow-down of {slow.Agent} is not told";
 }

@@ -30,6 +30,8 @@ internal static class Phrases
         new("it stayed until {at} with {agent}(, which was at {tasks})?", s => !s.IsHolder && s.HeldFrom <= s.At.Latest
             && (s.Happens("TaskAwarded") || s.Happens("TaskReannounced")) && WasAtAll(s, s.At.Latest)),
         new("{agent} was at {tasks} (first|at the same time)", s => s.IsHolder && WasAtAll(s, s.Run.EndOf(s.Task))),
+        new("its team waited for {agent}, which was at {tasks}", s => !s.IsHolder && s.Tasks.All(
+            other => s.Run.Events(other, "TaskStarted").Any(e => e.Time < s.Run.EndOf(s.Task)))),
         new("behind {tasks} in the queue of {agent}", s => s.IsHolder && WasAtAll(s, s.Run.EndOf(s.Task))),
         new("{tasks} came first(?=, and the shift of {agent})", s => WasAtAll(s, s.Run.EndOf(s.Task))),
         new("{task} was a straggler, and took {span}", Took),
@@ -61,7 +63,7 @@ internal static class Phrases
     [
         new("{agent} (crashed|left the run) at {at}( \\([^)]*\\))?( and is down until {until}, after the run's end)?",
             s => s.HasHeld && Outages(s).Any() && (!s.Has("until") || IsRepairedAfterEnd(s))),
-        new("{agents} (was|were) down|were down: {agents}", AreDown),
+        new("{agents} (was|were) down|were down: {agents}|its holder {agents} is down", AreDown),
         new(@"{agents} broke down|lost for good \({agents}",
             s => s.Agents.All(agent => s.Run.Outages(agent).Any())),
         new("{agents} (was|were) cut off from {other}", s => s.Agents.Append(s.Other).Intersect(s.Referee.Cut).Any()),
@@ -129,6 +131,10 @@ internal static class Phrases
         Outage("does not come back", s => Outages(s).Any(o => o.Until > s.Run.End
             && (o.Start.Text("directive") == "Stop" || Emits(s, "AgentStopped")))),
         Outage("(stays down|waits for its supervisor)", s => Outages(s).Any(o => o.Until > s.Run.End)),
+        new("^{agent} works at .* of its speed (until {until}|for good)",
+            s => s.HasHeld && s.Referee.SlowDowns.Any(slow => slow.Agent == s.Agent && s.Now.Is(slow.From))),
+        new("^{agent} is cut off from the others (until {until}|for good)",
+            s => s.HasHeld && s.Referee.Cut.Contains(s.Agent)),
         new("^takes over the role of {other}", s => TakesOver(s, s.Agent, s.Other, s.Now)),
     ];
 
@@ -137,8 +143,8 @@ internal static class Phrases
     [
         new("^{agent} (re-auctions|ends a re-auction|plans)", s => EmitsNow(s) && s.Run.OfTask[s.Task].Any(
             e => e.Name is "TaskAwarded" or "TaskReannounced" or "TaskFailed" && e.Time >= s.Now.Earliest)),
-        new("^{task}: splits it into {number}", s => s.Run.Parts[s.Task].Count() == s.Number
-            && s.Run.OfAgent[s.Agent].Any(e => e.Name == "TaskSplit" && s.Now.Is(e.Time))),
+        new("^{task}: splits it into {number}", s => Splits(s, s.Number)),
+        new("^{task}: leaves it in one part", s => Splits(s, parts: 1)),
         new("^(is elected to succeed|cannot reach the journal of) {other}", s => s.Run.OfAgent[s.Agent].Any(
             e => s.Now.Is(e.Time) && e.Text("leader") == s.Other)),
         new("^({agent} |{task}: ).*first token at {at}", s => s.Run.OfTask[s.Task].Any(
@@ -152,6 +158,9 @@ internal static class Phrases
 
     private static IEnumerable<(ExportedLine Start, double Until)> Outages(Statement s) =>
         s.Run.Outages(s.Agent).Where(outage => s.At.Is(outage.Start.Time));
+
+    private static bool Splits(Statement s, double parts) => s.Run.Parts[s.Task].Count() == parts
+        && s.Run.OfAgent[s.Agent].Any(e => e.Name == "TaskSplit" && s.Now.Is(e.Time));
 
     private static bool IsRepairedAfterEnd(Statement s) => s.Until.Latest >= s.Run.End
         && Outages(s).Any(o => o.Until > s.Run.End && s.Until.Is(o.Start.Seconds("up_at_s")));

@@ -1,0 +1,41 @@
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Hosting.Stories;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Reports.Explain;
+
+/// <summary>The cuts, slow-downs and other faults without an event, in the words of the run's story.</summary>
+internal sealed class FaultEntries(RunFacts facts)
+{
+    private ToldEvent[] All =>
+        field ??= [.. ScenarioFaults.Of(new SentenceWriter(facts.Simulation, facts.NameOf, facts.AnnouncedName))];
+
+    /// <summary>Those that concern an agent while it holds a task, each once.</summary>
+    public IEnumerable<HistoryEntry> Of(TaskLife task)
+    {
+        var end = SimTime.Min(task.EndedAt, facts.SimulatedTime);
+        return
+            from fault in All.TakeWhile(fault => fault.Time < end)
+            where task.Awards.Exists(
+                award => fault.Time < award.OverAt && fault.Until > award.At && fault.Concerns(award.Winner))
+            select new HistoryEntry(fault.Time, EntryKind.Failure, fault.Agent, SentenceOf(fault));
+    }
+
+    private Sentence SentenceOf(ToldEvent fault)
+    {
+        var sentence = new Sentence(0, fault.Parts.Count);
+        foreach (SentencePart part in fault.Parts)
+        {
+            sentence.AppendFormatted(part.Value switch
+            {
+                AgentId agent => facts.Mention(agent),
+                AgentId[] agents => facts.Mention(agents),
+                SimTime time => time,
+                _ => part.Text,
+            });
+        }
+
+        return sentence;
+    }
+}
