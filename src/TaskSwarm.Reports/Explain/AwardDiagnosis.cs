@@ -1,4 +1,5 @@
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -51,7 +52,13 @@ internal sealed class AwardDiagnosis(RunFacts facts, Outages outages)
                 Cause.Crash, $"{Term.ItsHolder}{name} {failed} at {outage.From}{outage.Aside}{repair}");
         }
 
-        if (award.Report.IsLost)
+        AgentId[] down = [.. award.Partners.Where(agent => outages.Within(agent, award.At, award.OverAt) is not null)];
+        if (award.HasFailed && down is [AgentId partner, ..])
+        {
+            return new Diagnosis(Cause.Crash, $"its team member {facts.Mention(partner)} was down");
+        }
+
+        if (award.Report.IsLost && award.Report.SentAt <= award.OverAt)
         {
             return outages.FateOf(
                 facts, $"the report of {name} that it was done", award.Winner, award.Initiator, award.Report.SentAt);

@@ -142,6 +142,9 @@ internal sealed record AwardRecord(int Attempt, SimTime At, AgentId Winner, doub
     /// <summary>The round that its first message names; a repetition after a restart names none.</summary>
     public int? Round { get; set; }
 
+    /// <summary>The agents beside the winner that have joined its team, or begun the work with it.</summary>
+    public SortedSet<AgentId> Partners => field ??= [];
+
     /// <summary>Whether an interim leader made it, whose calls are not recorded.</summary>
     public bool IsByInterim { get; set; }
 

@@ -150,8 +150,9 @@ internal sealed class Explainer
             case LeaderElected or InterimBegan or TermRaised:
                 _agents.GetValueOrDefault(record.Agent)?.AddLead(record);
                 break;
-            case ITeamEvent work:
-                _account.Find(work.Task)?.Team = [.. work.Members];
+            case ITeamEvent work when _account.Find(work.Task)?.LastAward is { } award
+                && work.Members.Contains(award.Winner):
+                award.Partners.UnionWith(work.Members.Except([award.Winner]));
                 break;
             case WorkWasRedundant redundant:
                 Note(redundant.Task, new HistoryEntry(

@@ -149,7 +149,7 @@ internal sealed class PartDiagnosis(RunFacts facts, RunTimes times)
     private Diagnosis? BusyMember(TaskLife task, TimeSpent wait)
     {
         IEnumerable<Diagnosis?> busy =
-            from member in task.Team.Except([task.FinalAward!.Winner])
+            from member in task.FinalAward!.Partners
             from work in times.TimesOf(member, wait.From, wait.Until)
             where work is { Use: TimeUse.Work, Task: TaskId other } && other != task.Id
             orderby work.Until descending

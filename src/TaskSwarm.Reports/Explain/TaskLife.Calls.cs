@@ -87,6 +87,11 @@ internal sealed partial class TaskLife
                 _rounds?.Values.Where(r => r.Announcement == announcement && r.Number <= reject.Round)
                     .Select(r => r.Find(participant)).LastOrDefault(e => e is { Answer.IsBid: true })
                     ?.Rejection ??= reject.Reason;
+                if (reject.Reason == RejectionReason.Joined)
+                {
+                    LastAward?.Partners.Add(participant);
+                }
+
                 break;
             case AcceptProposal accept:
                 Spec = accept.Task;

@@ -48,9 +48,6 @@ internal sealed partial class TaskLife(TaskId id, IScenarioFacts? scenario)
 
     public List<(SimTime At, Reason Reason)> Reannouncements { get; } = [];
 
-    /// <summary>The members of a crew that have last begun it.</summary>
-    public AgentId[] Team { get; set; } = [];
-
     /// <summary>The event that ended it; null while it is open.</summary>
     public TaskEvent? End { get; private set; }
 

@@ -250,9 +250,10 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
         AwardRecord? final = task.End is TaskCompleted ? task.FinalAward : null;
         IEnumerable<(AgentId, Outage)> struck =
             from award in task.Awards
-            from outage in outages.Find(award.Winner)
+            from agent in award.Partners.Prepend(award.Winner)
+            from outage in outages.Find(agent)
             where outage.Until > award.At && outage.From <= (award == final ? task.EndedAt : award.OverAt)
-            select (award.Winner, outage);
+            select (agent, outage);
         if (outages.BeforeAnnouncement(task) is Outage delay)
         {
             struck = struck.Prepend((task.Announcer, delay));

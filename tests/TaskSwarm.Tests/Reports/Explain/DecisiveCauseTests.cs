@@ -248,11 +248,25 @@ public sealed class DecisiveCauseTests : DispatcherTest
     }
 
     [Fact]
-    public void A_cut_is_in_the_history_and_the_return_from_it_is_no_cause()
+    public void The_crash_of_a_team_member_is_named()
     {
         RunCrew("""
+            agents: [{ name: crane, skills: [lift] }, { name: welder, skills: [weld] }]
+            tasks: [{ name: beam, team: true, skills: [lift, weld], duration: 5min, due: 10min }]
+            faults: [{ at: 2min, crash: welder, repair: 10min }]
+            """);
+
+        Explain("beam").ShouldMatch("(?s)because its team member welder was down.*2 min  welder crashes");
+    }
+
+    [Theory]
+    [InlineData(10)]
+    [InlineData(5)]
+    public void A_cut_is_in_the_history_and_what_comes_after_the_suspicion_is_no_cause(int minutes)
+    {
+        RunCrew($$"""
             agents: [{ name: anna }, { name: ben }]
-            tasks: [{ name: pump, duration: 10min }]
+            tasks: [{ name: pump, duration: {{minutes}}min }]
             faults: [{ at: 2min, cut: { between: anna }, for: 4min }]
             """);
 
