@@ -85,7 +85,8 @@ internal sealed class RunTimes(RunFacts facts, RunAccount account)
             [.. TimesOf(agent, SimTime.Zero, facts.SimulatedTime).Where(t => t.Use == TimeUse.Shift)];
 
         // A vehicle's absences leave out the planning, which also lies before its shift.
-        return BusyOrDown(agent, [.. closed, new(TimeUse.Shift, SimTime.Zero, ShiftStartOf(agent))]) - BusyOrDown(agent);
+        var beforeShift = new TimeSpent(TimeUse.Shift, SimTime.Zero, ShiftStartOf(agent));
+        return BusyOrDown(agent, [.. closed, beforeShift]) - BusyOrDown(agent);
     }
 
     private SimDuration BusyOrDown(AgentId agent, TimeSpent[] besides)
