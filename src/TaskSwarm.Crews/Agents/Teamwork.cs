@@ -214,7 +214,7 @@ internal sealed class Teamwork(
     }
 
     public void Tell(AgentContext context, Job job, IMessage message) =>
-        context.Broadcast([.. job.Terms.Team.Where(m => m != member.Index).Select(AgentOf)], message);
+        context.Broadcast(OthersOf(job), message);
 
     /// <summary>A member repeats its promise. A leader asks members without one, or aborts after a timeout.</summary>
     public void AskAgain(AgentContext context, Job job)
@@ -287,19 +287,38 @@ internal sealed class Teamwork(
     /// <summary>Fixes the common start: when the last member is available and all have been notified.</summary>
     private void FixStart(AgentContext context, Job job)
     {
+        double micros = job.Present.Values.Max(p => p.Micros) * member.StragglerFactor(job);
+        var duration = new SimDuration((long)Math.Ceiling(micros));
         var start = SimTime.Max(context.Now + member.Plan.Latency, job.Present.Values.Max(p => p.At));
+
+        // A member refuses a start that it hears of only after the end, and would do so in every attempt.
+        SimTime heard = context.Now + TimeToTell(context, job);
+        if (start + duration < heard)
+        {
+            start = heard;
+        }
+
         if (start > member.Tasks[job.Task].LatestStart)
         {
             Abort(context, job, ReasonCode.StartMissed);
             return;
         }
 
-        double micros = job.Present.Values.Max(p => p.Micros) * member.StragglerFactor(job);
         job.Start = start;
-        job.End = start + new SimDuration((long)Math.Ceiling(micros));
+        job.End = start + duration;
         job.Promise = SimTime.Never;
         job.WaitingSince = SimTime.Never;
         Tell(context, job, StartOf(job));
+    }
+
+    private AgentId[] OthersOf(Job job) => [.. job.Terms.Team.Where(m => m != member.Index).Select(AgentOf)];
+
+    /// <summary>The time until all members have heard of a start that is sent now.</summary>
+    private SimDuration TimeToTell(AgentContext context, Job job)
+    {
+        AgentId[] others = OthersOf(job);
+        long oneWay = others.Select(context.DelaysTo).Max(link => (link.RoundTrip.Micros / 2) + link.Reordering.Micros);
+        return new SimDuration(oneWay) + context.TimeToSend(others, ((IMessage)StartOf(job)).SizeBytes);
     }
 
     /// <summary>Answers a leader that has missed the report of this worker's part.</summary>

@@ -24,7 +24,7 @@ internal sealed class WorkHistory
         switch (record.Event)
         {
             case WorkBegan began:
-                LatestOf(began.Task, agent)?.Break(AttemptState.Stopped, record.Time);
+                LedBy(began.Task, agent)?.Break(AttemptState.Stopped, record.Time);
                 Add(new WorkAttempt { Task = began.Task, Team = [.. began.Team], Start = record.Time });
                 break;
             case CheckpointRestored restored:
@@ -33,19 +33,18 @@ internal sealed class WorkHistory
             case CheckpointWritten written:
                 LatestOf(written.Task, agent)?.Checkpoints.Add((record.Time, written.Share, written.Took));
                 break;
-            case WorkCommitted work when LatestOf(work.Task, agent) is WorkAttempt attempt:
+            case WorkCommitted work when LedBy(work.Task, agent) is WorkAttempt attempt:
                 attempt.State = AttemptState.Finished;
                 attempt.End = work.End;
                 break;
             case WorkStopped stopped:
                 bool hasFailed = stopped.Reason.Detail is Reason.AttemptFailed or Reason.NoRetriesLeft;
-                LatestOf(stopped.Task, agent)
-                    ?.Break(hasFailed ? AttemptState.Failed : AttemptState.Stopped, record.Time);
+                Break(stopped.Task.Number, agent, hasFailed ? AttemptState.Failed : AttemptState.Stopped, record.Time);
                 break;
             case AgentCrashed when _begun.Remove(agent, out List<int>? tasks):
                 foreach (int task in tasks)
                 {
-                    LatestOf(new TaskId(task), agent)!.Break(AttemptState.Crashed, record.Time);
+                    Break(task, agent, AttemptState.Crashed, record.Time);
                 }
 
                 break;
@@ -87,6 +86,18 @@ internal sealed class WorkHistory
                     yield return new WorkSpan(attempt, useful ?? attempt.Start, end, IsLost: true);
                 }
             }
+        }
+    }
+
+    /// <summary>An agent may lead a new team while the leader of its former one has yet to hear of that.</summary>
+    private WorkAttempt? LedBy(TaskId task, int agent) =>
+        _attempts.GetValueOrDefault(task.Number)?.FindLast(attempt => attempt.Team[0] == agent);
+
+    private void Break(int task, int agent, AttemptState state, SimTime at)
+    {
+        foreach (WorkAttempt attempt in _attempts.GetValueOrDefault(task, []).Where(one => one.Team.Contains(agent)))
+        {
+            attempt.Break(state, at);
         }
     }
 

@@ -1,0 +1,42 @@
+using Shouldly;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Tests.AllKinds;
+using Xunit;
+
+namespace TaskSwarm.Tests.Crews;
+
+public sealed class ShortTeamworkTests
+{
+    private const string Head = "taskswarm: 1\nkind: assignment\nname: teams\nduration: 1min\n";
+
+    [Theory]
+    [InlineData("links: [{ from: '*', to: welder, latency: 70ms }]")]
+    [InlineData("bandwidth: 50kbit/s")]
+    public void A_team_does_a_task_that_is_shorter_than_its_messages_take(string network)
+    {
+        RunResult run = TextRuns.Run(Head + $$"""
+            network: { latency: 1ms, {{network}} }
+            agents: [{ name: crane, skills: [lift] }, { name: welder, skills: [weld] }]
+            tasks: [{ name: beam, duration: 2ms, skills: [lift, weld], team: true, known: 1s }]
+            """);
+
+        run.Ledger.Done.ShouldBe(1);
+        run.Metrics.Values["tasks.reannouncements"].ShouldBe(0);
+    }
+
+    /// <summary>The first crane is not heard, so at the opening both it and the welder lead a team for the task.
+    /// </summary>
+    [Fact]
+    public void The_work_of_a_replaced_team_counts_until_its_leader_stops()
+    {
+        RunResult run = TextRuns.Run(Head + """
+            allocation: { strategy: priority, heartbeat: 1s }
+            agents: [{ name: a, skills: [lift] }, { name: b, skills: [weld] }, { name: c, skills: [lift] }]
+            tasks: [{ name: beam, duration: 0.4s, skills: [lift, weld], team: true }]
+            faults: [{ at: 1.3s, cut: { between: [a], and: [dispatcher], oneWay: true }, for: 8s }]
+            """);
+
+        run.Metrics.Values["work.lost.seconds"].ShouldBeGreaterThan(0);
+        run.Audit!.Findings.ShouldBeEmpty();
+    }
+}
