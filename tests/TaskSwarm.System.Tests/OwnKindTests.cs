@@ -43,8 +43,15 @@ public sealed class OwnKindTests : IDisposable
         verified.Code.ShouldBe(0, verified.Output + verified.Error);
         InProcess.Run("replay", run.Run, "--verify", "--store", Store).Error.ShouldContain(
             "of kind warehouse, which this program does not know");
-        InProcess.Run("replay", run.Run, "--all", "--store", Store).Output
-            .ShouldBe(Run("replay", run.Run, "--all", "--store", Store).Output);
+
+        // Any program shows the same events and results; only the kind's own has its nouns and labels.
+        string[] replay = ["replay", run.Run, "--all", "--store", Store];
+        string[] own = Run(replay).Output.Split("depot completed");
+        string[] other = InProcess.Run(replay).Output.Split("depot completed");
+        other[0].ShouldBe(own[0]);
+        own[1].ShouldContain("distance walked");
+        other[1].ShouldContain("pickers.walked.km");
+        InProcess.Run([.. replay, "--format", "json"]).Output.ShouldBe(Run([.. replay, "--format", "json"]).Output);
     }
 
     [Fact]
