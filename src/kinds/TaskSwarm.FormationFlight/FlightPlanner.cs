@@ -19,9 +19,6 @@ internal static class FlightPlanner
     public const int MaxCalled = 16;
     private const int MaxCalledInBatches = 200;
 
-    /// <summary>Distance from the fence, m, to which the error of GPS is added.</summary>
-    private const double FenceMargin = 1;
-
     /// <summary>The plan; null if problems were reported that leave none.</summary>
     public static FlightPlan? Plan(ScenarioReading<FormationFlightSections> scenario)
     {
@@ -42,10 +39,14 @@ internal static class FlightPlanner
         var air = Air.Of(sections.Air, scenario.Map?.Altitude);
         IReadOnlyList<DroneType> types = FleetPlanner.Types(scenario, air);
         GpsSection gps = types.MaxBy(type => type.Gps.Noise)!.Gps;
+        double scale = Margins.ScaleOf(control, sections.Fence, gps);
+        double clearance = Margins.Clearance(control, gps);
+        var roofs = new Roofs(sections.Obstacles, pads, clearance);
         Airspace Over(IReadOnlyList<Vec3> spots) =>
-            new(sections.Obstacles, Margins.Clearance(control, gps), sections.Fence, FenceMargin + (4 * gps.Noise))
+            new(sections.Obstacles, clearance, sections.Fence, Margins.FromFence(control, gps, scale))
             {
-                Terrain = Terrain.Under(sections.Mission, spots),
+                Terrain = Terrain.Under(sections.Mission, spots, roofs),
+                Scale = scale,
             };
         var plan = new FlightPlan
         {
@@ -66,7 +67,7 @@ internal static class FlightPlanner
                 ? new Arena(flock.Centre, 2 * flock.Arena.Value.Radius)
                 : null,
             Drones = [.. Enumerable.Range(0, pads.Count).Select(i => new AgentId(i))],
-            Pads = [.. pads.Select(pad => pad with { Z = Math.Max(0, pad.Z) })],
+            Pads = [.. pads.Select(pad => pad with { Z = Math.Max(roofs.LevelAt(pad) ?? 0, pad.Z) })],
             Station = sections.Ground.At ?? VectorMath.Horizontal(pads.Aggregate((a, b) => a + b) / pads.Count),
             RadioRange = scenario.Link.Range,
             TalkTime = scenario.TalkTime,

@@ -1,7 +1,6 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Missions;
-using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.FormationFlight.Piloting;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Format;
@@ -18,8 +17,8 @@ internal static class PadPlanner
     /// is at the pad, else the nearest free point of a grid.</summary>
     public static IReadOnlyList<BatteryPad> LayOut(ScenarioReading<FormationFlightSections> scenario, FlightPlan plan)
     {
-        Vec3[] starts = [.. plan.Pads.Select(VectorMath.Horizontal)];
-        double spacing = Math.Max(6, Margins.SafeSpacing(plan));
+        Vec3[] starts = [.. plan.Pads.Select(plan.Airspace.Terrain.Below)];
+        double spacing = Margins.ForWaiting(plan);
         int half = 5 + (2 * (int)Math.Sqrt(starts.Length));
         List<BatteryPad> pads = [];
         foreach (PadSection pad in scenario.Sections.Pads)

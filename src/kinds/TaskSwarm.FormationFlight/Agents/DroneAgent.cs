@@ -42,6 +42,9 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
     private bool _isEmergency;
     private SimTime _nextBatteryCheck;
 
+    /// <summary>Where it has chosen to land, while it has to leave a one-way flight.</summary>
+    private Vec3? _chosenLanding;
+
     public DroneAgent(FlightPlan plan, ContractNetOptions options, int number)
     {
         _plan = plan.For(number);
@@ -75,6 +78,9 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
     private bool UsesPads => _plan.HasPads && !EnergyBudget.IsTooWindy(_plan);
 
     private Vec3 Pad => _plan.Pads[_number];
+
+    /// <summary>Where it lands instead of at home, past the point of no return.</summary>
+    private Vec3? Diversion => _chosenLanding == Pad ? null : _chosenLanding;
 
     /// <summary>Where it has to land whatever the mission says; null if it follows the mission.</summary>
     private LandingPlace? ForcedLanding
@@ -323,9 +329,10 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         CheckFitness(context);
         _link.IsDelayed |= _body.Missing.Review(context, _body.Around.Drones, _link.IsLost, _pilot.IsLanding);
         _link.Rejoin(context.Now, _body.Missing.IsBlind);
+        ChooseLanding();
         Setpoint? setpoint = _withdrawal == Withdrawal.Fall
             ? null
-            : _pilot.Steer(context, _body, ForcedLanding, _battery.Spot, _link.IsLost);
+            : _pilot.Steer(context, _body, ForcedLanding, _battery.Spot ?? Diversion, _link.IsLost);
         bool isRecorded = _plan.IsSampledAt(context.Now);
         if (isRecorded)
         {
@@ -345,8 +352,10 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         if (wasAirborne && _body.FallCause is null && _pilot.IsLanding
             && _pilot.Lander.StandsOn(_pilot.Lander.Home, _body))
         {
-            double fromHome = VectorMath.Horizontal(_body.State.Position - _pilot.Lander.Home).Length;
-            context.Emit(new DroneLanded(Math.Round(fromHome, 1), _isEmergency || _pilot.Lander.IsStranded));
+            Vec3 home = Diversion is null ? _pilot.Lander.Home : Pad;
+            double fromHome = VectorMath.Horizontal(_body.State.Position - home).Length;
+            bool isEmergency = _isEmergency || _pilot.Lander.IsStranded || Diversion is not null;
+            context.Emit(new DroneLanded(Math.Round(fromHome, 1), isEmergency));
             _isEmergency |= _plan.HasPads && _pilot.Lander.IsStranded;
         }
 
@@ -360,6 +369,18 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
             }
 
             Finish(context, outcome.Failure);
+        }
+    }
+
+    private void ChooseLanding()
+    {
+        if (ForcedLanding != LandingPlace.Home)
+        {
+            _chosenLanding = null;
+        }
+        else if (_pilot.Leg is not LandingLeg { Place: LandingPlace.Here })
+        {
+            _chosenLanding ??= OneWayFlight.Of(_plan)?.LandingFor(_number, Position, _body.State.EnergyJoules);
         }
     }
 
@@ -404,8 +425,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         {
             KeepBattery(context);
         }
-        else if (isTooWindy
-            || (!_pilot.IsLanding && joules < EnergyBudget.ForHome(_plan, position, _plan.IsFlock ? position : Pad)))
+        else if (isTooWindy || (!_pilot.IsLanding && joules < EnergyBudget.ForLanding(_plan, position, Pad)))
         {
             Withdraw(context, Shortage);
         }

@@ -248,8 +248,7 @@ internal sealed class DroneBody(FlightPlan plan)
         Vec3 velocity = plan.Model.Limit(setpoint.Velocity).ClampLength(plan.Model.MaxSpeed * context.SpeedFactor)
             + (distances is null ? Vec3.Zero : Around.Repulsion(distances, Reported.Position));
         Vec3 wanted = DroneDynamics.Track(
-            plan.Model, State.Velocity, plan.Model.LimitInWind(velocity, _wind), setpoint.Acceleration,
-            plan.Tick.Seconds);
+            plan.Model, State.Velocity, velocity, setpoint.Acceleration, plan.Tick.Seconds, (plan.Wind.Mean, _wind));
         if (plan.Show is not null)
         {
             return wanted;
@@ -270,7 +269,9 @@ internal sealed class DroneBody(FlightPlan plan)
         foreach (int index in Around.Hazards)
         {
             Hazard hazard = plan.Airspace.Hazards[index];
-            if (distances is not null || hazard.Solid is FenceWall)
+            bool mayTouch = double.IsInfinity(setpoint.Floor)
+                && Terrain.Roofs.IsBeneath(hazard.Solid, Estimate.Position, Margins.ForFix(plan.Gps));
+            if (!mayTouch && (distances is not null || hazard.Solid is FenceWall))
             {
                 _guard.Avoid(hazard, Estimate.Position);
             }
@@ -327,7 +328,8 @@ internal sealed class DroneBody(FlightPlan plan)
         foreach (int index in Around.Hazards)
         {
             SolidObstacle solid = plan.Airspace.Hazards[index].Solid;
-            if (solid is FenceWall || solid.Distance(solid.NearestOn(from, to)) >= Airspace.Touching)
+            if (solid is FenceWall || Terrain.Roofs.IsBeneath(solid, from)
+                || solid.Distance(solid.NearestOn(from, to)) >= Airspace.Touching)
             {
                 _hit.Remove(index);
             }

@@ -108,6 +108,9 @@ internal sealed record FlightPlan
     /// <summary>By how much the longest delay of a message exceeds a tick.</summary>
     public SimDuration Lateness => TalkTime > Tick ? TalkTime - Tick : SimDuration.Zero;
 
+    /// <inheritdoc cref="Airspace.Scale"/>
+    public double Scale => Airspace.Scale;
+
     public bool HasPads => BatteryPads.Count > 0;
 
     public bool IsFlock => Control.Law == ControlLaw.Flocking;

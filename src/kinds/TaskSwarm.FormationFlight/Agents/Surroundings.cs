@@ -196,7 +196,7 @@ internal sealed class Surroundings(FlightPlan plan)
             Vec3 apart = guard.Flatten(position - other.Body.Position);
             if (other.IsAirborne && apart.LengthSquared < guard.Comfort * guard.Comfort && depth > 0)
             {
-                sum += apart.Normalized() * (Push * Math.Min(1, (guard.Comfort - apart.Length) / depth));
+                sum += apart.Normalized() * (Push * plan.Scale * Math.Min(1, (guard.Comfort - apart.Length) / depth));
             }
         }
 

@@ -17,6 +17,34 @@ internal static class Margins
     /// <summary>An error in a given direction exceeds so many standard deviations once in 30,000 times.</summary>
     private const double Deviations = 4;
 
+    /// <summary>From these on, a flight is one outdoors: separation, collision distance and ceiling, m.</summary>
+    private const double OutdoorSeparation = 1.5, OutdoorCollision = 0.6, OutdoorCeiling = 10;
+
+    /// <summary>Outdoors: the distance from the fence, and between drones that wait, m.</summary>
+    private const double FenceMargin = 1, WaitingSpacing = 6;
+
+    private const double LeastScale = 0.1;
+
+    /// <summary>The <see cref="Airspace.Scale"/>: it falls with the size of the drones or the height of the ceiling, as
+    /// far as their positioning allows.</summary>
+    public static double ScaleOf(ControlSection control, FenceSection? fence, GpsSection gps)
+    {
+        double ofDrones = Math.Max(control.Separation / OutdoorSeparation, control.Collision / OutdoorCollision);
+        double ofRoom = (fence?.Ceiling ?? OutdoorCeiling) / OutdoorCeiling;
+        return Math.Clamp(Math.Max(Math.Min(ofDrones, ofRoom), ForFix(gps)), LeastScale, 1);
+    }
+
+    /// <summary>How far a drone may be from where it thinks, in a given direction.</summary>
+    public static double ForFix(GpsSection gps) => Deviations * gps.Noise;
+
+    /// <summary>The distance from the fence and its ceiling. A small clearance holds for these too.</summary>
+    public static double FromFence(ControlSection control, GpsSection gps, double scale) =>
+        (control.Clearance is > 0 and < FenceMargin ? control.Clearance : scale * FenceMargin) + ForFix(gps);
+
+    /// <summary>The distance between drones that wait on a pad, or as spares.</summary>
+    public static double ForWaiting(FlightPlan plan) =>
+        Math.Max(plan.Scale < 1 ? 4 * plan.Control.Collision : WaitingSpacing, SafeSpacing(plan));
+
     /// <summary>How much nearer two drones may be than they think; 0 if they know the truth.</summary>
     public static double ForNoise(FlightPlan plan) =>
         plan.Sensing == Sensing.Exact ? 0 : plan.Types.Max(static type => type.Gps.Noise > 0 ? ForNoise(type) : 0);

@@ -25,8 +25,8 @@ internal sealed class PathPlanner(Airspace airspace, Vec3 from, Vec3 to, bool is
     /// <summary>Distance of nodes beyond the clearance, unless the way is tight, m.</summary>
     private const double Margin = 0.5;
 
-    /// <summary>Height that a way keeps from the ground, m.</summary>
-    private const double Lowest = 2;
+    /// <summary>Height that a way keeps from the ground outdoors, m.</summary>
+    private const double UsualLowest = 2;
 
     private readonly List<Vec3> _nodes = [from, to];
     private readonly List<FenceWall?> _bends = [null, null];
@@ -36,6 +36,8 @@ internal sealed class PathPlanner(Airspace airspace, Vec3 from, Vec3 to, bool is
     /// <summary>Hazards that cover a corner of one that was met: the way round that leads round them.</summary>
     private readonly Queue<Hazard> _adjoining = [];
     private int _lastBlocker;
+
+    private double Lowest => UsualLowest * airspace.Scale;
 
     /// <summary>The heights of a tight way: those of its ends, above everything, and just under overhangs.</summary>
     private double[] Levels => field ??=
@@ -139,7 +141,8 @@ internal sealed class PathPlanner(Airspace airspace, Vec3 from, Vec3 to, bool is
         }
     }
 
-    private double Room(Hazard hazard) => hazard.Clearance + (isTight ? 2 * Airspace.Touching : Margin);
+    private double Room(Hazard hazard) =>
+        hazard.Clearance + (isTight ? 2 * Airspace.Touching : Margin * airspace.Scale);
 
     private double Flown(double height) => Math.Min(
         airspace.Ceiling, Math.Max(height, Lowest + (height < -Lowest ? airspace.Terrain.Floor : 0)));

@@ -111,9 +111,11 @@ internal static class ConditionCheck
         }
 
         string outcome = asked - kept >= plan.Control.Tolerance && !plan.IsFlock ? "miss their slots" : "fly lower";
-        return Invariant($"a height of {asked:0.#} m is too near the ceiling of {ceiling:0.#} m: with a GPS noise of ")
-            + Invariant($"{plan.Gps.Noise:0.##} m, drones stay below {kept:0.#} m, and {outcome}; plan for that ")
-            + "height, or raise fence.ceiling";
+        string cause = Margins.ForFix(plan.Gps) > (ceiling - kept) / 10
+            ? Invariant($"a GPS noise of {plan.Gps.Noise:0.###} m")
+            : Invariant($"a margin of {ceiling - kept:0.##} m, which a control.clearance below 1m sets");
+        return Invariant($"a height of {asked:0.#} m is too near the ceiling of {ceiling:0.#} m: with {cause}, ")
+            + Invariant($"drones stay below {kept:0.#} m, and {outcome}; plan for that height, or raise fence.ceiling");
     }
 
     private static string? OfPads(FlightPlan plan)

@@ -77,6 +77,9 @@ internal sealed class EnergyEstimate
     /// <summary>What its battery must hold so that it does not turn back.</summary>
     public double ToFinish => Math.Max(Joules * EnergyBudget.Margin, _peak);
 
+    /// <summary>The metres of a one-way flight after which it cannot get home; null if it always can.</summary>
+    public double? PointOfNoReturn { get; private set; }
+
     private double Reserve => _plan.Model.Battery * _plan.Model.Reserve;
 
     /// <summary>That of the drone of a type that needs most.</summary>
@@ -121,6 +124,12 @@ internal sealed class EnergyEstimate
 
     private void AddLanding(Vec3 from, Vec3 above)
     {
+        if (OneWayFlight.Of(_plan) is not null
+            && Joules + EnergyBudget.ForHome(_plan, from, _pad) > _plan.Model.Battery)
+        {
+            PointOfNoReturn ??= Metres;
+        }
+
         double height = Math.Max(0, _plan.Airspace.Terrain.HeightOf(above));
         Vec3 risen = new(from.X, from.Y, above.Z);
         Travel(from, risen);
@@ -147,14 +156,37 @@ internal sealed class EnergyEstimate
             {
                 // It gathers speed before it gets any nearer to home.
                 double starting = EnergyBudget.ForHover(_plan, line.Profile.Peak / line.Profile.Acceleration);
-                Require(EnergyBudget.ForHome(_plan, line.From, _pad) + farther + starting);
+                Require(EnergyBudget.ForLanding(_plan, line.From, _pad) + farther + starting);
+                PassOneWay(line, farther, Math.Max(1, MaxPlaces / lines.Count));
             }
 
             Fly(line.From, line.Direction, line.Profile);
         }
 
         Hover(leg.Route.Hold.Seconds);
-        Require(EnergyBudget.ForHome(_plan, leg.Course.End.Origin, _pad) + farther);
+        Require(EnergyBudget.ForLanding(_plan, leg.Course.End.Origin, _pad) + farther);
+    }
+
+    /// <summary>Checks some places of the next line of a one-way flight, which needs most between its two ends.
+    /// </summary>
+    private void PassOneWay(Course.Line line, double extraJoules, int places)
+    {
+        if (OneWayFlight.Of(_plan) is null)
+        {
+            return;
+        }
+
+        for (int step = 1; step <= places; step++)
+        {
+            double metres = line.Profile.Length * step / places;
+            double joules = EnergyBudget.ForLine(_plan, line) * step / places;
+            Vec3 place = line.From + (line.Direction * metres);
+            Require((Error * joules) + EnergyBudget.ForLanding(_plan, place, _pad) + extraJoules);
+            if (Joules + joules + EnergyBudget.ForHome(_plan, place, _pad) > _plan.Model.Battery)
+            {
+                PointOfNoReturn ??= Metres + metres;
+            }
+        }
     }
 
     private void AddSearch(SearchLeg leg, Vec3 at, IReadOnlyList<Strip> route)

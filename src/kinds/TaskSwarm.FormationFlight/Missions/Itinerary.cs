@@ -1,5 +1,4 @@
 using TaskSwarm.FormationFlight.Agents;
-using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.FormationFlight.Piloting;
 using TaskSwarm.FormationFlight.Surveys;
 using TaskSwarm.Kernel.World;
@@ -38,7 +37,7 @@ internal sealed record Itinerary(FlightPlan Plan, Vec3 Pad, IReadOnlyList<Strip>
     public IEnumerable<Approach> Approaches()
     {
         Vec3 at = Pad;
-        Vec3 home = VectorMath.Horizontal(Pad);
+        Vec3 home = Plan.Airspace.Terrain.Below(Pad);
         foreach (MissionLeg leg in
             Plan.Legs is [.., LandingLeg] ? Plan.Legs : Plan.Legs.Append(new LandingLeg(LandingPlace.Home, 0)))
         {

@@ -65,7 +65,8 @@ internal static class PreflightCheck
     {
         // Ground that is interpolated gets a warning of the report.
         Terrain terrain = plan.Airspace.Terrain;
-        if (!terrain.IsStated && terrain.HeightOf(place) is < -Airspace.Touching and var height)
+        if (!terrain.IsStated && terrain.Roofs.LevelAt(place) is null
+            && terrain.HeightOf(place) is < -Airspace.Touching and var height)
         {
             return Invariant($"{-height:0.#} m under the ground");
         }
@@ -117,7 +118,8 @@ internal static class PreflightCheck
             string name = leg.Route.NameOf(i, leg.Number);
             string? why = Obstruction(plan, waypoint);
             string path = Invariant($"{entry.Path[..(entry.Path.LastIndexOf('.') + 1)]}waypoints[{i}]");
-            if ((airspace.Terrain.HeightOf(waypoint) < 0 || airspace.Fence?.Allows(waypoint) == false)
+            bool isBuried = airspace.Terrain.HeightOf(waypoint) < 0 && airspace.Terrain.Roofs.LevelAt(waypoint) is null;
+            if ((isBuried || airspace.Fence?.Allows(waypoint) == false)
                 && why is not null && Obstruction(plan, Slot()) is not null)
             {
                 yield return new Problem(
@@ -173,7 +175,8 @@ internal static class PreflightCheck
         }
 
         if (plan.PlansWays && plan.LegAt(leg.Number + 1) is LandingLeg { Place: LandingPlace.Here } && leg.EndPlaces
-            .Select(place => plan.Airspace.Nearby(plan.Airspace.Terrain.Below(place), 0))
+            .Select(plan.Airspace.Terrain.Below).Where(spot => plan.Airspace.LandingSpot(spot) != spot)
+            .Select(spot => plan.Airspace.Nearby(spot, 0))
             .FirstOrDefault(hazard => hazard is not null) is { } under)
         {
             scenario.Note(Invariant($"{under.Solid.Name} blocks the landing after leg {leg.Number + 1}; ")

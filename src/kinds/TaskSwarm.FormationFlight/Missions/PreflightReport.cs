@@ -328,6 +328,12 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
         string until = plan.Legs[^1] is LandingLeg ? " until landing" : " with a way home";
         string way = Length(need.Metres) + (plan.Show is null ? until : "");
         Add("energy", $"{who}about {need.Joules / WattHour:0.0} Wh for {way} (usable {usable / WattHour:0.#} Wh)");
+        if (need.PointOfNoReturn is double metres && need.Joules <= usable)
+        {
+            const string After = "then drones that must leave land at the destination, or where they are";
+            Add("one way", $"{who}no return after about {Length(metres)}; {After}");
+        }
+
         if (need.Joules > usable && plan.HasPads)
         {
             double swaps =
@@ -349,7 +355,8 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
             "raise drones.battery" + (plan.Show is null ? ", or add pads: [{ swap: 60s }] within reach" : "");
         if (need.Joules * EnergyBudget.Margin <= usable)
         {
-            return Invariant($"drones may turn back or not start, since they keep enough to get home from every ")
+            string goal = OneWayFlight.Of(plan) is null ? "home" : "home or to the destination";
+            return $"drones may turn back or not start, since they keep enough to get {goal} from every "
                 + Invariant($"point, which takes {need.ToFinish / WattHour:0.0} Wh; {remedy}");
         }
 

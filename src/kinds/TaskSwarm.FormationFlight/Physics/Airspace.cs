@@ -110,7 +110,13 @@ internal sealed class Airspace(
 
     public FenceSection? Fence { get; } = fence;
 
-    public Terrain Terrain { get; init; } = new(0, []);
+    public Terrain Terrain { get; init; } = new(0, [], Roofs.None);
+
+    /// <summary>The factor on distances that suit drones outdoors: 1 there, and less in a room.</summary>
+    public double Scale { get; init; } = 1;
+
+    /// <summary>The distance to keep from obstacles, m.</summary>
+    public double Clearance { get; } = clearance;
 
     /// <summary>The greatest height at which drones fly, m.</summary>
     public double Ceiling { get; } =
@@ -174,13 +180,13 @@ internal sealed class Airspace(
         const int Directions = 16;
         const double Farthest = 1000;
         Vec3 below = Terrain.Below(above);
-        for (double radius = 0; radius < Farthest; radius = Math.Max(1, radius * 1.3))
+        for (double radius = 0; radius < Farthest; radius = Math.Max(Scale, radius * 1.3))
         {
             for (int k = 0; k < (radius > 0 ? Directions : 1); k++)
             {
                 double angle = firstAngle + (2 * Math.PI * k / Directions);
                 Vec3 spot = Terrain.Below(below + (new Vec3(StableMath.Cos(angle), StableMath.Sin(angle), 0) * radius));
-                if (isTaken?.Invoke(spot) != true && IsFree(spot))
+                if (isTaken?.Invoke(spot) != true && CanLandOn(spot))
                 {
                     return spot;
                 }
@@ -188,6 +194,19 @@ internal sealed class Airspace(
         }
 
         return below;
+    }
+
+    private bool CanLandOn(Vec3 spot)
+    {
+        Roofs roofs = Terrain.Roofs;
+        if (roofs.LevelAt(spot) is null)
+        {
+            return IsFree(spot);
+        }
+
+        bool LeavesRoom(Hazard hazard) =>
+            roofs.IsBeneath(hazard.Solid, spot) || hazard.Solid.Distance(spot) >= hazard.Clearance;
+        return Fence?.Allows(spot) != false && roofs.HasRoomAt(spot, Clearance) && Hazards.All(LeavesRoom);
     }
 
     private static List<Hazard> SidesOf(IReadOnlyList<Vec3> polygon, string name, double margin)

@@ -34,6 +34,9 @@ internal sealed record DroneModel(
     /// <summary>Density of air at sea level, kg/m^3.</summary>
     public const double AirDensity = 1.225;
 
+    /// <summary>The speed over ground that is left to a drone in a wind near its limit, m/s.</summary>
+    public const double Crawl = 0.5;
+
     /// <summary>The share of its thrust that a drone counts on for braking; the rest is for the wind.</summary>
     private const double BrakingShare = 0.6;
 
@@ -127,9 +130,23 @@ internal sealed record DroneModel(
     /// <summary>A velocity within its <see cref="Pace"/> of climb, in the same direction.</summary>
     public Vec3 Paced(Vec3 velocity) => velocity.Z > Pace.Climb ? velocity * (Pace.Climb / velocity.Z) : velocity;
 
-    /// <summary>A velocity whose level airspeed in a wind is within the rating, and a little to steer with.</summary>
-    public Vec3 LimitInWind(Vec3 velocity, Vec3 wind)
+    /// <summary>A velocity whose level airspeed in the <paramref name="mean"/> wind is within the rating, on the same
+    /// track. In the <paramref name="wind"/> of the moment it may be a little higher, to hold against a gust.</summary>
+    public Vec3 LimitInWind(Vec3 velocity, Vec3 mean, Vec3 wind)
     {
+        if (double.IsInfinity(RatedAirspeed))
+        {
+            return velocity;
+        }
+
+        Vec3 level = VectorMath.Horizontal(velocity);
+        mean = VectorMath.Horizontal(mean);
+        double fastest = GroundSpeed(level.Normalized(), mean, Math.Max(RatedAirspeed, mean.Length + Crawl));
+        if (level.Length > fastest)
+        {
+            velocity = level.ClampLength(fastest) with { Z = velocity.Z };
+        }
+
         Vec3 throughAir = VectorMath.Horizontal(velocity - wind);
         double most = RatedAirspeed / UsableShare;
         return throughAir.Length > most ? velocity - throughAir + throughAir.ClampLength(most) : velocity;
@@ -137,12 +154,15 @@ internal sealed record DroneModel(
 
     /// <summary>Highest speed over ground along a unit vector that leaves thrust to steer with, m/s; 0 if the wind
     /// (m/s) allows none.</summary>
-    public double SpeedAlong(Vec3 direction, Vec3 wind)
+    public double SpeedAlong(Vec3 direction, Vec3 wind) =>
+        Math.Clamp(GroundSpeed(direction, wind, UsableAirspeed), 0, Limit(direction * MaxSpeed).Length);
+
+    /// <summary>Solves the wind triangle for the speed along a unit vector; all in m/s.</summary>
+    private static double GroundSpeed(Vec3 direction, Vec3 wind, double airspeed)
     {
-        double airspeed = UsableAirspeed;
         double tailwind = wind.Dot(direction);
         double squared = (airspeed * airspeed) - wind.LengthSquared + (tailwind * tailwind);
-        return squared <= 0 ? 0 : Math.Clamp(tailwind + Math.Sqrt(squared), 0, Limit(direction * MaxSpeed).Length);
+        return squared <= 0 ? 0 : tailwind + Math.Sqrt(squared);
     }
 
     /// <summary>The acceleration that takes all thrust, by the sine of its angle above the level, m/s^2.</summary>
@@ -197,9 +217,12 @@ internal static class DroneDynamics
         Vec3 acceleration = thrust - Weight + DragAcceleration(model, state.Velocity, wind, seconds);
         Vec3 velocity = state.Velocity + (acceleration * seconds);
         Vec3 position = state.Position + ((state.Velocity + velocity) * (0.5 * seconds));
-        if (terrain.HeightOf(position) <= 0)
+
+        // Seen from the height before the step, so that it does not pass through a thin roof.
+        double level = terrain.LevelAt(position with { Z = state.Position.Z });
+        if (position.Z <= level)
         {
-            position = terrain.Below(position);
+            position = position with { Z = level };
             velocity = Vec3.Zero;
         }
 
@@ -208,10 +231,13 @@ internal static class DroneDynamics
     }
 
     /// <summary>The acceleration that the inner loop commands, m/s^2: it reaches the <paramref name="wanted"/> velocity
-    /// within the model's time constant, or one step if that is longer.</summary>
-    public static Vec3 Track(DroneModel model, Vec3 velocity, Vec3 wanted, Vec3 feedForward, double seconds)
+    /// within the model's time constant, or one step if that is longer. The wind limits that velocity.</summary>
+    public static Vec3 Track(
+        DroneModel model, Vec3 velocity, Vec3 wanted, Vec3 feedForward, double seconds,
+        (Vec3 Mean, Vec3 Now) wind = default)
     {
         double within = Math.Max(model.TimeConstant, seconds);
-        return ((model.Limit(wanted + (feedForward * within)) - velocity) / within).ClampLength(model.MaxAcceleration);
+        Vec3 allowed = model.LimitInWind(model.Limit(wanted + (feedForward * within)), wind.Mean, wind.Now);
+        return ((allowed - velocity) / within).ClampLength(model.MaxAcceleration);
     }
 }

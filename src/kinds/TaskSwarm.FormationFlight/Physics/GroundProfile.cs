@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.World;
 
@@ -34,16 +35,27 @@ internal sealed class GroundProfile
     /// <summary>Height of the ground at a place, m.</summary>
     public double LevelAt(Vec3 place)
     {
-        double bound = _groups.Min(group => Apart(group.Centre, place));
-        double radius = (Reach * FeetWithin(place, bound + SamePlace).Min(foot => Apart(foot, place))) + SamePlace;
+        double radius = (Reach * DistanceFromLines(place)) + SamePlace;
         double weights = 0;
         double sum = 0;
-        foreach (Vec3 foot in FeetWithin(place, radius))
+        foreach ((Vec3 centre, double size, (Vec3, Vec3)[] lines) in _groups)
         {
-            double distance = Math.Max(Airspace.Touching, Apart(foot, place));
-            double nearness = Math.Max(0, radius - distance) / distance;
-            weights += nearness * nearness;
-            sum += nearness * nearness * foot.Z;
+            if (Apart(centre, place) - size > radius)
+            {
+                continue;
+            }
+
+            foreach ((Vec3 from, Vec3 to) in lines)
+            {
+                Vec3 foot = FootOn(from, to, place);
+                double distance = Math.Max(Airspace.Touching, Apart(foot, place));
+                if (distance < radius)
+                {
+                    double nearness = (radius - distance) / distance;
+                    weights += nearness * nearness;
+                    sum += nearness * nearness * foot.Z;
+                }
+            }
         }
 
         return sum / weights;
@@ -82,17 +94,38 @@ internal sealed class GroundProfile
         }
     }
 
-    /// <summary>The nearest point of each line that may come within some metres of a place.</summary>
-    private IEnumerable<Vec3> FeetWithin(Vec3 place, double metres)
+    /// <summary>The point of a line that is nearest to a place, as seen from above.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static Vec3 FootOn(Vec3 from, Vec3 to, Vec3 place)
     {
-        foreach ((Vec3 centre, double radius, (Vec3, Vec3)[] lines) in _groups)
+        Vec3 along = VectorMath.Horizontal(to - from);
+        double ahead = along.Dot(place - from);
+        return ahead <= 0 ? from : from + ((to - from) * Math.Min(1, ahead / along.LengthSquared));
+    }
+
+    /// <summary>The level distance of a place from the nearest line, m.</summary>
+    private double DistanceFromLines(Vec3 place)
+    {
+        double bound = double.PositiveInfinity;
+        foreach ((Vec3 centre, _, _) in _groups)
         {
-            foreach ((Vec3 from, Vec3 to) in Apart(centre, place) - radius <= metres ? lines : [])
+            bound = Math.Min(bound, Apart(centre, place));
+        }
+
+        double squared = double.PositiveInfinity;
+        foreach ((Vec3 centre, double size, (Vec3, Vec3)[] lines) in _groups)
+        {
+            if (Apart(centre, place) - size > bound + SamePlace)
             {
-                Vec3 along = VectorMath.Horizontal(to - from);
-                double ahead = along.Dot(place - from);
-                yield return ahead <= 0 ? from : from + ((to - from) * Math.Min(1, ahead / along.LengthSquared));
+                continue;
+            }
+
+            foreach ((Vec3 from, Vec3 to) in lines)
+            {
+                squared = Math.Min(squared, VectorMath.Horizontal(FootOn(from, to, place) - place).LengthSquared);
             }
         }
+
+        return Math.Sqrt(squared);
     }
 }

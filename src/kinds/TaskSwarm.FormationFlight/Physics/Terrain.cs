@@ -5,9 +5,10 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm.FormationFlight.Physics;
 
 /// <summary>The ground: as the mission states it, or else at height 0. A mission that leads below that and states none
-/// says only that it is lower still, so it lies over a level valley. The pads always stand on plateaus at 0.</summary>
+/// says only that it is lower still, so it lies over a level valley. The pads stand on roofs, or on plateaus at 0.
+/// </summary>
 [Immutable]
-internal sealed class Terrain(double floor, IReadOnlyList<Vec3> pads, GroundProfile? profile = null)
+internal sealed class Terrain(double floor, IReadOnlyList<Vec3> pads, Roofs roofs, GroundProfile? profile = null)
 {
     /// <summary>Radius of a plateau, and depth of the valley below the lowest waypoint, m.</summary>
     public const double Room = 10;
@@ -15,34 +16,36 @@ internal sealed class Terrain(double floor, IReadOnlyList<Vec3> pads, GroundProf
     /// <summary>A drone that meets the ground faster is not landing, m/s.</summary>
     public const double Touchdown = 2;
 
+    private readonly Vec3[] _pads = [.. pads];
+    private readonly GroundProfile? _profile = profile;
+    private readonly bool _isFlat = floor == 0 && profile is null && roofs.IsEmpty;
+
+    /// <summary>The corners of the box around the pads.</summary>
+    private readonly Vec3 _low = pads.DefaultIfEmpty().Aggregate(VectorMath.Min);
+    private readonly Vec3 _high = pads.DefaultIfEmpty().Aggregate(VectorMath.Max);
+
+    public Roofs Roofs { get; } = roofs;
+
     /// <summary>Height of the lowest ground, m.</summary>
-    public double Floor => floor;
+    public double Floor { get; } = floor;
 
-    public bool IsStated => profile is not null;
+    public bool IsStated => _profile is not null;
 
-    public static Terrain Under(MissionSection? mission, IReadOnlyList<Vec3> pads)
+    public static Terrain Under(MissionSection? mission, IReadOnlyList<Vec3> pads, Roofs roofs)
     {
         if (mission is { Ground: [_, ..] stated })
         {
             Vec3[] points = [VectorMath.Horizontal(pads[0]), .. stated];
-            return new Terrain(points.Min(point => point.Z), pads, new GroundProfile(points));
+            return new Terrain(points.Min(point => point.Z), pads, roofs, new GroundProfile(points));
         }
 
         double lowest = mission?.Legs.SelectMany(leg => leg.Waypoints).Append(mission.At).Min(place => place.Z) ?? 0;
-        return new Terrain(lowest < -Airspace.Touching ? Math.Floor(lowest) - Room : 0, pads);
+        return new Terrain(lowest < -Airspace.Touching ? Math.Floor(lowest) - Room : 0, pads, roofs);
     }
 
     /// <summary>Height of the ground at a place, m. It goes by millimetres, as samples do, so that they show a drone
     /// that stands on a slope as standing.</summary>
-    public double LevelAt(Vec3 place)
-    {
-        if ((floor == 0 && profile is null) || IsAtPad(place))
-        {
-            return 0;
-        }
-
-        return Math.Round(profile?.LevelAt(new Vec3(Math.Round(place.X, 3), Math.Round(place.Y, 3), 0)) ?? floor, 3);
-    }
+    public double LevelAt(Vec3 place) => _isFlat ? 0 : Roofs.LevelAt(place) ?? GroundAt(place);
 
     /// <summary>The place of a line that is lowest above the ground, or deepest in it, to about a metre.</summary>
     public Vec3 LowestOn(Vec3 from, Vec3 to)
@@ -57,5 +60,31 @@ internal sealed class Terrain(double floor, IReadOnlyList<Vec3> pads, GroundProf
 
     public Vec3 Below(Vec3 place) => place with { Z = LevelAt(place) };
 
-    private bool IsAtPad(Vec3 place) => pads.Any(pad => VectorMath.Horizontal(pad - place).Length <= Room);
+    private double GroundAt(Vec3 place)
+    {
+        if (IsAtPad(place))
+        {
+            return 0;
+        }
+
+        return Math.Round(_profile?.LevelAt(new Vec3(Math.Round(place.X, 3), Math.Round(place.Y, 3), 0)) ?? Floor, 3);
+    }
+
+    private bool IsAtPad(Vec3 place)
+    {
+        if (_low.X - place.X > Room || place.X - _high.X > Room || _low.Y - place.Y > Room || place.Y - _high.Y > Room)
+        {
+            return false;
+        }
+
+        foreach (Vec3 pad in _pads)
+        {
+            if (Math.Abs(pad.X - place.X) <= Room && VectorMath.Horizontal(pad - place).Length <= Room)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
 }

@@ -233,7 +233,7 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
     {
         if (IsLanding)
         {
-            return Lander.Home with { Z = Lander.SafeHeight };
+            return plan.Airspace.Terrain.Below(Lander.Home) + (VectorMath.Up * (Lander.SafeHeight * plan.Scale));
         }
 
         if (plan.IsFlock)

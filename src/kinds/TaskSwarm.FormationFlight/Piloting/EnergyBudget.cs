@@ -34,10 +34,9 @@ internal static class EnergyBudget
     /// allow, but above 0.</summary>
     public static double SpeedAlong(FlightPlan plan, Vec3 direction, double wanted)
     {
-        const double Crawl = 0.5;
         return plan.Ideal
             ? wanted
-            : Math.Min(wanted, Math.Max(Crawl, plan.Model.SpeedAlong(direction, plan.Wind.Mean)));
+            : Math.Min(wanted, Math.Max(DroneModel.Crawl, plan.Model.SpeedAlong(direction, plan.Wind.Mean)));
     }
 
     /// <summary>The same for a drone on its own way, which climbs at its autopilot's pace.</summary>
@@ -64,13 +63,24 @@ internal static class EnergyBudget
             + ((line.Profile.Seconds - rising - falling) * Watts(peak, 0));
     }
 
-    /// <summary>To fly home from a position and land there with the reserve left.</summary>
-    public static double ForHome(FlightPlan plan, Vec3 position, Vec3 pad)
+    /// <summary>To fly home from a position and land there with the reserve left, by default at the cruise speed.
+    /// </summary>
+    public static double ForHome(FlightPlan plan, Vec3 position, Vec3 pad, double? speed = null)
     {
-        Vec3 above = position with { Z = Math.Max(position.Z, Math.Min(Lander.SafeHeight, plan.Airspace.Ceiling)) };
+        double safe = (plan.Airspace.Terrain.Roofs.LevelAt(pad) ?? 0) + (Lander.SafeHeight * plan.Scale);
+        Vec3 above = position with { Z = Math.Max(position.Z, Math.Min(safe, plan.Airspace.Ceiling)) };
         Vec3 end = pad with { Z = above.Z };
         return (plan.Model.Battery * plan.Model.Reserve) + (Margin * (ForLine(plan, position, above, Lander.ClimbSpeed)
-            + ForWay(plan, above, end, plan.CruiseSpeed) + ForDescent(plan, plan.Airspace.Terrain.HeightOf(end))));
+            + ForWay(plan, above, end, speed ?? plan.CruiseSpeed)
+            + ForDescent(plan, plan.Airspace.Terrain.HeightOf(end))));
+    }
+
+    /// <summary>With less than this, a drone leaves its work: it just gets home, or to the destination of a one-way
+    /// flight. A flock lands where it is.</summary>
+    public static double ForLanding(FlightPlan plan, Vec3 position, Vec3 pad)
+    {
+        double home = ForHome(plan, position, plan.IsFlock ? position : pad);
+        return OneWayFlight.Of(plan) is { } flight ? Math.Min(home, flight.ForDestination(position)) : home;
     }
 
     /// <summary>With less than this, a drone lands where it is. High above a valley, its pad is nearer than the
@@ -78,7 +88,7 @@ internal static class EnergyBudget
     public static double ForEmergency(FlightPlan plan, Vec3 position) =>
         Margin * ForDescent(plan, Math.Min(Math.Abs(position.Z), plan.Airspace.Terrain.HeightOf(position)));
 
-    /// <summary>To do a task and then fly home; infinite in a wind that is too strong.</summary>
+    /// <summary>To do a task and then fly to a landing; infinite in a wind that is too strong.</summary>
     /// <remarks><paramref name="flown"/> is the seconds since the frame of the current leg set off.</remarks>
     public static double ForTask(FlightPlan plan, TaskSpec task, Vec3 position, Vec3 pad, double flown)
     {
@@ -102,7 +112,7 @@ internal static class EnergyBudget
                 break;
         }
 
-        return joules + ForHome(plan, end, pad);
+        return joules + ForLanding(plan, end, pad);
     }
 
     public static double ForHover(FlightPlan plan, double seconds) =>

@@ -32,7 +32,7 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
     private const double Sight = 50;
     private static readonly SimDuration LookEvery = SimDuration.FromMillis(1000);
 
-    private readonly Progress _progress = new();
+    private readonly Progress _progress = new(plan.Scale);
     [Transient]
     private readonly List<Body> _others = [];
     private Vec3 _spot;
@@ -64,13 +64,15 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
 
     /// <summary>The level distance from its spot within which the others expect an unheard drone to descend, m.
     /// </summary>
-    private double Shaft => 1 + plan.Gps.Noise;
+    private double Shaft => plan.Scale + plan.Gps.Noise;
 
     /// <summary>The height at which a drone flies from a position to a spot on the ground, m.</summary>
     public static double HeightHome(FlightPlan plan, Vec3 position, Vec3 spot)
     {
         bool isFar = VectorMath.Horizontal(spot - position).Length > 3 * NearIn(plan);
-        return Math.Min(plan.Airspace.Ceiling, Math.Max(position.Z, spot.Z + (isFar ? SafeHeight : 1)));
+        double clearance = plan.Airspace.Terrain.Roofs.LevelAt(spot) is null ? 0 : plan.Airspace.Clearance;
+        double above = Math.Max(isFar ? SafeHeight * plan.Scale : 0, clearance + plan.Scale);
+        return Math.Min(plan.Airspace.Ceiling, Math.Max(position.Z, spot.Z + above));
     }
 
     public Body At(double seconds) => Body.At(_bypass.FirstOrDefault(_spot with { Z = _height }));
@@ -157,9 +159,10 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
 
         // A drone that is carried off lands where it gets to.
         bool isAdrift = Place == LandingPlace.Here && EnergyBudget.IsTooWindy(plan);
-        double begins = _keepsHeight ? Shaft : Near;
+        bool isBesideRoof = height < plan.Airspace.Clearance && plan.Airspace.Terrain.Roofs.LevelAt(_spot) is not null;
+        double begins = _keepsHeight || isBesideRoof ? Shaft : Near;
         IsDescending = isAdrift || (level.Length < (IsDescending ? 2 * Near : begins)
-            && (position.Z < _height + 1 || !IsRoofedBelow(position.Z)));
+            && (position.Z < _height + plan.Scale || !IsRoofedBelow(position.Z)));
         if (!IsDescending)
         {
             return navigator.Follow(context, body, this, plan.CruiseSpeed);
@@ -167,21 +170,21 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
 
         _hops = false;
         navigator.Reset();
-        bool isCentred = level.Length < Math.Max(Centred, plan.Gps.Noise);
-        double lowest = isAdrift || isCentred ? double.NegativeInfinity : 1 + level.Length;
-        double descent = Math.Min(plan.Model.Pace.Descent, TouchDownSpeed + (0.5 * Math.Max(0, height)));
+        bool isCentred = level.Length < Math.Max(Centred * plan.Scale, plan.Gps.Noise);
+        double lowest = isAdrift || isCentred ? double.NegativeInfinity : plan.Scale + level.Length;
+        double descent = Math.Min(plan.Model.Pace.Descent, (TouchDownSpeed * plan.Scale) + (0.5 * Math.Max(0, height)));
         Vec3 centring = SlotTracking.DesiredVelocity(Vec3.Zero, level, Vec3.Zero, 1, plan.Control.Deceleration);
 
         // Without a floor, a drone that passes overhead can press it to the ground beside its spot.
         return new Setpoint(
-            centring with { Z = yields ? 1 : Math.Clamp(lowest - height, -descent, 0) },
-            Floor: isAdrift || level.Length < 1 + (2 * plan.Gps.Noise)
+            centring with { Z = yields ? plan.Scale : Math.Clamp(lowest - height, -descent, 0) },
+            Floor: isAdrift || level.Length < plan.Scale + (2 * plan.Gps.Noise)
                 ? double.NegativeInfinity
                 : _spot.Z + (4 * plan.Gps.Noise));
     }
 
     /// <summary>Level distance from its spot within which a drone descends, m.</summary>
-    private static double NearIn(FlightPlan plan) => 1 + (1.5 * Margins.Separation(plan));
+    private static double NearIn(FlightPlan plan) => plan.Scale + (1.5 * Margins.Separation(plan));
 
     /// <summary>A drone that holds a slot above the spot will not leave, so the way leads down beside it.</summary>
     private bool IsBypassing(AgentContext context, DroneBody body)
@@ -193,17 +196,18 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
         if (_bypass is [var next, ..])
         {
             double left = position.DistanceTo(next);
-            if (left < 1 + plan.Gps.Noise || _progress.StalledFor(context.Now, left) > MaxStallSeconds / 4)
+            if (left < Shaft || _progress.StalledFor(context.Now, left) > MaxStallSeconds / 4)
             {
                 _bypass.RemoveAt(0);
                 _progress.Reset();
             }
         }
         else if (IsDescending && plan.Guard is { } guard && DroneBelow(context.Self, body) is { } other
-            && other.Velocity.Length < Still && other.Position.Z - _spot.Z > guard.Downwash
+            && other.Velocity.Length < Still * plan.Scale && other.Position.Z - _spot.Z > guard.Downwash
             && (_blocked += plan.Tick.Seconds) > BlockedSeconds)
         {
-            _height = Math.Max(_spot.Z + 2 + (4 * plan.Gps.Noise), other.Position.Z - (Room * guard.Downwash));
+            double lowest = _spot.Z + (2 * plan.Scale) + Margins.ForFix(plan.Gps);
+            _height = Math.Max(lowest, other.Position.Z - (Room * guard.Downwash));
             body.Around.Within(context, other.Position, Sight, _others);
             bool IsTaken(Vec3 shaft) => _others.Exists(drone => drone.Position.Z > _height
                 && VectorMath.Horizontal(drone.Position - shaft).Length < Room * guard.Comfort);
@@ -222,16 +226,16 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
         _blocked = 0;
         _bypass = [];
         _height = HeightHome(plan, position, _spot);
-        while (_height > _spot.Z + 2 && IsRoofedBelow(_height))
+        while (_height > _spot.Z + (2 * plan.Scale) && IsRoofedBelow(_height))
         {
-            _height--;
+            _height -= plan.Scale;
         }
 
         _progress.Reset();
     }
 
-    private bool IsRoofedBelow(double height) => plan.PlansWays
-        && !plan.Airspace.IsClear(_spot, _spot with { Z = Math.Min(height, plan.Airspace.Ceiling) });
+    private bool IsRoofedBelow(double height) => plan.PlansWays && !plan.Airspace.IsClear(
+        _spot + (VectorMath.Up * (2 * Airspace.Touching)), _spot with { Z = Math.Min(height, plan.Airspace.Ceiling) });
 
     /// <summary>A pad is taken only by a drone that stands on it; elsewhere also by one that is about to land there.
     /// </summary>
@@ -239,8 +243,8 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
     {
         const double Margin = 1.1;
         body.Around.Within(context, _spot, Sight, _others);
-        bool isPad = _spot == VectorMath.Horizontal(Home);
-        double lower = isPad ? 0 : Math.Max(_spot.Z, body.Reported.Position.Z - (guard.Separation / 2));
+        bool isPad = _spot == plan.Airspace.Terrain.Below(Home);
+        double lower = isPad ? _spot.Z : Math.Max(_spot.Z, body.Reported.Position.Z - (guard.Separation / 2));
         double room = Margin * (isPad ? Math.Max(plan.Control.Collision, guard.FromParked - (2 * plan.Gps.Noise))
             : guard.Separation);
         _others.RemoveAll(other => other.Position.Z > lower);
@@ -255,12 +259,12 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
     /// <summary>A drone that is lower, or as high with a lower number, and in the way of the descent.</summary>
     private Body? DroneBelow(AgentId self, DroneBody body)
     {
-        const double Level = 0.2;
+        double level = 0.2 * plan.Scale;
         Vec3 position = body.Reported.Position;
         return plan.Guard is not { } guard ? null : body.Around.Drones.Where(other =>
         {
             Vec3 above = position - other.Body.Position;
-            return other.IsAirborne && (above.Z > Level || (above.Z > -Level && other.Id < self))
+            return other.IsAirborne && (above.Z > level || (above.Z > -level && other.Id < self))
                 && above.Z < 1.3 * guard.Downwash
                 && VectorMath.Horizontal(_spot - other.Body.Position).Length < guard.Comfort;
         }).Select(other => (Body?)other.Body).FirstOrDefault();

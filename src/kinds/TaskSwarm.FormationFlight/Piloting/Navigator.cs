@@ -26,18 +26,11 @@ internal sealed class Navigator(FlightPlan plan)
     /// </summary>
     private const double Ahead = 3;
     private const double FarthestAhead = 600;
-    private const double CornerSpeed = 3;
-    private const double SlowestPace = 2;
 
-    /// <summary>A point lower than this is on the ground, m.</summary>
-    private const double Grounded = 0.5;
-    private const double SideSpeed = 3;
     private const double StalledSeconds = 4;
     private static readonly SimDuration LookEvery = SimDuration.FromMillis(400);
     private static readonly SimDuration LookAfterFailure = SimDuration.FromMillis(5000);
 
-    /// <summary>Least height of level flight, m: a drone may be lower than it thinks.</summary>
-    private readonly double _lowest = Math.Max(Grounded, 5 * plan.Gps.Noise);
     private List<Vec3> _way = [];
     private SimTime _nextLook;
     private bool _isCutOff;
@@ -51,6 +44,18 @@ internal sealed class Navigator(FlightPlan plan)
     /// <summary>For how long it has been next to a drone with the right of way, and until when it yields, s.</summary>
     private double _crowded;
     private double _yieldsUntil;
+
+    private double CornerSpeed => 3 * plan.Scale;
+
+    private double SlowestPace => 2 * plan.Scale;
+
+    private double SideSpeed => 3 * plan.Scale;
+
+    /// <summary>A point lower than this is on the ground, m.</summary>
+    private double Grounded => 0.5 * plan.Scale;
+
+    /// <summary>Least height of level flight, m: a drone may be lower than it thinks.</summary>
+    private double Lowest => Math.Max(Grounded, 5 * plan.Gps.Noise);
 
     /// <summary>The deceleration at the end of a way, m/s^2. A drone that cannot brake as hard as the control assumes
     /// would overshoot.</summary>
@@ -77,7 +82,7 @@ internal sealed class Navigator(FlightPlan plan)
 
     /// <summary>Whether it has a way, and drones fly nearby, so that a delay says nothing against its goal.</summary>
     public bool IsInTraffic(DroneBody body) => body.Missing.KeepsClear
-        || (!_isCutOff && body.Around.Drones.Exists(static other => other.Body.Velocity.Length > 1));
+        || (!_isCutOff && body.Around.Drones.Exists(other => other.Body.Velocity.Length > plan.Scale));
 
     /// <summary>Length of the planned way, m; 0 while the drone flies directly.</summary>
     public double WayLeft(Vec3 position) => PathPlanner.Length(position, _way);
@@ -107,7 +112,7 @@ internal sealed class Navigator(FlightPlan plan)
 
         // An autopilot knows no hills.
         double ground = terrain.IsStated ? terrain.Floor : terrain.LevelAt(position);
-        double floor = ground + (isTravelling ? _lowest : lowestAtRest);
+        double floor = ground + (isTravelling ? Lowest : lowestAtRest);
         if (track is Searcher && aim.Velocity == Vec3.Zero && GiveWay(context, body) is Vec3 away)
         {
             return new Setpoint(away, Floor: floor);
@@ -115,7 +120,7 @@ internal sealed class Navigator(FlightPlan plan)
 
         if (_way.Count > 0)
         {
-            Vec3 next = _way[0] with { Z = Math.Max(_way[0].Z, terrain.Floor + _lowest) } - position;
+            Vec3 next = _way[0] with { Z = Math.Max(_way[0].Z, terrain.Floor + Lowest) } - position;
             double Braking(double metres) => BrakingCurve.Speed(metres, DecelerationOn(plan, next), 1);
             double speed = Math.Min(
                 Math.Min(_pace, Braking(WayLeft(position))), CornerSpeed + Braking(next.Length));
@@ -139,7 +144,8 @@ internal sealed class Navigator(FlightPlan plan)
         const double Centred = 0.3;
         const double Approach = 2;
         const double Sink = 0.2;
-        double above = Math.Min(Approach, VectorMath.Horizontal(aim - position).Length - Centred);
+        double aside = VectorMath.Horizontal(aim - position).Length;
+        double above = Math.Min(Approach * plan.Scale, aside - (Centred * plan.Scale));
         double level = plan.Airspace.Terrain.LevelAt(aim);
         double height = aim.Z - level;
         if (height >= Grounded || plan.Ideal || (height < -Grounded && plan.Airspace.Terrain.IsStated))
@@ -285,6 +291,6 @@ internal sealed class Navigator(FlightPlan plan)
         side = body.Missing.KeepsClear ? VectorMath.Horizontal(side) : side;
         side = VectorMath.DirectionOr(side - (ahead * side.Dot(ahead)), right);
         return (approach * (1 - _urge))
-            + ((approach.ClampLength(Pressing) + (side * Math.Min(SideSpeed, distance))) * _urge);
+            + ((approach.ClampLength(Pressing * plan.Scale) + (side * Math.Min(SideSpeed, distance))) * _urge);
     }
 }

@@ -26,7 +26,7 @@ internal sealed class Searcher(FlightPlan plan) : ITrack
     private const int MaxReturns = 2;
     private const double MaxStallSeconds = 40;
 
-    private readonly Progress _progress = new();
+    private readonly Progress _progress = new(plan.Scale);
 
     private readonly StripLog _log = new();
 

@@ -55,10 +55,10 @@ internal sealed class SlotEntry(FlightPlan plan)
         {
             _entersAt = away < 1 && IsNext(shape, own, frame, body.Around.Drones)
                 ? now
-                : Math.Min(_entersAt, now + Patience + (wide.DistanceTo(own) / Speed));
+                : Math.Min(_entersAt, now + Patience + (wide.DistanceTo(own) / Speed / plan.Scale));
         }
 
-        double share = Widening - (Math.Max(0, now - _entersAt) * Speed / shape.Radius);
+        double share = Widening - (Math.Max(0, now - _entersAt) * Speed * plan.Scale / shape.Radius);
         if (share > 0)
         {
             return shape.Widened(own, share);
@@ -66,7 +66,7 @@ internal sealed class SlotEntry(FlightPlan plan)
 
         // A slot whose neighbours are taken is open only from straight above or below.
         Vec3 off = position - frame.Place(own);
-        if (VectorMath.Horizontal(off).Length < Centred)
+        if (VectorMath.Horizontal(off).Length < Centred * plan.Scale)
         {
             _above = 0;
         }

@@ -1,4 +1,5 @@
 using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
@@ -37,16 +38,18 @@ internal sealed class TakeOff(FlightPlan plan)
         }
 
         double rise = goal.Z - ground.Z;
-        bool isOverhead = VectorMath.Horizontal(goal - ground).Length < Overhead + (4 * plan.Gps.Noise);
-        double wanted = isOverhead || Math.Abs(rise) >= Overhead ? Math.Abs(rise) : Hop;
-        return Math.Min(Math.Min(wanted, plan.HasPads ? Lander.SafeHeight : Height), plan.Airspace.Ceiling - ground.Z);
+        double overhead = Overhead * plan.Scale;
+        bool isOverhead = VectorMath.Horizontal(goal - ground).Length < overhead + Margins.ForFix(plan.Gps);
+        double wanted = isOverhead || Math.Abs(rise) >= overhead ? Math.Abs(rise) : Hop * plan.Scale;
+        double most = (plan.HasPads ? Lander.SafeHeight : Height) * plan.Scale;
+        return Math.Min(Math.Min(wanted, most), plan.Airspace.Ceiling - ground.Z);
     }
 
     /// <summary>Begins the climb of a drone on the ground, unless its goal is on the ground where it stands.</summary>
     public void Begin(SimTime now, Vec3 position, Vec3 goal)
     {
         double height = HeightFor(plan, plan.Airspace.Terrain.Below(position), goal);
-        if (height >= Overhead)
+        if (height >= Overhead * plan.Scale)
         {
             _speed = Math.Min(Math.Min(Lander.ClimbSpeed, plan.Model.MaxClimb), height / ShortestSeconds);
             _until = now + SimDuration.FromSeconds(height / _speed);
