@@ -30,30 +30,35 @@ internal abstract class MissionRegret(bool hasLoss) : RegretKind
         bool isSearch = IsSearch(seed);
         bool isScattered = seed / 3 % 2 == 1;
         int most = Math.Min(limits.MaxAgents, isSearch ? MaxInSearch : MaxInFormation);
-        int drones = random.LogBetween(hasLoss ? 3 : 2, most);
+        int drones = limits.HasFlightSite
+            ? random.LogBetween(3, limits.MaxAgents)
+            : random.LogBetween(hasLoss ? 3 : 2, most);
         int slower = random.OneIn(3) ? random.Between(1, drones / 2) : 0;
         bool hasSpare = !isSearch && slower == 0 && drones > 2 && random.OneIn(3);
         bool hasWind = random.OneIn(3);
 
-        double side = Math.Sqrt(drones) * random.LogUniform(15, 60);
+        double side = Math.Sqrt(drones) * random.LogUniform(15, limits.HasFlightSite ? 20 : 60);
         string start = isScattered ? Text($"scatter: {side:0}m") : Text($"spacing: {random.Between(4, 8)}m");
+        FlightSite? site = limits.HasFlightSite ? new FlightSite(random, drones, padsReach: (int)(side / 2)) : null;
+        string battery = site is not null && random.OneIn(4) ? Text($", battery: {random.Between(6, 16)}Wh") : "";
         string[] types =
         [
-            Text($"count: {drones - slower}, start: {{ {start} }}") + (hasSpare ? Text($", slots: {drones - 1}") : ""),
+            Text($"count: {drones - slower}, start: {{ {start} }}{battery}") + (hasSpare ? Text($", slots: {drones - 1}") : ""),
             Text($"count: {slower}, start: {{ {start} }}, mass: 2kg, battery: 90Wh")
                 + Text($", maxSpeed: {random.Between(9, 11)}m/s"),
         ];
-        string wind = Text($"wind: {{ mean: [{Place(random, 3)}, 0], gust: {random.Between(0, 2)}m/s }}\n");
+        string wind = Text($"wind: {{ mean: [{Place(random, site is null ? 3 : 6)}, 0], gust: {random.Between(0, 2)}m/s }}\n");
         string crash = Text(
             $"{{ at: {random.Between(5, 15)}s, crash: drone-{random.Between(1, drones):00}, permanent: true }}");
         string text = Text($"taskswarm: 1\nkind: formation-flight\nname: mission\nseed: {seed}\nduration: 10min\n")
             + DrawNetwork(random, far: "drone-02") + limits.AllocationLine()
             + $"drones:\n{Lines(types.Take(slower > 0 ? 2 : 1))}"
             + (hasWind ? wind : "") + (hasLoss ? $"faults: [{crash}]\n" : "")
-            + (isSearch ? Search(random, drones) : Formations(random, limits));
+            + (isSearch ? Search(random, drones) : site?.Text ?? Formations(random));
         string traits = Text($"{drones} drones, {(isSearch ? "search" : "formations")}")
             + (isScattered ? ", scattered" : ", from pads") + (slower > 0 ? ", two types" : "")
-            + (hasSpare ? ", a spare" : "") + (hasWind ? ", wind" : "");
+            + (hasSpare ? ", a spare" : "") + (hasWind ? ", wind" : "")
+            + site?.Traits + (battery.Length > 0 ? ", small batteries" : "");
         return new RegretCase(traits, text, Loss);
     }
 
@@ -65,11 +70,11 @@ internal abstract class MissionRegret(bool hasLoss) : RegretKind
         Text($"{random.Between(-reach, reach)}, {random.Between(-reach, reach)}");
 
     /// <summary>A course and a landing take the same time under every rule, so regret sees them in only some missions.
-    /// Storms need them, to strike drones on their way.</summary>
-    private static string Formations(RandomStream random, ScenarioLimits limits)
+    /// </summary>
+    private static string Formations(RandomStream random)
     {
         int height = random.Between(12, 30);
-        bool hasCourse = limits.IsAlwaysFeasible || random.OneIn(3);
+        bool hasCourse = random.OneIn(3);
         int count = random.Between(hasCourse ? 1 : 2, hasCourse ? 2 : 3);
         string Course() => Text($", waypoints: [[{Place(random, 60)}, {height}], [{Place(random, 60)}, {height}]]")
             + Text($", speed: {random.Between(4, 8)}m/s");

@@ -58,6 +58,10 @@ internal sealed record ScenarioLimits(int MaxAgents, int MaxTasks, double MaxSec
     /// <summary>Whether some tasks need a team, which not every strategy can form.</summary>
     public bool HasTeams { get; init; }
 
+    /// <summary>Whether formations fly at a <see cref="FlightSite"/>, some with small batteries. That tests their
+    /// safety, and takes the same time under every rule of allocation.</summary>
+    public bool HasFlightSite { get; init; }
+
     /// <summary>Whether the agents are supervised in squads.</summary>
     public bool HasSquads { get; init; }
 

@@ -11,6 +11,8 @@ internal sealed class StormScenarios(string family, int seed)
     /// differ in each trait.</summary>
     private const int Stride = 17;
 
+    private const int MaxDrones = 100;
+
     private const double FleetSeconds = 2 * 3600;
 
     private static readonly string[] PeerProtocols = ["contract-net", "cbba", "sequential-auction", "cbaa", "pi"];
@@ -26,7 +28,8 @@ internal sealed class StormScenarios(string family, int seed)
 
     public string Draw() => family switch
     {
-        "formations" => new FormationRegret().Draw((3 * seed) + 1, With()).Text,
+        "formations" => new FormationRegret()
+            .Draw((3 * seed) + 1, With() with { MaxAgents = MaxDrones, HasFlightSite = true }).Text,
         "searches" => new FormationRegret().Draw(3 * seed, seed % 3 == 0 ? With(ScenarioLimits.Peers) : With()).Text,
         "fleets" => Fleet(With(Strategy("contract-net", "contract-net", "sequential-auction", "load-balancing"))),
         "crews" => From(new AssignmentRegret(), Crew() with { HasSquads = _random.OneIn(3) }),

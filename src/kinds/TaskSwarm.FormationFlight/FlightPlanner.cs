@@ -101,8 +101,8 @@ internal static class FlightPlanner
         PreflightCheck.Run(scenario, plan);
         ConditionCheck.Run(scenario, plan);
         PadPlanner.Check(scenario, plan);
-        return plan is { Guard: { } guard, Legs.Count: > 0, Drones.Count: > 1, Sensing: not Sensing.Exact }
-            ? plan with { LostLink = new LostLinkPlan(plan, guard, hasStation: !scenario.HasPeers) }
+        return plan is { Guard: not null, Legs.Count: > 0, Drones.Count: > 1, Sensing: not Sensing.Exact }
+            ? plan with { LostLink = new LostLinkPlan(plan, scenario.Link, hasStation: !scenario.HasPeers) }
             : plan;
     }
 

@@ -30,6 +30,10 @@ public sealed class Broadcasts(RunCore run)
         .GroupBy(static crash => crash.Agent)
         .ToDictionary(static crashes => crashes.Key, static crashes => crashes.ToArray());
 
+    /// <summary>Before this instant, every broadcast arrives. It is no knowledge of agents: it only lets a model skip
+    /// work that cannot change the run.</summary>
+    public SimTime CertainUntil { get; } = FirstLossIn(run.Simulation);
+
     /// <summary>How long a broadcast takes to a receiver, with the whole jitter; null if it never arrives.</summary>
     /// <param name="sender">Who broadcasts.</param>
     /// <param name="receiver">Who listens.</param>
@@ -87,6 +91,23 @@ public sealed class Broadcasts(RunCore run)
         }
 
         return Aftermath.Descend;
+    }
+
+    private static SimTime FirstLossIn(Simulation simulation)
+    {
+        NetworkModel network = simulation.Network;
+        IEnumerable<int> groups = Enumerable.Range(0, network.Groups);
+        if (groups.Any(from => groups.Any(to => network.Link(from, to) is not { Loss: 0, Range: 0, Fading: null })))
+        {
+            return SimTime.Zero;
+        }
+
+        return simulation.Faults.Select(static fault => fault switch
+        {
+            Fault.Silence silence => silence.At,
+            Fault.Crash { Then: Aftermath.Fall } crash => crash.At,
+            _ => SimTime.Never,
+        }).Concat(network.Cuts.Select(static cut => cut.From)).Append(SimTime.Never).Min();
     }
 
     /// <summary>The chance, from 0 to 1, that a link loses a broadcast over a distance, other than in a burst.

@@ -212,7 +212,7 @@ public sealed record LinkSpec(SimDuration Latency)
     public double Range { get; init; }
 
     /// <summary>The mean length of a burst of losses; zero: each message is lost independently.</summary>
-    internal SimDuration Burst { get; init; }
+    public SimDuration Burst { get; internal init; }
 
     /// <summary>Null if the loss does not depend on the distance.</summary>
     internal Fading? Fading { get; init; }

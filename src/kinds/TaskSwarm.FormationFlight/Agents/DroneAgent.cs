@@ -103,7 +103,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
 
     public override void OnStart(AgentContext context)
     {
-        _link.Confirm(context.Now);
+        _link.ConfirmedAt = context.Now;
         _body.Place(context, _plan.Show is null ? new Body(Pad, Launch(context)) : ShowStart(context));
         StartFlying(context);
     }
@@ -111,7 +111,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
     public override void OnRestart(AgentContext context, bool restored)
     {
         _pilot.Restart(context);
-        _link.Restart(context.Now, missesDrone: !_body.Missing.Unheard(context.Now).IsEmpty);
+        _link.Restart(context.Now, missesDrone: _body.Missing.MissesAny(context.Now));
         _contracts.OnRestart(context);
         StartFlying(context);
         if (_isEmergency)
@@ -156,6 +156,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         var before = (DroneAgent)failed;
         _body.TakeOver(before._body);
         _link.TakeOver(before._link);
+        _pilot.Exit.TakeOver(before._pilot.Exit);
         _nextTick = before._nextTick;
         _isEmergency |= before._isEmergency || before._controller.HasEndedFlight;
     }
@@ -164,12 +165,12 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
     {
         if (message is UnheardState unheard)
         {
-            _link.Confirm(unheard.HeardAt);
+            _link.Doubt(unheard.HeardAt);
             message = unheard.State;
         }
         else if (message is MissionState or PadState or HeartbeatHeard)
         {
-            _link.Confirm(context.Now);
+            _link.ConfirmedAt = context.Now;
         }
 
         switch (message)
@@ -187,8 +188,11 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
                 _pilot.Formation.Hear(
                     sender, mayHalt ? leader with { Departure = SimTime.Never } : leader, context.Now);
                 break;
-            case RelayedPosition relayed when _link.IsFresh(context.Now):
-                _body.Missing.Hear(relayed, _body.Reported);
+            case RelayedPosition relayed:
+                _body.Missing.Hear(context, relayed);
+                break;
+            case SilentDrones silent:
+                _body.Missing.Hear(context, silent);
                 break;
             case ConsensusState state:
                 _pilot.Formation.Hear(state, context.Now);
@@ -327,8 +331,10 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
     {
         _body.Sense(context);
         CheckFitness(context);
-        _link.IsDelayed |= _body.Missing.Review(context, _body.Around.Drones, _link.IsLost, _pilot.IsLanding);
-        _link.Rejoin(context.Now, _body.Missing.IsBlind);
+        _link.IsDelayed |= _body.Missing.Review(context, _body, _link, _pilot.IsLanding);
+        _link.Rejoin(context.Now, _body.Missing);
+        _body.AvoidsGround |= _link.IsDelayed || HasWithdrawn || _battery.IsAway;
+        _body.MustLand = _isEmergency;
         ChooseLanding();
         Setpoint? setpoint = _withdrawal == Withdrawal.Fall
             ? null
@@ -352,9 +358,11 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         if (wasAirborne && _body.FallCause is null && _pilot.IsLanding
             && _pilot.Lander.StandsOn(_pilot.Lander.Home, _body))
         {
-            Vec3 home = Diversion is null ? _pilot.Lander.Home : Pad;
+            bool isDiverted = _pilot.Exit.Way is { } way ? way.Pad is null : Diversion is not null;
+            Vec3 home = isDiverted ? Pad : _pilot.Lander.Home;
             double fromHome = VectorMath.Horizontal(_body.State.Position - home).Length;
-            bool isEmergency = _isEmergency || _pilot.Lander.IsStranded || Diversion is not null;
+            bool isEmergency = _isEmergency || _pilot.Lander.IsStranded
+                || (isDiverted && _plan.Control.WithoutStation != WithoutStation.Land);
             context.Emit(new DroneLanded(Math.Round(fromHome, 1), isEmergency));
             _isEmergency |= _plan.HasPads && _pilot.Lander.IsStranded;
         }
@@ -419,7 +427,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         Vec3 position = _body.Estimate.Position;
         double joules = _body.State.EnergyJoules;
         bool isTooWindy = EnergyBudget.IsTooWindy(_plan);
-        _isEmergency |= isTooWindy || (_body.IsAirborne && !_pilot.Lander.IsDescending
+        _isEmergency |= isTooWindy || (_body.IsAirborne && !_pilot.IsDescending
             && joules < EnergyBudget.ForEmergency(_plan, position));
         if (UsesPads)
         {

@@ -68,6 +68,13 @@ internal sealed class DroneBody(FlightPlan plan)
     /// <summary>Whether the guard changed the last command.</summary>
     public bool IsHeldBack { get; private set; }
 
+    /// <summary>Whether it cannot wait for reserved space any longer.</summary>
+    public bool MustLand { get; set; }
+
+    /// <summary>Whether a fault has taken it off the planned ways, which are flown as they are. From then on it climbs
+    /// over the ground that it knows.</summary>
+    public bool AvoidsGround { get; set; }
+
     /// <summary>Why it has no thrust any more; null while it can fly.</summary>
     public string? FallCause { get; private set; }
 
@@ -136,7 +143,7 @@ internal sealed class DroneBody(FlightPlan plan)
         _gpsError = _gps.Estimate(context, State.Body) - State.Position;
         Around.Sense(context, State.Body, _gpsError);
         _said.Add(Reported);
-        Missing.Listen(context, State.Position, Reported);
+        Missing.Listen(context, State.Position, Around.Truth);
         WatchDrones(context);
         WatchObstacles(context);
     }
@@ -146,7 +153,7 @@ internal sealed class DroneBody(FlightPlan plan)
     {
         double seconds = plan.Tick.Seconds;
         bool rests = !IsAirborne && (setpoint is not { } wanted || (!plan.Ideal && wanted.Velocity.Z <= 0)
-            || !Missing.IsInside(Reported.Position)
+            || !Missing.Space.AllowsTakeOff(Reported.Position)
             || (plan.Guard is { } guard && !Around.AllowsTakeOff(context, guard, Reported)));
         if (rests)
         {
@@ -277,7 +284,7 @@ internal sealed class DroneBody(FlightPlan plan)
             }
         }
 
-        Missing.Confine(_guard, Reported);
+        Missing.Space.Confine(_guard, Reported, MustLand);
         Vec3 safe = _guard.Filter(wanted);
         IsHeldBack = safe != wanted;
         return safe;

@@ -1,4 +1,5 @@
 using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.LostLinks;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Audits;
@@ -28,6 +29,8 @@ internal sealed class FlightStormReferee(FlightPlan plan, Simulation simulation)
         new(DroneMetrics.FormationRmseM.Mean),
         new(DroneMetrics.OrderPhiCorr) { IsMaximised = true },
     ];
+
+    private LostLinkCheck? Foreseen => plan.LostLink is { } procedure ? new LostLinkCheck(procedure) : null;
 
     public override void OnEvent(in EventRecord record)
     {
@@ -85,7 +88,7 @@ internal sealed class FlightStormReferee(FlightPlan plan, Simulation simulation)
     private string? ExcuseFor(AgentId one, AgentId other, SimTime at) =>
         IsUnavoidable(one, other, at) || IsUnavoidable(other, one, at)
             ? "a drone is hit while its computer is down, by one that cannot hear it or is down too"
-            : plan.LostLink?.LackOfRoom;
+            : Foreseen?.LackOfRoom;
 
     private bool IsUnavoidable(AgentId drone, AgentId by, SimTime at) => _down.Contains(drone)
         && (_down.Contains(by) || simulation.Network.Cuts.Any(cut => cut.Stops(drone, by, at))

@@ -80,7 +80,7 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
     /// </summary>
     public void Listen(AgentContext context, SimDuration sinceLast)
     {
-        Links.Listen(context);
+        Links.Listen(context, ReportOf);
         bool hearsAny = plan.Drones.Any(drone => !isUnheard(drone));
         foreach (AgentId drone in plan.Drones)
         {

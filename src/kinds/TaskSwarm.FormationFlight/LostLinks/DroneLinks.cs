@@ -1,32 +1,33 @@
+using System.Collections.Immutable;
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.LostLinks;
 
-/// <summary>The station's part of the <see cref="LostLinkPlan"/>. It tells drones that they are unheard, relays the
-/// positions of those that miss each other, and keeps the task of a silent drone for it until it must have left.
+/// <summary>The station's part of the <see cref="LostLinkPlan"/>. It tells all drones which are unheard, relays the
+/// positions of those that miss each other, and keeps the task of a silent drone for it until it has given that up.
 /// </summary>
 internal sealed class DroneLinks(FlightPlan plan)
 {
     private readonly SimTime[] _heardAt = new SimTime[plan.Drones.Count];
 
-    /// <summary>The drones whose last broadcast has said that their computer is down.</summary>
-    private readonly SortedSet<AgentId> _down = [];
+    /// <summary>The drones whose last broadcast has said that their computer is down, with that broadcast.</summary>
+    private readonly SortedDictionary<AgentId, (Contact Drone, SimTime At)> _down = [];
 
-    /// <summary>For each drone that is delayed, <see cref="DelayedReport.IsWaiting"/>.</summary>
-    private readonly SortedDictionary<AgentId, bool> _delayed = [];
-
+    /// <summary>The last report of each drone that is delayed.</summary>
+    private readonly SortedDictionary<AgentId, DelayedReport> _delayed = [];
     private readonly SortedDictionary<TaskId, (AgentId Drone, SimTime Until)> _kept = [];
 
     public bool IsDelayed(AgentId drone) => _delayed.ContainsKey(drone);
 
-    public bool IsWaiting(AgentId drone) => _delayed.GetValueOrDefault(drone);
+    public bool IsWaiting(AgentId drone) => _delayed.GetValueOrDefault(drone)?.IsWaiting == true;
 
     public bool IsSilent(AgentId drone, SimTime now) =>
-        now - _heardAt[drone.Index] > StationLink.Doubt + plan.Control.Beacon + plan.TalkTime;
+        SilenceDetector.StateOf(plan, _heardAt[drone.Index], now) != LinkState.Heard;
 
     /// <summary>The only drone that may get a task for now; null if any may.</summary>
     public AgentId? KeptFor(TaskId task) =>
@@ -39,7 +40,7 @@ internal sealed class DroneLinks(FlightPlan plan)
         _down.Remove(drone);
         if (message is DelayedReport delayed)
         {
-            _delayed[drone] = delayed.IsWaiting;
+            _delayed[drone] = delayed;
             Relay(context, drone, delayed);
             return delayed.Report;
         }
@@ -54,10 +55,15 @@ internal sealed class DroneLinks(FlightPlan plan)
 
     /// <summary>Listens for the broadcasts of drones that report no more, and frees the tasks of those that must have
     /// left. A drone that is heard to be down is avoided like an obstacle.</summary>
-    public void Listen(AgentContext context)
+    public void Listen(AgentContext context, Func<AgentId, StatusReport?> reportOf)
     {
-        _down.UnionWith(plan.Drones.Where(
-            drone => context.Now - _heardAt[drone.Index] > plan.Control.Beacon && IsHeardDown(context, drone)));
+        foreach (AgentId drone in plan.Drones.Where(
+            drone => context.Now - _heardAt[drone.Index] > plan.Control.Beacon && IsHeardDown(context, drone)))
+        {
+            _down[drone] = (Hearing.BroadcastOf(plan, drone, context), context.Now);
+        }
+
+        AnnounceSilent(context, reportOf);
         foreach ((TaskId task, _) in _kept.Where(kept => kept.Value.Until <= context.Now).ToArray())
         {
             _kept.Remove(task);
@@ -67,9 +73,9 @@ internal sealed class DroneLinks(FlightPlan plan)
     /// <summary>Notes that a task is taken from a drone that may still be flying it.</summary>
     public void Keep(TaskId task, AgentId drone)
     {
-        if (plan.LostLink is { } procedure && !_down.Contains(drone))
+        if (plan.LostLink is { } procedure && !_down.ContainsKey(drone))
         {
-            _kept[task] = (drone, _heardAt[drone.Index] + procedure.TimeToLeave);
+            _kept[task] = (drone, _heardAt[drone.Index] + procedure.LeavesAfter);
         }
     }
 
@@ -92,17 +98,59 @@ internal sealed class DroneLinks(FlightPlan plan)
         context.Broadcasts.DelayOf(drone, context.Self, context.Now, context.World) is not null
         && context.World.DownSince(drone) < SimTime.Never;
 
+    private static Contact ContactOf(AgentId drone, IMessage report)
+    {
+        StatusReport status = (report as PadReport)?.Status ?? (StatusReport)report;
+        return new Contact(drone, status.Body, IsDown: false, status.IsAirborne);
+    }
+
+    private void AnnounceSilent(AgentContext context, Func<AgentId, StatusReport?> reportOf)
+    {
+        if (plan.LostLink is not { } procedure)
+        {
+            return;
+        }
+
+        (Contact Drone, SimTime At) LastOf(AgentId drone) => _down.GetValueOrDefault(drone, reportOf(drone) is { } last
+            ? (ContactOf(drone, last), _heardAt[drone.Index])
+            : (new Contact(drone, Body.At(plan.Pads[drone.Index]), IsDown: false, IsAirborne: false), SimTime.Zero));
+        SimTime now = context.Now;
+        ImmutableArray<(Contact Drone, SimTime At)> silent =
+            [.. plan.Drones.Where(drone => IsSilent(drone, now)).Select(LastOf)
+                .Where(last => now - last.At > procedure.StopsAfter)];
+
+        // In a full roll, only delayed drones miss any.
+        IEnumerable<AgentId> listeners = procedure.HasFullRoll ? _delayed.Keys : plan.Drones;
+        if (!procedure.HasFullRoll && silent.All(last => FleetRoll.IsGrounded(plan, last.Drone)))
+        {
+            listeners = _delayed.Keys;
+        }
+
+        if (!silent.IsEmpty)
+        {
+            context.Broadcast([.. listeners.Where(drone => !IsSilent(drone, now))], new SilentDrones(silent));
+        }
+    }
+
+    /// <summary>Two drones get the same pair of states, once the later of their reports has come.</summary>
     private void Relay(AgentContext context, AgentId drone, DelayedReport delayed)
     {
-        StatusReport status = (delayed.Report as PadReport)?.Status ?? (StatusReport)delayed.Report;
-        var position = new RelayedPosition(new Contact(drone, status.Body, false, status.IsAirborne), delayed.At);
-
-        // A drone whose own position is not relayed has to keep to the plane that the other one counts on.
-        bool IsHeard(AgentId other) => context.Now - _heardAt[other.Index] < plan.Control.Beacon * 2;
-        context.Broadcast([.. delayed.Missed.Where(IsHeard)], position);
-        foreach (AgentId other in delayed.Missed.Where(other => IsHeardDown(context, other)))
+        Contact own = ContactOf(drone, delayed.Report);
+        foreach ((AgentId other, SimTime knownAt) in delayed.Missed)
         {
-            context.Send(drone, new RelayedPosition(Hearing.BroadcastOf(plan, other, context), context.Now));
+            if (_down.ContainsKey(other) && IsHeardDown(context, other))
+            {
+                Contact down = Hearing.BroadcastOf(plan, other, context);
+                context.Send(drone, new RelayedPosition(down, own.Body, context.Now, context.Now));
+            }
+            else if (_delayed.GetValueOrDefault(other) is { } answer && answer.At >= delayed.At
+                && answer.KnownAtOf(drone) is SimTime othersKnownAt)
+            {
+                Contact second = ContactOf(other, answer.Report);
+                var agreed = SimTime.Min(knownAt, othersKnownAt);
+                context.Send(drone, new RelayedPosition(second, own.Body, delayed.At, agreed));
+                context.Send(other, new RelayedPosition(own, second.Body, delayed.At, agreed));
+            }
         }
     }
 }

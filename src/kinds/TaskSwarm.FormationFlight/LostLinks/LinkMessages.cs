@@ -3,6 +3,7 @@ using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.LostLinks;
 
@@ -10,12 +11,19 @@ namespace TaskSwarm.FormationFlight.LostLinks;
 /// <param name="Report">What it reports anyway.</param>
 /// <param name="At">The instant of the position in that.</param>
 /// <param name="IsWaiting">Whether it keeps clear of a drone that it has lost.</param>
-/// <param name="Missed">The drones to which the station is to relay its position.</param>
-internal sealed record DelayedReport(IMessage Report, SimTime At, bool IsWaiting, ImmutableArray<AgentId> Missed)
+/// <param name="Missed">The drones with which the station is to relay it.</param>
+internal sealed record DelayedReport(IMessage Report, SimTime At, bool IsWaiting, ImmutableArray<RelayRequest> Missed)
     : IUnrecordedMessage
 {
-    public int SizeBytes => Report.SizeBytes + 12;
+    public int SizeBytes => Report.SizeBytes + 12 + (4 * Missed.Length);
+
+    /// <summary>Null unless it asks for a drone.</summary>
+    public SimTime? KnownAtOf(AgentId drone) => Missed.Where(request => request.Drone == drone)
+        .Select(static request => (SimTime?)request.KnownAt).FirstOrDefault();
 }
+
+/// <summary>A drone that the sender does not hear, and the instant of its newest boundary with that one.</summary>
+internal readonly record struct RelayRequest(AgentId Drone, SimTime KnownAt);
 
 /// <summary>The station's periodic message to a drone that it has not heard since an instant.</summary>
 internal sealed record UnheardState(IMessage State, SimTime HeardAt) : IUnrecordedMessage
@@ -23,8 +31,18 @@ internal sealed record UnheardState(IMessage State, SimTime HeardAt) : IUnrecord
     public int SizeBytes => State.SizeBytes;
 }
 
-/// <summary>Where a drone was at an instant, from the station to one that does not hear it.</summary>
-internal sealed record RelayedPosition(Contact Drone, SimTime At) : IUnrecordedMessage
+/// <summary>From the station to each of two drones that do not hear each other.</summary>
+/// <param name="Other">The other drone.</param>
+/// <param name="Own">The receiver, as the other one is told.</param>
+/// <param name="At">The instant of the two states.</param>
+/// <param name="Agreed">Both have reported a boundary that is at least this new, so they can drop older ones.</param>
+internal sealed record RelayedPosition(Contact Other, Body Own, SimTime At, SimTime Agreed) : IUnrecordedMessage
 {
     public int SizeBytes => 56;
+}
+
+/// <summary>The station's list of the drones that it does not hear, as it heard them last.</summary>
+internal sealed record SilentDrones(ImmutableArray<(Contact Drone, SimTime At)> Drones) : IUnrecordedMessage
+{
+    public int SizeBytes => 8 + (20 * Drones.Length);
 }

@@ -1,118 +1,89 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
-using TaskSwarm.FormationFlight.Metrics;
-using TaskSwarm.FormationFlight.Missions;
-using TaskSwarm.FormationFlight.Physics;
-using TaskSwarm.FormationFlight.Piloting;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
-using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.LostLinks;
 
 /// <summary>
-/// The lost-link procedure, which all drones and the station know before take-off. Two drones that lose each other stay
-/// on their own sides of a <see cref="Boundary"/>. One that has also lost the station climbs to a height of its own
-/// above all work, flies home there, and descends straight onto its pad. The others reckon by the clock when it must
-/// have climbed clear, and when it must have landed.
+/// The lost-link procedure, which all drones and the station know before take-off. Its times count from the last
+/// contact of two drones. At first each stays behind a <see cref="Boundary"/>. One that has also lost the station waits
+/// where it would have stopped, and then leaves by its <see cref="WayOut"/>. The other stays out of the
+/// <see cref="Reservation"/> for that, or, if it is lost too, leaves by the same <see cref="WayOutSchedule"/>.
 /// </summary>
 [Immutable]
-internal sealed class LostLinkPlan(FlightPlan plan, GuardParameters guard, bool hasStation)
+internal sealed class LostLinkPlan
 {
-    /// <summary>A broadcast has one bit for each of so many drones, which says whether its sender hears that one.
+    /// <summary>In a larger fleet, a drone keeps track of its neighbours only, since time and memory would grow with
+    /// the square of the fleet. It learns of the others from the station.</summary>
+    public const int MaxFullRoll = 256;
+
+    /// <summary>The time that others get to leave a reserved space, s.</summary>
+    public const double ClearingSeconds = 5;
+
+    private const long RollMicros = 200_000;
+
+    /// <summary>The time to fly back to a stopping point, in time constants of braking.</summary>
+    private const double Returning = 3;
+
+    /// <summary>The longest wait for a turn, for each drone along the side of a square fleet, s.</summary>
+    private const double TurnSeconds = 6;
+
+    private const double MaxDoubtSeconds = 6;
+
+    private readonly Lazy<ExitLayers> _layers;
+
+    /// <param name="plan">The flight, with the limits of its weakest drone.</param>
+    /// <param name="link">The usual link of its network.</param>
+    /// <param name="hasStation">False for peers.</param>
+    public LostLinkPlan(FlightPlan plan, LinkSpec link, bool hasStation)
+    {
+        Flight = plan;
+        Peers = hasStation ? null : new PeerHeights(plan);
+        Schedule = new WayOutSchedule(this);
+        _layers = new Lazy<ExitLayers>(() => new ExitLayers(plan));
+        RollPeriod = plan.Tick * Math.Max(1, RollMicros / plan.Tick.Micros);
+        double gap = Math.Max(link.Burst.Seconds, plan.Tick.Seconds * link.Loss / (1 - link.Loss));
+        Doubt = link.Loss > 0 ? RollPeriod + SimDuration.FromSeconds(Math.Min(MaxDoubtSeconds, 2 * gap)) : default;
+        StopsAfter = SilenceDetector.SilentAfter(plan) + plan.TalkTime + (RollPeriod * 3) + Doubt;
+        ReservedAfter = SimDuration.FromSeconds(Math.Max(
+            SilenceDetector.LostAfter(plan).Seconds, StopsAfter.Seconds + (Returning * plan.BrakingSeconds)));
+    }
+
+    public FlightPlan Flight { get; }
+
+    public GuardParameters Guard => Flight.Guard!;
+
+    /// <summary>Null where there is a station.</summary>
+    public PeerHeights? Peers { get; }
+
+    public WayOutSchedule Schedule { get; }
+
+    /// <summary>They take path planning, which most runs never need.</summary>
+    public ExitLayers Layers => _layers.Value;
+
+    public bool HasFullRoll => Flight.Drones.Count <= MaxFullRoll;
+
+    /// <summary>How often each pair of drones renews its contact.</summary>
+    public SimDuration RollPeriod { get; }
+
+    /// <summary>By how much the last contacts with one drone may differ, because of the network's usual losses.
     /// </summary>
-    private const int MaxAcknowledged = 32;
+    public SimDuration Doubt { get; }
 
-    /// <summary>More heights would cost the highest drone too much of its battery.</summary>
-    private const int MaxHeights = 12;
+    /// <summary>When a drone without the station turns back to its stopping point.</summary>
+    public SimDuration StopsAfter { get; }
 
-    /// <summary>The time to brake and to gather speed in one manoeuvre, s.</summary>
-    private const double Slack = 4;
+    /// <summary>When it must be there. The reservation then replaces the boundary.</summary>
+    public SimDuration ReservedAfter { get; }
 
-    /// <summary>The way home may take this many times as long as in calm and open air.</summary>
-    private const double Detours = 1.5;
+    /// <summary>When the first drone may leave.</summary>
+    public SimDuration LeavesAfter => ReservedAfter + SimDuration.FromSeconds(ClearingSeconds);
 
-    private const double LostShaftShare = 0.4;
+    /// <summary>How much later the last one leaves, s.</summary>
+    public double LongestTurn => TurnSeconds * Math.Sqrt(Math.Min(Flight.Drones.Count, MaxFullRoll));
 
-    private readonly Lazy<double> _padSpacing =
-        new(() => ProximityPairs.SmallestDistance([.. plan.Pads.Select(VectorMath.Horizontal)]));
-
-    /// <summary>It takes path planning, which most runs never need.</summary>
-    private readonly Lazy<double> _top = new(() => new FlightLayers(plan).Highest);
-
-    /// <summary>False for peers, which search on at their own heights.</summary>
-    public bool HasStation => hasStation;
-
-    /// <summary>Whether each drone notices which others it has lost.</summary>
-    public bool HasRollCall => plan.Drones.Count <= MaxAcknowledged;
-
-    /// <summary>The time from the last contact until a drone must have left its slot or strip.</summary>
-    public SimDuration TimeToLeave => TimeToClimb(guard.Downwash);
-
-    /// <summary>Why ceiling or spacing leave no room for the procedure; null if they do.</summary>
-    public string? LackOfRoom
-    {
-        get
-        {
-            if (Heights < Wanted)
-            {
-                double ceiling = plan.Airspace.Fence!.Ceiling!.Value + (Wanted * guard.Separation) - Room;
-                return Invariant($"the ceiling leaves a lost-link height for {Heights} of {plan.Drones.Count} drones; ")
-                    + Invariant($"{Wanted} need a ceiling of {Math.Ceiling(ceiling)} m");
-            }
-
-            double apart = _padSpacing.Value;
-            double needed = (2 * plan.Control.Collision) + Margins.ForNoise(plan);
-            return apart < needed && HasRollCall
-                ? Invariant($"pads are {apart:0.##} m apart; drones that land without a link need {needed:0.##} m")
-                : null;
-        }
-    }
-
-    /// <summary>The procedure in a line of the pre-flight report.</summary>
-    public string Text
-    {
-        get
-        {
-            string heights =
-                Invariant($"{HeightOf(0):0}") + (Heights > 1 ? Invariant($" to {HeightOf(Heights - 1):0}") : "");
-            string what = plan.Control.WithoutStation == WithoutStation.Land
-                ? "land on the spot"
-                : $"fly home, at {heights} m if unheard";
-            string shared = plan.Drones.Count > MaxHeights ? "; drones share these heights" : "";
-            return Invariant($"after {plan.Control.LinkTimeout.Seconds:0.#} s, ")
-                + (hasStation ? what : $"search on at {heights} m") + shared;
-        }
-    }
-
-    private int Wanted => Math.Min(plan.Drones.Count, MaxHeights);
-
-    private double Room => plan.Airspace.Ceiling - _top.Value;
-
-    private int Heights => (int)Math.Clamp(Room / guard.Separation, 0, Wanted);
-
-    /// <summary>The level distance to keep from where a missing drone climbs or descends, m. A lost drone has to pass
-    /// between the pads of all others to get to its own.</summary>
-    public double ShaftRadius(bool isLinkLost) =>
-        isLinkLost ? Math.Min(guard.FromParked, LostShaftShare * _padSpacing.Value) : guard.FromParked;
-
-    /// <summary>The height at which a drone flies home without a link, m.</summary>
-    public double HeightOf(int drone) => Heights == 0
-        ? plan.Airspace.Ceiling
-        : _top.Value + (Math.Min(guard.Downwash, Room / Heights) * (1 + (drone % Heights)));
-
-    /// <summary>The time from the last contact until a drone must have climbed by some metres.</summary>
-    public SimDuration TimeToClimb(double metres) => plan.Control.LinkTimeout + plan.TalkTime
-        + SimDuration.FromSeconds(Slack + (Math.Max(0, metres) / Math.Min(Lander.ClimbSpeed, plan.Model.MaxClimb)));
-
-    /// <summary>The time from the last contact at a position until a drone must have landed. Lost drones may hold each
-    /// other up for that long, so one that has its link allows for a further descent.</summary>
-    public SimDuration TimeToLand(int drone, Vec3 position, bool isLinkLost)
-    {
-        double way = VectorMath.Horizontal(position - plan.Pads[drone]).Length / plan.CruiseSpeed;
-        double descent = (isLinkLost ? 1 : 2) * HeightOf(drone) / plan.Model.LandingSpeed;
-        return TimeToClimb(HeightOf(Wanted - 1) - position.Z)
-            + SimDuration.FromSeconds((Detours * (way + plan.Control.LinkTimeout.Seconds)) + descent + Slack);
-    }
+    /// <summary>The start of the roll call that is under way at an instant.</summary>
+    public SimTime RollAt(SimTime now) => new(now.Micros - (now.Micros % RollPeriod.Micros));
 }

@@ -9,152 +9,143 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.LostLinks;
 
-/// <summary>
-/// A drone's roll call of the fleet, and the space that it leaves to those that are missing; see
-/// <see cref="LostLinkPlan"/>. A broadcast says whom its sender hears, so a link counts only if it works in both
-/// directions, and two drones lose each other at the same instant.
-/// </summary>
+/// <summary>A drone's part of the <see cref="LostLinkPlan"/>: decides from its roll call which space it leaves to the
+/// drones that it does not hear, and when it has to wait or to leave itself.</summary>
 internal sealed class MissingDrones(FlightPlan plan)
 {
-    private const int TicksPerRoll = 4;
+    /// <summary>With more drones unheard, the distant ones are relayed only once a second.</summary>
+    private const int MaxAlwaysRelayed = 16;
 
-    /// <summary>A drone is missing after so many rolls without contact, and at least so long.</summary>
-    private const long MissedRolls = 3, MissedMicros = 600_000;
+    /// <summary>A drone is distant beyond so many separations and the way of so many seconds.</summary>
+    private const double NearSeparations = 3, NearSeconds = 2.5;
 
-    /// <summary>A drone that falls silent beyond this share of the radio's range is heard again before it is near.
-    /// </summary>
-    private const double FarShare = 0.8;
+    private static readonly SimDuration DistantPeriod = SimDuration.FromMillis(1000);
 
-    /// <summary>A drone that is down and this low has reached the ground by the next roll, m.</summary>
-    private const double Touchdown = 1;
-
-    private readonly SimDuration _patience =
-        plan.Lateness + new SimDuration(Math.Max(MissedMicros, MissedRolls * TicksPerRoll * plan.Tick.Micros));
+    private readonly FleetRoll _roll = new(plan);
+    [Transient]
+    private readonly List<RollEntry> _unheard = [];
 
     [Transient]
-    private readonly List<Boundary> _boundaries = [];
+    public ClosedSpace Space { get; } = new(plan);
 
-    /// <summary>The places above and below which it does not fly.</summary>
-    [Transient]
-    private readonly List<(Vec3 Place, double Radius)> _shafts = [];
+    /// <summary>Where it has to wait, because it hears neither the station nor some drone; else null.</summary>
+    public Vec3? WaitingPlace { get; private set; }
 
-    /// <summary>By the number of the drone; empty before the first roll.</summary>
-    private Entry[] _entries = [];
+    /// <summary>The way out that unheard drones count on; null if there is none.</summary>
+    public ScheduledExit? Exit { get; private set; }
 
-    /// <summary>Whether a drone that may be in the air is neither heard nor relayed.</summary>
-    public bool IsBlind { get; private set; }
-
-    /// <summary>Whether it is a peer, and has been blind for so long that it works at its own height.</summary>
+    /// <summary>Whether it is a peer, and has missed another for so long that it works at its own height.</summary>
     public bool IsLostPeer { get; private set; }
 
-    /// <summary>Whether it leaves space to such a drone.</summary>
+    /// <summary>Whether it leaves space to a drone that is neither heard nor relayed.</summary>
     public bool KeepsClear { get; private set; }
 
-    /// <summary>Whether it stays behind a boundary in this tick.</summary>
-    public bool HasBoundary => _boundaries.Count > 0;
+    private LostLinkPlan Procedure => plan.LostLink!;
 
     /// <summary>The flight controller has gone on listening while the computer was down.</summary>
-    public void TakeOver(MissingDrones flown) => _entries = flown._entries;
-
-    /// <summary>Takes the broadcasts of a tick. <paramref name="own"/> is what this drone broadcasts.</summary>
-    public void Listen(AgentContext context, Vec3 position, Body own)
+    public void TakeOver(MissingDrones flown)
     {
-        if (plan.LostLink is not { HasRollCall: true })
+        _roll.TakeOver(flown._roll);
+        Exit = flown.Exit;
+    }
+
+    /// <inheritdoc cref="FleetRoll.Listen"/>
+    public void Listen(AgentContext context, Vec3 position, List<Contact> neighbours) =>
+        _roll.Listen(context, position, neighbours);
+
+    /// <summary>The other drone may miss this message, so the boundaries that it may still count on are kept.</summary>
+    public void Hear(AgentContext context, RelayedPosition relayed)
+    {
+        if (_roll.Find(relayed.Other.Id) is not { } entry || relayed.At <= entry.KnownAt)
         {
-            // A fork may have ended the need for it.
-            _entries = [];
             return;
         }
 
-        if (_entries.Length == 0)
-        {
-            _entries = [.. plan.Drones.Select(drone => AtStart(drone, own, context.Now))];
-        }
-
-        long now = context.Now.Micros;
-        var roll = new SimTime(now - (now % (TicksPerRoll * plan.Tick.Micros)));
-        foreach (ref Entry entry in _entries.AsSpan())
-        {
-            if (entry.HeardAt < roll && Hear(context, position, ref entry) is Contact heard)
-            {
-                entry = new Entry(heard, own, context.Now, context.Now);
-            }
-        }
+        ImmutableArray<(SimTime At, Boundary Plane)> kept =
+            HasBoundary(context, entry) ? BoundariesOf(context.Self, entry) : [];
+        entry.Learn(relayed.Other, relayed.Own, relayed.At, context.Now);
+        kept = kept.Add((relayed.At, BoundaryOf(context.Self, entry)));
+        entry.Boundaries = kept[Sorted.LastUpTo(kept, relayed.Agreed.Micros, static each => each.At.Micros)..];
     }
 
-    public void Hear(RelayedPosition relayed, Body own)
+    public void Hear(AgentContext context, SilentDrones silent)
     {
-        int drone = relayed.Drone.Id.Index;
-        if (drone < _entries.Length && relayed.At > _entries[drone].KnownAt)
+        if (_roll.Find(context.Self) is not { } self)
         {
-            _entries[drone] = _entries[drone] with { Other = relayed.Drone, Own = own, KnownAt = relayed.At };
+            return;
         }
-    }
 
-    /// <summary>The drones with which it has no direct contact.</summary>
-    public ImmutableArray<AgentId> Unheard(SimTime now) =>
-        [.. _entries.Where(entry => IsUnheard(entry, now)).Select(static entry => entry.Other.Id)];
-
-    /// <summary>Works out the space to leave in this tick, and adds the relayed drones to those that it knows.
-    /// </summary>
-    /// <returns>Whether it lacks direct contact with any drone.</returns>
-    public bool Review(AgentContext context, List<Contact> known, bool isLinkLost, bool isLanding)
-    {
-        SimTime now = context.Now;
-        bool lacksAny = false;
-        _boundaries.Clear();
-        _shafts.Clear();
-        IsBlind = false;
-        IsLostPeer = false;
-        foreach (ref readonly Entry entry in _entries.AsSpan())
+        foreach ((Contact drone, SimTime at) in silent.Drones)
         {
-            if (!IsUnheard(entry, now))
+            RollEntry? known = _roll.Find(drone.Id);
+            if (known is not null && StateOf(known, context.Now) == LinkState.Heard)
             {
                 continue;
             }
 
-            lacksAny = true;
-            SimDuration age = now - entry.KnownAt;
-            if (entry.KnownAt > entry.HeardAt && age <= _patience + plan.TalkTime)
+            RollEntry entry = known ?? _roll.Add(drone);
+            if (at > entry.KnownAt + Procedure.RollPeriod + plan.TalkTime)
             {
-                AddRelayed(entry.Other, age, known);
+                entry.Boundaries = known is not null && HasBoundary(context, entry) ? entry.Boundaries : [];
+                entry.Learn(drone, self.Own, at, at);
             }
-            else
-            {
-                IsBlind = true;
-                bool isPeer = !plan.LostLink!.HasStation;
-                IsLostPeer |= isPeer && age > plan.Control.LinkTimeout;
-                LeaveSpace(context.Self, entry, age, isLinkLost || isPeer);
-                if (isPeer && isLanding)
-                {
-                    // No clock tells when a peer lands.
-                    _shafts.Add((plan.Pads[entry.Other.Id.Index], plan.LostLink.ShaftRadius(isLinkLost: true)));
-                }
-            }
-        }
 
-        KeepsClear = _boundaries.Count + _shafts.Count > 0;
-        return lacksAny;
+            entry.Avoidance = Avoidance.Reservation;
+        }
     }
 
-    /// <summary>Whether it is behind all its boundaries, as a drone has to be that takes off.</summary>
-    public bool IsInside(Vec3 position) => _boundaries.TrueForAll(limit => limit.Inward.Dot(position) >= limit.Offset);
+    public bool MissesAny(SimTime now) => _roll.Entries.Exists(entry => IsOverdue(entry, now));
 
-    public void Confine(SeparationGuard guard, Body own)
+    /// <summary>The drones for its periodic report to the station.</summary>
+    public ImmutableArray<RelayRequest> RelayRequests(SimTime now)
     {
-        foreach (Boundary boundary in _boundaries)
+        List<RollEntry> missed = _roll.Entries.FindAll(entry => IsOverdue(entry, now));
+        bool asksForAll = missed.Count <= MaxAlwaysRelayed
+            || now.Micros % DistantPeriod.Micros < plan.Control.Beacon.Micros;
+        return
+        [
+            .. missed.Where(entry => asksForAll || IsNear(entry))
+                .Select(static entry => new RelayRequest(entry.Other.Id, entry.KnownAt)),
+        ];
+    }
+
+    /// <summary>Works out what to do in this tick, and adds the relayed drones to those that it knows.</summary>
+    /// <returns>Whether it lacks direct contact with any drone.</returns>
+    public bool Review(AgentContext context, DroneBody body, StationLink link, bool isLanding)
+    {
+        SimTime now = context.Now;
+        _unheard.Clear();
+        foreach (RollEntry entry in _roll.Entries)
         {
-            guard.StayBehind(boundary.Inward, boundary.Offset);
+            if (_roll.IsUnheard(entry, now))
+            {
+                _unheard.Add(entry);
+            }
         }
 
-        foreach ((Vec3 shaft, double radius) in _shafts)
+        Space.Clear();
+        WaitingPlace = null;
+        IsLostPeer = false;
+        KeepsClear = false;
+        if (!_unheard.Exists(static entry => entry.Avoidance == Avoidance.Schedule))
         {
-            Vec3 stop = SeparationGuard.StoppingPoint(own, plan.BrakingSeconds);
-            Vec3 closest = VectorMath.NearestOnSegment(
-                VectorMath.Horizontal(own.Position - shaft), VectorMath.Horizontal(stop - shaft));
-            Vec3 outward = VectorMath.DirectionOr(closest, new Vec3(1, 0, 0));
-            guard.StayBehind(outward, outward.Dot(shaft) + radius);
+            Exit = null;
         }
+
+        if (_unheard.Count > 0 && Procedure.Peers is null && link.StateAt(now) != LinkState.Heard)
+        {
+            WaitOrLeave(context, link);
+        }
+
+        bool lacksAny = false;
+        foreach (RollEntry entry in _unheard)
+        {
+            LeaveSpace(context, entry, body, isLanding);
+            lacksAny |= IsOverdue(entry, now);
+        }
+
+        KeepsClear |= Space.HasReservations;
+        return lacksAny;
     }
 
     private static void AddRelayed(Contact other, SimDuration age, List<Contact> known)
@@ -166,80 +157,119 @@ internal sealed class MissingDrones(FlightPlan plan)
         }
     }
 
-    private Entry AtStart(AgentId drone, Body own, SimTime now)
+    private LinkState StateOf(RollEntry entry, SimTime now) => SilenceDetector.StateOf(plan, entry.KnownAt, now);
+
+    /// <summary>A single missed roll is not worth a relay.</summary>
+    private bool IsOverdue(RollEntry entry, SimTime now) =>
+        plan.LostLink is not null && _roll.IsUnheard(entry, now) && now - entry.HeardAt > Procedure.RollPeriod * 2;
+
+    private bool IsNear(RollEntry entry) => entry.Own.Position.DistanceTo(entry.Other.Body.Position)
+        < (NearSeparations * Procedure.Guard.Separation)
+            + (NearSeconds * Math.Max(entry.Own.Velocity.Length, entry.Other.Body.Velocity.Length));
+
+    /// <summary>Without the station, it goes by the roll at which it lost the first drones that are still unheard.
+    /// </summary>
+    private void WaitOrLeave(AgentContext context, StationLink link)
     {
-        Vec3 pad = plan.Pads[drone.Index];
-        return new Entry(new Contact(drone, Body.At(pad), IsDown: false, IsAirborne: pad.Z > 0), own, now, now);
+        List<RollEntry> open = _unheard.FindAll(static entry => entry.Avoidance == Avoidance.Boundary);
+        if (open.Count == 0)
+        {
+            return;
+        }
+
+        // Drones that it lost while it still had the station lost their own link first.
+        SimTime first = open.Select(static entry => entry.ReceivedAt)
+            .Where(at => at + Procedure.RollPeriod + plan.TalkTime > link.ConfirmedAt)
+            .DefaultIfEmpty(open.Max(static entry => entry.ReceivedAt)).Min();
+        if (context.Now - first <= Procedure.StopsAfter)
+        {
+            return;
+        }
+
+        open.RemoveAll(entry => Procedure.RollAt(entry.ReceivedAt) > first + Procedure.Doubt);
+        Roll roll = _roll.LastRollWith(open.MaxBy(static entry => entry.ReceivedAt)!);
+        if (context.Now - roll.At <= Procedure.ReservedAfter || link.StateAt(context.Now) != LinkState.Lost)
+        {
+            WaitingPlace = roll.Drones.First(drone => drone.Id == context.Self).Stop;
+            return;
+        }
+
+        Exit = Procedure.Schedule.ExitOf(context.Self, roll);
+        foreach (RollEntry entry in open)
+        {
+            bool wasMissing = roll.Drones.Any(drone => drone.Id == entry.Other.Id && drone.At < roll.At);
+            entry.Avoidance = wasMissing ? Avoidance.Reservation : Avoidance.Schedule;
+        }
     }
 
-    private bool IsUnheard(in Entry entry, SimTime now)
+    private void LeaveSpace(AgentContext context, RollEntry entry, DroneBody body, bool isLanding)
     {
-        if (now - entry.HeardAt <= _patience)
+        LinkState state = StateOf(entry, context.Now);
+        if (entry.IsRelayed && state == LinkState.Heard)
         {
-            return false;
+            AddRelayed(entry.Other, context.Now - entry.KnownAt, body.Around.Drones);
         }
 
-        Vec3 last = entry.Other.Body.Position;
-        bool isGrounded = entry.Other.IsDown && plan.Airspace.Terrain.HeightOf(last) < Touchdown;
-        bool isFar = plan.RadioRange > 0 && last.DistanceTo(entry.Own.Position) > FarShare * plan.RadioRange;
-        return !isGrounded && !isFar;
-    }
-
-    /// <summary>A drone as its broadcast or the sensor gives it; null unless each of the two knows of the other. One
-    /// that is down avoids nobody, so it need not hear.</summary>
-    private Contact? Hear(AgentContext context, Vec3 position, ref Entry entry)
-    {
-        AgentId drone = entry.Other.Id;
-        if (!context.World.HasBody(drone))
+        IsLostPeer |= Procedure.Peers is not null && state == LinkState.Lost;
+        if (HasBoundary(context, entry))
         {
-            return null;
-        }
-
-        Broadcasts radio = context.Broadcasts;
-        double metres = position.DistanceTo(context.World.BodyOf(drone).Position);
-        Contact contact = Hearing.BroadcastOf(plan, drone, context);
-        entry.HasHeardThis |= radio.DelayOf(context.Self, drone, context.Now, metres) is not null;
-        if ((entry.HasHeardThis || contact.IsDown)
-            && radio.DelayOf(drone, context.Self, context.Now, metres) is not null)
-        {
-            return contact;
-        }
-
-        return drone == context.Self || metres < plan.SensorRange ? contact with { IsDown = false } : null;
-    }
-
-    private void LeaveSpace(AgentId self, in Entry entry, SimDuration age, bool isLinkLost)
-    {
-        LostLinkPlan procedure = plan.LostLink!;
-        (AgentId drone, Body last, bool isDown, _) = entry.Other;
-
-        // A drone at work waits until the other is above all work, and a lost one until both are at their heights.
-        double ownClimb = isLinkLost ? procedure.HeightOf(self.Index) - entry.Own.Position.Z : 0;
-        double climb = Math.Max(ownClimb, procedure.HeightOf(isLinkLost ? drone.Index : 0) - last.Position.Z);
-        if (age <= procedure.TimeToClimb(climb))
-        {
-            _boundaries.Add(
-                Boundary.Between(entry.Own, last, self < drone, plan.Guard!.Separation, plan.BrakingSeconds));
-        }
-        else if (procedure.HasStation && age <= procedure.TimeToLand(drone.Index, last.Position, isLinkLost))
-        {
-            _shafts.Add((plan.Pads[drone.Index], procedure.ShaftRadius(isLinkLost)));
-
-            // It may still hover where it was, or climb from there through the height at which this one flies home.
-            Vec3 stop = SeparationGuard.StoppingPoint(last, plan.BrakingSeconds);
-            bool isOverOwnPad = VectorMath.Horizontal(stop - plan.Pads[self.Index]).Length < plan.Guard!.Comfort;
-            if (isDown || (isLinkLost && !isOverOwnPad))
+            KeepsClear |= state != LinkState.Heard;
+            foreach ((_, Boundary plane) in BoundariesOf(context.Self, entry))
             {
-                _shafts.Add((stop, procedure.ShaftRadius(isLinkLost)));
+                Space.Add(plane);
             }
         }
+        else if (entry.Avoidance == Avoidance.Reservation)
+        {
+            entry.Reservation ??= ReservationFor(entry);
+            Space.Add(entry.Reservation, context.Now, body.Reported.Position);
+        }
+
+        if (isLanding && state != LinkState.Heard && Procedure.Peers is { } peers)
+        {
+            Space.Add(peers.AbovePadOf(entry.Other.Id));
+        }
     }
 
-    /// <summary>The last that is known of another drone.</summary>
-    /// <param name="Other">That drone.</param>
-    /// <param name="Own">This one at the time.</param>
-    /// <param name="HeardAt">The last direct contact.</param>
-    /// <param name="KnownAt">The instant of its state, which the station may have relayed since.</param>
-    /// <param name="HasHeardThis">What its next broadcast says: for that, never for decisions.</param>
-    private record struct Entry(Contact Other, Body Own, SimTime HeardAt, SimTime KnownAt, bool HasHeardThis = false);
+    private bool HasBoundary(AgentContext context, RollEntry entry)
+    {
+        SimDuration age = context.Now - entry.KnownAt;
+        if (Procedure.Peers is { } peers)
+        {
+            return age.Seconds <= peers.SecondsToClimb(context.Self, entry.Own.Position)
+                || age.Seconds <= peers.SecondsToClimb(entry.Other.Id, entry.Other.Body.Position);
+        }
+
+        return entry.Avoidance == Avoidance.Boundary
+            || (entry.Avoidance == Avoidance.Reservation && age <= Procedure.ReservedAfter);
+    }
+
+    private ImmutableArray<(SimTime At, Boundary Plane)> BoundariesOf(AgentId self, RollEntry entry)
+    {
+        if (entry.Boundaries.IsEmpty)
+        {
+            entry.Boundaries = [(entry.KnownAt, BoundaryOf(self, entry))];
+        }
+
+        return entry.Boundaries;
+    }
+
+    /// <summary>Peers climb past each other, so their planes are vertical.</summary>
+    private Boundary BoundaryOf(AgentId self, RollEntry entry)
+    {
+        Body Seen(Body body) => Procedure.Peers is null
+            ? body
+            : new Body(VectorMath.Horizontal(body.Position), VectorMath.Horizontal(body.Velocity));
+        return Boundary.Between(
+            Seen(entry.Own), Seen(entry.Other.Body), self < entry.Other.Id, Procedure.Guard, plan.BrakingSeconds);
+    }
+
+    private Reservation ReservationFor(RollEntry entry)
+    {
+        LastPosition drone = _roll.PositionOf(entry, Procedure.RollAt(entry.KnownAt));
+        Roll roll = _roll.LastRollWith(entry);
+        List<Reservation> earlier = Reservation.OfMissing(
+            Procedure, roll with { Drones = roll.Drones.RemoveAll(other => other.Id == drone.Id) });
+        return Reservation.For(Procedure, drone, WayOut.From(Procedure, drone.Id, drone.Stop), earlier);
+    }
 }

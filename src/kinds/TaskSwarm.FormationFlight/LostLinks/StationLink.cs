@@ -7,22 +7,26 @@ namespace TaskSwarm.FormationFlight.LostLinks;
 /// <summary>A drone's link with the ground station. It holds only while each of the two hears the other.</summary>
 internal sealed class StationLink(FlightPlan plan)
 {
-    /// <summary>After this silence the station tells a drone that it is unheard, and a drone stops relying on relayed
-    /// positions. It spans two of the station's messages.</summary>
-    public static readonly SimDuration Doubt = SimDuration.FromMillis(1100);
-
-    private SimTime _confirmedAt;
-
-    /// <summary>When the link was last overdue.</summary>
-    private SimTime _overdueAt;
+    /// <summary>When the station last heard the drone, as far as that knows.</summary>
+    public SimTime ConfirmedAt { get; set; }
 
     /// <summary>Whether a lost link or a restart may have kept the drone from its place.</summary>
     public bool IsDelayed { get; set; }
 
+    /// <summary>Whether the drone has left the mission for a lost link, and has not rejoined.</summary>
     public bool IsLost { get; private set; }
 
-    /// <summary>Notes that the station has heard the drone at an instant.</summary>
-    public void Confirm(SimTime at) => _confirmedAt = SimTime.Max(_confirmedAt, at);
+    public LinkState StateAt(SimTime now) => SilenceDetector.StateOf(plan, ConfirmedAt, now);
+
+    /// <summary>Takes the station's word that it has not heard the drone since an instant. Its messages just after that
+    /// were no confirmation. A station that was down itself names a much earlier time, which says nothing.</summary>
+    public void Doubt(SimTime heardAt)
+    {
+        if (ConfirmedAt - heardAt <= SilenceDetector.SilentAfter(plan) + plan.TalkTime)
+        {
+            ConfirmedAt = heardAt;
+        }
+    }
 
     /// <summary>A restart does not begin the timeout anew, since the others count on it. The station only gets the time
     /// to answer, and not even that while a drone is missing, which may be on its way to this one's slot.</summary>
@@ -31,41 +35,29 @@ internal sealed class StationLink(FlightPlan plan)
         IsDelayed = true;
         if (!IsLost && !missesDrone)
         {
-            Confirm(now + Doubt + Doubt + plan.Control.Beacon - plan.Control.LinkTimeout);
+            SimTime answered = now + (SilenceDetector.SilentAfter(plan) * 2);
+            ConfirmedAt = SimTime.Max(ConfirmedAt, answered - SilenceDetector.LostAfter(plan));
         }
     }
 
     public void TakeOver(StationLink flown)
     {
-        _confirmedAt = flown._confirmedAt;
-        _overdueAt = flown._overdueAt;
+        ConfirmedAt = flown.ConfirmedAt;
         IsLost = flown.IsLost;
     }
 
-    /// <summary>Ends the procedure when the link is back. A drone that is still missing may have lost its own link only
-    /// just now, and gets the time to leave.</summary>
-    public void Rejoin(SimTime now, bool isBlind)
-    {
-        if (IsOverdue(now))
-        {
-            _overdueAt = now;
-        }
-        else if (IsLost)
-        {
-            IsLost = isBlind && now - _overdueAt <= plan.LostLink!.TimeToLeave;
-        }
-    }
+    /// <summary>Ends the procedure when the link is back, unless an unheard drone counts on its way out.</summary>
+    public void Rejoin(SimTime now, MissingDrones missing) =>
+        IsLost &= StateAt(now) == LinkState.Lost || missing.Exit is not null;
 
     /// <returns>True if the link counts as lost from now on.</returns>
     public bool TimesOut(SimTime now)
     {
-        bool timesOut = !IsLost && IsOverdue(now);
+        bool timesOut = !IsLost && StateAt(now) == LinkState.Lost;
         IsLost |= timesOut;
         IsDelayed |= IsLost;
         return timesOut;
     }
-
-    public bool IsFresh(SimTime now) => now - _confirmedAt <= Doubt + plan.TalkTime;
 
     /// <summary>Adds to a periodic report what the station has to know of a delay.</summary>
     /// <param name="now">The instant.</param>
@@ -74,15 +66,14 @@ internal sealed class StationLink(FlightPlan plan)
     /// <param name="missing">Its roll call.</param>
     public IMessage Complete(SimTime now, IMessage report, double? error, MissingDrones missing)
     {
-        if (!IsDelayed || plan.LostLink is { HasStation: false })
+        if (!IsDelayed || plan.LostLink?.Peers is not null)
         {
             return report;
         }
 
         IsDelayed = !(error <= plan.Control.Tolerance);
         bool isWaiting = IsLost || missing.KeepsClear;
-        return new DelayedReport(report, now, isWaiting, IsFresh(now) ? missing.Unheard(now) : []);
+        return new DelayedReport(
+            report, now, isWaiting, StateAt(now) == LinkState.Heard ? missing.RelayRequests(now) : []);
     }
-
-    private bool IsOverdue(SimTime now) => now - _confirmedAt > plan.Control.LinkTimeout + plan.TalkTime;
 }

@@ -1,6 +1,7 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Coverage;
+using TaskSwarm.FormationFlight.LostLinks;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.FormationFlight.Piloting;
 using TaskSwarm.FormationFlight.Surveys;
@@ -159,8 +160,9 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
     {
         if (plan.LostLink is { } procedure)
         {
-            Add("lost link", $"{procedure.Text}");
-            AddSome("warning", procedure.LackOfRoom is string lack ? [lack] : []);
+            var check = new LostLinkCheck(procedure);
+            Add("lost link", $"{check.Text}");
+            AddSome("warning", check.Warnings);
         }
     }
 

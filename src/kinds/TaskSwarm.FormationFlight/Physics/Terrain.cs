@@ -55,6 +55,18 @@ internal sealed class Terrain(double floor, IReadOnlyList<Vec3> pads, Roofs roof
         return Enumerable.Range(0, steps + 1).Select(step => from + ((to - from) * step / steps)).MinBy(HeightOf);
     }
 
+    /// <summary>Height of the highest ground under a line, m, from samples a few metres apart.</summary>
+    public double HighestBetween(Vec3 from, Vec3 to) => Along(from, to).Max(LevelAt);
+
+    /// <summary>Places of a line with both its ends: a few metres apart, where the ground is stated.</summary>
+    public IEnumerable<Vec3> Along(Vec3 from, Vec3 to)
+    {
+        const int MaxSteps = 400;
+        const double Step = 4;
+        int steps = IsStated ? (int)Math.Clamp(VectorMath.Horizontal(to - from).Length / Step, 1, MaxSteps) : 1;
+        return Enumerable.Range(0, steps + 1).Select(step => from + ((to - from) * step / steps));
+    }
+
     /// <summary>Height of a place above the ground, m.</summary>
     public double HeightOf(Vec3 place) => place.Z - LevelAt(place);
 

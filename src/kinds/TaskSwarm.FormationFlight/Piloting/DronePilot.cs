@@ -1,5 +1,6 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.LostLinks;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.Kernel.Agents;
@@ -35,6 +36,11 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
     public PathFollower? Show { get; } = plan.Show is { } show ? new PathFollower(plan, show.Paths[number]) : null;
 
     public Lander Lander { get; } = new(plan, number);
+
+    public ExitPilot Exit { get; } = new(plan);
+
+    /// <summary>Whether it is on its last descent.</summary>
+    public bool IsDescending => Lander.IsDescending || Exit.IsDescending;
 
     /// <summary>Whether it is on the way to a landing, or has landed.</summary>
     public bool IsLanding => Lander.Place is not null;
@@ -112,15 +118,32 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
         bool isDismissed = Leg is SearchLeg && _mission.Reserve >= 0 && !Search.IsBusy;
         LandingPlace? planned = isDismissed ? LandingPlace.Home : (Leg as LandingLeg)?.Place;
         LandingPlace? landing = planned == LandingPlace.Here ? planned : forced ?? planned;
-        Lander.Aim(pad is not null ? LandingPlace.Home : landing, pad ?? plan.Pads[number], body);
-        Search.OwnHeight = body.Missing.IsLostPeer ? plan.LostLink!.HeightOf(number) : null;
-        if ((isLinkLost || body.Missing.IsLostPeer) && plan.LostLink is { } procedure
-            && (procedure.HasRollCall ? body.Missing.IsBlind : body.Around.Drones.Count == 0))
+        bool landsAtOnce = body.MustLand || planned == LandingPlace.Here;
+        Exit.Review(context.Now, body);
+        if (Exit.Way is { } way && !landsAtOnce)
         {
-            Lander.FlyHomeAt(procedure.HeightOf(number), body);
+            pad = way.Pad ?? way.Spot;
+        }
+
+        Lander.Aim(pad is not null ? LandingPlace.Home : landing, pad ?? plan.Pads[number], body);
+        Search.OwnHeight = body.Missing.IsLostPeer ? plan.LostLink!.Peers!.Of(context.Self) : null;
+        if (Search.OwnHeight is double height)
+        {
+            Lander.FlyHomeAt(height, body);
         }
 
         _makesWay |= isLinkLost;
+        if (!body.IsAirborne && (Exit.Way is not null || body.Missing.WaitingPlace is not null))
+        {
+            return null;
+        }
+
+        if (body.IsAirborne && !landsAtOnce && !Lander.IsTouchingDown(body) && Exit.Steer(context, body) is { } exit)
+        {
+            Lander.Interrupt(body);
+            return exit;
+        }
+
         Setpoint? setpoint;
         if (IsLanding)
         {
@@ -218,7 +241,7 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
     /// <summary>Keeps a drone in transit below those on their routes, which it would push off their strips.</summary>
     private Setpoint BelowStrips(Setpoint setpoint, DroneBody body)
     {
-        if ((Leg as SearchLeg)?.TransitHeight(plan) is not double height
+        if ((Leg as SearchLeg)?.TransitHeight(plan) is not double height || body.Missing.Space.HasReservations
             || body.Around.Hazards.Any(hazard => hazard < plan.Obstacles.Count))
         {
             return setpoint;

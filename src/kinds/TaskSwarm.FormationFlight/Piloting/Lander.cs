@@ -100,6 +100,20 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
         IsDescending = IsDescending && place is not null;
     }
 
+    /// <summary>Whether it is so near the ground of its spot that it is in nobody's way.</summary>
+    public bool IsTouchingDown(DroneBody body) =>
+        IsDescending && body.Estimate.Position.DistanceTo(_spot) < 2 * Shaft;
+
+    /// <summary>Notes that the drone flies something else in this tick. The landing goes on from wherever that ends.
+    /// </summary>
+    public void Interrupt(DroneBody body)
+    {
+        IsDescending = false;
+        _height = HeightHome(plan, body.Estimate.Position, _spot);
+        _bypass.Clear();
+        _progress.Reset();
+    }
+
     /// <summary>A checkpoint may be from before or after a climb, so that is begun anew.</summary>
     public void Restart() => _keepsHeight = false;
 

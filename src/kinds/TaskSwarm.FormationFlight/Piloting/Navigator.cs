@@ -31,6 +31,7 @@ internal sealed class Navigator(FlightPlan plan)
     private static readonly SimDuration LookEvery = SimDuration.FromMillis(400);
     private static readonly SimDuration LookAfterFailure = SimDuration.FromMillis(5000);
 
+    private readonly GroundAvoidance _overGround = new(plan);
     private List<Vec3> _way = [];
     private SimTime _nextLook;
     private bool _isCutOff;
@@ -110,9 +111,17 @@ internal sealed class Navigator(FlightPlan plan)
         bool isTravelling = VectorMath.Horizontal(body.State.Velocity).Length > SlowestPace;
         double lowestAtRest = terrain.HeightOf(aim.Position) < Grounded ? double.NegativeInfinity : Grounded / 2;
 
-        // An autopilot knows no hills.
-        double ground = terrain.IsStated ? terrain.Floor : terrain.LevelAt(position);
+        // On its planned ways, an autopilot knows no hills.
+        double ground = terrain.IsStated && !body.AvoidsGround ? terrain.Floor : terrain.LevelAt(position);
         double floor = ground + (isTravelling ? Lowest : lowestAtRest);
+        if (terrain.IsStated && body.AvoidsGround
+            && _overGround.Detour(context.Now, body.Estimate, _way.FirstOrDefault(aim.Position)) is Vec3 above)
+        {
+            Vec3 over = plan.Model.Paced(SlotTracking.DesiredVelocity(
+                position, above, Vec3.Zero, 1, DecelerationOn(plan, above - position)).ClampLength(plan.CruiseSpeed));
+            return new Setpoint(StepAside(context, body, Vec3.Zero, over, position.DistanceTo(above)), Floor: floor);
+        }
+
         if (track is Searcher && aim.Velocity == Vec3.Zero && GiveWay(context, body) is Vec3 away)
         {
             return new Setpoint(away, Floor: floor);
@@ -266,8 +275,8 @@ internal sealed class Navigator(FlightPlan plan)
         // Noise makes the guard hold back a drone all along a wall, although its way is free.
         bool isFree = !_isCutOff && plan.Gps.Noise > 0 && body.Around.Drones.Count == 0;
 
-        // There is no way round a boundary, and a drone that climbed would enter the heights of lost ones.
-        bool isStalled = body.IsHeldBack && !isFree && !body.Missing.HasBoundary
+        // There is no way round a boundary, and a lost peer that climbed would enter the height of another.
+        bool isStalled = body.IsHeldBack && !isFree && !body.Missing.Space.IsAtBoundary(body.Reported)
             && distance > 0.5 * plan.Control.Tolerance
             && (body.State.Velocity - aimVelocity).Dot(ahead) < 0.5 * Math.Min(SideSpeed, approach.Length);
         _urge = Math.Clamp(_urge + (isStalled ? tick / RiseSeconds : -tick / DecaySeconds), 0, 1);
@@ -288,7 +297,7 @@ internal sealed class Navigator(FlightPlan plan)
 
         Vec3 right = VectorMath.DirectionOr(VectorMath.RightOf(ahead), new Vec3(1, 0, 0));
         Vec3 side = _escape ?? (right * 0.7) + VectorMath.Up;
-        side = body.Missing.KeepsClear ? VectorMath.Horizontal(side) : side;
+        side = body.Missing.IsLostPeer ? VectorMath.Horizontal(side) : side;
         side = VectorMath.DirectionOr(side - (ahead * side.Dot(ahead)), right);
         return (approach * (1 - _urge))
             + ((approach.ClampLength(Pressing * plan.Scale) + (side * Math.Min(SideSpeed, distance))) * _urge);

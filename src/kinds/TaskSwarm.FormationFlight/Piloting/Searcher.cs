@@ -125,7 +125,7 @@ internal sealed class Searcher(FlightPlan plan) : ITrack
         }
 
         // It has to be at its height in time, however far its goal is.
-        return OwnHeight - body.Estimate.Position.Z > plan.Control.Separation && body.Missing.HasBoundary
+        return OwnHeight - body.Estimate.Position.Z > plan.Control.Separation && body.Missing.Space.HasBoundaries
             ? new Setpoint(VectorMath.Up * Lander.ClimbSpeed)
             : navigator.Follow(context, body, this, plan.CruiseSpeed);
     }

@@ -1,0 +1,110 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.FormationFlight.LostLinks;
+
+/// <summary>The boundaries and reservations that a drone has to respect in one tick.</summary>
+internal sealed class ClosedSpace(FlightPlan plan)
+{
+    /// <summary>A drone that is deeper in a reservation leaves it, to get as far outside; in separations.</summary>
+    private const double Depth = 0.15;
+
+    /// <summary>The metres of room that a drone gives up for each metre that a refuge is nearer.</summary>
+    private const double Nearness = 0.02;
+    private const int Directions = 16;
+
+    /// <summary>The distances at which it looks for a refuge, in separations.</summary>
+    private static readonly double[] Rings = [0, 0.3, 0.7, 1.2, 1.6, 2.2, 3, 4, 6, 9];
+
+    private readonly List<Boundary> _boundaries = [];
+    private readonly List<ReservedBlock> _blocks = [];
+    private readonly List<ReservedBlock> _waitingPlaces = [];
+
+    /// <summary>Whether the drone is inside a reservation, which has come into force around it.</summary>
+    public bool IsIntruded { get; private set; }
+
+    public bool HasReservations => _blocks.Count > 0;
+
+    public bool HasBoundaries => _boundaries.Count > 0;
+
+    private GuardParameters Guard => plan.Guard!;
+
+    public void Clear()
+    {
+        _boundaries.Clear();
+        _blocks.Clear();
+        _waitingPlaces.Clear();
+        IsIntruded = false;
+    }
+
+    public void Add(Boundary boundary) => _boundaries.Add(boundary);
+
+    public void Add(ReservedBlock block) => _blocks.Add(block);
+
+    /// <summary>Adds what is left of a reservation, for a drone at a position.</summary>
+    public void Add(Reservation reservation, SimTime now, Vec3 position)
+    {
+        foreach (ReservedBlock block in reservation.Blocks)
+        {
+            if (now.Seconds < block.Until)
+            {
+                _blocks.Add(block);
+                IsIntruded = IsIntruded || block.RoomAt(position, Guard) < -Depth * Guard.Separation;
+            }
+        }
+
+        if (now.Seconds < reservation.Blocks[0].Until)
+        {
+            _waitingPlaces.Add(reservation.Blocks[0]);
+        }
+    }
+
+    public bool AllowsTakeOff(Vec3 position) => !IsIntruded && _boundaries.TrueForAll(b => b.RoomAt(position) >= 0);
+
+    /// <summary>Whether a drone has used up its room up to some boundary.</summary>
+    public bool IsAtBoundary(Body own)
+    {
+        Vec3 stop = SeparationGuard.StoppingPoint(own, plan.BrakingSeconds);
+        return _boundaries.Exists(boundary => boundary.RoomAt(stop) < Depth * Guard.Separation);
+    }
+
+    /// <summary>Limits a drone's command. One that leaves a reservation, or has to land at once, may cross ways out.
+    /// </summary>
+    public void Confine(SeparationGuard guard, Body own, bool mustLand)
+    {
+        foreach (Boundary boundary in _boundaries)
+        {
+            guard.StayBehind(boundary.Inward, boundary.Offset);
+        }
+
+        Vec3 stop = SeparationGuard.StoppingPoint(own, plan.BrakingSeconds);
+        double reach = own.Position.DistanceTo(stop) + (2 * plan.TopSpeed * plan.Tick.Seconds);
+        foreach (ReservedBlock block in IsIntruded || mustLand ? _waitingPlaces : _blocks)
+        {
+            if (block.RoomAt(own.Position, Guard) < reach)
+            {
+                Boundary boundary = block.BoundaryFor(own.Position, stop, Guard);
+                guard.StayBehind(boundary.Inward, boundary.Offset);
+            }
+        }
+    }
+
+    /// <summary>The nearest place outside all reservations, or else the one that is least deep in them.</summary>
+    public Vec3 RefugeFrom(Vec3 position)
+    {
+        double reach = (2 * Rings[^1]) * Guard.Separation;
+        List<ReservedBlock> near = _blocks.FindAll(block => block.RoomAt(position, Guard) < reach);
+        double Merit(Vec3 place) => Math.Min(Depth * Guard.Separation, near.Min(block => block.RoomAt(place, Guard)))
+            - (Nearness * place.DistanceTo(position));
+        Airspace airspace = plan.Airspace;
+        double lowest = Math.Min(Guard.Separation, airspace.Terrain.HeightOf(position));
+        return Rings.Select(ring => ring * Guard.Separation)
+            .SelectMany(metres => Polygon.Inscribed(position, metres, Directions)
+                .Append(position + (VectorMath.Up * metres)).Append(position - (VectorMath.Up * metres)))
+            .OrderByDescending(Merit)
+            .FirstOrDefault(place => airspace.IsFree(place) && airspace.Terrain.HeightOf(place) >= lowest, position);
+    }
+}

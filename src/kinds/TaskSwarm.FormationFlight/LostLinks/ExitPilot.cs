@@ -1,0 +1,105 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Piloting;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.FormationFlight.LostLinks;
+
+/// <summary>Flies what the lost-link procedure demands instead of the mission: out of another drone's reservation, to
+/// its own waiting place, or along its way out until it is just above its spot.</summary>
+internal sealed class ExitPilot(FlightPlan plan) : ITrack
+{
+    /// <summary>The way's clock slows down for a drone that is so many separations behind, and stops at twice that. A
+    /// drone that caught up would cut corners, and leave its reservation.</summary>
+    private const double Behind = 0.75;
+
+    private static readonly SimDuration LookEvery = SimDuration.FromMillis(1000);
+
+    private readonly Navigator _navigator = new(plan);
+
+    /// <summary>The scheduled departure of the way that it flies, which tells that from a later one.</summary>
+    private double _leaves;
+    private TimedWay? _flight;
+    private double _flown;
+    private double _pace;
+    private double _now;
+
+    /// <summary>Where it stays instead of following its way; else null.</summary>
+    private Vec3? _place;
+    private SimTime _nextLook;
+
+    /// <summary>The way out that it flies or has flown; null without one.</summary>
+    public WayOut? Way { get; private set; }
+
+    /// <summary>Whether only the descent onto its spot is left.</summary>
+    public bool IsDescending => Way is not null && _flown >= _flight!.Lines[^1].Begins;
+
+    public Body At(double seconds)
+    {
+        if (_place is Vec3 place)
+        {
+            return Body.At(place);
+        }
+
+        Body planned = _flight!.At(_flown + (_pace * (seconds - _now)));
+        return planned with { Velocity = planned.Velocity * _pace };
+    }
+
+    /// <summary>The flight controller remembers how far the drone has got.</summary>
+    public void TakeOver(ExitPilot flown)
+    {
+        Way = flown.Way;
+        _leaves = flown._leaves;
+        _flight = flown._flight;
+        _flown = flown._flown;
+    }
+
+    /// <summary>Takes the way that is scheduled. If its battery would not last for that, it goes straight down.
+    /// </summary>
+    public void Review(SimTime now, DroneBody body)
+    {
+        if (body.Missing.Exit is not { } exit)
+        {
+            Way = null;
+        }
+        else if (Way is null || exit.Leaves != _leaves)
+        {
+            _leaves = exit.Leaves;
+            _flown = Math.Min(0, now.Seconds - exit.Leaves);
+            double joules = exit.Flight.JoulesOf(plan) + EnergyBudget.ForHover(plan, WayTrace.TouchdownSeconds - _flown);
+            bool lasts = body.State.EnergyJoules >= EnergyBudget.Margin * joules;
+            Way = lasts ? exit.Way : WayOut.Down(plan, exit.Way.Start);
+            _flight = lasts ? exit.Flight : TimedWay.Through(plan.LostLink!.Flight, Way.CornersAt(plan, Way.Band.Top));
+        }
+    }
+
+    /// <summary>What to fly in this tick; null if the procedure demands nothing but a landing, if that.</summary>
+    public Setpoint? Steer(AgentContext context, DroneBody body)
+    {
+        Vec3 position = body.Estimate.Position;
+        MissingDrones missing = body.Missing;
+        if (!missing.Space.IsIntruded)
+        {
+            _place = missing.WaitingPlace;
+            _nextLook = SimTime.Zero;
+        }
+        else if (context.Now >= _nextLook)
+        {
+            _place = missing.Space.RefugeFrom(position);
+            _nextLook = context.Now + LookEvery;
+        }
+
+        if (Way is null || _flown >= _flight!.Seconds)
+        {
+            return _place is null ? null : _navigator.Follow(context, body, this, plan.CruiseSpeed);
+        }
+
+        double behind = position.DistanceTo(_flight.At(_flown).Position) / (Behind * plan.Guard!.Separation);
+        _pace = _flown < 0 ? 1 : Math.Clamp(2 - behind, 0, 1);
+        _now = context.Now.Seconds;
+        Setpoint setpoint = _navigator.Follow(context, body, this, plan.CruiseSpeed);
+        _flown += _pace * plan.Tick.Seconds;
+        return setpoint;
+    }
+}

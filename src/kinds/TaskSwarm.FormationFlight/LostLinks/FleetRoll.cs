@@ -1,0 +1,205 @@
+using System.Collections.Immutable;
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.FormationFlight.LostLinks;
+
+/// <summary>A drone at its last contact: where it would have stopped, m, and its speed, m/s.</summary>
+internal readonly record struct LastPosition(AgentId Id, SimTime At, Vec3 Stop, double Speed, bool IsDown);
+
+/// <summary>The result of a roll call, by ascending number. Drones with an earlier time were missing.</summary>
+internal sealed record Roll(SimTime At, ImmutableArray<LastPosition> Drones);
+
+/// <summary>
+/// A drone's roll call of the fleet, a few times a second. A broadcast says whom its sender hears, so a link counts
+/// only if it works in both directions, and two drones lose each other at the same instant.
+/// </summary>
+internal sealed class FleetRoll(FlightPlan plan)
+{
+    /// <summary>A larger fleet saves the time of roll calls at which nobody can be missing. A smaller one does not, so
+    /// that a fork which adds a fault finds the last contacts as they were.</summary>
+    private const int MaxAlwaysCalled = 32;
+
+    /// <summary>A drone that falls silent beyond this share of the radio's range is heard again before it is near.
+    /// </summary>
+    private const double FarShare = 0.8;
+
+    /// <summary>A drone that is down and this low has reached the ground by the next roll, m.</summary>
+    private const double Touchdown = 1;
+
+    /// <summary>The rolls at which some drone was heard for the last time, and the latest.</summary>
+    private List<Roll> _rolls = [];
+    private SimTime _current;
+
+    /// <summary>By ascending number, with the drone itself.</summary>
+    public List<RollEntry> Entries { get; private set; } = [];
+
+    private LostLinkPlan Procedure => plan.LostLink!;
+
+    public static bool IsGrounded(FlightPlan plan, in Contact drone) =>
+        drone.IsDown && plan.Airspace.Terrain.HeightOf(drone.Body.Position) < Touchdown * plan.Scale;
+
+    public void TakeOver(FleetRoll flown)
+    {
+        Entries = flown.Entries;
+        _rolls = flown._rolls;
+        _current = flown._current;
+    }
+
+    /// <summary>Takes the broadcasts of a tick, for a drone that truly is at a position with some neighbours.</summary>
+    public void Listen(AgentContext context, Vec3 position, List<Contact> neighbours)
+    {
+        if (plan.LostLink is null || (plan.Drones.Count > MaxAlwaysCalled
+            && context.Now + (Procedure.RollPeriod * 3) < context.Broadcasts.CertainUntil))
+        {
+            // A fork may have ended the need for it.
+            Entries.Clear();
+            return;
+        }
+
+        Body own = Hearing.BroadcastOf(plan, context.Self, context).Body;
+        if (Entries.Count == 0 || Procedure.RollAt(context.Now) > _current)
+        {
+            Close();
+            _current = Procedure.RollAt(context.Now);
+            Enrol(context, own, neighbours);
+        }
+
+        foreach (RollEntry entry in Entries)
+        {
+            if (entry.HeardAt < _current)
+            {
+                Call(context, position, own, entry);
+            }
+        }
+    }
+
+    public RollEntry? Find(AgentId drone) => PlaceOf(drone) is var place and >= 0 ? Entries[place] : null;
+
+    public RollEntry Add(Contact drone)
+    {
+        var entry = new RollEntry(drone);
+        Entries.Insert(~PlaceOf(drone.Id), entry);
+        return entry;
+    }
+
+    /// <summary>Whether a drone that has missed a roll may be in the way.</summary>
+    public bool IsUnheard(RollEntry entry, SimTime now) =>
+        now - entry.HeardAt > Procedure.RollPeriod && !IsGrounded(plan, entry.Other) && !IsFar(entry);
+
+    /// <summary>The roll at which a drone was known for the last time, or else the nearest that is kept.</summary>
+    public Roll LastRollWith(RollEntry entry) =>
+        _rolls.Find(roll => roll.At >= Procedure.RollAt(entry.ReceivedAt)) ?? _rolls[^1];
+
+    /// <summary>Where a drone was at the start of a roll, as all who heard it then take it.</summary>
+    public LastPosition PositionOf(RollEntry entry, SimTime roll)
+    {
+        Body body = entry.Other.Body;
+        double since = Math.Min((roll - entry.KnownAt).Seconds, Procedure.RollPeriod.Seconds);
+        Vec3 stop = SeparationGuard.StoppingPoint(body, plan.BrakingSeconds + since);
+
+        // A drone that descends, or follows a slope, would not stop in the ground.
+        Terrain terrain = plan.Airspace.Terrain;
+        double least = Math.Clamp(terrain.HeightOf(body.Position), 0, Procedure.Guard.Separation);
+        stop = stop with { Z = Math.Max(stop.Z, terrain.LevelAt(stop) + least) };
+        return new LastPosition(entry.Other.Id, roll, stop, body.Velocity.Length, entry.Other.IsDown);
+    }
+
+    private bool IsFar(RollEntry entry) =>
+        plan.RadioRange > 0 && entry.Other.Body.Position.DistanceTo(entry.Own.Position) > FarShare * plan.RadioRange;
+
+    private int PlaceOf(AgentId drone)
+    {
+        int place = Sorted.LastUpTo(Entries, drone.Index, static entry => entry.Other.Id.Index);
+        if (Entries.Count == 0 || Entries[place].Other.Id > drone)
+        {
+            return ~0;
+        }
+
+        return Entries[place].Other.Id == drone ? place : ~(place + 1);
+    }
+
+    /// <summary>Keeps the result of the roll that has ended.</summary>
+    private void Close()
+    {
+        _rolls.RemoveAll(roll => !Entries.Exists(
+            entry => entry.ReceivedAt >= roll.At && entry.ReceivedAt < roll.At + Procedure.RollPeriod));
+        ImmutableArray<LastPosition>.Builder drones = ImmutableArray.CreateBuilder<LastPosition>(Entries.Count);
+        foreach (RollEntry entry in Entries)
+        {
+            SimDuration patience = Procedure.Doubt + (entry.IsRelayed ? SilenceDetector.SilentAfter(plan) : default);
+            if (entry.KnownAt + patience >= _current)
+            {
+                drones.Add(PositionOf(entry, _current));
+            }
+            else if (entry.Avoidance != Avoidance.Schedule && !IsGrounded(plan, entry.Other) && !IsFar(entry))
+            {
+                drones.Add(PositionOf(entry, Procedure.RollAt(entry.KnownAt)));
+            }
+        }
+
+        _rolls.Add(new Roll(_current, drones.DrainToImmutable()));
+    }
+
+    /// <summary>Chooses whom to call. At the first roll, each drone is on its pad, or has been heard until now.
+    /// </summary>
+    private void Enrol(AgentContext context, Body own, List<Contact> neighbours)
+    {
+        bool isFirst = Entries.Count == 0;
+        if (Procedure.HasFullRoll && !isFirst)
+        {
+            return;
+        }
+
+        AgentId[] called = Procedure.HasFullRoll
+            ? [.. plan.Drones.Where(context.World.HasBody)]
+            : [.. neighbours.Select(static other => other.Id).Append(context.Self).Order()];
+        Entries.RemoveAll(entry => !IsUnheard(entry, context.Now) && called.BinarySearch(entry.Other.Id) < 0);
+        foreach (AgentId drone in called.Where(drone => PlaceOf(drone) < 0))
+        {
+            if (isFirst || context.Broadcasts.DelayOf(drone, context.Self, context.Now, context.World) is not null)
+            {
+                Contact heard = Hearing.BroadcastOf(plan, drone, context);
+                Add(heard).Hear(heard, own, context.Now);
+            }
+        }
+
+        if (isFirst)
+        {
+            _rolls.Clear();
+        }
+    }
+
+    /// <summary>Takes a drone as its broadcast or the sensor gives it, if each of the two knows of the other. One that
+    /// is down avoids nobody, so it need not hear.</summary>
+    private void Call(AgentContext context, Vec3 position, in Body own, RollEntry entry)
+    {
+        AgentId drone = entry.Other.Id;
+        SimTime now = context.Now;
+        if (!context.World.HasBody(drone))
+        {
+            return;
+        }
+
+        Broadcasts radio = context.Broadcasts;
+        double metres = position.DistanceTo(context.World.BodyOf(drone).Position);
+        if (radio.DelayOf(context.Self, drone, now, metres) is not null)
+        {
+            entry.AcknowledgesUntil = now + Procedure.RollPeriod;
+        }
+
+        bool knowsThis = entry.AcknowledgesUntil >= now || context.World.DownSince(drone) < SimTime.Never;
+        if (knowsThis && radio.DelayOf(drone, context.Self, now, metres) is not null)
+        {
+            entry.Hear(Hearing.BroadcastOf(plan, drone, context), own, now);
+        }
+        else if (drone == context.Self || metres < plan.SensorRange)
+        {
+            entry.Hear(Hearing.BroadcastOf(plan, drone, context) with { IsDown = false }, own, now);
+        }
+    }
+}

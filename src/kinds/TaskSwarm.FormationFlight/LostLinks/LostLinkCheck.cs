@@ -1,0 +1,135 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Metrics;
+using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.FormationFlight.Piloting;
+using TaskSwarm.Kernel.World;
+using static System.FormattableString;
+
+namespace TaskSwarm.FormationFlight.LostLinks;
+
+/// <summary>What the pre-flight report says of the lost-link procedure. It tries the ways out from the lowest and the
+/// highest slot at some places along the mission.</summary>
+internal sealed class LostLinkCheck(LostLinkPlan procedure)
+{
+    private const int MaxLegs = 20, PlacesOnLeg = 8;
+
+    private readonly FlightPlan _plan = procedure.Flight;
+
+    /// <summary>The procedure in one line.</summary>
+    public string Text
+    {
+        get
+        {
+            string after = Invariant($"after {_plan.Control.LinkTimeout.Seconds:0.#} s, ");
+            if (procedure.Peers is { } peers)
+            {
+                return $"{after}search on at {Range([.. _plan.Drones.Select(peers.Of)])}";
+            }
+
+            double[] heights = [.. Ways.Where(way => way is { Pad: not null, Track.Length: > 1 })
+                .SelectMany(way => way.Track.Select(corner => corner.Z).Append(way.Band.Top))];
+            return after + (LandsOnTheSpot ? "land on the spot" : "fly home")
+                + (heights.Length > 0 ? $", at {Range(heights)} if unheard" : "");
+        }
+    }
+
+    public IEnumerable<string> Warnings => new[] { LackOfRoom, LackOfWay, LackOfEnergy }.OfType<string>();
+
+    /// <summary>Why unheard drones may collide; null if there is room for the procedure.</summary>
+    public string? LackOfRoom
+    {
+        get
+        {
+            int drones = _plan.Drones.Count;
+            if (procedure.Peers is { } peers && peers.Count < drones)
+            {
+                return Invariant($"there is a lost-link height for {peers.Count} of {drones} peers; others may collide");
+            }
+
+            if (!procedure.HasFullRoll)
+            {
+                return Invariant($"with more than {LostLinkPlan.MaxFullRoll} drones, ")
+                    + "those that lose their links at the same time may collide on their way home";
+            }
+
+            double apart = ProximityPairs.SmallestDistance([.. _plan.Pads.Select(VectorMath.Horizontal)]);
+            double needed = (2 * _plan.Control.Collision) + Margins.ForNoise(_plan);
+            if (apart < needed)
+            {
+                return Invariant($"pads are {apart:0.##} m apart; drones that land without a link need {needed:0.##} m");
+            }
+
+            return Array.Find(Ways, way => !way.Band.IsFree) is { } tight
+                ? $"from {PlaceOf(tight)}, no height is free for a way home without a link, so unheard drones may "
+                    + "collide; raise fence.ceiling"
+                : null;
+        }
+    }
+
+    /// <summary>Why the battery may not last for the way out; null if it does.</summary>
+    public string? LackOfEnergy => Ways.Length == 0 ? null : _plan.Types.Select(LackOfEnergyOf).FirstOrDefault(
+        lack => lack is not null);
+
+    private string? LackOfWay =>
+        !LandsOnTheSpot && OneWayFlight.Of(_plan) is null && Array.Find(Ways, way => way.Pad is null) is { } none
+            ? $"from {PlaceOf(none)}, no way home clears the ground and obstacles within the fence; a drone without "
+                + "a link lands there"
+            : null;
+
+    private bool LandsOnTheSpot => _plan.Control.WithoutStation == WithoutStation.Land;
+
+    private WayOut[] Ways => field ??= procedure.Peers is not null ? [] :
+    [
+        .. _plan.Legs.Where(leg => leg.Number % (1 + (_plan.Legs.Count / MaxLegs)) == 0).SelectMany(PlacesOn)
+            .Select(place => place with { Z = Math.Min(place.Z, _plan.Airspace.Ceiling) })
+            .Distinct().Where(_plan.Airspace.IsFree).Select(place => WayOut.From(procedure, _plan.Drones[0], place)),
+    ];
+
+    private static string PlaceOf(WayOut way) => Invariant($"[{(int)way.Start.X}, {(int)way.Start.Y}]");
+
+    private static IEnumerable<Vec3> PlacesOn(MissionLeg leg)
+    {
+        IEnumerable<int> steps = Enumerable.Range(0, PlacesOnLeg + 1);
+        if (leg is SearchLeg { Strips: [_, ..] strips })
+        {
+            return steps.Select(step => strips[(strips.Count - 1) * step / PlacesOnLeg])
+                .SelectMany(strip => new[] { strip.From, strip.To });
+        }
+
+        if (leg is not FormationLeg flown)
+        {
+            return [];
+        }
+
+        IReadOnlyList<Vec3> offsets = flown.Shape.With(flown.Slots).Offsets;
+        Vec3[] outer = [offsets.MinBy(offset => offset.Z), offsets.MaxBy(offset => offset.Z)];
+        return steps.SelectMany(step => outer.Select(flown.Course.At(flown.Course.Seconds * step / PlacesOnLeg).Place));
+    }
+
+    private string Range(double[] heights)
+    {
+        double[] ends = [heights.Min(), heights.Max()];
+        int digits = _plan.Scale < 1 ? 1 : 0;
+        return string.Join(" to ", ends.Select(end => Invariant($"{Math.Round(end, digits)}")).Distinct()) + " m";
+    }
+
+    /// <summary>A drone turns home in time to land with its reserve, so that has to pay for what the way out takes
+    /// beyond the usual way home, unless the mission leaves more.</summary>
+    private string? LackOfEnergyOf(DroneType type)
+    {
+        FlightPlan own = _plan.For(type.First);
+        double battery = own.Model.Battery;
+        double reserve = battery * own.Model.Reserve;
+        double waiting = procedure.LeavesAfter.Seconds + procedure.LongestTurn + WayTrace.TouchdownSeconds;
+        double Extra(WayOut way) => reserve - EnergyBudget.ForHome(own, way.Start, way.Spot) + (EnergyBudget.Margin
+            * (TimedWay.Through(_plan, way.CornersAt(_plan, way.Band.Top)).JoulesOf(own)
+                + EnergyBudget.ForHover(own, waiting)));
+        double extra = Ways.Max(Extra);
+        return extra > reserve && extra < battery && extra > battery - EnergyEstimate.Of(_plan, type).Joules
+            ? _plan.PrefixOf(type) + "a drone that loses its link with a low battery may not get home; "
+                + Invariant($"raise drones.reserve to {Math.Ceiling(100 * extra / battery)}%")
+            : null;
+    }
+}

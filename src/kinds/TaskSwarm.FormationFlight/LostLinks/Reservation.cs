@@ -1,0 +1,111 @@
+using System.Collections.Immutable;
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.FormationFlight.LostLinks;
+
+/// <summary>The space in which an unheard drone can be, whatever its layer and its turn. It shrinks from the back as
+/// the drone must have passed.</summary>
+/// <param name="LostAt">Its last contact.</param>
+/// <param name="Begins">Its earliest departure, in seconds of the run.</param>
+/// <param name="Blocks">Its waiting place first, and the space above its landing spot last.</param>
+internal sealed record Reservation(SimTime LostAt, double Begins, ImmutableArray<ReservedBlock> Blocks)
+{
+    /// <summary>A way may take so many times as long as planned, and so much more for each second of
+    /// <see cref="LostLinkPlan.Doubt"/>, since short losses between lost drones stop them.</summary>
+    private const double Slowness = 1.2, SlownessForDoubt = 0.4;
+
+    /// <summary>A long line is released in pieces of about this time, s.</summary>
+    private const double PieceSeconds = 10;
+    private const int MaxPieces = 16;
+
+    /// <summary>The most doubt that widens the blocks, s.</summary>
+    private const double MaxDoubtSeconds = 1;
+
+    /// <summary>Those of the drones that were missing at a roll call, in the order in which they were lost.</summary>
+    public static List<Reservation> OfMissing(LostLinkPlan procedure, Roll roll)
+    {
+        List<Reservation> reservations = [];
+        foreach (LastPosition drone in roll.Drones.Where(drone => drone.At < roll.At).OrderBy(drone => drone.At))
+        {
+            reservations.Add(For(procedure, drone, WayOut.From(procedure, drone.Id, drone.Stop), reservations));
+        }
+
+        return reservations;
+    }
+
+    /// <summary>That of a drone, which waits until those that were lost before it must be out of its way.</summary>
+    public static Reservation For(LostLinkPlan procedure, LastPosition drone, WayOut way, List<Reservation> others)
+    {
+        ReservedBlock[] blocks = [.. BlocksOf(procedure, drone, way)];
+        double begins = (drone.At + procedure.LeavesAfter).Seconds;
+        foreach (ReservedBlock taken in others.Where(other => other.LostAt + procedure.Doubt < drone.At)
+            .SelectMany(other => other.Blocks))
+        {
+            foreach (ReservedBlock own in blocks)
+            {
+                if (taken.Until > begins + own.Enters && own.Touches(taken, procedure.Guard))
+                {
+                    begins = taken.Until - own.Enters;
+                }
+            }
+        }
+
+        return new Reservation(
+            drone.At,
+            begins,
+            [.. blocks.Select(block => block with { Enters = begins + block.Enters, Until = begins + block.Until })]);
+    }
+
+    /// <summary>The blocks, with times from the earliest departure.</summary>
+    private static IEnumerable<ReservedBlock> BlocksOf(LostLinkPlan procedure, LastPosition drone, WayOut way)
+    {
+        FlightPlan plan = procedure.Flight;
+        double separation = procedure.Guard.Separation;
+        double doubt = Math.Min(MaxDoubtSeconds, procedure.Doubt.Seconds);
+        double error = (drone.Speed * (procedure.RollPeriod.Seconds + doubt)) + (doubt * separation / 2);
+        double slowness = Slowness + (SlownessForDoubt * procedure.Doubt.Seconds);
+        double Latest(double seconds) => procedure.LongestTurn + WayTrace.TouchdownSeconds + (slowness * seconds);
+
+        var high = TimedWay.Through(plan, way.CornersAt(plan, way.Band.Top));
+        var low = TimedWay.Through(plan, way.CornersAt(plan, way.Band.Bottom));
+        double sooner = Math.Max(0, low.Lines[0].Ends - high.Lines[0].Ends);
+        double later = Math.Max(0, high.Lines[0].Ends - low.Lines[0].Ends);
+        double landed = Latest(Math.Max(low.Seconds, high.Seconds));
+
+        // A drone whose computer is down may stay, and one whose battery does not last goes straight down.
+        Vec3 start = way.Start;
+        double gone = drone.IsDown ? landed : Latest(low.Lines[0].Ends + later);
+        double bottom = Math.Min(start.Z, way.Band.Bottom);
+        double ground = Math.Min(bottom, plan.Airspace.Terrain.LevelAt(start));
+        double down = Latest((start.Z - ground) / plan.Model.LandingSpeed);
+        var column = new ReservedBlock(start, start, bottom, Math.Max(start.Z, way.Band.Top), separation + error, 0, gone);
+        yield return column with { Bottom = start.Z, Top = start.Z, Radius = separation };
+        yield return column;
+        yield return column with { Bottom = ground, Top = bottom, Enters = double.PositiveInfinity, Until = down };
+
+        double length = Math.Max(separation, VectorMath.Horizontal(way.Spot - start).Length);
+        foreach ((double begins, double ends) in low.Lines[1..^1].SelectMany(PiecesOf))
+        {
+            Vec3 from = low.At(begins).Position;
+            Vec3 to = low.At(ends).Position;
+            double top = Math.Max(way.Band.Top, Math.Max(from.Z, to.Z));
+            double radius = separation + (error * VectorMath.Horizontal(way.Spot - from).Length / length);
+            yield return new ReservedBlock(
+                from, to, Math.Min(top, Math.Min(from.Z, to.Z)), top, radius, begins - sooner, Latest(ends + later));
+        }
+
+        double above = Math.Max(way.Spot.Z, Math.Max(way.Band.Top, way.Track[^1].Z));
+        yield return new ReservedBlock(
+            way.Spot, way.Spot, way.Spot.Z, above, separation, low.Lines[^1].Begins - sooner, landed);
+    }
+
+    private static IEnumerable<(double Begins, double Ends)> PiecesOf(TimedWay.Stretch line)
+    {
+        int count = (int)Math.Min(MaxPieces, Math.Ceiling(line.Profile.Seconds / PieceSeconds));
+        double seconds = line.Profile.Seconds / count;
+        return Enumerable.Range(0, count).Select(i => (line.Begins + (i * seconds), line.Begins + ((i + 1) * seconds)));
+    }
+}

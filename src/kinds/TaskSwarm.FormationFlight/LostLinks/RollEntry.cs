@@ -1,0 +1,73 @@
+using System.Collections.Immutable;
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.FormationFlight.LostLinks;
+
+/// <summary>How a drone keeps clear of one that it does not hear.</summary>
+internal enum Avoidance
+{
+    /// <summary>Both stay behind their boundaries.</summary>
+    Boundary,
+
+    /// <summary>The other has lost the station, or lost it first. This one stays out of its reservation.</summary>
+    Reservation,
+
+    /// <summary>This one is on its way out. The other stays out of that, or leaves by the same schedule.</summary>
+    Schedule,
+}
+
+/// <summary>The last that a drone knows of another.</summary>
+internal sealed class RollEntry(Contact other)
+{
+    public Contact Other { get; private set; } = other;
+
+    /// <summary>This drone at the time, as the other knows it.</summary>
+    public Body Own { get; private set; }
+
+    /// <summary>The last direct contact.</summary>
+    public SimTime HeardAt { get; private set; }
+
+    /// <summary>The instant of the two states, which the station may have relayed since.</summary>
+    public SimTime KnownAt { get; private set; }
+
+    /// <summary>When they arrived.</summary>
+    public SimTime ReceivedAt { get; private set; }
+
+    /// <summary>Until when the other's broadcasts say that it hears this one: for these, never for decisions.</summary>
+    public SimTime AcknowledgesUntil { get; set; }
+
+    public Avoidance Avoidance { get; set; }
+
+    /// <summary>The boundaries that the other may count on, the oldest first. They are worked out when needed.
+    /// </summary>
+    public ImmutableArray<(SimTime At, Boundary Plane)> Boundaries { get; set; } = [];
+
+    /// <summary>Null until it is needed.</summary>
+    public Reservation? Reservation { get; set; }
+
+    public bool IsRelayed => KnownAt > HeardAt;
+
+    public void Hear(in Contact other, in Body own, SimTime now)
+    {
+        Learn(other, own, now, now);
+        HeardAt = now;
+        AcknowledgesUntil = SimTime.Zero;
+        if (!Boundaries.IsEmpty)
+        {
+            Boundaries = [];
+        }
+    }
+
+    /// <summary>Takes states that have come by the station.</summary>
+    public void Learn(in Contact other, in Body own, SimTime at, SimTime received)
+    {
+        Other = other;
+        Own = own;
+        KnownAt = at;
+        ReceivedAt = received;
+        Avoidance = Avoidance.Boundary;
+        Reservation = null;
+    }
+}

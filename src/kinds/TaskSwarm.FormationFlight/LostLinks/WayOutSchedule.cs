@@ -1,0 +1,153 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.FormationFlight.LostLinks;
+
+/// <summary>A drone's way out at its height, and when it leaves, in seconds of the run.</summary>
+internal sealed record ScheduledExit(WayOut Way, TimedWay Flight, double Leaves);
+
+/// <summary>
+/// Gives the drones of one roll call their heights and departures. A drone that hears nothing cannot tell whether the
+/// others are lost too, so it plans for all, and flies its own part. The method is revised prioritised planning (Cap,
+/// Novak, Kleiner and Selecky, IEEE T-ASE 12(3), 2015): a way avoids the drones that are planned already, and the
+/// waiting places of all others, so each drone finds its way free in the end.
+/// </summary>
+/// <remarks>Where drones block each other in a circle, or would wait too long, one passes nearer than the separation.
+/// </remarks>
+[Immutable]
+internal sealed class WayOutSchedule(LostLinkPlan procedure)
+{
+    private const double StepSeconds = 0.5;
+
+    /// <summary>Drones that start nearer than the separation keep this share of their distance.</summary>
+    private const double StartShare = 0.95;
+
+    /// <summary>What a drone would rather wait than leave the layer of its number, s. Drones that disagree about the
+    /// roll call then still fly at different heights more often than not.</summary>
+    private const double OwnLayerSeconds = 4;
+
+    /// <summary>The shares of the separation that are tried in turn.</summary>
+    private static readonly double[] Shares = [1, 0.8, 0.6, 0.45, 0.3, 0];
+
+    /// <summary>Only a cache: after a total silence, every drone asks for the same schedule.</summary>
+    private Tuple<Roll, Dictionary<AgentId, ScheduledExit>>? _latest;
+
+    public ScheduledExit ExitOf(AgentId drone, Roll roll)
+    {
+        Tuple<Roll, Dictionary<AgentId, ScheduledExit>>? known = _latest;
+        if (known is null || known.Item1.At != roll.At || !known.Item1.Drones.SequenceEqual(roll.Drones))
+        {
+            known = Tuple.Create(roll, Plan(roll));
+            _latest = known;
+        }
+
+        return known.Item2[drone];
+    }
+
+    private Dictionary<AgentId, ScheduledExit> Plan(Roll roll)
+    {
+        List<Waiting> waiting = WaitingIn(roll);
+        List<Planned> planned = [];
+        Dictionary<AgentId, ScheduledExit> exits = [];
+        int level = 0;
+        while (waiting.Count > 0)
+        {
+            int before = waiting.Count;
+            foreach (Waiting drone in waiting.ToArray())
+            {
+                if (BestFor(drone, waiting, planned, level) is { } best)
+                {
+                    exits[drone.Id] = new ScheduledExit(drone.Way, best.Trace.Way, best.Leaves);
+                    planned.Add(best);
+                    waiting.Remove(drone);
+                    level = 0;
+                }
+            }
+
+            level += waiting.Count == before ? 1 : 0;
+        }
+
+        return exits;
+    }
+
+    private List<Waiting> WaitingIn(Roll roll)
+    {
+        FlightPlan plan = procedure.Flight;
+        List<Reservation> earlier = Reservation.OfMissing(procedure, roll);
+        List<Waiting> waiting = [];
+        double room = (2 * plan.Control.Collision) + Margins.ForNoise(plan);
+        bool IsTaken(Vec3 spot) => waiting.Exists(other => other.Way.Spot.DistanceTo(spot) < room);
+        foreach (LastPosition drone in roll.Drones.Where(drone => drone.At >= roll.At))
+        {
+            var way = WayOut.From(procedure, drone.Id, drone.Stop);
+            double earliest = Reservation.For(procedure, drone, way, earlier).Begins;
+            if (way.Pad is null && IsTaken(way.Spot))
+            {
+                way = WayOut.Down(plan, drone.Stop, IsTaken);
+            }
+
+            waiting.Add(new Waiting(drone.Id, way, TracesOf(way, drone.Id), earliest));
+        }
+
+        return waiting;
+    }
+
+    /// <summary>One for each layer of the band, that of the drone's number first.</summary>
+    private WayTrace[] TracesOf(WayOut way, AgentId drone)
+    {
+        const double Rounding = 0.01;
+        double gap = procedure.Layers.Gap;
+        int layers = 1 + (int)((way.Band.Depth / gap) + Rounding);
+        return
+        [
+            .. Enumerable.Range(drone.Index, layers)
+                .Select(layer => way.CornersAt(procedure.Flight, way.Band.Top - (gap * (layer % layers))))
+                .Select(corners => new WayTrace(TimedWay.Through(procedure.Flight, corners), procedure.Guard)),
+        ];
+    }
+
+    /// <returns>Null while waiting drones are in all its ways, at the share of the separation with that index.
+    /// </returns>
+    private Planned? BestFor(Waiting drone, List<Waiting> waiting, List<Planned> planned, int level)
+    {
+        bool IsBlocked(WayTrace trace) => waiting.Exists(other => other.Id != drone.Id
+            && trace.Passes(other.Traces[0].Start, Distance(trace, other.Traces[0], Shares[level])));
+        WayTrace[] open = Array.FindAll(drone.Traces, trace => !IsBlocked(trace));
+        return Shares
+            .Select(share => open.Select(trace => FirstDeparture(trace, drone.Earliest, planned, share))
+                .OfType<Planned>().MinBy(plan => plan.Leaves + (plan.Trace == drone.Traces[0] ? 0 : OwnLayerSeconds)))
+            .FirstOrDefault(best => best is not null);
+    }
+
+    private Planned? FirstDeparture(WayTrace trace, double earliest, List<Planned> planned, double share)
+    {
+        Planned? blocker = null;
+        for (double wait = 0; wait <= procedure.LongestTurn; wait += StepSeconds)
+        {
+            double leaves = earliest + wait;
+            bool Meets(Planned other) =>
+                trace.Meets(other.Trace, leaves - other.Leaves, Distance(trace, other.Trace, share));
+            if (blocker is null || !Meets(blocker))
+            {
+                blocker = planned.Find(Meets);
+            }
+
+            if (blocker is null)
+            {
+                return new Planned(trace, leaves);
+            }
+        }
+
+        return null;
+    }
+
+    private double Distance(WayTrace one, WayTrace other, double share) =>
+        Math.Min(share * procedure.Guard.Separation, StartShare * one.Start.DistanceTo(other.Start));
+
+    private sealed record Waiting(AgentId Id, WayOut Way, WayTrace[] Traces, double Earliest);
+
+    private sealed record Planned(WayTrace Trace, double Leaves);
+}

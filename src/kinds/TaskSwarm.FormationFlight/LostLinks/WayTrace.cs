@@ -1,0 +1,92 @@
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.FormationFlight.LostLinks;
+
+/// <summary>A <see cref="TimedWay"/> as a few pieces of constant velocity, between which the closest approach is found
+/// exactly. Its places are flattened as the guard's are.</summary>
+internal sealed class WayTrace
+{
+    /// <summary>The pieces in which a drone gathers speed, or brakes.</summary>
+    private const int RampPieces = 4;
+
+    /// <summary>The time from the end of a way to the ground, s.</summary>
+    public const double TouchdownSeconds = 4;
+
+    private readonly double[] _times;
+    private readonly Vec3[] _places;
+
+    public WayTrace(TimedWay way, GuardParameters guard)
+    {
+        Way = way;
+        _times = [0, .. way.Lines.SelectMany(TimesOn), way.Seconds + TouchdownSeconds];
+        _places = [.. _times.Select(seconds => guard.Flatten(way.At(seconds).Position))];
+    }
+
+    public TimedWay Way { get; }
+
+    public Vec3 Start => _places[0];
+
+    /// <summary>Whether it comes nearer than some metres to a flattened place.</summary>
+    public bool Passes(Vec3 place, double metres)
+    {
+        for (int i = 1; i < _places.Length; i++)
+        {
+            if (VectorMath.NearestOnSegment(_places[i - 1] - place, _places[i] - place).LengthSquared < metres * metres)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    /// <summary>Whether it comes nearer than some metres to a drone that leaves some seconds earlier, between its own
+    /// departure and the first landing.</summary>
+    public bool Meets(WayTrace other, double earlier, double metres)
+    {
+        int own = 1;
+        int others = 0;
+        while (others < other._times.Length && other._times[others] <= earlier)
+        {
+            others++;
+        }
+
+        Vec3 before = others < other._times.Length ? Start - other.PlaceAt(earlier, others) : default;
+        while (own < _times.Length && others < other._times.Length)
+        {
+            double othersEnd = other._times[others] - earlier;
+            double end = Math.Min(_times[own], othersEnd);
+            Vec3 after = PlaceAt(end, own) - other.PlaceAt(end + earlier, others);
+            if (VectorMath.NearestOnSegment(before, after).LengthSquared < metres * metres)
+            {
+                return true;
+            }
+
+            before = after;
+            own += _times[own] <= end ? 1 : 0;
+            others += othersEnd <= end ? 1 : 0;
+        }
+
+        return false;
+    }
+
+    private static IEnumerable<double> TimesOn(TimedWay.Stretch line)
+    {
+        double piece = line.Profile.Peak / line.Profile.Acceleration / RampPieces;
+        return Enumerable.Range(1, RampPieces).Select(i => line.Begins + (i * piece))
+            .Concat(Enumerable.Range(0, RampPieces + 1).Select(i => line.Ends - ((RampPieces - i) * piece)));
+    }
+
+    private Vec3 PlaceAt(double seconds, int next)
+    {
+        if (next == 0 || _times[next] <= _times[next - 1])
+        {
+            return _places[next];
+        }
+
+        double left = Math.Clamp((_times[next] - seconds) / (_times[next] - _times[next - 1]), 0, 1);
+        return _places[next] + ((_places[next - 1] - _places[next]) * left);
+    }
+}
