@@ -1,22 +1,19 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Missions;
-using TaskSwarm.FormationFlight.Piloting;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
-using TaskSwarm.Kernel.World;
-using static System.FormattableString;
+using static TaskSwarm.FormationFlight.Ground.FormationPhase;
 
 namespace TaskSwarm.FormationFlight.Ground;
 
 /// <summary>
-/// Runs a leg in formation: gets its slots manned, closes the gaps that lost drones leave, sends the frame off, and
-/// ends the leg when the drones have arrived and held the formation, or have no prospect of arriving.
+/// Runs a leg in formation through its <see cref="FormationPhase"/>s: gets its slots manned, sends the frame off, halts
+/// it for members, and ends the leg when the drones have held the formation, or have no prospect of arriving.
 /// </summary>
-internal sealed partial class FormationControl(FlightPlan plan, Fleet fleet, ContractNetInitiator contracts)
-    : ILegControl
+internal sealed class FormationControl : ILegControl
 {
     public const string Unwanted = "no longer wanted, and nobody holds it";
 
@@ -25,104 +22,63 @@ internal sealed partial class FormationControl(FlightPlan plan, Fleet fleet, Con
     /// <summary>After that time, a formation sets off when its drones have come no nearer for so long, s.</summary>
     private const double FormingStallSeconds = 10;
 
-    /// <summary>Stands for the way of a drone of which nothing is known, m.</summary>
-    private const double UnknownWay = 1e6;
-
-    /// <summary>Drones that come no nearer to their slots for so long are given up, s.</summary>
-    private const double MaxStallSeconds = 30;
-
-    /// <summary>A drone that has arrived counts as in its slot up to so many tolerances: in gusts, a large formation is
-    /// never within one tolerance all at once.</summary>
-    private const double Hysteresis = 3;
-
-    /// <summary>A drone within so many tolerances of its slot has flown that part of the course.</summary>
-    private const double OnCourse = 10;
-    private static readonly SimDuration VacancyTime = SimDuration.FromMillis(5000);
-    private static readonly SimDuration CallAgainAfter = SimDuration.FromMillis(1000);
-
-    private readonly Progress _progress = new();
-    private readonly SlotAssignment _assignment = new(plan, fleet);
-    private readonly ReliefRota _rota = new(plan, fleet);
-    private readonly CourseProgress _flown = new();
-
-    /// <summary>The latest task of each slot that the leg has had.</summary>
-    private readonly List<TaskId> _tasks = [];
-
-    /// <summary>Whether the frame has gone on without a drone that came no nearer. It waits for no other then.
-    /// </summary>
-    private bool _hasWaitedInVain;
-
-    /// <summary>The slots whose holders have lost their link, until a drone is on course there again.</summary>
-    private readonly SortedSet<int> _vacated = [];
-
-    /// <summary>From when reports tell the way to the slots of a frame that has been halted.</summary>
-    private SimTime _settledFrom;
-
-    private SimTime _haltedAt = SimTime.Never;
-
-    /// <summary>When the drones that were last relieved have reported that, and no longer count as free.</summary>
-    private SimTime _leaversHeard;
-
-    /// <summary>For each slot, the drone that has arrived in it.</summary>
-    private AgentId[] _arrived = [];
-    private int _leg;
-    private int _slots;
-    private bool _isReady;
-    private SimTime _began;
-    private SimTime _departure;
-    private SimTime _vacantSince;
-    private SimTime _nextCall;
-
-    /// <summary>When the frame came to rest, or later was last seen with all drones in their slots.</summary>
-    private SimTime _stood;
+    private readonly FlightPlan _plan;
+    private readonly Fleet _fleet;
+    private readonly ContractNetInitiator _contracts;
+    private readonly SlotBook _slots;
+    private readonly SlotAssignment _assignment;
+    private readonly SlotArrivals _arrivals;
+    private readonly HaltPlanner _halts;
+    private readonly ReliefRota _rota;
+    private FormationPhase _phase = new Forming(default, SimTime.Zero);
     private SimTime _holdFrom;
 
+    public FormationControl(FlightPlan plan, Fleet fleet, ContractNetInitiator contracts)
+    {
+        _plan = plan;
+        _fleet = fleet;
+        _contracts = contracts;
+        _slots = new SlotBook(plan, fleet, contracts);
+        _assignment = new SlotAssignment(plan, fleet);
+        _arrivals = new SlotArrivals(plan, fleet, _slots);
+        _halts = new HaltPlanner(plan, fleet, _slots, _arrivals);
+        _rota = new ReliefRota(plan, fleet);
+    }
+
     /// <summary>Whether no slot waits for a drone.</summary>
-    public bool IsManned => !Vacant.Any();
+    public bool IsManned => !_slots.Vacant.Any();
 
     /// <summary>When the frame set off, had it never waited.</summary>
-    public SimTime Departure => IsHalted ? _haltedAt + SimDuration.FromSeconds(-Halt.Seconds) : _departure;
+    public SimTime Departure =>
+        _phase is Halted halted ? halted.Since + SimDuration.FromSeconds(-Halt.Seconds) : _phase.Start.At;
 
-    public FrameHalt Halt { get; private set; }
+    public FrameHalt Halt => _halts.Last;
 
-    public bool IsHalted => _haltedAt < SimTime.Never;
+    public bool IsHalted => _phase is Halted;
 
-    private FormationLeg Leg => (FormationLeg)plan.Legs[_leg];
-
-    /// <summary>The slots whose tasks are open; others have failed after too many announcements.</summary>
-    private IEnumerable<int> Slots => Enumerable.Range(0, _slots).Where(s => contracts.Find(TaskOf(s)) is not null);
-
-    private IEnumerable<int> Vacant => Slots.Where(slot => HolderOf(slot) == AgentId.None);
+    private FormationLeg Leg => _slots.Leg;
 
     /// <summary>The time by which every drone has heard what the station says now, also if one message is lost.
     /// </summary>
-    private SimDuration Notice => SimDuration.FromMillis(500) + (plan.TalkTime * 3);
+    private SimDuration Notice => SimDuration.FromMillis(500) + (_plan.TalkTime * 3);
 
     public IReadOnlyList<TaskSpec> Begin(AgentContext context, MissionLeg leg)
     {
-        _leg = leg.Number;
-        _slots = Math.Min(fleet.Free.Count(), Leg.Slots);
-        _arrived = [.. Enumerable.Repeat(AgentId.None, Leg.Slots)];
-        _isReady = false;
-        _began = context.Now;
-        _vacantSince = SimTime.Never;
-        _stood = SimTime.Never;
+        SimTime now = context.Now;
+        IReadOnlyList<TaskSpec> tasks = _slots.Begin(leg.Number, now);
+        _phase = new Forming(new FrameStart(Leg.Route.OnTheWay ? now + Notice : SimTime.Never), now);
         _holdFrom = SimTime.Never;
-        _departure = Leg.Route.OnTheWay ? context.Now + Notice : SimTime.Never;
-        Halt = default;
-        _haltedAt = SimTime.Never;
-        _flown.Clear();
-        _tasks.Clear();
-        _vacated.Clear();
-        _hasWaitedInVain = false;
-        if (plan.HasPads && _leg > 0 && fleet.Free.Count(drone => fleet.ReportOf(drone)?.IsAirborne == true) < _slots)
+        _arrivals.Clear();
+        _halts.Begin();
+        if (_plan.HasPads && leg.Number > 0
+            && _fleet.Free.Count(drone => _fleet.ReportOf(drone)?.IsAirborne == true) < _slots.Count)
         {
-            Stop(context.Now, 0);
+            HaltAt(0, now);
         }
 
-        _assignment.Begin(Leg, _slots, context.Now + Notice);
-        context.Emit(new LegBegan(_leg, leg.Name, _slots));
-        return [.. Enumerable.Range(0, _slots).Select(slot => Open(slot, context.Now))];
+        _assignment.Begin(Leg, _slots.Count, now + Notice);
+        context.Emit(new LegBegan(leg.Number, leg.Name, _slots.Count));
+        return tasks;
     }
 
     /// <summary>Gives a formation that has shrunk a slot back if a drone is free, unless the leg is about to end.
@@ -130,232 +86,246 @@ internal sealed partial class FormationControl(FlightPlan plan, Fleet fleet, Con
     /// <returns>The task to announce, if any.</returns>
     public IReadOnlyList<TaskSpec> Grow(AgentContext context)
     {
-        if (_slots == Leg.Slots || !IsManned || !fleet.Free.Any())
-        {
-            return [];
-        }
-
         double held = Math.Max(0, context.Now.Seconds - _holdFrom.Seconds);
-        bool isEnding = _stood < SimTime.Never && !IsHalted && Leg.Route.Hold.Seconds - held < MaxStallSeconds;
-        bool canOpen = _slots == _tasks.Count
-            || (contracts.Find(TaskOf(_slots)) is null && TaskOf(_slots).Number < int.MaxValue - MissionLeg.Reopening);
-        if (isEnding || !canOpen)
+        bool isEnding = _phase is AtRest && Leg.Route.Hold.Seconds - held < SlotArrivals.MaxStallSeconds;
+        if (isEnding || !_slots.CanGrow)
         {
             return [];
         }
 
-        _slots++;
-        _flown[_slots - 1] = FlownAt(context.Now);
-        Array.Fill(_arrived, AgentId.None);
-        return [Open(_slots - 1, context.Now)];
+        _halts.OnOpened(_slots.Count, FlownAt(context.Now));
+        _arrivals.Clear();
+        return [_slots.Grow(context.Now, FrameAt(context.Now))];
     }
 
     /// <summary>Adds what the drones need to know of the formation.</summary>
     public MissionState Describe(MissionState state) => state with
     {
-        Slots = _slots,
-        Departure = _departure,
+        Slots = _slots.Count,
+        Departure = _phase.Start.At,
         Transit = _assignment.Transit,
-        Holders = plan.Graph is null ? [] : [.. Enumerable.Range(0, _slots).Select(HolderOf)],
+        Holders = _plan.Graph is null ? [] : [.. Enumerable.Range(0, _slots.Count).Select(_slots.HolderOf)],
     };
 
     public IReadOnlyList<AgentId> ParticipantsFor(TaskSpec task) =>
-        Leg.IndexOf(task.Id) < _slots ? _assignment.Candidates(Leg.IndexOf(task.Id), task) : [];
+        Leg.IndexOf(task.Id) < _slots.Count ? _assignment.Candidates(Leg.IndexOf(task.Id), task) : [];
 
     public TaskSpec Revise(AgentContext context, TaskSpec task, AgentId lastHolder, Reason reason)
     {
         int slot = Leg.IndexOf(task.Id);
-        if (IsKept(slot) || fleet.Links.IsDelayed(lastHolder))
+        _halts.OnVacated(slot, lastHolder);
+        if (slot >= _slots.Count)
         {
-            _vacated.Add(slot);
+            return task;
         }
 
-        if (plan.HasPads && slot < _slots && !IsHalted && !IsKept(slot)
-            && (lastHolder != AgentId.None || fleet.Away > 0))
+        if (_plan.HasPads && !IsHalted && !_slots.IsKept(slot) && (lastHolder != AgentId.None || _fleet.Away > 0))
         {
-            // A detour that outlasts a battery would be begun again for ever.
-            double back = RoomBefore(_flown[slot]);
-            double here = FlownAt(context.Now);
-            bool repeats = back < Halt.Seconds + FrameHalt.Loss && here > back + MaxStallSeconds && !HasRoomAt(here);
-            Stop(context.Now, repeats ? here : back);
+            HaltAt(_halts.ForRelief(slot, FlownAt(context.Now)), context.Now);
         }
 
-        return slot < _slots ? task with { Locations = [PlaceOf(slot, context.Now)] } : task;
+        return task with { Locations = [_slots.PlaceOf(slot, FrameAt(context.Now))] };
     }
 
     /// <summary>Whether a free drone should fly in reserve.</summary>
-    public bool Wants(AgentId spare) => !plan.HasPads || _rota.IsCalled(spare);
+    public bool Wants(AgentId spare) => !_plan.HasPads || _rota.IsCalled(spare);
 
     public void Note(SimTime now, AgentId drone, StatusReport report)
     {
-        double tolerances = fleet.Links.IsDelayed(drone) ? Hysteresis : OnCourse;
         var task = new TaskId(report.Task);
-        if (report.Task >= 0 && plan.LegOf(task).Number == _leg && report.Error <= tolerances * plan.Control.Tolerance)
+        if (report.Task >= 0 && _plan.LegOf(task).Number == _slots.LegNumber)
         {
-            _flown[Leg.IndexOf(task)] = FlownAt(now);
-            _vacated.Remove(Leg.IndexOf(task));
+            _halts.OnReport(Leg.IndexOf(task), drone, report.Error, FlownAt(now));
         }
     }
 
-    /// <summary>Starts the wait for arrivals anew: there is a new holder, or the station was down.</summary>
-    public void Excuse() => _progress.Reset();
+    /// <summary>Starts the wait for arrivals again: there is a new holder, or the station was down.</summary>
+    public void Excuse() => _arrivals.ResetStall();
 
     public bool Proceed(AgentContext context)
     {
-        CloseGaps(context);
-        AwaitDelayed(context.Now);
-        if (plan.HasPads ? AwaitsRelief(context) : !Resumes(context))
+        if (_slots.CloseGaps(context))
+        {
+            AwaitArrivals();
+        }
+
+        HaltForDelayed(context.Now);
+        if (_plan.HasPads)
+        {
+            ProceedWithPads(context);
+        }
+        else
+        {
+            ResumeIfComplete(context);
+        }
+
+        if (IsHalted)
         {
             return false;
         }
 
-        bool isAtRest = _isReady && context.Now >= _departure
-            && (context.Now - _departure).Seconds >= Leg.Course.Seconds;
-        if (isAtRest && _stood == SimTime.Never)
+        if (_phase is Cruising && HasFlownCourse(context.Now))
         {
-            _stood = context.Now;
-            Array.Fill(_arrived, AgentId.None);
-            _progress.Reset();
+            Apply(new FormationTrigger.CourseFlown(), context.Now);
+            AwaitArrivals();
         }
 
-        int[] missing = [.. Slots.Where(slot => !HasArrived(slot, context.Now))];
-        if (!_isReady && (missing.Length == 0 || IsFormingOverdue(context.Now, missing)))
+        int[] missing = _arrivals.Review(context.Now);
+        if (_phase is Forming forming && (missing.Length == 0 || IsOverdue(forming, context.Now, missing)))
         {
-            _isReady = true;
-            _departure = SimTime.Min(_departure, context.Now + Notice);
-            context.Emit(new FormationReady(_leg, missing.Length == 0));
+            Apply(new FormationTrigger.Ready(context.Now + Notice), context.Now);
+            context.Emit(new FormationReady(Leg.Number, missing.Length == 0));
         }
 
-        return isAtRest && IsOver(context, missing);
+        return _phase is AtRest && ProceedAtRest(context, missing);
     }
 
-    private TaskId TaskOf(int slot) => _tasks[slot];
+    private void Apply(FormationTrigger trigger, SimTime now) => _phase = _phase.After(trigger, now);
 
-    private TaskSpec Open(int slot, SimTime now)
+    private double FlownAt(SimTime now) => Math.Max(Halt.Seconds, now.Seconds - _phase.Start.At.Seconds);
+
+    private Reference FrameAt(SimTime now) => Leg.Course.At(FlownAt(now));
+
+    private bool HasFlownCourse(SimTime now) => now >= Departure && (now - Departure).Seconds >= Leg.Course.Seconds;
+
+    private bool IsOverdue(Forming forming, SimTime now, int[] missing) =>
+        (Leg.Route.FormWithin is not null || _plan.IsAdrift || _arrivals.StalledFor(now, missing) > FormingStallSeconds)
+        && now - forming.Since >= (Leg.Route.FormWithin ?? UsualFormWithin);
+
+    private void AwaitArrivals()
     {
-        TaskSpec task = Leg.MakeTask(slot, Invariant($"slot-{slot:00}"), now, PlaceOf(slot, now));
-        if (slot == _tasks.Count)
-        {
-            _tasks.Add(task.Id);
-            return task;
-        }
-
-        TaskId id = _tasks[slot] = new TaskId(_tasks[slot].Number + MissionLeg.Reopening);
-        return task with { Id = id, Name = Invariant($"{task.Name}-{1 + (id.Number / MissionLeg.Reopening)}") };
+        _arrivals.Clear();
+        _arrivals.ResetStall();
     }
 
-    private bool IsKept(int slot) => fleet.Links.KeptFor(TaskOf(slot)) is not null;
-
-    /// <summary>Whether it says nothing that some slots are not reached: all drones are unheard, or the lost-link
-    /// procedure holds one up.</summary>
-    private bool IsHeldUp(int[] missing) => Slots.All(slot => HolderOf(slot) == AgentId.None)
-        || Array.Exists(missing, slot => IsKept(slot) || fleet.Links.IsWaiting(HolderOf(slot)));
-
-    /// <summary>For how many seconds the drones have come no nearer to some slots.</summary>
-    private double StalledFor(SimTime now, int[] missing) => _progress.StalledFor(
-        now, missing.Length == 0 || IsHeldUp(missing) ? null : missing.Sum(slot => ErrorOf(slot) ?? UnknownWay));
-
-    private bool IsFormingOverdue(SimTime now, int[] missing) =>
-        (Leg.Route.FormWithin is not null || plan.IsAdrift || StalledFor(now, missing) > FormingStallSeconds)
-        && now - _began >= (Leg.Route.FormWithin ?? UsualFormWithin);
-
-    private AgentId HolderOf(int slot) => fleet.HolderOf(TaskOf(slot));
-
-    private double FlownAt(SimTime now) => Math.Max(Halt.Seconds, now.Seconds - _departure.Seconds);
-
-    private Vec3 PlaceOf(int slot, SimTime now) =>
-        Leg.Course.At(FlownAt(now)).Place(Leg.Shape.With(_slots).Offsets[slot]);
-
-    /// <summary>The way that the holder of a slot has left by its last report, m; null if that is unknown.</summary>
-    private double? ErrorOf(int slot) => HolderOf(slot) is var drone && drone != AgentId.None
-        && fleet.ReportOf(drone) is { } report && report.Task == TaskOf(slot).Number ? report.Error : null;
-
-    /// <summary>An old report is of a slot that may have moved on since.</summary>
-    private bool HasArrived(int slot, SimTime now)
+    private void HaltAt(double place, SimTime now, SimTime settledFrom = default)
     {
-        bool had = _arrived[slot] != AgentId.None && _arrived[slot] == HolderOf(slot);
-        bool has = ErrorOf(slot) <= plan.Control.Tolerance * (had ? Hysteresis : 1)
-            && (had || !fleet.Links.IsSilent(HolderOf(slot), now));
-        _arrived[slot] = has ? HolderOf(slot) : AgentId.None;
-        return has;
+        _halts.HaltAt(place);
+        Apply(new FormationTrigger.Pause(settledFrom), now);
     }
 
-    private bool IsOver(AgentContext context, int[] missing)
+    private void HaltForDelayed(SimTime now)
     {
-        if (missing.Length == 0 || IsHeldUp(missing))
+        if (_phase is Forming or Halted || _phase.Start.IsIncomplete || _plan.IsAdrift)
         {
-            _stood = context.Now;
+            return;
         }
 
-        double stalled = StalledFor(context.Now, missing);
-        bool isOverdue = Leg.Route.ArriveWithin is SimDuration within
-            ? context.Now - _stood > within
-            : stalled > MaxStallSeconds;
-        if (missing.Length == 0 || isOverdue || plan.IsAdrift)
+        if (_halts.ForDelayed(FlownAt(now)) is double place)
         {
-            _holdFrom = SimTime.Min(_holdFrom, context.Now);
+            HaltAt(place, now, settledFrom: now + Notice);
+            _arrivals.ResetStall();
+        }
+    }
+
+    private void ResumeIfComplete(AgentContext context)
+    {
+        SimTime now = context.Now;
+        if (_phase is not Halted halted || !IsManned || now <= halted.SettledFrom)
+        {
+            return;
         }
 
-        bool isHeld = _holdFrom < SimTime.Never && context.Now - _holdFrom >= Leg.Route.Hold;
-        if (!isOverdue || !(isHeld || missing.Length == _slots))
+        int[] missing = _arrivals.Review(now);
+        if (missing.Length > 0 && _arrivals.StalledFor(now, missing) <= SlotArrivals.MaxStallSeconds)
         {
-            return isHeld && missing.Length == 0;
+            return;
         }
 
+        if (_holdFrom < SimTime.Never)
+        {
+            _holdFrom += now - halted.Since;
+        }
+
+        context.Emit(new FormationResumed((now - halted.Since).Seconds));
+        SimTime departure = now + Notice + SimDuration.FromSeconds(FrameHalt.Loss - Halt.Seconds);
+        Apply(new FormationTrigger.Resume(new FrameStart(departure, IsIncomplete: missing.Length > 0)), now);
+        _halts.Resume();
+    }
+
+    /// <summary>Halts for stragglers, resumes, relieves members, and calls for their successors.</summary>
+    private void ProceedWithPads(AgentContext context)
+    {
+        int vacant = _slots.Vacant.Count();
+        int[] missing = _arrivals.Review(context.Now);
+        if (!IsHalted && _halts.ForStragglers(missing, FlownAt(context.Now)) is double corner)
+        {
+            HaltAt(corner, context.Now);
+            _arrivals.ResetStall();
+        }
+
+        ResumeIfComplete(context);
+        Relieve(context, missing);
+        if (_rota.CanFill(vacant, context.Now))
+        {
+            foreach (TaskSpec task in _contracts.WaitingTasks.ToArray())
+            {
+                _contracts.CallFor(context, task.Id);
+            }
+        }
+    }
+
+    private void Relieve(AgentContext context, int[] missing)
+    {
+        double flown = FlownAt(context.Now);
+        IEnumerable<AgentId> members = _slots.Open.Except(missing).Select(_slots.HolderOf);
+        int vacant = _slots.Vacant.Count(slot => !_slots.IsKept(slot));
+        foreach (AgentId drone in _rota.Proceed(Leg, flown, members, vacant, IsHalted))
+        {
+            int slot = _arrivals.SlotOf(drone);
+            if (IsHalted || _halts.AllowsRelief(slot, flown))
+            {
+                _rota.OnRelieved(context.Now);
+                _contracts.Reannounce(context, _slots.TaskOf(slot), ReliefRota.Relieved);
+            }
+        }
+    }
+
+    /// <returns>Whether the leg is over.</returns>
+    private bool ProceedAtRest(AgentContext context, int[] missing)
+    {
+        SimTime now = context.Now;
+        if (missing.Length == 0 || _arrivals.IsHeldUp(missing))
+        {
+            Apply(new FormationTrigger.Excused(), now);
+        }
+
+        bool isOverdue = IsArrivalOverdue(now, missing);
+        if (missing.Length == 0 || isOverdue || _plan.IsAdrift)
+        {
+            _holdFrom = SimTime.Min(_holdFrom, now);
+        }
+
+        bool isHeld = _holdFrom < SimTime.Never && now - _holdFrom >= Leg.Route.Hold;
+        if (isOverdue && (isHeld || missing.Length == _slots.Count))
+        {
+            Abandon(context, missing);
+            return true;
+        }
+
+        return isHeld && missing.Length == 0;
+    }
+
+    private bool IsArrivalOverdue(SimTime now, int[] missing)
+    {
+        double stalled = _arrivals.StalledFor(now, missing);
+        return Leg.Route.ArriveWithin is SimDuration within
+            ? _phase is AtRest rest && now - rest.LateFrom > within
+            : stalled > SlotArrivals.MaxStallSeconds;
+    }
+
+    private void Abandon(AgentContext context, int[] missing)
+    {
         foreach (int slot in missing)
         {
-            double? metres = ErrorOf(slot);
+            double? metres = _arrivals.ErrorOf(slot);
             if (metres is not null)
             {
-                context.Emit(new SlotMissed(_leg, HolderOf(slot), Math.Round(metres.Value, 1)));
+                context.Emit(new SlotMissed(Leg.Number, _slots.HolderOf(slot), Math.Round(metres.Value, 1)));
             }
 
-            contracts.Abandon(
-                context, TaskOf(slot), metres is null ? "nobody took it" : "its drone did not arrive");
-        }
-
-        return true;
-    }
-
-    /// <summary>
-    /// Vacant slots are called for again while drones are free. If none is, the formation drops as many of its last
-    /// slots: the drones there are released, complete their tasks and bid for the vacancies. If the last slots
-    /// themselves are the vacant ones there is no gap to close; they are dropped when they stay vacant for a while.
-    /// </summary>
-    private void CloseGaps(AgentContext context)
-    {
-        int[] vacant = [.. Vacant];
-        int lacking = vacant.Length - fleet.Away - fleet.Free.Count();
-        bool lacksDrones = lacking > 0 && !Array.Exists(vacant, IsKept) && (plan.HasPads || !fleet.Free.Any());
-        _vacantSince = lacksDrones ? SimTime.Min(_vacantSince, context.Now) : SimTime.Never;
-        int left = _slots - lacking;
-        if (lacksDrones && left > 0 && (vacant[0] < left || context.Now - _vacantSince >= VacancyTime))
-        {
-            for (; _slots > left; _slots--)
-            {
-                fleet.Release(TaskOf(_slots - 1));
-            }
-
-            Array.Fill(_arrived, AgentId.None);
-            _progress.Reset();
-            context.Emit(new FormationShrank(_leg, _slots));
-        }
-        else if (!lacksDrones && context.Now >= _nextCall)
-        {
-            foreach (TaskId task in vacant.Select(TaskOf).Where(contracts.IsPutOff)
-                .Where(task => fleet.Links.KeptFor(task) is not AgentId former || fleet.IsFree(former)))
-            {
-                _nextCall = context.Now + CallAgainAfter;
-                contracts.Reannounce(context, task, "a drone is free for it");
-            }
-        }
-
-        for (int slot = _slots; slot < _tasks.Count; slot++)
-        {
-            if (contracts.HolderOf(TaskOf(slot)) == AgentId.None)
-            {
-                contracts.CancelTask(context, TaskOf(slot), Unwanted);
-            }
+            _contracts.Abandon(
+                context, _slots.TaskOf(slot), metres is null ? "nobody took it" : "its drone did not arrive");
         }
     }
 }

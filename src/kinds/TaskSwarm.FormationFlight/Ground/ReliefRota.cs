@@ -1,6 +1,7 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Ground;
@@ -21,7 +22,16 @@ internal sealed class ReliefRota(FlightPlan plan, Fleet fleet)
 
     private readonly SortedSet<AgentId> _called = [];
 
+    /// <summary>When the drones that were last relieved have reported that, and no longer count as free.</summary>
+    private SimTime _leaversHeard;
+
     public bool IsCalled(AgentId spare) => _called.Contains(spare);
+
+    /// <summary>Vacancies are called for only when all can be filled, since the first drones would use up their
+    /// batteries waiting for the last.</summary>
+    public bool CanFill(int vacant, SimTime now) => now >= _leaversHeard && fleet.Free.Count() >= vacant;
+
+    public void OnRelieved(SimTime now) => _leaversHeard = now + plan.Control.Beacon + plan.TalkTime;
 
     /// <summary>Calls the spares that are due.</summary>
     /// <param name="leg">The current leg.</param>

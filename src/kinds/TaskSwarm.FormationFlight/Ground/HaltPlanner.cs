@@ -1,0 +1,111 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.Kernel.Agents;
+
+namespace TaskSwarm.FormationFlight.Ground;
+
+/// <summary>Chooses where the frame waits for a member that has lost its link, left for a pad or fallen behind. Places
+/// are seconds of the course, and <c>flown</c> is that of the frame.</summary>
+internal sealed class HaltPlanner(FlightPlan plan, Fleet fleet, SlotBook slots, SlotArrivals arrivals)
+{
+    /// <summary>A drone within so many tolerances of its slot has flown that part of the course.</summary>
+    private const double OnCourse = 10;
+
+    /// <summary>The frame goes back to a corner for so long after it has passed it, s.</summary>
+    private const double JustPassed = 1;
+
+    private readonly CourseProgress _progress = new();
+
+    /// <summary>The slots whose holders have lost their link, until a drone is on course there again.</summary>
+    private readonly SortedSet<int> _vacated = [];
+
+    public FrameHalt Last { get; private set; }
+
+    private FormationLeg Leg => slots.Leg;
+
+    public void Begin()
+    {
+        Last = default;
+        _progress.Clear();
+        _vacated.Clear();
+    }
+
+    public void HaltAt(double place) => Last = new FrameHalt(Math.Max(Last.Seconds, place));
+
+    public void Resume()
+    {
+        _progress.Resume(slots.Count, Last.Seconds);
+        _vacated.Clear();
+    }
+
+    public void OnOpened(int slot, double flown) => _progress[slot] = flown;
+
+    public void OnVacated(int slot, AgentId lastHolder)
+    {
+        if (slots.IsKept(slot) || fleet.Links.IsDelayed(lastHolder))
+        {
+            _vacated.Add(slot);
+        }
+    }
+
+    /// <summary>Notes that a drone is <paramref name="error"/> metres from its slot.</summary>
+    public void OnReport(int slot, AgentId drone, double error, double flown)
+    {
+        double tolerances = fleet.Links.IsDelayed(drone) ? SlotArrivals.Hysteresis : OnCourse;
+        if (error <= tolerances * plan.Control.Tolerance)
+        {
+            _progress[slot] = flown;
+            _vacated.Remove(slot);
+        }
+    }
+
+    /// <summary>The halt for drones that are unheard or delayed, if they need one. The slot of one that has crashed or
+    /// left is filled on the way.</summary>
+    public double? ForDelayed(double flown)
+    {
+        bool needsAll = Leg.Route.Swath is not null || slots.Open.All(slots.IsVacant)
+            || _progress.IsDeserted(flown, plan.Control.LinkTimeout);
+        IEnumerable<int> awaited = slots.Open.Where(slot =>
+            slots.IsKept(slot) || fleet.Links.IsDelayed(slots.HolderOf(slot)) || (needsAll && _vacated.Contains(slot)));
+
+        // Drones tell by a halt above zero that an earlier departure is void.
+        return _progress.HaltFor(awaited, Leg.Course, flown, needsAll) is double place
+            ? Math.Max(plan.Tick.Seconds, RoomBefore(place))
+            : null;
+    }
+
+    /// <summary>A drone that has fallen behind on a detour would cut the next corner, so the frame waits there.
+    /// </summary>
+    public double? ForStragglers(int[] missing, double flown)
+    {
+        if (Leg.Route.OnTheWay || !missing.Any(slot => arrivals.ErrorOf(slot) > OnCourse * plan.Control.Tolerance))
+        {
+            return null;
+        }
+
+        double corner = Leg.Course.Lines.LastOrDefault(line => line.Begins <= flown).Begins;
+        return corner > Math.Max(Last.Seconds, flown - JustPassed) && HasRoomAt(corner) ? corner : null;
+    }
+
+    /// <summary>The halt for a slot whose holder has left for a pad.</summary>
+    public double ForRelief(int slot, double flown)
+    {
+        // A detour that outlasts a battery would be begun again for ever.
+        double back = RoomBefore(_progress[slot]);
+        bool repeats = back < Last.Seconds + FrameHalt.Loss && flown > back + SlotArrivals.MaxStallSeconds
+            && !HasRoomAt(flown);
+        return repeats ? flown : back;
+    }
+
+    /// <summary>A relief halts the frame, so it is put off while a slot passes a hazard.</summary>
+    public bool AllowsRelief(int slot, double flown) => flown >= Leg.Course.Seconds || HasRoomAt(_progress[slot]);
+
+    private bool HasRoomAt(double place) =>
+        Leg.Shape.With(slots.Count).Offsets.Select(Leg.Course.At(place).Place).All(at => plan.Airspace.IsFree(at));
+
+    /// <summary>The last second of the course at which no slot is in a hazard, where nobody could take it. The frame
+    /// gives up at most half of what it has flown since it last waited.</summary>
+    private double RoomBefore(double place) => Enumerable.Range(0, (int)Math.Max(0, (place - Last.Seconds) / 2))
+        .Select(back => place - back).FirstOrDefault(HasRoomAt, place);
+}

@@ -1,0 +1,73 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Piloting;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.FormationFlight.Ground;
+
+/// <summary>Which drones are in their slots by their reports, and whether the others come nearer.</summary>
+internal sealed class SlotArrivals(FlightPlan plan, Fleet fleet, SlotBook slots)
+{
+    /// <summary>A drone that has arrived counts as in its slot up to so many tolerances: in gusts, a large formation is
+    /// never within one tolerance all at once.</summary>
+    public const double Hysteresis = 3;
+
+    /// <summary>Drones that come no nearer to their slots for so long are given up, s.</summary>
+    public const double MaxStallSeconds = 30;
+
+    /// <summary>Stands for the way of a drone of which nothing is known, m.</summary>
+    private const double UnknownWay = 1e6;
+
+    private readonly Progress _progress = new();
+
+    /// <summary>For each slot, the drone that has arrived in it.</summary>
+    private AgentId[] _arrived = [];
+
+    /// <summary>Has every drone arrive again, since the slots have moved.</summary>
+    public void Clear() => _arrived = [.. Enumerable.Repeat(AgentId.None, slots.Leg.Slots)];
+
+    public void ResetStall() => _progress.Reset();
+
+    /// <summary>The slot in which a drone has arrived.</summary>
+    public int SlotOf(AgentId drone) => Array.IndexOf(_arrived, drone);
+
+    /// <summary>Notes who has arrived or left.</summary>
+    /// <returns>The slots that have no drone in them.</returns>
+    public int[] Review(SimTime now)
+    {
+        List<int> missing = [];
+        foreach (int slot in slots.Open)
+        {
+            bool hasArrived = HasArrived(slot, now);
+            _arrived[slot] = hasArrived ? slots.HolderOf(slot) : AgentId.None;
+            if (!hasArrived)
+            {
+                missing.Add(slot);
+            }
+        }
+
+        return [.. missing];
+    }
+
+    /// <summary>The way that the holder of a slot has left by its last report, m; null if that is unknown.</summary>
+    public double? ErrorOf(int slot) => slots.HolderOf(slot) is var drone && drone != AgentId.None
+        && fleet.ReportOf(drone) is { } report && report.Task == slots.TaskOf(slot).Number ? report.Error : null;
+
+    /// <summary>Whether it says nothing that some slots are not reached: all drones are unheard, or the lost-link
+    /// procedure holds one up.</summary>
+    public bool IsHeldUp(int[] missing) => slots.Open.All(slots.IsVacant)
+        || Array.Exists(missing, slot => slots.IsKept(slot) || fleet.Links.IsWaiting(slots.HolderOf(slot)));
+
+    /// <summary>For how many seconds the drones have come no nearer to some slots.</summary>
+    public double StalledFor(SimTime now, int[] missing) => _progress.StalledFor(
+        now, missing.Length == 0 || IsHeldUp(missing) ? null : missing.Sum(slot => ErrorOf(slot) ?? UnknownWay));
+
+    /// <summary>An old report is of a slot that may have moved on since.</summary>
+    private bool HasArrived(int slot, SimTime now)
+    {
+        AgentId holder = slots.HolderOf(slot);
+        bool had = holder != AgentId.None && _arrived[slot] == holder;
+        return ErrorOf(slot) <= plan.Control.Tolerance * (had ? Hysteresis : 1)
+            && (had || !fleet.Links.IsSilent(holder, now));
+    }
+}

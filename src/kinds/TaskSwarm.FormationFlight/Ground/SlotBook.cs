@@ -1,0 +1,145 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using static System.FormattableString;
+
+namespace TaskSwarm.FormationFlight.Ground;
+
+/// <summary>The slots of the current formation and their tasks. It closes the gaps that lost drones leave.</summary>
+internal sealed class SlotBook(FlightPlan plan, Fleet fleet, ContractNetInitiator contracts)
+{
+    private static readonly SimDuration VacancyTime = SimDuration.FromMillis(5000);
+    private static readonly SimDuration CallAgainAfter = SimDuration.FromMillis(1000);
+
+    /// <summary>The latest task of each slot that the leg has had.</summary>
+    private readonly List<TaskId> _tasks = [];
+    private SimTime _vacantSince;
+    private SimTime _nextCall;
+
+    public int LegNumber { get; private set; }
+
+    public FormationLeg Leg => (FormationLeg)plan.Legs[LegNumber];
+
+    /// <summary>How many slots the formation has now.</summary>
+    public int Count { get; private set; }
+
+    /// <summary>The slots whose tasks are open; others have failed after too many announcements.</summary>
+    public IEnumerable<int> Open => Enumerable.Range(0, Count).Where(slot => contracts.Find(TaskOf(slot)) is not null);
+
+    public IEnumerable<int> Vacant => Open.Where(IsVacant);
+
+    /// <summary>Whether a formation that has shrunk can get a slot back for a free drone.</summary>
+    public bool CanGrow => Count != Leg.Slots && !Vacant.Any() && fleet.Free.Any()
+        && (Count == _tasks.Count || CanReopen(TaskOf(Count)));
+
+    public TaskId TaskOf(int slot) => _tasks[slot];
+
+    public AgentId HolderOf(int slot) => fleet.HolderOf(TaskOf(slot));
+
+    public bool IsVacant(int slot) => HolderOf(slot) == AgentId.None;
+
+    /// <summary>Whether a slot is kept for an unheard drone.</summary>
+    public bool IsKept(int slot) => fleet.Links.KeptFor(TaskOf(slot)) is not null;
+
+    public Vec3 PlaceOf(int slot, Reference frame) => frame.Place(Leg.Shape.With(Count).Offsets[slot]);
+
+    /// <summary>Opens a slot for each free drone, as far as a leg has slots.</summary>
+    /// <returns>The tasks to announce.</returns>
+    public IReadOnlyList<TaskSpec> Begin(int leg, SimTime now)
+    {
+        LegNumber = leg;
+        _vacantSince = SimTime.Never;
+        _tasks.Clear();
+        Count = Math.Min(fleet.Free.Count(), Leg.Slots);
+        Reference frame = Leg.Course.At(0);
+        List<TaskSpec> tasks = [];
+        for (int slot = 0; slot < Count; slot++)
+        {
+            tasks.Add(OpenTask(slot, now, frame));
+        }
+
+        return tasks;
+    }
+
+    /// <summary>Adds a slot, and returns its task.</summary>
+    public TaskSpec Grow(SimTime now, Reference frame)
+    {
+        Count++;
+        return OpenTask(Count - 1, now, frame);
+    }
+
+    /// <summary>
+    /// Vacant slots are called for again while drones are free. If none is, the formation drops as many of its last
+    /// slots: the drones there are released, complete their tasks and bid for the vacancies. If the last slots
+    /// themselves are the vacant ones there is no gap to close; they are dropped when they stay vacant for a while.
+    /// </summary>
+    /// <returns>Whether the formation has shrunk.</returns>
+    public bool CloseGaps(AgentContext context)
+    {
+        int[] vacant = [.. Vacant];
+        int lacking = vacant.Length - fleet.Away - fleet.Free.Count();
+        bool lacksDrones = lacking > 0 && !Array.Exists(vacant, IsKept) && (plan.HasPads || !fleet.Free.Any());
+        _vacantSince = lacksDrones ? SimTime.Min(_vacantSince, context.Now) : SimTime.Never;
+        int left = Count - lacking;
+        bool shrinks = lacksDrones && left > 0 && (vacant[0] < left || context.Now - _vacantSince >= VacancyTime);
+        if (shrinks)
+        {
+            for (; Count > left; Count--)
+            {
+                fleet.Release(TaskOf(Count - 1));
+            }
+
+            context.Emit(new FormationShrank(LegNumber, Count));
+        }
+        else if (!lacksDrones && context.Now >= _nextCall)
+        {
+            CallAgain(context, vacant);
+        }
+
+        CancelDropped(context);
+        return shrinks;
+    }
+
+    private bool CanReopen(TaskId task) =>
+        contracts.Find(task) is null && task.Number < int.MaxValue - MissionLeg.Reopening;
+
+    private TaskSpec OpenTask(int slot, SimTime now, Reference frame)
+    {
+        TaskSpec task = Leg.MakeTask(slot, Invariant($"slot-{slot:00}"), now, PlaceOf(slot, frame));
+        if (slot == _tasks.Count)
+        {
+            _tasks.Add(task.Id);
+            return task;
+        }
+
+        var id = new TaskId(_tasks[slot].Number + MissionLeg.Reopening);
+        _tasks[slot] = id;
+        return task with { Id = id, Name = Invariant($"{task.Name}-{1 + (id.Number / MissionLeg.Reopening)}") };
+    }
+
+    private void CallAgain(AgentContext context, int[] vacant)
+    {
+        foreach (TaskId task in vacant.Select(TaskOf).Where(contracts.IsPutOff)
+            .Where(task => fleet.Links.KeptFor(task) is not AgentId former || fleet.IsFree(former)))
+        {
+            _nextCall = context.Now + CallAgainAfter;
+            contracts.Reannounce(context, task, "a drone is free for it");
+        }
+    }
+
+    private void CancelDropped(AgentContext context)
+    {
+        for (int slot = Count; slot < _tasks.Count; slot++)
+        {
+            if (contracts.HolderOf(TaskOf(slot)) == AgentId.None)
+            {
+                contracts.CancelTask(context, TaskOf(slot), FormationControl.Unwanted);
+            }
+        }
+    }
+}
