@@ -6,6 +6,9 @@ namespace TaskSwarm.FormationFlight;
 /// <summary>The metrics of the kind <c>formation-flight</c>, and how its runs are described.</summary>
 internal static class DroneMetrics
 {
+    /// <summary>Less time on station is taken for the pauses between legs, and left out of a summary, s.</summary>
+    private const double LongHold = 30;
+
     public static readonly MetricDefinition BatteryCharges = new("battery.charges", "battery charges")
     {
         Direction = Lower,
@@ -82,6 +85,12 @@ internal static class DroneMetrics
     public static readonly MetricDefinition FormationSlotsMissed =
         new("formation.slots.missed", "positions not reached") { Direction = Lower };
 
+    public static readonly MetricDefinition FormationTimeOnStationSeconds =
+        new("formation.time.on.station.seconds", "time on station", "s")
+        {
+            Matters = static (value, _) => value >= LongHold,
+        };
+
     public static readonly MetricDefinition FormationTimeToFormSeconds =
         new("formation.time.to.form.seconds", "time to form up", "s") { Statistics = Distribution.Statistics };
 
@@ -148,7 +157,8 @@ internal static class DroneMetrics
         ],
         Summary =
         [
-            SearchTargetsFound, SearchCoverage, FormationCoverage, FormationRmseFinalM, OrderPhiCorrFinal,
+            SearchTargetsFound, SearchCoverage, FormationCoverage, FormationTimeOnStationSeconds, FormationRmseFinalM,
+            OrderPhiCorrFinal,
             ConsensusRateMeasuredPerSecond, ConsensusRateTheoryPerSecond, CommonMetrics.DistanceKm, BatteryCharges,
             BatterySwaps, Collisions, EnergyKj, SeparationSmallestM, HeightHighestM, SpeedHighestMetresPerSecond,
         ],

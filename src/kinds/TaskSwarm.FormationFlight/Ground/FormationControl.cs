@@ -31,7 +31,6 @@ internal sealed class FormationControl : ILegControl
     private readonly HaltPlanner _halts;
     private readonly ReliefRota _rota;
     private FormationPhase _phase = new Forming(default, SimTime.Zero);
-    private SimTime _holdFrom;
 
     public FormationControl(FlightPlan plan, Fleet fleet, ContractNetInitiator contracts)
     {
@@ -67,7 +66,6 @@ internal sealed class FormationControl : ILegControl
         SimTime now = context.Now;
         IReadOnlyList<TaskSpec> tasks = _slots.Begin(leg.Number, now);
         _phase = new Forming(new FrameStart(Leg.Route.OnTheWay ? now + Notice : SimTime.Never), now);
-        _holdFrom = SimTime.Never;
         _arrivals.Clear();
         _halts.Begin();
         if (_plan.HasPads && leg.Number > 0
@@ -86,8 +84,7 @@ internal sealed class FormationControl : ILegControl
     /// <returns>The task to announce, if any.</returns>
     public IReadOnlyList<TaskSpec> Grow(AgentContext context)
     {
-        double held = Math.Max(0, context.Now.Seconds - _holdFrom.Seconds);
-        bool isEnding = _phase is AtRest && Leg.Route.Hold.Seconds - held < SlotArrivals.MaxStallSeconds;
+        bool isEnding = _phase is AtRest && (Leg.Route.Hold - _phase.Held).Seconds < SlotArrivals.MaxStallSeconds;
         if (isEnding || !_slots.CanGrow)
         {
             return [];
@@ -132,6 +129,7 @@ internal sealed class FormationControl : ILegControl
 
     public void Note(SimTime now, AgentId drone, StatusReport report)
     {
+        _arrivals.OnReport(drone, now);
         var task = new TaskId(report.Task);
         if (report.Task >= 0 && _plan.LegOf(task).Number == _slots.LegNumber)
         {
@@ -177,7 +175,7 @@ internal sealed class FormationControl : ILegControl
             context.Emit(new FormationReady(Leg.Number, missing.Length == 0));
         }
 
-        return _phase is AtRest && ProceedAtRest(context, missing);
+        return _phase is AtRest && ProceedAtRest(context, [.. missing.Union(_arrivals.AboveStandingDrones())]);
     }
 
     private void Apply(FormationTrigger trigger, SimTime now) => _phase = _phase.After(trigger, now);
@@ -232,11 +230,6 @@ internal sealed class FormationControl : ILegControl
             return;
         }
 
-        if (_holdFrom < SimTime.Never)
-        {
-            _holdFrom += now - halted.Since;
-        }
-
         context.Emit(new FormationResumed((now - halted.Since).Seconds));
         SimTime departure = now + Notice + SimDuration.FromSeconds(FrameHalt.Loss - Halt.Seconds);
         Apply(new FormationTrigger.Resume(new FrameStart(departure, IsIncomplete: missing.Length > 0)), now);
@@ -268,9 +261,10 @@ internal sealed class FormationControl : ILegControl
     private void Relieve(AgentContext context, int[] missing)
     {
         double flown = FlownAt(context.Now);
+        double done = Math.Min(flown, Leg.Course.Seconds) + _phase.Held.Seconds;
         IEnumerable<AgentId> members = _slots.Open.Except(missing).Select(_slots.HolderOf);
         int vacant = _slots.Vacant.Count(slot => !_slots.IsKept(slot));
-        foreach (AgentId drone in _rota.Proceed(Leg, flown, members, vacant, IsHalted))
+        foreach (AgentId drone in _rota.Proceed(Leg, done, members, vacant, IsHalted))
         {
             int slot = _arrivals.SlotOf(drone);
             if (IsHalted || _halts.AllowsRelief(slot, flown))
@@ -291,12 +285,16 @@ internal sealed class FormationControl : ILegControl
         }
 
         bool isOverdue = IsArrivalOverdue(now, missing);
-        if (missing.Length == 0 || isOverdue || _plan.IsAdrift)
+        if ((isOverdue || IsInPlace(missing)) && !_arrivals.HasWaitingMember)
         {
-            _holdFrom = SimTime.Min(_holdFrom, now);
+            Apply(new FormationTrigger.InPlace(_arrivals.OldestReport(now)), now);
+        }
+        else
+        {
+            Apply(new FormationTrigger.OutOfPlace(), now);
         }
 
-        bool isHeld = _holdFrom < SimTime.Never && now - _holdFrom >= Leg.Route.Hold;
+        bool isHeld = _phase is OnStation station && _arrivals.HaveStayedUntil(station.EndOf(Leg.Route.Hold), now);
         if (isOverdue && (isHeld || missing.Length == _slots.Count))
         {
             Abandon(context, missing);
@@ -305,6 +303,11 @@ internal sealed class FormationControl : ILegControl
 
         return isHeld && missing.Length == 0;
     }
+
+    /// <summary>A formation that is adrift has no place to be. Its hold is the time that it gets to agree on one.
+    /// </summary>
+    private bool IsInPlace(int[] missing) =>
+        _plan.IsAdrift ? Array.TrueForAll(missing, slot => _arrivals.ErrorOf(slot) is not null) : missing.Length == 0;
 
     private bool IsArrivalOverdue(SimTime now, int[] missing)
     {

@@ -1,46 +1,67 @@
 using TaskSwarm.Kernel.Time;
+using static TaskSwarm.FormationFlight.Ground.FormationTrigger;
 
 namespace TaskSwarm.FormationFlight.Ground;
 
 /// <summary>The state of a leg in formation at the ground station.</summary>
 /// <remarks><code>
-///          Ready               CourseFlown
-/// Forming -------> Cruising ---------------> AtRest
-///   ^ |               ^ |                      |
-///   | | Pause  Resume | | Pause                | Pause
-///   | v               | v                      |
-///  Halted            Halted &lt;------------------+
-/// </code></remarks>
+///          Ready             CourseFlown               InPlace
+/// Forming -------> Cruising -------------> Arriving -----------> OnStation
+///   ^ |              ^ |                      |     &lt;-----------     |
+///   | | Pause Resume | | Pause                |      OutOfPlace      |
+///   | v              | v                      | Pause                | Pause
+///  Halted           Halted &lt;------------------+----------------------+
+/// </code>Only the time in <see cref="OnStation"/> counts towards the leg's hold.</remarks>
 /// <param name="Start">How the frame has last set off.</param>
-internal abstract record FormationPhase(FrameStart Start)
+/// <param name="Held">The time on station that the reports of all members confirm.</param>
+internal abstract record FormationPhase(FrameStart Start, SimDuration Held)
 {
     /// <summary>The table of transitions.</summary>
     public FormationPhase After(FormationTrigger trigger, SimTime now) => (this, trigger) switch
     {
-        (Forming, FormationTrigger.Ready ready) =>
-            new Cruising(Start with { At = SimTime.Min(Start.At, ready.Departure) }),
-        (Cruising, FormationTrigger.CourseFlown) => new AtRest(Start, now),
-        (AtRest, FormationTrigger.Excused) => new AtRest(Start, now),
-        (not Halted, FormationTrigger.Pause pause) => new Halted(this as Forming, now, pause.SettledFrom),
-        (Halted { Unfinished: { } forming }, FormationTrigger.Resume resume) => forming with { Start = resume.Start },
-        (Halted, FormationTrigger.Resume resume) => new Cruising(resume.Start),
+        (Forming, Ready ready) => new Cruising(Start with { At = SimTime.Min(Start.At, ready.Departure) }, Held),
+        (Cruising, CourseFlown) => new Arriving(Start, Held, LateFrom: now),
+        (Arriving arriving, InPlace) => new OnStation(Start, Held, arriving.LateFrom, ConfirmedUntil: now),
+        (OnStation station, InPlace place) => station.Confirmed(place.OldestReport),
+        (AtRest rest, OutOfPlace) => new Arriving(Start, Held, rest.LateFrom),
+        (AtRest rest, Excused) => rest with { LateFrom = now },
+        (not Halted, Pause pause) => new Halted(this as Forming, Held, now, pause.SettledFrom),
+        (Halted { Unfinished: { } forming }, Resume resume) => forming with { Start = resume.Start },
+        (Halted, Resume resume) => new Cruising(resume.Start, Held),
         _ => throw new InvalidOperationException($"A formation in phase [{this}] has no transition for [{trigger}]."),
     };
 
     /// <summary>The drones fly to their first slots. With <c>onTheWay</c>, the frame moves already.</summary>
-    internal sealed record Forming(FrameStart Start, SimTime Since) : FormationPhase(Start);
+    internal sealed record Forming(FrameStart Start, SimTime Since) : FormationPhase(Start, SimDuration.Zero);
 
     /// <summary>The frame follows the course.</summary>
-    internal sealed record Cruising(FrameStart Start) : FormationPhase(Start);
+    internal sealed record Cruising(FrameStart Start, SimDuration Held) : FormationPhase(Start, Held);
 
     /// <summary>The frame is at the end of the course. <c>arriveWithin</c> counts from <paramref name="LateFrom"/>.
     /// </summary>
-    internal sealed record AtRest(FrameStart Start, SimTime LateFrom) : FormationPhase(Start);
+    internal abstract record AtRest(FrameStart Start, SimDuration Held, SimTime LateFrom) : FormationPhase(Start, Held);
+
+    /// <summary>A slot is vacant, or its drone is not in it.</summary>
+    internal sealed record Arriving(FrameStart Start, SimDuration Held, SimTime LateFrom)
+        : AtRest(Start, Held, LateFrom);
+
+    /// <summary>The hold is flown. The time after <paramref name="ConfirmedUntil"/> is lost if a member turns out to
+    /// have left.</summary>
+    internal sealed record OnStation(FrameStart Start, SimDuration Held, SimTime LateFrom, SimTime ConfirmedUntil)
+        : AtRest(Start, Held, LateFrom)
+    {
+        /// <summary>When a hold is over, unless it is interrupted.</summary>
+        public SimTime EndOf(SimDuration hold) => ConfirmedUntil + (hold - Held);
+
+        public OnStation Confirmed(SimTime until) => until > ConfirmedUntil
+            ? this with { Held = Held + (until - ConfirmedUntil), ConfirmedUntil = until }
+            : this;
+    }
 
     /// <summary>The frame waits for a member. Reports tell the way to its slots after <paramref name="SettledFrom"/>.
     /// </summary>
-    internal sealed record Halted(Forming? Unfinished, SimTime Since, SimTime SettledFrom)
-        : FormationPhase(new FrameStart(SimTime.Never));
+    internal sealed record Halted(Forming? Unfinished, SimDuration Held, SimTime Since, SimTime SettledFrom)
+        : FormationPhase(new FrameStart(SimTime.Never), Held);
 }
 
 /// <summary>What changes a <see cref="FormationPhase"/>.</summary>
@@ -50,6 +71,11 @@ internal abstract record FormationTrigger
     internal sealed record Ready(SimTime Departure) : FormationTrigger;
 
     internal sealed record CourseFlown : FormationTrigger;
+
+    /// <summary>By their last reports, all drones that are not given up are in their slots.</summary>
+    internal sealed record InPlace(SimTime OldestReport) : FormationTrigger;
+
+    internal sealed record OutOfPlace : FormationTrigger;
 
     /// <summary>No drone is late, or the lost-link procedure holds one up.</summary>
     internal sealed record Excused : FormationTrigger;

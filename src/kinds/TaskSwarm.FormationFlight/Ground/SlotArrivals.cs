@@ -15,13 +15,32 @@ internal sealed class SlotArrivals(FlightPlan plan, Fleet fleet, SlotBook slots)
     /// <summary>Drones that come no nearer to their slots for so long are given up, s.</summary>
     public const double MaxStallSeconds = 30;
 
+    /// <summary>A drone may stand on the ground in a slot that is lower than this, m.</summary>
+    public const double Grounded = 0.5;
+
     /// <summary>Stands for the way of a drone of which nothing is known, m.</summary>
     private const double UnknownWay = 1e6;
 
     private readonly Progress _progress = new();
+    private readonly SimTime[] _reportedAt = new SimTime[plan.Drones.Count];
 
     /// <summary>For each slot, the drone that has arrived in it.</summary>
     private AgentId[] _arrived = [];
+
+    /// <summary>Whether the lost-link procedure keeps the holder of a slot waiting.</summary>
+    public bool HasWaitingMember => Members.Any(fleet.Links.IsWaiting);
+
+    private IEnumerable<AgentId> Members => slots.Open.Select(slots.HolderOf).Where(drone => drone != AgentId.None);
+
+    public void OnReport(AgentId drone, SimTime now) => _reportedAt[drone.Index] = now;
+
+    /// <summary>The instant since which every holder of a slot has reported.</summary>
+    public SimTime OldestReport(SimTime now) =>
+        Members.Select(drone => _reportedAt[drone.Index]).Aggregate(now, SimTime.Min);
+
+    /// <summary>Whether an instant has come, and no member has fallen silent before it.</summary>
+    public bool HaveStayedUntil(SimTime end, SimTime now) =>
+        now >= end && Members.All(drone => _reportedAt[drone.Index] >= end || !fleet.Links.IsSilent(drone, now));
 
     /// <summary>Has every drone arrive again, since the slots have moved.</summary>
     public void Clear() => _arrived = [.. Enumerable.Repeat(AgentId.None, slots.Leg.Slots)];
@@ -49,14 +68,21 @@ internal sealed class SlotArrivals(FlightPlan plan, Fleet fleet, SlotBook slots)
         return [.. missing];
     }
 
+    /// <summary>The slots in the air whose drones stand on the ground. A low one may be within the tolerance all the
+    /// same.</summary>
+    public IEnumerable<int> AboveStandingDrones() => slots.Open.Where(slot =>
+        !plan.IsAdrift && !slots.IsVacant(slot) && !fleet.IsAirborne(slots.HolderOf(slot))
+        && plan.Airspace.Terrain.HeightOf(slots.PlaceOf(slot, slots.Leg.Course.End)) >= Grounded);
+
     /// <summary>The way that the holder of a slot has left by its last report, m; null if that is unknown.</summary>
     public double? ErrorOf(int slot) => slots.HolderOf(slot) is var drone && drone != AgentId.None
         && fleet.ReportOf(drone) is { } report && report.Task == slots.TaskOf(slot).Number ? report.Error : null;
 
     /// <summary>Whether it says nothing that some slots are not reached: all drones are unheard, or the lost-link
-    /// procedure holds one up.</summary>
+    /// procedure holds up a member, or a drone that could fill a vacancy.</summary>
     public bool IsHeldUp(int[] missing) => slots.Open.All(slots.IsVacant)
-        || Array.Exists(missing, slot => slots.IsKept(slot) || fleet.Links.IsWaiting(slots.HolderOf(slot)));
+        || Array.Exists(missing, slot => slots.IsKept(slot) || fleet.Links.IsWaiting(slots.HolderOf(slot)))
+        || (Array.Exists(missing, slots.IsVacant) && fleet.Free.Any(fleet.Links.IsWaiting));
 
     /// <summary>For how many seconds the drones have come no nearer to some slots.</summary>
     public double StalledFor(SimTime now, int[] missing) => _progress.StalledFor(

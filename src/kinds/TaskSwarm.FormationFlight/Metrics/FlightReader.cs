@@ -6,6 +6,7 @@ using TaskSwarm.FormationFlight.Ground;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
@@ -22,8 +23,9 @@ namespace TaskSwarm.FormationFlight.Metrics;
 /// <summary>
 /// Reads a flight from its committed events: groups samples into instants of the whole swarm, for metrics and plots.
 /// </summary>
+/// <remarks>It is an audit without rules, so that it can correct the station's reason for ending the run.</remarks>
 internal sealed class FlightReader(FlightPlan plan)
-    : IRegionReader, IPlotSource, ITroubleSource, IAdviceSource
+    : RunAudit, IRegionReader, IPlotSource, ITroubleSource, IAdviceSource
 {
     /// <summary>A formation that is adrift has missed its place if it ends so many tolerances from it.</summary>
     private const double FarAdrift = 3;
@@ -60,6 +62,8 @@ internal sealed class FlightReader(FlightPlan plan)
     private double _fastest;
     private Vec3[] _lastTargets = [];
     private DroneSampled[] _lastFlying = [];
+
+    public override IReadOnlyList<string> Rules => [];
 
     /// <summary>The last samples of drones in the air, by ascending drone number.</summary>
     public IReadOnlyList<DroneSampled> LastFlying => _lastFlying;
@@ -124,15 +128,18 @@ internal sealed class FlightReader(FlightPlan plan)
 
     public void OnSum(RegionSum sum) => _regions.Add((RegionClusters)sum);
 
-    public void OnEvent(in EventRecord record)
+    public override string TrueEndReason(string stated) =>
+        stated == GroundAgent.Flown && _verdict.Holds.Trouble is not null ? GroundAgent.Over : stated;
+
+    public override void OnEvent(in EventRecord record)
     {
-        _verdict.OnEvent(record);
-        _coverage.OnEvent(record);
         if (_open.Count > 0 && record.Time != _openAt)
         {
             CloseInstant();
         }
 
+        _verdict.OnEvent(record);
+        _coverage.OnEvent(record);
         switch (record.Event)
         {
             case DroneSampled sample:
@@ -298,6 +305,7 @@ internal sealed class FlightReader(FlightPlan plan)
             _openAt, _leg, holders.Length, _slots, FormationError.Rms(positions, targets),
             FormationError.ShapeRms(positions, targets), snapshot, near,
             holders.Select(s => s.Position.DistanceTo(s.Target)).DefaultIfEmpty().Max()));
+        _verdict.Holds.OnInstant(_openAt, _leg, _slots, _open);
         _open.Clear();
         _regions.RemoveAll(region => region.At <= _openAt);
     }

@@ -16,6 +16,9 @@ internal sealed class MissionVerdict(FlightPlan plan)
     /// <summary>Drones may come this much nearer than the separation: gusts are not known in advance.</summary>
     public const double Allowance = 0.95;
 
+    /// <summary>So many standard deviations of the GPS explain that a drone is not where it should be.</summary>
+    public const double GpsDeviations = 5;
+
     private const string Remedy = "raise drones.battery, or add pads: [{ swap: 60s }] within reach";
 
     /// <summary>How many drones fell, and left the mission, by cause.</summary>
@@ -42,6 +45,7 @@ internal sealed class MissionVerdict(FlightPlan plan)
     /// <summary>The drones that have left the mission, and have neither landed nor been lost since.</summary>
     private readonly SortedSet<AgentId> _returning = [];
     private readonly Fallbacks _fallbacks = new(plan);
+    private readonly HomeLandings _homeLandings = new(plan);
     private MissionGivenUp? _givenUp;
 
     /// <summary>False if this state was restored from a version that did not have it, and knows nothing.</summary>
@@ -60,6 +64,8 @@ internal sealed class MissionVerdict(FlightPlan plan)
 
     /// <summary>How drones fell short of the separation before a fork changed it.</summary>
     private string? _formerNearMiss;
+
+    public TimeOnStation Holds { get; } = new(plan);
 
     public int LegsEnded => _legsEnded;
 
@@ -83,6 +89,8 @@ internal sealed class MissionVerdict(FlightPlan plan)
     {
         _hasRead = true;
         _fallbacks.OnEvent(record);
+        _homeLandings.OnEvent(record);
+        Holds.OnEvent(record);
         if (record.Agent.Index < plan.Drones.Count)
         {
             FollowLosses(record);
@@ -151,6 +159,7 @@ internal sealed class MissionVerdict(FlightPlan plan)
 
     public void Report(MetricSet metrics)
     {
+        Holds.Report(metrics);
         metrics.Set(DroneMetrics.DronesFallen, _fallen.Values.Sum());
         if (plan.Legs.Any(leg => leg is FormationLeg))
         {
@@ -260,6 +269,11 @@ internal sealed class MissionVerdict(FlightPlan plan)
 
     private IEnumerable<string> Omissions()
     {
+        if (Holds.Trouble is string holds)
+        {
+            yield return holds;
+        }
+
         if (_givenUp is not null)
         {
             yield return Invariant(
@@ -288,6 +302,11 @@ internal sealed class MissionVerdict(FlightPlan plan)
                 $"{FlightPlan.NameOf(worst.Drone.Index, plan.Drones.Count)} ended leg {worst.Leg + 1} ")
                 + Invariant($"{worst.Metres:0.#} m from its slot")
                 + (_missed.Count > 1 ? $", and {Some(_missed.Count - 1, "other slot")} stayed empty" : "");
+        }
+
+        if (_homeLandings.Trouble is string landings)
+        {
+            yield return landings;
         }
 
         if (_fallbacks.Trouble is string fallbacks)

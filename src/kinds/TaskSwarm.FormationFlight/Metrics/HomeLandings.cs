@@ -1,0 +1,59 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
+using static System.FormattableString;
+
+namespace TaskSwarm.FormationFlight.Metrics;
+
+/// <summary>Finds the drones that end a <c>land: home</c> away from their starts.</summary>
+internal sealed class HomeLandings(FlightPlan plan)
+{
+    /// <summary>A drone that lands so near to its start, and the error of its GPS, is at home, m.</summary>
+    private const double PadRadius = 1;
+
+    private readonly Dictionary<int, DroneLanded> _last = [];
+
+    /// <summary>The level distance of each such drone from its start, m.</summary>
+    private readonly SortedDictionary<int, double> _away = [];
+
+    /// <summary>A clause that names the farthest; null if there are none. Emergency landings have their own.</summary>
+    public string? Trouble
+    {
+        get
+        {
+            if (_away.Count == 0)
+            {
+                return null;
+            }
+
+            (int drone, double metres) = _away.MaxBy(static landing => landing.Value);
+            string name = FlightPlan.NameOf(drone, plan.Drones.Count);
+            return _away.Count == 1
+                ? Invariant($"{name} landed {metres:0.#} m from its start")
+                : Invariant($"{_away.Count} drones landed away from their starts, {name} by {metres:0.#} m");
+        }
+    }
+
+    public void OnEvent(in EventRecord record)
+    {
+        switch (record.Event)
+        {
+            case DroneLanded landed:
+                _last[record.Agent.Index] = landed;
+                break;
+            case TaskCompleted done when plan.LegOf(done.Task) is LandingLeg { Place: LandingPlace.Home } leg:
+                Check(leg.IndexOf(done.Task));
+                break;
+        }
+    }
+
+    private void Check(int drone)
+    {
+        double reach = PadRadius + (MissionVerdict.GpsDeviations * plan.Gps.Noise);
+        if (_last.TryGetValue(drone, out DroneLanded? landed) && !landed.IsEmergency && landed.FromHome > reach)
+        {
+            _away[drone] = Math.Max(landed.FromHome, _away.GetValueOrDefault(drone));
+        }
+    }
+}
