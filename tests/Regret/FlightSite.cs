@@ -112,7 +112,7 @@ internal sealed class FlightSite
     {
         int foot = padsReach + 15;
         int slope = Math.Max(50, 2 * _hill);
-        int speed = _random.Between(6, 9);
+        int speed = _random.Between(6, 8);
         string top = Invariant($"[{foot + slope}, 0, {_hill + _height}]");
         string behind = Invariant($"[{foot + (2 * slope)}, 0, {_height}]");
         string home = Invariant($"[{foot}, 0, {_height}]");

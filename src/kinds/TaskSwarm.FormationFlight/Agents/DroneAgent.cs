@@ -191,6 +191,9 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
             case RelayedPosition relayed:
                 _body.Missing.Hear(context, relayed);
                 break;
+            case LeavingNotice notice:
+                _body.Missing.Hear(context, notice);
+                break;
             case SilentDrones silent:
                 _body.Missing.Hear(context, silent);
                 break;
@@ -536,6 +539,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         var status = new StatusReport(
             body, _body.IsAirborne, _withdrawal, error is null ? -1 : _contracts.Held[0].Task.Id.Number,
             Math.Round(error ?? 0, 3), Found, _pilot.Search.Rest);
+        _body.Missing.SendNotice(context);
         IMessage report = _plan.HasPads ? _battery.Report(status) : status;
         context.Send(_plan.Ground, _link.Complete(context.Now, report, error, _body.Missing));
     }

@@ -30,6 +30,9 @@ internal sealed class Hearing(FlightPlan plan)
     /// <summary>A drone is forgotten when so many of its broadcasts on end are missing, for at least so long.</summary>
     private const long MemoryTicks = 10, MemoryMicros = 500_000;
 
+    /// <summary>The guard's margins cover what a drone can do unheard in this time.</summary>
+    private const long NegligibleMicros = 25_000;
+
     private readonly SimDuration _tick = plan.Tick;
     private readonly double _tickSeconds = plan.Tick.Seconds;
     private readonly SimDuration _oldest = plan.Lateness + MemoryOf(plan);
@@ -97,6 +100,7 @@ internal sealed class Hearing(FlightPlan plan)
         if (late.Micros == 0)
         {
             sender.Take(other, heard, now);
+            sender.Delay = _isNoisy && delay.Micros > NegligibleMicros ? delay : default;
         }
         else
         {
@@ -289,7 +293,7 @@ internal sealed class Hearing(FlightPlan plan)
     /// <param name="IsAirborne">Whether it says that the drone is in the air.</param>
     /// <param name="ReportedAt">The tick for which it holds.</param>
     /// <param name="Reported">Its position and velocity.</param>
-    /// <param name="Delay">How long it took, if that was more than a tick.</param>
+    /// <param name="Delay">How long it took, unless that is negligible.</param>
     /// <param name="NearAt">The last tick in which the drone was near.</param>
     /// <param name="Velocity">Its true velocity then, m/s: for its broadcasts, never for decisions.</param>
     private record struct Sender(

@@ -7,7 +7,7 @@ namespace TaskSwarm.FormationFlight.Agents;
 /// late, or have just stopped hearing it.</summary>
 internal sealed class OwnBroadcasts(FlightPlan plan)
 {
-    private readonly long _kept = plan.Lateness.Micros > 0 || plan.LostLink is not null
+    private readonly long _kept = plan.Lateness.Micros > 0 || plan.Guard is not null
         ? ((plan.TalkTime + Hearing.MemoryOf(plan)).Micros / plan.Tick.Micros) + 2
         : 0;
 

@@ -13,7 +13,7 @@ namespace TaskSwarm.FormationFlight.Agents;
 /// <summary>A drone nearby. One that is down has a crashed computer, and avoids nobody.</summary>
 internal readonly record struct Contact(AgentId Id, Body Body, bool IsDown, bool IsAirborne)
 {
-    /// <summary>How long its broadcast took, if that was more than a tick; else zero.</summary>
+    /// <summary>How long its broadcast took; zero if that is negligible.</summary>
     public SimDuration Delay { get; init; }
 
     /// <summary>For how long its broadcasts have been lost.</summary>

@@ -62,6 +62,8 @@ internal sealed class ClosedSpace(FlightPlan plan)
         }
     }
 
+    public bool IsReserved(Vec3 place) => _blocks.Exists(block => block.RoomAt(place, Guard) < 0);
+
     public bool AllowsTakeOff(Vec3 position) => !IsIntruded && _boundaries.TrueForAll(b => b.RoomAt(position) >= 0);
 
     /// <summary>Whether a drone has used up its room up to some boundary.</summary>

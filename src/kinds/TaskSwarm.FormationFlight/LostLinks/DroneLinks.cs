@@ -16,7 +16,7 @@ internal sealed class DroneLinks(FlightPlan plan)
     private readonly SimTime[] _heardAt = new SimTime[plan.Drones.Count];
 
     /// <summary>The drones whose last broadcast has said that their computer is down, with that broadcast.</summary>
-    private readonly SortedDictionary<AgentId, (Contact Drone, SimTime At)> _down = [];
+    private readonly SortedDictionary<AgentId, SilentDrone> _down = [];
 
     /// <summary>The last report of each drone that is delayed.</summary>
     private readonly SortedDictionary<AgentId, DelayedReport> _delayed = [];
@@ -60,7 +60,7 @@ internal sealed class DroneLinks(FlightPlan plan)
         foreach (AgentId drone in plan.Drones.Where(
             drone => context.Now - _heardAt[drone.Index] > plan.Control.Beacon && IsHeardDown(context, drone)))
         {
-            _down[drone] = (Hearing.BroadcastOf(plan, drone, context), context.Now);
+            _down[drone] = new SilentDrone(Hearing.BroadcastOf(plan, drone, context), context.Now);
         }
 
         AnnounceSilent(context, reportOf);
@@ -111,25 +111,36 @@ internal sealed class DroneLinks(FlightPlan plan)
             return;
         }
 
-        (Contact Drone, SimTime At) LastOf(AgentId drone) => _down.GetValueOrDefault(drone, reportOf(drone) is { } last
-            ? (ContactOf(drone, last), _heardAt[drone.Index])
-            : (new Contact(drone, Body.At(plan.Pads[drone.Index]), IsDown: false, IsAirborne: false), SimTime.Zero));
         SimTime now = context.Now;
-        ImmutableArray<(Contact Drone, SimTime At)> silent =
-            [.. plan.Drones.Where(drone => IsSilent(drone, now)).Select(LastOf)
-                .Where(last => now - last.At > procedure.StopsAfter)];
-
-        // In a full roll, only delayed drones miss any.
-        IEnumerable<AgentId> listeners = procedure.HasFullRoll ? _delayed.Keys : plan.Drones;
-        if (!procedure.HasFullRoll && silent.All(last => FleetRoll.IsGrounded(plan, last.Drone)))
+        ImmutableArray<SilentDrone> silent =
+        [
+            .. plan.Drones.Where(drone => now - LinkedAt(drone) > procedure.StopsAfter)
+                .Select(drone => LastOf(drone, reportOf(drone))),
+        ];
+        if (silent.IsEmpty)
         {
-            listeners = _delayed.Keys;
+            return;
         }
 
-        if (!silent.IsEmpty)
-        {
-            context.Broadcast([.. listeners.Where(drone => !IsSilent(drone, now))], new SilentDrones(silent));
-        }
+        // A drone that keeps track of all others is delayed if it misses one.
+        bool concernsAll = !procedure.HasFullRoll && silent.Any(last => !FleetRoll.IsGrounded(plan, last.Drone));
+        IEnumerable<AgentId> listeners = concernsAll ? plan.Drones : _delayed.Keys;
+        context.Broadcast([.. listeners.Where(drone => !IsSilent(drone, now))], new SilentDrones(silent));
+    }
+
+    /// <summary>When a drone last could be relayed: each heard the other, or its computer was heard to be down.
+    /// </summary>
+    private SimTime LinkedAt(AgentId drone) => _down.TryGetValue(drone, out SilentDrone down)
+        ? down.At
+        : _delayed.GetValueOrDefault(drone)?.ConfirmedAt ?? _heardAt[drone.Index];
+
+    private SilentDrone LastOf(AgentId drone, StatusReport? report)
+    {
+        Contact last = report is null
+            ? new Contact(drone, Body.At(plan.Pads[drone.Index]), IsDown: false, IsAirborne: false)
+            : ContactOf(drone, report);
+        return _down.GetValueOrDefault(
+            drone, new SilentDrone(last, _heardAt[drone.Index], _delayed.GetValueOrDefault(drone)?.LeavesFrom));
     }
 
     /// <summary>Two drones get the same pair of states, once the later of their reports has come.</summary>

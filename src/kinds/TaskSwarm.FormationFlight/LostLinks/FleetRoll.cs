@@ -132,7 +132,11 @@ internal sealed class FleetRoll(FlightPlan plan)
         foreach (RollEntry entry in Entries)
         {
             SimDuration patience = Procedure.Doubt + (entry.IsRelayed ? SilenceDetector.SilentAfter(plan) : default);
-            if (entry.KnownAt + patience >= _current)
+            if (entry.LeavesFrom is { } leaving)
+            {
+                drones.Add(leaving);
+            }
+            else if (entry.KnownAt + patience >= _current)
             {
                 drones.Add(PositionOf(entry, _current));
             }

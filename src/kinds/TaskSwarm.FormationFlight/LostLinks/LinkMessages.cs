@@ -15,7 +15,13 @@ namespace TaskSwarm.FormationFlight.LostLinks;
 internal sealed record DelayedReport(IMessage Report, SimTime At, bool IsWaiting, ImmutableArray<RelayRequest> Missed)
     : IUnrecordedMessage
 {
-    public int SizeBytes => Report.SizeBytes + 12 + (4 * Missed.Length);
+    /// <summary>When it last heard that the station hears it.</summary>
+    public SimTime ConfirmedAt { get; init; }
+
+    /// <inheritdoc cref="MissingDrones.LeavesFrom"/>
+    public LastPosition? LeavesFrom { get; init; }
+
+    public int SizeBytes => Report.SizeBytes + (LeavesFrom is null ? 16 : 36) + (4 * Missed.Length);
 
     /// <summary>Null unless it asks for a drone.</summary>
     public SimTime? KnownAtOf(AgentId drone) => Missed.Where(request => request.Drone == drone)
@@ -41,8 +47,17 @@ internal sealed record RelayedPosition(Contact Other, Body Own, SimTime At, SimT
     public int SizeBytes => 56;
 }
 
-/// <summary>The station's list of the drones that it does not hear, as it heard them last.</summary>
-internal sealed record SilentDrones(ImmutableArray<(Contact Drone, SimTime At)> Drones) : IUnrecordedMessage
+/// <summary>The station's list of the drones that have lost their link with it, in either direction.</summary>
+internal sealed record SilentDrones(ImmutableArray<SilentDrone> Drones) : IUnrecordedMessage
 {
     public int SizeBytes => 8 + (20 * Drones.Length);
+}
+
+/// <summary>A drone as the station heard it last. One that is only deaf says from where it leaves.</summary>
+internal readonly record struct SilentDrone(Contact Drone, SimTime At, LastPosition? LeavesFrom = null);
+
+/// <summary>From a drone that waits for its way out or flies it, to the drones that it still hears.</summary>
+internal sealed record LeavingNotice(LastPosition From) : IUnrecordedMessage
+{
+    public int SizeBytes => 28;
 }

@@ -19,7 +19,7 @@ internal sealed class MissingDrones(FlightPlan plan)
     /// <summary>A drone is distant beyond so many separations and the way of so many seconds.</summary>
     private const double NearSeparations = 3, NearSeconds = 2.5;
 
-    private static readonly SimDuration DistantPeriod = SimDuration.FromMillis(1000);
+    private static readonly SimDuration SlowPeriod = SimDuration.FromMillis(1000);
 
     private readonly FleetRoll _roll = new(plan);
     [Transient]
@@ -30,6 +30,9 @@ internal sealed class MissingDrones(FlightPlan plan)
 
     /// <summary>Where it has to wait, because it hears neither the station nor some drone; else null.</summary>
     public Vec3? WaitingPlace { get; private set; }
+
+    /// <summary>The start of its way out, while it waits for that or flies it; else null.</summary>
+    public LastPosition? LeavesFrom { get; private set; }
 
     /// <summary>The way out that unheard drones count on; null if there is none.</summary>
     public ScheduledExit? Exit { get; private set; }
@@ -47,6 +50,7 @@ internal sealed class MissingDrones(FlightPlan plan)
     {
         _roll.TakeOver(flown._roll);
         Exit = flown.Exit;
+        LeavesFrom = flown.LeavesFrom;
     }
 
     /// <inheritdoc cref="FleetRoll.Listen"/>
@@ -75,22 +79,44 @@ internal sealed class MissingDrones(FlightPlan plan)
             return;
         }
 
-        foreach ((Contact drone, SimTime at) in silent.Drones)
+        foreach ((Contact drone, SimTime at, LastPosition? leavesFrom) in silent.Drones)
         {
             RollEntry? known = _roll.Find(drone.Id);
-            if (known is not null && StateOf(known, context.Now) == LinkState.Heard)
+            if (known is { Avoidance: Avoidance.Boundary } && StateOf(known, context.Now) == LinkState.Heard)
             {
                 continue;
             }
 
             RollEntry entry = known ?? _roll.Add(drone);
-            if (at > entry.KnownAt + Procedure.RollPeriod + plan.TalkTime)
+            SimTime lostAt = leavesFrom?.At ?? at;
+            if (lostAt > entry.KnownAt + Procedure.RollPeriod + plan.TalkTime
+                && (drone.IsAirborne || entry.Other.IsAirborne || known is null))
             {
                 entry.Boundaries = known is not null && HasBoundary(context, entry) ? entry.Boundaries : [];
-                entry.Learn(drone, self.Own, at, at);
+                entry.Learn(drone, self.Own, lostAt, lostAt);
+            }
+
+            if (leavesFrom is { } from && at >= entry.KnownAt)
+            {
+                entry.NoteLeaving(from, until: context.Now);
             }
 
             entry.Avoidance = Avoidance.Reservation;
+        }
+    }
+
+    public void Hear(AgentContext context, LeavingNotice notice) =>
+        _roll.Find(notice.From.Id)?.NoteLeaving(notice.From, context.Now + SilenceDetector.SilentAfter(plan));
+
+    /// <summary>Tells the drones that it hears of its way out, once a second, in case it loses them too.</summary>
+    public void SendNotice(AgentContext context)
+    {
+        if (LeavesFrom is { } from && IsSlowReportDue(context.Now))
+        {
+            IEnumerable<AgentId> heard = _roll.Entries
+                .Where(entry => entry.Other.IsAirborne && StateOf(entry, context.Now) == LinkState.Heard)
+                .Select(static entry => entry.Other.Id).Where(drone => drone != context.Self);
+            context.Broadcast([.. heard], new LeavingNotice(from));
         }
     }
 
@@ -100,8 +126,7 @@ internal sealed class MissingDrones(FlightPlan plan)
     public ImmutableArray<RelayRequest> RelayRequests(SimTime now)
     {
         List<RollEntry> missed = _roll.Entries.FindAll(entry => IsOverdue(entry, now));
-        bool asksForAll = missed.Count <= MaxAlwaysRelayed
-            || now.Micros % DistantPeriod.Micros < plan.Control.Beacon.Micros;
+        bool asksForAll = missed.Count <= MaxAlwaysRelayed || IsSlowReportDue(now);
         return
         [
             .. missed.Where(entry => asksForAll || IsNear(entry))
@@ -130,6 +155,7 @@ internal sealed class MissingDrones(FlightPlan plan)
         if (!_unheard.Exists(static entry => entry.Avoidance == Avoidance.Schedule))
         {
             Exit = null;
+            LeavesFrom = null;
         }
 
         if (_unheard.Count > 0 && Procedure.Peers is null && link.StateAt(now) != LinkState.Heard)
@@ -157,6 +183,8 @@ internal sealed class MissingDrones(FlightPlan plan)
         }
     }
 
+    private bool IsSlowReportDue(SimTime now) => now.Micros % SlowPeriod.Micros < plan.Control.Beacon.Micros;
+
     private LinkState StateOf(RollEntry entry, SimTime now) => SilenceDetector.StateOf(plan, entry.KnownAt, now);
 
     /// <summary>A single missed roll is not worth a relay.</summary>
@@ -172,8 +200,9 @@ internal sealed class MissingDrones(FlightPlan plan)
     private void WaitOrLeave(AgentContext context, StationLink link)
     {
         List<RollEntry> open = _unheard.FindAll(static entry => entry.Avoidance == Avoidance.Boundary);
-        if (open.Count == 0)
+        if (open.Count == 0 || Exit is not null)
         {
+            open.ForEach(entry => entry.Avoidance = AvoidanceOnWayOut(entry, context.Now));
             return;
         }
 
@@ -188,9 +217,10 @@ internal sealed class MissingDrones(FlightPlan plan)
 
         open.RemoveAll(entry => Procedure.RollAt(entry.ReceivedAt) > first + Procedure.Doubt);
         Roll roll = _roll.LastRollWith(open.MaxBy(static entry => entry.ReceivedAt)!);
+        LeavesFrom = roll.Drones.First(drone => drone.Id == context.Self);
         if (context.Now - roll.At <= Procedure.ReservedAfter || link.StateAt(context.Now) != LinkState.Lost)
         {
-            WaitingPlace = roll.Drones.First(drone => drone.Id == context.Self).Stop;
+            WaitingPlace = LeavesFrom.Value.Stop;
             return;
         }
 
@@ -200,6 +230,24 @@ internal sealed class MissingDrones(FlightPlan plan)
             bool wasMissing = roll.Drones.Any(drone => drone.Id == entry.Other.Id && drone.At < roll.At);
             entry.Avoidance = wasMissing ? Avoidance.Reservation : Avoidance.Schedule;
         }
+    }
+
+    /// <summary>A drone keeps to its way out whomever else it loses, since others count on that. One that leaves by the
+    /// same schedule needs no boundary, unless usual losses have put both behind their time.</summary>
+    private Avoidance AvoidanceOnWayOut(RollEntry entry, SimTime now)
+    {
+        SimTime own = LeavesFrom!.Value.At;
+        if (entry.LeavesFrom?.At == own && Procedure.Doubt <= Procedure.RollPeriod * 2)
+        {
+            return Avoidance.Schedule;
+        }
+
+        if (now - entry.KnownAt <= Procedure.ReservedAfter)
+        {
+            return Avoidance.Boundary;
+        }
+
+        return entry.LeavesFrom?.At + Procedure.Doubt < own ? Avoidance.Reservation : Avoidance.Schedule;
     }
 
     private void LeaveSpace(AgentContext context, RollEntry entry, DroneBody body, bool isLanding)
@@ -266,10 +314,14 @@ internal sealed class MissingDrones(FlightPlan plan)
 
     private Reservation ReservationFor(RollEntry entry)
     {
-        LastPosition drone = _roll.PositionOf(entry, Procedure.RollAt(entry.KnownAt));
+        LastPosition drone = entry.LeavesFrom ?? _roll.PositionOf(entry, Procedure.RollAt(entry.KnownAt));
         Roll roll = _roll.LastRollWith(entry);
         List<Reservation> earlier = Reservation.OfMissing(
             Procedure, roll with { Drones = roll.Drones.RemoveAll(other => other.Id == drone.Id) });
-        return Reservation.For(Procedure, drone, WayOut.From(Procedure, drone.Id, drone.Stop), earlier);
+        var reservation = Reservation.For(Procedure, drone, WayOut.From(Procedure, drone.Id, drone.Stop), earlier);
+
+        // Its boundary with this drone may hold it up on its way.
+        double late = Math.Clamp((entry.KnownAt - drone.At).Seconds, 0, Procedure.LeavesAfter.Seconds);
+        return reservation with { Blocks = [.. reservation.Blocks.Select(b => b with { Until = b.Until + late })] };
     }
 }

@@ -21,6 +21,8 @@ internal enum Avoidance
 /// <summary>The last that a drone knows of another.</summary>
 internal sealed class RollEntry(Contact other)
 {
+    private SimTime _noticeUntil;
+
     public Contact Other { get; private set; } = other;
 
     /// <summary>This drone at the time, as the other knows it.</summary>
@@ -43,6 +45,9 @@ internal sealed class RollEntry(Contact other)
     /// <summary>The boundaries that the other may count on, the oldest first. They are worked out when needed.
     /// </summary>
     public ImmutableArray<(SimTime At, Boundary Plane)> Boundaries { get; set; } = [];
+
+    /// <summary>From where the other has said that it leaves; null if only its last state tells that.</summary>
+    public LastPosition? LeavesFrom { get; private set; }
 
     /// <summary>Null until it is needed.</summary>
     public Reservation? Reservation { get; set; }
@@ -69,5 +74,17 @@ internal sealed class RollEntry(Contact other)
         ReceivedAt = received;
         Avoidance = Avoidance.Boundary;
         Reservation = null;
+        if (LeavesFrom is not null && received > _noticeUntil)
+        {
+            LeavesFrom = null;
+        }
+    }
+
+    /// <summary>Takes the other's word, which a contact after some instant outdates.</summary>
+    public void NoteLeaving(LastPosition from, SimTime until)
+    {
+        Reservation = from == LeavesFrom ? Reservation : null;
+        LeavesFrom = from;
+        _noticeUntil = until;
     }
 }

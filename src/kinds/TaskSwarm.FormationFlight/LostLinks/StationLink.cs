@@ -73,7 +73,11 @@ internal sealed class StationLink(FlightPlan plan)
 
         IsDelayed = !(error <= plan.Control.Tolerance);
         bool isWaiting = IsLost || missing.KeepsClear;
-        return new DelayedReport(
-            report, now, isWaiting, StateAt(now) == LinkState.Heard ? missing.RelayRequests(now) : []);
+        bool isHeard = StateAt(now) == LinkState.Heard;
+        return new DelayedReport(report, now, isWaiting, isHeard ? missing.RelayRequests(now) : [])
+        {
+            ConfirmedAt = ConfirmedAt,
+            LeavesFrom = missing.LeavesFrom,
+        };
     }
 }

@@ -1,5 +1,6 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.LostLinks;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Random;
@@ -141,8 +142,11 @@ internal sealed class Navigator(FlightPlan plan)
         double deceleration = DecelerationOn(plan, target - position);
         Vec3 approach = byLaw - aim.Velocity ?? plan.Model.Paced(SlotTracking.DesiredVelocity(
             position, target, Vec3.Zero, plan.Control.Gain.Value, deceleration).ClampLength(fastest));
+
+        // No step aside leads into reserved space.
+        bool waits = body.Missing.Space.HasReservations && track is not ExitPilot && body.Missing.Space.IsReserved(target);
         return new Setpoint(
-            aim.Velocity + StepAside(context, body, aim.Velocity, approach, position.DistanceTo(target)),
+            aim.Velocity + StepAside(context, body, aim.Velocity, approach, waits ? 0 : position.DistanceTo(target)),
             (track.At(now + tick).Velocity - aim.Velocity) / tick, floor);
     }
 
