@@ -27,8 +27,10 @@ internal sealed class SlotArrivals(FlightPlan plan, Fleet fleet, SlotBook slots)
     /// <summary>For each slot, the drone that has arrived in it.</summary>
     private AgentId[] _arrived = [];
 
-    /// <summary>Whether the lost-link procedure keeps the holder of a slot waiting.</summary>
-    public bool HasWaitingMember => Members.Any(fleet.Links.IsWaiting);
+    /// <summary>Whether the lost-link procedure keeps a drone from its slot. On a lossy radio, some drone nearly always
+    /// keeps clear of another, but stays in its slot meanwhile.</summary>
+    public bool HasWaitingMember =>
+        slots.Open.Any(slot => fleet.Links.IsWaiting(slots.HolderOf(slot)) && ErrorOf(slot) > plan.Control.Tolerance);
 
     private IEnumerable<AgentId> Members => slots.Open.Select(slots.HolderOf).Where(drone => drone != AgentId.None);
 
