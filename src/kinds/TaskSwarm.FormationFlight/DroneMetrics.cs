@@ -9,12 +9,22 @@ internal static class DroneMetrics
     /// <summary>Less time on station is taken for the pauses between legs, and left out of a summary, s.</summary>
     private const double LongHold = 30;
 
+    /// <summary>A summary shows the error of shape if that of position is larger by this, m.</summary>
+    private const double Displaced = 0.5;
+
     public static readonly MetricDefinition BatteryCharges = new("battery.charges", "battery charges")
     {
         Direction = Lower,
         GainsByUndoneTasks = true,
         Matters = static (value, _) => value != 0,
     };
+
+    public static readonly MetricDefinition BatteryLowestShare =
+        new("battery.lowest.share", "lowest battery", MetricDefinition.Share)
+        {
+            Direction = Higher,
+            GainsByUndoneTasks = true,
+        };
 
     public static readonly MetricDefinition BatterySwaps = new("battery.swaps", "battery swaps")
     {
@@ -23,10 +33,19 @@ internal static class DroneMetrics
         Matters = static (value, _) => value != 0,
     };
 
+    public static readonly MetricDefinition ClearanceGroundSmallestM =
+        new("clearance.ground.smallest.m", "ground clearance", "m") { Direction = Higher };
+
+    public static readonly MetricDefinition ClearanceObstaclesSmallestM =
+        new("clearance.obstacles.smallest.m", "obstacle clearance", "m") { Direction = Higher };
+
     public static readonly MetricDefinition Collisions = new("collisions", "collisions") { Direction = Lower };
 
     public static readonly MetricDefinition CollisionsObstacles =
         new("collisions.obstacles", "obstacles hit") { Direction = Lower };
+
+    public static readonly MetricDefinition ConsensusDelayIndependent =
+        new("consensus.delay.independent", "stable at any delay (0 or 1)");
 
     public static readonly MetricDefinition ConsensusDelayMarginSeconds =
         new("consensus.delay.margin.seconds", "longest tolerable delay", "s");
@@ -81,6 +100,16 @@ internal static class DroneMetrics
 
     public static readonly MetricDefinition FormationRmseM =
         new("formation.rmse.m", "position error", "m") { Direction = Lower, Statistics = Distribution.Statistics };
+
+    public static readonly MetricDefinition FormationShapeRmseFinalM =
+        new("formation.shape.rmse.final.m", "final shape error", "m")
+        {
+            Direction = Lower,
+            Matters = static (value, metrics) => metrics.Find(FormationRmseFinalM) > value + Displaced,
+        };
+
+    public static readonly MetricDefinition FormationShapeRmseM =
+        new("formation.shape.rmse.m", "shape error", "m") { Direction = Lower, Statistics = Distribution.Statistics };
 
     public static readonly MetricDefinition FormationSlotsMissed =
         new("formation.slots.missed", "positions not reached") { Direction = Lower };
@@ -158,9 +187,10 @@ internal static class DroneMetrics
         Summary =
         [
             SearchTargetsFound, SearchCoverage, FormationCoverage, FormationTimeOnStationSeconds, FormationRmseFinalM,
-            OrderPhiCorrFinal,
-            ConsensusRateMeasuredPerSecond, ConsensusRateTheoryPerSecond, CommonMetrics.DistanceKm, BatteryCharges,
-            BatterySwaps, Collisions, EnergyKj, SeparationSmallestM, HeightHighestM, SpeedHighestMetresPerSecond,
+            FormationShapeRmseFinalM, OrderPhiCorrFinal, ConsensusRateMeasuredPerSecond, ConsensusRateTheoryPerSecond,
+            ConsensusDelayMarginSeconds, CommonMetrics.DistanceKm, BatteryCharges, BatterySwaps, Collisions, EnergyKj,
+            BatteryLowestShare, SeparationSmallestM, ClearanceObstaclesSmallestM, ClearanceGroundSmallestM,
+            HeightHighestM, SpeedHighestMetresPerSecond,
         ],
         Compared =
         [
@@ -173,7 +203,8 @@ internal static class DroneMetrics
         [
             DronesFallen, FormationSlotsMissed, FormationFallbacks, FormationRmseFormedM, FormationRmseM,
             FormationLossesRecovered, CollisionsObstacles, SeparationSmallestM, HeightHighestM,
-            SpeedHighestMetresPerSecond, CommonMetrics.DistanceMaxKm,
+            SpeedHighestMetresPerSecond, CommonMetrics.DistanceMaxKm, FormationTimeOnStationSeconds,
+            FormationShapeRmseM, BatteryLowestShare, ClearanceObstaclesSmallestM, ClearanceGroundSmallestM,
         ],
     };
 }

@@ -132,6 +132,8 @@ internal sealed record DroneFell(string Cause) : DomainEvent, INotableEvent
     /// <summary>The cause of a fall that the scenario asks for; that is no failure of the flight.</summary>
     public const string ByFault = "power lost";
 
+    public const string ByImpact = "hit the ground";
+
     EventNote? INotableEvent.Note => new($"falls: {Cause}", IsFault: true);
 }
 

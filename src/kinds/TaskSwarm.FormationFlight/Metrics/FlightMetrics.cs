@@ -35,6 +35,12 @@ internal static class FlightMetrics
 
         Formation(reader, metrics);
         Cohesion(plan, reader, metrics);
+        if (!double.IsNaN(reader.DelayMargin))
+        {
+            metrics.Set(DroneMetrics.ConsensusDelayMarginSeconds, reader.DelayMargin);
+            metrics.Set(DroneMetrics.ConsensusDelayIndependent, double.IsInfinity(reader.DelayMargin) ? 1 : 0);
+        }
+
         if (plan is { Control.Law: ControlLaw.Consensus, Ideal: true, Graph: { } graph }
             && HasSpectrum(plan.Control.Graph.Value, graph.Count))
         {
@@ -50,6 +56,7 @@ internal static class FlightMetrics
     {
         var all = new Distribution();
         var standing = new Distribution();
+        var shape = new Distribution();
         var order = new Distribution();
         bool stood = false;
         int leg = -1;
@@ -59,6 +66,7 @@ internal static class FlightMetrics
             leg = instant.Leg;
             stood |= reader.IsFormed(instant);
             all.Add(instant.Error);
+            shape.Add(instant.ShapeError);
             if (stood)
             {
                 standing.Add(instant.Error);
@@ -67,6 +75,7 @@ internal static class FlightMetrics
         }
 
         all.Report(metrics, DroneMetrics.FormationRmseM);
+        shape.Report(metrics, DroneMetrics.FormationShapeRmseM);
         standing.Report(metrics, DroneMetrics.FormationRmseFormedM);
 
         // Drones give up their slots one after another, as they hear that the leg is over.
@@ -75,6 +84,7 @@ internal static class FlightMetrics
             i => i.Leg == last.Leg && i.Holders > 0 && i.Holders >= last.Slots, last);
         FlightInstant final = last.At - complete.At <= LongestRelease ? complete : last;
         metrics.Set(DroneMetrics.FormationRmseFinalM, final.Holders > 0 ? final.Error : double.NaN);
+        metrics.Set(DroneMetrics.FormationShapeRmseFinalM, final.Holders > 0 ? final.ShapeError : double.NaN);
         metrics.Set(DroneMetrics.OrderCorrelationMean, order.Mean);
         reader.TimesToForm().ToDistribution().Report(metrics, DroneMetrics.FormationTimeToFormSeconds);
         reader.TimesToReform().ToDistribution().Report(metrics, DroneMetrics.FormationTimeToReformSeconds);
@@ -132,7 +142,6 @@ internal static class FlightMetrics
         metrics.Set(DroneMetrics.ConsensusRateDifference, (measured / expected) - 1);
         metrics.Set(
             DroneMetrics.ConsensusRateDiscretePerSecond, -StableMath.Log(theory.StepFactor(gain * tick)) / tick);
-        metrics.Set(DroneMetrics.ConsensusDelayMarginSeconds, theory.DelayMargin(gain));
     }
 }
 

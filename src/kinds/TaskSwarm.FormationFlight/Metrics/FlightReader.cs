@@ -46,10 +46,14 @@ internal sealed class FlightReader(FlightPlan plan)
     private readonly SortedSet<AgentId> _down = [];
     private readonly MissionVerdict _verdict = new(plan);
     private readonly CoverageReader _coverage = new(plan);
+    private readonly LeastClearance _clearance = new(plan);
+    private readonly LowestBattery _battery = new(plan);
 
     /// <summary>What regions have found at the instants that are not closed yet.</summary>
     [Transient]
     private readonly List<RegionClusters> _regions = [];
+    [Transient]
+    private double? _delayMargin;
     private SimTime _openAt;
     private int _leg = -1;
     private int _slots;
@@ -87,6 +91,9 @@ internal sealed class FlightReader(FlightPlan plan)
     public IReadOnlyList<string> Advice => [.. FlightAdvice.Of(plan, this)];
 
     public FlightPlan Plan => plan;
+
+    /// <inheritdoc cref="ConsensusDelay.MarginOf"/>
+    public double DelayMargin => _delayMargin ??= ConsensusDelay.MarginOf(plan);
 
     /// <summary>The drones that are lost for good, and where they last were, m.</summary>
     public IEnumerable<(int Drone, Vec3 At)> Lost => _verdict.Lost.Where(drone => _last.ContainsKey(drone.Index))
@@ -140,6 +147,7 @@ internal sealed class FlightReader(FlightPlan plan)
 
         _verdict.OnEvent(record);
         _coverage.OnEvent(record);
+        _clearance.OnEvent(record);
         switch (record.Event)
         {
             case DroneSampled sample:
@@ -175,6 +183,9 @@ internal sealed class FlightReader(FlightPlan plan)
             case ObstacleHit:
                 _obstacleHits++;
                 break;
+            case BatteryRenewed when _last.TryGetValue(record.Agent.Index, out DroneSampled? last):
+                _battery.OnRenewed(record.Agent.Index, last);
+                break;
             case DroneRetired:
                 _retired++;
                 LoseSlot(record);
@@ -195,6 +206,8 @@ internal sealed class FlightReader(FlightPlan plan)
         FlightMetrics.Report(plan, this, metrics);
         _verdict.Report(metrics);
         _coverage.Report(metrics);
+        _clearance.Report(metrics);
+        metrics.Set(DroneMetrics.BatteryLowestShare, _battery.Share(_last));
         metrics.Set(DroneMetrics.HeightHighestM, _highest);
         metrics.Set(DroneMetrics.SpeedHighestMetresPerSecond, Math.Round(_fastest, 3));
         metrics.Set(DroneMetrics.Collisions, _collisions);
@@ -299,7 +312,18 @@ internal sealed class FlightReader(FlightPlan plan)
             _lastTargets = targets;
         }
 
-        FlockSnapshot snapshot = MeasureFlock();
+        List<(AgentId Agent, DroneSampled Sample)> flying = [];
+        foreach ((AgentId drone, DroneSampled sample) in _open)
+        {
+            double height = plan.Airspace.Terrain.HeightOf(sample.Position);
+            _clearance.OnSample(drone.Index, sample, height);
+            if (height > 0 && !_down.Contains(drone))
+            {
+                flying.Add((drone, sample));
+            }
+        }
+
+        FlockSnapshot snapshot = MeasureFlock(flying);
         double near = _open.Select(o => o.Sample.Closest).Where(c => c >= 0).DefaultIfEmpty(double.NaN).Min();
         _instants.Add(new FlightInstant(
             _openAt, _leg, holders.Length, _slots, FormationError.Rms(positions, targets),
@@ -333,10 +357,8 @@ internal sealed class FlightReader(FlightPlan plan)
         return [.. holders.OfType<DroneSampled>()];
     }
 
-    private FlockSnapshot MeasureFlock()
+    private FlockSnapshot MeasureFlock(List<(AgentId Agent, DroneSampled Sample)> flying)
     {
-        List<(AgentId Agent, DroneSampled Sample)> flying =
-            _open.FindAll(o => !_down.Contains(o.Agent) && plan.Airspace.Terrain.HeightOf(o.Sample.Position) > 0);
         if (flying.Count == 0)
         {
             return default;

@@ -1,0 +1,107 @@
+using System.Runtime.InteropServices;
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Ground;
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.FormationFlight.Metrics;
+
+/// <summary>Finds how near the true tracks came to the ground and to obstacles, apart from take-offs and landings.
+/// </summary>
+internal sealed class LeastClearance(FlightPlan plan)
+{
+    private readonly Dictionary<int, HeightTrend> _trends = [];
+
+    /// <summary>For each drone a ball without obstacles, which spares most samples the search among them.</summary>
+    [Transient]
+    private readonly (Vec3 Centre, double Radius)[] _free = new (Vec3, double)[plan.Drones.Count];
+    private double _ground = double.PositiveInfinity;
+    private double _obstacles = double.PositiveInfinity;
+
+    /// <summary>Takes the sample of a drone that is <paramref name="height"/> metres above the ground.</summary>
+    public void OnSample(int drone, DroneSampled sample, double height)
+    {
+        ref HeightTrend trend = ref CollectionsMarshal.GetValueRefOrAddDefault(_trends, drone, out _);
+        if (height <= 0)
+        {
+            trend = default;
+            return;
+        }
+
+        trend = Follow(trend, sample, height);
+        if (plan.Obstacles.Count > 0)
+        {
+            MeasureObstacles(drone, sample.Position);
+        }
+    }
+
+    /// <summary>Notes impacts, which happen between samples.</summary>
+    public void OnEvent(in EventRecord record)
+    {
+        switch (record.Event)
+        {
+            case DroneFell { Cause: DroneFell.ByImpact }:
+                _ground = 0;
+                break;
+            case ObstacleHit:
+                _obstacles = 0;
+                break;
+        }
+    }
+
+    public void Report(MetricSet metrics)
+    {
+        metrics.Set(DroneMetrics.ClearanceGroundSmallestM, Math.Round(_ground, 3));
+        metrics.Set(DroneMetrics.ClearanceObstaclesSmallestM, Math.Round(_obstacles, 3));
+    }
+
+    /// <summary>A take-off lasts until the drone gains no more height. A descent counts once the drone levels off, in
+    /// a slot or on its way; otherwise it was a landing.</summary>
+    private HeightTrend Follow(HeightTrend before, DroneSampled sample, double height)
+    {
+        bool isTravelling = VectorMath.Horizontal(sample.Velocity).Length > Terrain.Touchdown;
+        if ((height < SlotArrivals.Grounded && !isTravelling) || (!before.HasClimbedOut && height > before.Height))
+        {
+            return before with { Height = height };
+        }
+
+        bool isDescending = height < before.Height && sample.Velocity.Z < 0;
+        if (!isDescending && (isTravelling || sample.Slot >= 0 || plan.IsFlock))
+        {
+            _ground = Math.Min(_ground, Math.Min(height, before.Height));
+        }
+
+        return new HeightTrend(height, HasClimbedOut: true);
+    }
+
+    private void MeasureObstacles(int drone, Vec3 position)
+    {
+        if (_free[drone].Radius - _free[drone].Centre.DistanceTo(position) >= _obstacles)
+        {
+            return;
+        }
+
+        double radius = double.PositiveInfinity;
+        foreach (SolidObstacle obstacle in plan.Obstacles)
+        {
+            double distance = obstacle.Distance(position);
+            radius = Math.Min(radius, distance);
+            if (distance < _obstacles && !IsOverOwnRoof(drone, position, obstacle))
+            {
+                _obstacles = distance;
+            }
+        }
+
+        _free[drone] = (position, radius);
+    }
+
+    private bool IsOverOwnRoof(int drone, Vec3 position, SolidObstacle obstacle) =>
+        obstacle.Distance(plan.Pads[drone]) < SlotArrivals.Grounded
+        && VectorMath.Horizontal(position - obstacle.Nearest(position)).Length < Airspace.Touching;
+
+    /// <summary>A drone's last height above the ground, m, and whether its take-off is over.</summary>
+    private readonly record struct HeightTrend(double Height, bool HasClimbedOut);
+}
