@@ -5,10 +5,11 @@ namespace TaskSwarm.FormationFlight.Physics;
 /// <summary>
 /// Electrical power of a multirotor by momentum theory (Leishman, Principles of Helicopter Aerodynamics, 2006,
 /// chapter 2): thrust times the speed of the air through the rotors, whose induced part follows from Glauert's
-/// equation. In hover and climb the ideal power is divided by the efficiency; the avionics are added.
+/// equation. In hover the ideal power is divided by the efficiency; the avionics are added.
 /// </summary>
-/// <remarks>Forward flight and descent lower the induced power, and the losses that go with it. The drag of the blades
-/// stays that of hover at the same thrust.</remarks>
+/// <remarks>Forward flight lowers the induced power, and the losses that go with it. The drag of the blades stays that
+/// of hover at the same thrust. The work of a climb or descent passes only through the motors, so the blades lose what
+/// they do in level flight. An efficiency that lumps motors and blades applies to all of a climb.</remarks>
 internal static class PowerModel
 {
     private const int NewtonSteps = 4;
@@ -28,13 +29,12 @@ internal static class PowerModel
 
         double newtons = model.Mass * size;
         double hoverSquared = newtons / (2 * model.Density * model.RotorArea);
-        double axial = airVelocity.Dot(thrust) / size;
-        double edgewiseSquared = Math.Max(0, airVelocity.LengthSquared - (axial * axial));
-        double hover = Math.Sqrt(hoverSquared);
-        axial = Math.Max(-VortexRing * hover, axial);
-        double ideal = newtons * Math.Max(0, axial + Induced(hoverSquared, axial, edgewiseSquared));
+        Vec3 level = VectorMath.Horizontal(airVelocity);
+        double ideal = newtons * Inflow(hoverSquared, thrust, size, airVelocity);
+        double lossy = model.MotorEfficiency < 1 ? newtons * Inflow(hoverSquared, thrust, size, level) : ideal;
+        double hovering = newtons * Math.Sqrt(hoverSquared);
         double ofBlades = (model.MotorEfficiency / model.Efficiency) - 1;
-        double losses = (ideal + (model.ProfileShare * Math.Max(0, (newtons * hover) - ideal))) * ofBlades;
+        double losses = (lossy + (model.ProfileShare * Math.Max(0, hovering - lossy))) * ofBlades;
         return ((ideal + losses) / model.MotorEfficiency) + model.Avionics;
     }
 
@@ -47,6 +47,15 @@ internal static class PowerModel
 
     /// <summary>Power in still hover, W.</summary>
     public static double HoverWatts(DroneModel model) => CruiseWatts(model, Vec3.Zero, Vec3.Zero);
+
+    /// <summary>The speed of the air through the rotors, m/s, for a thrust of some size.</summary>
+    private static double Inflow(double hoverSquared, Vec3 thrust, double size, Vec3 airVelocity)
+    {
+        double axial = airVelocity.Dot(thrust) / size;
+        double edgewiseSquared = Math.Max(0, airVelocity.LengthSquared - (axial * axial));
+        axial = Math.Max(-VortexRing * Math.Sqrt(hoverSquared), axial);
+        return Math.Max(0, axial + Induced(hoverSquared, axial, edgewiseSquared));
+    }
 
     /// <summary>The induced velocity v, m/s, with v sqrt(edgewise^2 + (axial + v)^2) = hover^2. Newton's method starts
     /// from the solution without edgewise flow, which lies above.</summary>

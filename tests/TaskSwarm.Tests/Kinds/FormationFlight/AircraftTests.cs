@@ -96,6 +96,28 @@ public sealed class AircraftTests
         flown.Metric("speed.highest.metres.per.second").ShouldBe(16 - 10, 0.3);
     }
 
+    [Theory]
+    [InlineData(10, 0)]
+    [InlineData(8, 9)]
+    public void The_way_home_keeps_to_the_top_airspeed_and_to_its_track(double east, double north)
+    {
+        var flown = FlownMission.Of(
+            Flight(Mini4Pro, 0), Invariant($"wind.mean=[{east}, {north}, 0]"), "mission.at=[200, 0, 10]",
+            "mission.legs=[{ formation: one }, { land: home }]");
+
+        flown.Samples.Max(sample => -sample.Event.Velocity.X).ShouldBe(Math.Sqrt(256 - (north * north)) - east, 0.05);
+        flown.Samples.Max(sample => Math.Abs(sample.Event.Position.Y)).ShouldBeLessThan(0.5);
+    }
+
+    /// <summary>By momentum theory, a slow climb adds half of weight times rate, and the motors pass on 75 %.</summary>
+    [Fact]
+    public void A_slow_climb_adds_no_losses_of_the_blades()
+    {
+        double climbing = Watts(Mavic3, 0.4, "mission.legs[0].waypoints=[[0, 0, 25]]");
+
+        (climbing - Watts(Mavic3, 0)).ShouldBe(0.895 * 9.8 * 0.4 / 2 / 0.75, 0.3);
+    }
+
     [Fact]
     public void Figures_that_no_drone_could_have_are_named() =>
         SomeFlight.RemarksOn(FlownMission.Text(Flight("mass: 1kg, battery: 50Wh, maker: { hoverTime: 20min, "

@@ -8,7 +8,7 @@ namespace TaskSwarm.Tests.Kinds.FormationFlight;
 public sealed class FlightLawTests
 {
     private const double Tick = 0.05;
-    private static readonly Terrain Flat = new(0, []);
+    private static readonly Terrain Flat = new(0, [], Roofs.None);
     private static readonly DroneModel Model = Defaults.Of<DroneModel>();
 
     [Property]
