@@ -2,6 +2,7 @@ using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Piloting;
+using TaskSwarm.FormationFlight.Surveys;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Format;
 using static System.FormattableString;
@@ -78,8 +79,8 @@ internal static class PadPlanner
         }
         else if (plan.HasPads && !EnergyBudget.IsTooWindy(plan))
         {
-            foreach ((MissionLeg leg, Vec3 place) in plan.Legs
-                .SelectMany(leg => OutOfRange(plan, leg).Select(place => (leg, place))).Take(1))
+            foreach ((MissionLeg leg, Vec3 place) in plan.Legs.Where(leg => OutOfRange(plan, leg).Any())
+                .SelectMany(leg => OutOfRange(plan, Unplanned(plan, leg)).Select(place => (leg, place))).Take(1))
             {
                 scenario.Problem(
                     Field, Invariant($"none in range of [{place.X:0}, {place.Y:0}] in leg {leg.Number + 1}"),
@@ -88,6 +89,21 @@ internal static class PadPlanner
                     "add a nearer pad, or enlarge drones.battery");
             }
         }
+    }
+
+    /// <summary>A search with plain strips, so that none is refused for the direction that its routes have got.
+    /// </summary>
+    private static MissionLeg Unplanned(FlightPlan plan, MissionLeg leg)
+    {
+        if (leg is not SearchLeg search)
+        {
+            return leg;
+        }
+
+        Vec3 along = StripDirections.OfLongestSide(StripDirections.HullOf(search.Search.Area), plan);
+        return SearchPattern.Strips(search.Search, plan, search.Spacing, along) is { } strips
+            ? search with { Survey = new Survey(strips, []) }
+            : leg;
     }
 
     /// <summary>Samples of a leg that too few drones can work at. The last drone of a type stands for it.</summary>

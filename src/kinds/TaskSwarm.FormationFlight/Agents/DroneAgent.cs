@@ -182,6 +182,10 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
                 _pilot.Hear(state.Mission, state.Halt);
                 _battery.Hear(state.Award, _body);
                 break;
+            case StripAdvice advice:
+                _pilot.Search.Advice = advice;
+                _battery.Hear(advice, context.Now, _body);
+                break;
             case LeaderState leader:
                 // A leader that has missed a halt must not send the others on.
                 bool mayHalt = _plan.HasPads || _pilot.Formation.Halt != default;

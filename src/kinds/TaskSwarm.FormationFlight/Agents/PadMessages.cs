@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Agents;
 
@@ -35,4 +37,11 @@ internal sealed record PadAward(SimTime Bid, int Pad, SimTime Until);
 internal sealed record PadState(MissionState Mission, FrameHalt Halt, PadAward? Award) : IMessage
 {
     public int SizeBytes => Mission.SizeBytes + 24;
+}
+
+/// <summary>Tells a drone where to begin its next strip, and whether now is the best time for a fresh battery.
+/// </summary>
+internal sealed record StripAdvice(TaskId Task, Vec3 Start, bool StopsFirst) : IUnrecordedMessage
+{
+    public int SizeBytes => 32;
 }

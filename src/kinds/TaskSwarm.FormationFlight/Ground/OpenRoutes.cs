@@ -3,6 +3,7 @@ using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Surveys;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Ground;
@@ -32,9 +33,10 @@ internal sealed class OpenRoutes
         _leg = leg;
         _fleet = fleet;
         _book = book;
-        _waiting = waiting.Where(task => leg.IsStrip(task.Id)).ToDictionary(task => leg.IndexOf(task.Id), LineOf);
+        _waiting = waiting.Where(task => leg.IsStrip(task.Id)).ToDictionary(
+            task => leg.IndexOf(task.Id), task => book.Directed(leg.IndexOf(task.Id), LineOf(task)));
         _unclaimed = [.. _waiting.Keys];
-        foreach (AgentId drone in leg.Survey.HasRoutes ? plan.Drones.Where(fleet.IsAble) : [])
+        foreach (AgentId drone in leg.Survey.HasRoutes ? plan.Drones.Where(KeepsRoute) : [])
         {
             if (Claim(drone, strip => canDo(drone, leg.TaskOf(strip))) is [_, ..] route)
             {
@@ -50,35 +52,56 @@ internal sealed class OpenRoutes
     /// <summary>The task at which each drone is.</summary>
     public IReadOnlyDictionary<AgentId, TaskSpec> Held { get; init; } = new Dictionary<AgentId, TaskSpec>();
 
+    public SimTime Now { get; init; }
+
+    /// <summary>Whether free drones may take over parts of routes.</summary>
+    public bool Divides { get; init; }
+
     public TaskSpec[] Visits { get; }
 
     /// <summary>The first strips of the routes that no drone has.</summary>
     public TaskSpec[] Unclaimed { get; }
 
-    /// <summary>The drones that are at work on a route, the one that ends last first.</summary>
-    private Queue<AgentId> Longest => field ??=
-        new(_routes.Keys.Where(Held.ContainsKey).OrderByDescending(drone => EndsOf(drone)[^1]));
+    /// <summary>The drones that are at work on a route or away for a battery, the one that ends last first.</summary>
+    private Queue<AgentId> Longest => field ??= new(_routes.Keys
+        .Where(drone => Held.ContainsKey(drone) || _fleet.IsAway(drone))
+        .OrderByDescending(drone => EndsOf(drone)[^1].WithStops));
 
     public TaskId? NextOf(AgentId drone) => _routes.TryGetValue(drone, out int[]? route) ? _leg.TaskOf(route[0]) : null;
+
+    /// <summary>How a free drone best goes on with its route; null without pads, and for any other task.</summary>
+    public StripAdvice? AdviceFor(AgentId drone, TaskId next)
+    {
+        if (!_plan.HasPads || NextOf(drone) != next)
+        {
+            return null;
+        }
+
+        SurveyTimes times = TimesOf(drone);
+        List<Strip> route = FlownBy(times, _routes[drone]);
+        return new StripAdvice(next, route[0].From, BatteryStops.On(times, route).StopsFirst);
+    }
 
     /// <summary>The strip from which a free drone should take over the longest route; null if that does not pay.
     /// </summary>
     public TaskId? Divide(AgentId helper, Predicate<TaskId> isWanted)
     {
-        if (!Longest.TryPeek(out AgentId holder))
+        if (!Divides || !Longest.TryPeek(out AgentId holder))
         {
             return null;
         }
 
         int[] route = _routes[holder];
-        double[] ends = EndsOf(holder);
+        End[] ends = EndsOf(holder);
         SurveyTimes times = TimesOf(helper);
         double EndFrom(int k) => Math.Max(
-            ends[k], times.Through(times.Start, _waiting[route[k]].SeenFrom(times.Start)) + ends[^1] - ends[k + 1]);
+            ends[k].WithStops,
+            times.Through(times.Start, _waiting[route[k]].SeenFrom(times.Start)) + ends[^1].Flying - ends[k + 1].Flying
+                + BatteryStops.On(times, FlownFrom(times.Start, route.Skip(k))).Seconds);
         int[] paying =
         [
             .. Enumerable.Range(0, route.Length)
-                .Where(k => EndFrom(k) < ends[^1] - LeastGain && isWanted(_leg.TaskOf(route[k]))),
+                .Where(k => EndFrom(k) < ends[^1].WithStops - LeastGain && isWanted(_leg.TaskOf(route[k]))),
         ];
         if (paying is [])
         {
@@ -93,7 +116,7 @@ internal sealed class OpenRoutes
     /// until the others have come home.</summary>
     public void Replan()
     {
-        AgentId[] drones = [.. _plan.Drones.Where(drone => _fleet.IsAble(drone) && _leg.Detection[drone.Index] > 0)];
+        AgentId[] drones = [.. _plan.Drones.Where(drone => KeepsRoute(drone) && _leg.Detection[drone.Index] > 0)];
         if (drones is [] || _waiting.Count + drones.Length > MaxReplanned)
         {
             return;
@@ -107,10 +130,17 @@ internal sealed class OpenRoutes
         foreach ((AgentId drone, List<Strip> route) in drones.Zip(improver.Improved(improver.Oriented(routes), Rounds)))
         {
             _book.Set(drone, [.. route.SelectMany(strip => numbers[strip.From + strip.To]).Distinct()]);
+            foreach (Strip strip in _plan.HasPads ? route : [])
+            {
+                _book.Direct(numbers[strip.From + strip.To].First(), strip.Direction);
+            }
         }
     }
 
     private static Strip LineOf(TaskSpec task) => new(task.Locations[0], task.Locations[^1]);
+
+    private bool KeepsRoute(AgentId drone) =>
+        _fleet.IsAble(drone) || (_fleet.IsAway(drone) && _fleet.WithdrawalOf(drone) == Withdrawal.None);
 
     /// <summary>A strip that the drone has handed back comes first.</summary>
     private int[] Claim(AgentId drone, Predicate<int> canDo)
@@ -128,12 +158,20 @@ internal sealed class OpenRoutes
         return [.. route];
     }
 
-    /// <summary>From the end of its present task on.</summary>
+    /// <summary>From the end of its present task or stop on.</summary>
     private SurveyTimes TimesOf(AgentId drone)
     {
         FlightPlan own = _plan.For(drone.Index);
         Vec3? home = _leg.EndsAtHome(_plan) ? _plan.Pads[drone.Index] : null;
-        var times = new SurveyTimes(own, _leg.Search, _fleet.PositionOf(drone), home);
+        SurveyTimes From(Vec3 place, double after, double charge) =>
+            new(own, _leg.Search, place, home) { Drone = drone.Index, Delay = after, Charge = charge };
+        var battery = new BatteryForecast(own, _fleet, drone);
+        if (_fleet.IsAway(drone))
+        {
+            return From(battery.Spot, battery.SecondsUntilFresh(Now), 1);
+        }
+
+        SurveyTimes times = From(_fleet.PositionOf(drone), 0, battery.ChargeAfter(0));
         if (Held.GetValueOrDefault(drone) is not { } task)
         {
             return times;
@@ -143,22 +181,49 @@ internal sealed class OpenRoutes
             ? new Strip(times.Start, rest.To)
             : LineOf(task).SeenFrom(times.Start);
         double delay = times.Through(times.Start, left) + task.Duration.Seconds;
-        return new SurveyTimes(own, _leg.Search, left.To, home) { Delay = delay };
+        return From(left.To, delay, battery.ChargeAfter(delay));
     }
 
     /// <summary>In how many seconds a drone ends its present task, and each strip of its route.</summary>
-    private double[] EndsOf(AgentId drone)
+    private End[] EndsOf(AgentId drone)
     {
         SurveyTimes times = TimesOf(drone);
+        var stops = new BatteryStops(times);
         Vec3 place = times.Start;
-        List<double> ends = [times.Delay];
-        foreach (int number in _routes[drone])
+        double flying = times.Delay;
+
+        // A drone that is left without a route need not wait for its battery.
+        List<End> ends = [new(flying, _fleet.IsAway(drone) ? 0 : flying)];
+        foreach (Strip strip in FlownBy(times, _routes[drone]))
         {
-            Strip strip = _waiting[number].SeenFrom(place);
-            ends.Add(ends[^1] + times.Through(place, strip));
+            flying += times.Through(place, strip);
+            stops.Add(strip);
+            ends.Add(new End(flying, flying + stops.Seconds));
             place = strip.To;
         }
 
         return [.. ends];
     }
+
+    /// <summary>With pads, strips keep their planned directions unless their nearer ends are quicker.</summary>
+    private List<Strip> FlownBy(SurveyTimes times, int[] route)
+    {
+        List<Strip> nearer = [.. FlownFrom(times.Start, route)];
+        List<Strip> planned = [.. route.Select(strip => _waiting[strip])];
+        return _plan.HasPads && times.Of(planned) <= times.Of(nearer) ? planned : nearer;
+    }
+
+    /// <summary>Each strip from its nearer end.</summary>
+    private IEnumerable<Strip> FlownFrom(Vec3 place, IEnumerable<int> route)
+    {
+        foreach (int number in route)
+        {
+            Strip strip = _waiting[number].SeenFrom(place);
+            place = strip.To;
+            yield return strip;
+        }
+    }
+
+    /// <summary>The seconds until a strip ends, without and with the stops on pads before that.</summary>
+    private readonly record struct End(double Flying, double WithStops);
 }

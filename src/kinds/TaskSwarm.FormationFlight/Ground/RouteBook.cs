@@ -1,5 +1,6 @@
 using TaskSwarm.FormationFlight.Surveys;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Ground;
 
@@ -10,6 +11,7 @@ internal sealed class RouteBook
     private readonly SortedDictionary<int, int> _following = [];
     private readonly SortedDictionary<AgentId, int> _next = [];
     private readonly SortedDictionary<AgentId, int> _last = [];
+    private readonly SortedDictionary<int, Vec3> _directions = [];
 
     public void Begin(Survey survey)
     {
@@ -24,6 +26,15 @@ internal sealed class RouteBook
     public int NextOf(AgentId drone) => _next.GetValueOrDefault(drone, -1);
 
     public int LastOf(AgentId drone) => _last.GetValueOrDefault(drone, -1);
+
+    public void Direct(int strip, Vec3 direction) => _directions[strip] = direction;
+
+    /// <summary>What is left of a strip, in the direction that a new plan has given it, if any.</summary>
+    public Strip Directed(int strip, Strip line) =>
+        _directions.GetValueOrDefault(strip).Dot(line.To - line.From) < 0 ? line.Reversed() : line;
+
+    /// <summary>The drones that have won a strip last.</summary>
+    public IEnumerable<AgentId> WhoHad(int strip) => _last.Where(last => last.Value == strip).Select(last => last.Key);
 
     /// <summary>A drone that wins a strip back, for its gap, keeps its route.</summary>
     public void OnAwarded(int strip, AgentId drone)

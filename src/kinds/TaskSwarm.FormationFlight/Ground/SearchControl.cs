@@ -12,12 +12,16 @@ namespace TaskSwarm.FormationFlight.Ground;
 /// <summary>
 /// Runs a search. Drones bid for the routes by their first strips, and the winner is then called alone for each next
 /// one. What a drone has not seen of its strip, by its last report, is announced again. The finder's report calls
-/// other drones to a target.
+/// other drones to a target. A drone keeps its route while it gets a fresh battery, unless another would end it sooner.
 /// </summary>
 internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetInitiator contracts) : ILegControl
 {
     /// <summary>A task is given up when so many drones could not get there.</summary>
     private const int MaxFailures = 2;
+
+    /// <summary>Routes with stops are costly to time, so idle drones are offered a part of them only this often.
+    /// </summary>
+    private static readonly SimDuration DivideEvery = SimDuration.FromMillis(10_000);
 
     private readonly Dictionary<int, AgentId> _finders = [];
     private readonly Dictionary<TaskId, int> _failures = [];
@@ -32,6 +36,10 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
     /// </summary>
     private readonly SortedSet<TaskId> _called = [];
 
+
+    /// <summary>The tasks before which a stop on a pad has been advised. If that is lost, the drone flies on.
+    /// </summary>
+    private readonly SortedSet<TaskId> _advised = [];
     private readonly RouteBook _book = new();
 
     /// <summary>The drones for which the last tender had nothing.</summary>
@@ -40,6 +48,7 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
     private bool _isDiverted;
 
     private int _leg;
+    private SimTime _nextDivision;
 
     /// <summary>When the last task was closed; the leg waits for reports that are under way.</summary>
     private SimTime _idleSince;
@@ -121,6 +130,11 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
         _idle.Remove(drone);
         if (plan.LegOf(task) is SearchLeg leg && leg.IsStrip(task))
         {
+            foreach (AgentId former in plan.HasPads ? _book.WhoHad(leg.IndexOf(task)).Where(fleet.IsAway) : [])
+            {
+                _book.Set(former, []);
+            }
+
             _book.OnAwarded(leg.IndexOf(task), drone);
         }
         else
@@ -138,6 +152,10 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
         {
             _beyond.TryAdd(task, []);
             _beyond[task].Add(drone);
+        }
+        else if (refusal?.Reason == BatteryKeeper.Leaves)
+        {
+            _called.Remove(refusal.Conversation.Task);
         }
     }
 
@@ -177,6 +195,9 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
     private void Tender(AgentContext context)
     {
         bool IsClear(TaskSpec task) => fleet.Links.KeptFor(task.Id) is not AgentId former || fleet.IsFree(former);
+        bool divides = !plan.HasPads || context.Now >= _nextDivision
+            || fleet.Free.Any(drone => !HasRoute(drone) && !_idle.Contains(drone));
+        _nextDivision = divides ? context.Now + DivideEvery : _nextDivision;
         _idle.UnionWith(fleet.Free.Where(drone => !HasRoute(drone)));
         if (!fleet.Free.Any() || contracts.WaitingTasks.Where(IsClear).ToArray() is not [_, ..] waiting)
         {
@@ -191,7 +212,8 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
             tasks[fleet.HolderOf(held.Id)] = held;
         }
 
-        OpenRoutes Open() => new(plan, Leg, fleet, waiting, _book, CanDo) { Held = tasks };
+        OpenRoutes Open() =>
+            new(plan, Leg, fleet, waiting, _book, CanDo) { Held = tasks, Now = context.Now, Divides = divides };
         OpenRoutes routes = Open();
         if (NeedsNewRoutes(routes))
         {
@@ -202,6 +224,16 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
 
         foreach ((TaskId task, AgentId drone) in new SearchTender(plan, Leg, fleet, routes, CanDo, lanes).Choose())
         {
+            if (routes.AdviceFor(drone, task) is { } advice)
+            {
+                bool stops = advice.StopsFirst && _advised.Add(task);
+                context.Send(drone, advice with { StopsFirst = stops });
+                if (stops)
+                {
+                    continue;
+                }
+            }
+
             if (Leg.Survey.HasRoutes || plan.HasPads || plan.Types.Count > 1)
             {
                 _meantFor[task] = drone;

@@ -89,6 +89,14 @@ internal sealed class BatteryKeeper(FlightPlan plan, int number)
         || TryBid(now, body, from => _range.ForStint(from, body.Estimate.Position))
         || TryBid(now, body, static _ => 0);
 
+    public void Hear(StripAdvice advice, SimTime now, DroneBody body)
+    {
+        if (advice.StopsFirst && !IsAway && !IsFull(body))
+        {
+            TryBid(now, body, from => _range.ForStint(from, advice.Start));
+        }
+    }
+
     /// <summary>An award that comes too late to turn to its pad is ignored; the station learns where it lands.
     /// </summary>
     public void Hear(PadAward? award, DroneBody body)
@@ -161,7 +169,10 @@ internal sealed class BatteryKeeper(FlightPlan plan, int number)
         }
         else if (flies && idle > IdleSeconds)
         {
-            _pad = _range.Nearest(position);
+            int atHome = _range.Nearest(plan.Pads[number]);
+            bool goesHome = !isInFormation && plan.Search?.EndsAtHome(plan) == true
+                && body.State.EnergyJoules >= _range.ForPad(position, atHome);
+            _pad = goesHome ? atHome : _range.Nearest(position);
         }
     }
 

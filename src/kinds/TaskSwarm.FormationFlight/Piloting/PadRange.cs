@@ -30,10 +30,13 @@ internal sealed record PadRange(FlightPlan Plan, int Drone)
     public int Nearest(Vec3 position) => Pads.MinBy(pad => ForPad(position, pad));
 
     /// <summary>With less than this, a drone leaves its work.</summary>
-    public double ForReturn(Vec3 position)
+    public double ForReturn(Vec3 position) => WithChoice(Plan, Pads.Select(pad => ForPad(position, pad)));
+
+    /// <summary>What a drone keeps, given what the way to each pad takes.</summary>
+    public static double WithChoice(FlightPlan plan, IEnumerable<double> ways)
     {
-        double[] least = [.. Pads.Select(pad => ForPad(position, pad)).Order().Take(2)];
-        return Math.Min(least[^1], least[0] + (ForChoice * Plan.Model.Battery));
+        double[] least = [.. ways.Order().Take(2)];
+        return Math.Min(least[^1], least[0] + (ForChoice * plan.Model.Battery));
     }
 
     /// <summary>To fly to a place, get something done there, and return to a pad.</summary>

@@ -53,6 +53,9 @@ internal sealed class Searcher(FlightPlan plan) : ITrack
     /// <summary>The height at which it flies all tasks instead of theirs, m; null for none.</summary>
     public double? OwnHeight { get; set; }
 
+    /// <summary>What the station has last said of the next strip, where there are pads.</summary>
+    public StripAdvice? Advice { get; set; }
+
     private Vec3 Lift => VectorMath.Up * (OwnHeight - _from.Z ?? 0);
 
     private SearchLeg Leg => (SearchLeg)plan.LegOf(_task!.Value);
@@ -83,7 +86,9 @@ internal sealed class Searcher(FlightPlan plan) : ITrack
         _stay = task.Duration;
         _began = SimTime.Never;
         Outcome = null;
-        (_from, _to) = IsOnRoute(task) ? (task.Locations[0], task.Locations[^1]) : EndsOf(task, position);
+        Vec3 entry = IsOnRoute(task) ? task.Locations[0] : position;
+        (_from, _to) = EndsOf(task, Advice?.Task == task.Id ? Advice.Start : entry);
+        Advice = null;
         _lastStrip = IsOnStrip ? Leg.IndexOf(task.Id) : _lastStrip;
         _profile = ProfileOf(plan, Leg.Search, new Strip(_from, _to));
         _progress.Reset();

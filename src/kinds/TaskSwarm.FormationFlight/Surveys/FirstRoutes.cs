@@ -44,14 +44,17 @@ internal static class FirstRoutes
     {
         List<Strip>[] routes = [.. drones.Select(_ => new List<Strip>())];
         int drone = 0;
-        double seconds = 0;
+        double seconds = drones[0].Delay;
+        var stops = new BatteryStops(drones[0]);
         foreach (Strip piece in tour)
         {
             seconds += drones[drone].Through(routes[drone] is [.., var last] ? last.To : drones[drone].Start, piece);
-            while (drone < drones.Count - 1 && seconds + drones[drone].HomeFrom(piece.To) > limit)
+            stops.Add(piece);
+            while (drone < drones.Count - 1 && seconds + stops.Seconds + drones[drone].HomeFrom(piece.To) > limit)
             {
                 drone++;
-                seconds = drones[drone].Through(drones[drone].Start, piece);
+                seconds = drones[drone].Delay + drones[drone].Through(drones[drone].Start, piece);
+                stops = BatteryStops.On(drones[drone], [piece]);
             }
 
             routes[drone].Add(piece);

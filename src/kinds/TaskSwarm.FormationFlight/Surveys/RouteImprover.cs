@@ -31,8 +31,19 @@ internal sealed class RouteImprover(IReadOnlyList<SurveyTimes> drones, double sp
         double effort = Math.Min(MaxEffort, EffortPerPiece * pieces);
         for (int round = 0; round < rounds && pieces <= MaxSearched; round++)
         {
-            List<Strip>[] found =
-                Oriented(new SurveyRouting(drones, routes, speed).Improve(effort, Cooling, _random));
+            List<Strip>[] found = routes;
+            if (round == 0 || !NeedsStops(routes))
+            {
+                found = Oriented(new SurveyRouting(drones, routes, speed).Improve(effort, Cooling, _random));
+            }
+
+            if (NeedsStops(found))
+            {
+                // The route search knows no batteries, so its routes are also divided again with their stops.
+                List<Strip>[] divided = Oriented(FirstRoutes.Divide([.. found.SelectMany(route => route)], drones));
+                found = new RouteAnnealer(drones, _random).Improve(new[] { routes, found, divided }.MinBy(CostOf)!);
+            }
+
             routes = CostOf(found) <= CostOf(routes) ? found : routes;
         }
 
@@ -40,6 +51,8 @@ internal sealed class RouteImprover(IReadOnlyList<SurveyTimes> drones, double sp
     }
 
     public List<Strip>[] Oriented(List<Strip>[] routes) => [.. drones.Zip(routes, Oriented)];
+
+    public bool NeedsStops(List<Strip>[] routes) => drones.Zip(routes, BatteryStops.On).Any(stops => stops.Seconds > 0);
 
     /// <summary>Pieces that continue each other are turned round together.</summary>
     private static List<Strip> Oriented(SurveyTimes drone, List<Strip> pieces)
@@ -50,9 +63,16 @@ internal sealed class RouteImprover(IReadOnlyList<SurveyTimes> drones, double sp
         {
             int first = oriented.Count;
             List<Strip> own = pieces[first..(pieces.FindIndex(first, piece => piece.To == before.To) + 1)];
-            oriented.AddRange(before == after ? own : own.Select(piece => piece.Reversed()).Reverse());
+            oriented.AddRange(before == after ? own : Strip.Backwards(own));
         }
 
-        return oriented;
+        if (BatteryStops.On(drone, oriented).Seconds <= 0)
+        {
+            return oriented;
+        }
+
+        // Where the stops fall depends on the end at which a route begins.
+        List<Strip>[] choices = [oriented, pieces, Strip.Backwards(oriented)];
+        return choices.MinBy(route => SurveyTimes.Rounded(drone.Of(route)))!;
     }
 }

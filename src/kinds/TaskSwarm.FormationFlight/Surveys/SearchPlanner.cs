@@ -61,7 +61,7 @@ internal sealed class SearchPlanner(
         Vec3? formation = (legs.ElementAtOrDefault(place - 1) as FormationLeg)?.Course.End.Origin;
         bool returns = legs.ElementAtOrDefault(place) is LandingLeg { Place: LandingPlace.Home };
         SurveyTimes TimesOf(int drone, Vec3 pad) =>
-            new(plan.For(drone), search, formation ?? pad, returns ? pad : null);
+            new(plan.For(drone), search, formation ?? pad, returns ? pad : null) { Drone = drone };
         foreach (IGrouping<int, int> type in
             Enumerable.Range(0, Drones).Where(drone => detection[drone] > 0).GroupBy(drone => plan.TypeOf(drone).First))
         {

@@ -1,7 +1,6 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Missions;
-using TaskSwarm.FormationFlight.Piloting;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Surveys;
@@ -42,12 +41,6 @@ internal sealed class SurveyPlanner(
             return null;
         }
 
-        if (plan.HasPads && _drones.Zip(plans[0], OutlastsBattery).Contains(true))
-        {
-            Vec3 along = StripDirections.OfLongestSide(StripDirections.HullOf(search.Area), plan);
-            return StripsAlong(along) is { } strips ? new Survey(strips, []) : null;
-        }
-
         int pieces = plans[0].Sum(route => route.Count);
         bool isSmall = pieces + _drones.Length <= RouteImprover.MaxSearched;
         foreach ((int kept, int rounds) in isSmall && hasStation && !IsNarrow ? StagesFor(pieces) : [])
@@ -55,18 +48,16 @@ internal sealed class SurveyPlanner(
             plans = [.. plans.Take(kept).Select(routes => Improver.Improved(routes, rounds)).OrderBy(Improver.CostOf)];
         }
 
-        // First routes take no account of where each drone is.
+        // First routes take no account of where each drone is, which matters little if all return to pads.
         Survey survey = SurveyOf(plans[0]);
-        return hasStation && (isSmall || _drones.Distinct().Count() == 1) ? survey : survey with { Drones = [] };
+        bool suitsAll = isSmall || _drones.Distinct().Count() == 1 || Improver.NeedsStops(plans[0]);
+        return hasStation && suitsAll ? survey : survey with { Drones = [] };
     }
 
     /// <summary>In each stage, how many plans are searched on, and for how many rounds. With many pieces, the first
     /// routes already tell the best direction.</summary>
     private static (int Plans, int Rounds)[] StagesFor(int pieces) =>
         pieces < ManyPieces / 2 ? [(5, 1), (2, 3), (1, 8)] : [(2, 1), (1, 4)];
-
-    private static bool OutlastsBattery(SurveyTimes drone, List<Strip> route) =>
-        EnergyBudget.ForHover(drone.Plan, drone.Of(route)) > drone.Plan.Model.Battery * (1 - drone.Plan.Model.Reserve);
 
     private static IEnumerable<Strip> PiecesOf(Strip strip, double length)
     {

@@ -24,7 +24,21 @@ internal sealed class SurveyTimes(FlightPlan plan, SearchSection search, Vec3 st
 
     public Vec3 Start => start;
 
-    /// <summary>In how many seconds it is there.</summary>
+    public Vec3? Home => home;
+
+    public double Height => search.Height;
+
+    /// <summary>The drone whose spots on the pads it uses.</summary>
+    public int Drone { get; init; }
+
+    /// <summary>The share of its battery that is left at the start.</summary>
+    public double Charge { get; init; } = 1;
+
+    public double Joules => Charge * plan.Model.Battery;
+
+    public SurveyEnergy Energy => field ??= new SurveyEnergy(this);
+
+    /// <summary>In how many seconds it is at the start.</summary>
     public double Delay { get; init; }
 
     private (Vec3 Centre, double Radius, Vec3[] Corners)[] Zones => field ??=
@@ -41,7 +55,9 @@ internal sealed class SurveyTimes(FlightPlan plan, SearchSection search, Vec3 st
     public double Along(Strip strip) => Searcher.ProfileOf(plan, search, strip).Seconds;
 
     public double Between(Vec3 from, Vec3 to) =>
-        AwardSeconds + Navigator.ProfileOf(plan, to - from).Seconds + (DetourOf(from, to) / plan.CruiseSpeed);
+        AwardSeconds + Navigator.ProfileOf(plan, to - from).Seconds + DetourSeconds(from, to);
+
+    public double DetourSeconds(Vec3 from, Vec3 to) => DetourOf(from, to) / plan.CruiseSpeed;
 
     public double HomeFrom(Vec3 place) => home is { } pad ? Between(place, pad with { Z = place.Z }) : 0;
 
@@ -52,6 +68,7 @@ internal sealed class SurveyTimes(FlightPlan plan, SearchSection search, Vec3 st
 
     public double Of(IReadOnlyList<Strip> route) => route is [.., var last]
         ? Delay + route.Select((piece, k) => Through(k == 0 ? start : route[k - 1].To, piece)).Sum() + HomeFrom(last.To)
+            + BatteryStops.On(this, route).Seconds
         : 0;
 
     /// <summary>The route with each strip in the direction that makes the whole quickest, by dynamic programming.

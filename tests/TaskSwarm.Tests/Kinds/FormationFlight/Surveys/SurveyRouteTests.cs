@@ -66,6 +66,37 @@ public sealed class SurveyRouteTests : CommandLineTest
         flown.Metric("drones.landed").ShouldBe(1);
     }
 
+    /// <summary>A battery lasts 240 s. A strip takes 80 s, so it would run out far from the pad on the third.</summary>
+    [Fact]
+    public void A_battery_is_swapped_early_where_the_route_passes_the_pad()
+    {
+        var flown = FlownMission.Of(
+            Corridor, "drones={ count: 1, battery: 9Wh }", "pads=[{ swap: 10s }]", "search.height=10m",
+            "search.area=[[0, -36], [600, -36], [600, 36], [0, 36]]");
+
+        flown.Metric("battery.swaps").ShouldBe(1);
+        flown.Metric("distance.km").ShouldBeInRange(4 * 0.6, 2.6);
+        flown.Metric("search.coverage").ShouldBe(1);
+    }
+
+    /// <summary>Across the wind, 58 km of strips take 257 Wh. Three batteries give 173 Wh, and six give 346.</summary>
+    [Fact]
+    [Trait("Category", "Long")]
+    public void A_survey_with_swaps_runs_across_the_wind_and_takes_one_swap_a_drone()
+    {
+        var flown = FlownMission.Of("""
+            drones: { count: 3, mass: 915g, battery: 77Wh, reserve: 25%, maxSpeed: 15m/s, start: { at: [-30, 0, 0] },
+                maker: { hoverTime: 38min, flightTime: 45min, flightSpeed: 9m/s } }
+            wind: { mean: [6, 0, 0] }
+            control: { tick: 200ms, sample: 1s }
+            pads: [{ swap: 90s, places: 3 }]
+            search: { area: [[0, 0], [1800, 0], [1800, 1300], [0, 1300]], swath: 45m, height: 80m, speed: 10m/s }
+            """, "duration=3100s");
+
+        flown.Troubles.ShouldBeEmpty();
+        flown.Metric("battery.swaps").ShouldBe(3);
+    }
+
     [Fact]
     public void A_line_of_four_mows_eight_strips_there_and_back() => FlownMission.Of("""
             drones: { count: 4, gps: off }
