@@ -121,15 +121,12 @@ internal sealed class KindExporter(RunArchive archive, PersistedRun run)
     {
         Refuse(path, run.Gap);
         var set = TrajectorySet.Of(new StoredHistory(archive, run), request);
-        Action<Stream> WriterOf(FlightPath agent) => stream => format.WriteAgent!(set, agent, stream);
         return new PreparedExport(
             $"written, with {Readable.Of(set.Agents.Count, "path")} of {Readable.Time(set.Millis / 1000.0)}",
             [.. NoteIfUnfinished("paths"), .. format.Check(set, path)],
             (stream, cancellation) => format.Write(set, path, stream, cancellation))
         {
-            Folder = format.IsOneFile(path)
-                ? null
-                : new PreparedFolder(format.Ending, [.. format.FilesOf(set).Select(f => (f.Name, WriterOf(f.Agent)))]),
+            Folder = format.IsOneFile(path) ? null : new PreparedFolder(format.Ending, [.. format.FilesOf(set)]),
         };
     }
 

@@ -21,6 +21,8 @@ internal sealed class FlightPath(string name)
 
     public string Name => name;
 
+    public FlightMilestones Milestones { get; } = new();
+
     public bool IsEmpty => _times.Count == 0;
 
     public bool HasLights => _lights.Exists(rgb => rgb != 0);

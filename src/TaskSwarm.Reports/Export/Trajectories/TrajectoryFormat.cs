@@ -20,7 +20,7 @@ internal sealed record TrajectoryFormat(
     [
         new("skybrush", ".csv", TrajectoryTables.WriteSkybrush),
         new("crazyswarm", ".csv", TrajectoryTables.WriteCrazyswarm) { HasLights = false, MaxSteps = CrazyfliePieces },
-        new("qgc", ".plan", TrajectoryPlan.Write) { HasLights = false, NeedsDegrees = true },
+        new("qgc", PlanFiles.Ending, PlanFiles.WriteWhole) { HasLights = false, NeedsDegrees = true },
         new("geojson", ".geojson", null) { NeedsDegrees = true },
         new("ulog-csv", "_vehicle_local_position_0.csv", TrajectoryTables.WriteUlog),
     ];
@@ -28,6 +28,8 @@ internal sealed record TrajectoryFormat(
     private bool HasLights { get; init; } = true;
 
     private bool NeedsDegrees { get; init; }
+
+    private bool HasPlans => Ending == PlanFiles.Ending;
 
     private int MaxSteps { get; init; } = int.MaxValue;
 
@@ -55,29 +57,31 @@ internal sealed record TrajectoryFormat(
             objection = Invariant($"The export exceeds {MaxPoints:0} points; lower --rate, or use --from and --to.");
         }
 
+        if (objection is not null)
+        {
+            throw new RunArchiveException(objection);
+        }
+
+        string? onlyFile = IsOfAgent(path) ? Path.GetFileName(path) : null;
         string?[] notes =
         [
             !HasLights && set.Agents.Any(agent => agent.HasLights) ? $"Lights are omitted: {Name} has none." : null,
-            Name == "qgc" ? "Plans hold no obstacles." : null,
-            Name == "qgc" && set.Ceiling is double ceiling
-                ? Invariant($"Higher points are lowered to the ceiling of {ceiling:0.##} m. No autopilot reads it ")
-                    + "from a plan: set GF_MAX_VER_DIST in PX4, or FENCE_ALT_MAX in ArduPilot."
-                : null,
-            Name == "qgc" && set.Agents.Count > 1 ? "Plans share no clock: drones do not keep their separation." : null,
+            .. HasPlans ? PlanFiles.Notes(set, onlyFile) : [],
             steps > MaxSteps
                 ? Invariant($"Each file has {steps} pieces, and a Crazyflie holds {MaxSteps}: lower --rate.")
                 : null,
         ];
-        return objection is null ? [.. notes.OfType<string>()] : throw new RunArchiveException(objection);
+        return [.. notes.OfType<string>()];
     }
 
-    /// <summary>The name of an agent's file; only letters, digits and dashes of its own name are kept.</summary>
-    public IEnumerable<(string Name, FlightPath Agent)> FilesOf(TrajectorySet set) => set.Agents
-        .GroupBy(
-            agent => string.Concat(agent.Name.Select(c => char.IsLetterOrDigit(c) ? c : '-')),
-            StringComparer.OrdinalIgnoreCase)
-        .SelectMany(same => same.Select(
-            (agent, i) => (i == 0 ? same.Key + Ending : Invariant($"{same.Key}_{i + 1}{Ending}"), agent)));
+    /// <summary>The files of a folder or an archive.</summary>
+    public IEnumerable<(string Name, Action<Stream> Write)> FilesOf(TrajectorySet set)
+    {
+        Action<Stream> WriterOf(FlightPath agent) => stream => WriteAgent!(set, agent, stream);
+        return HasPlans
+            ? PlanFiles.Of(set).Select(file => (file.Name, (Action<Stream>)file.Plan.Write))
+            : set.FileStems().Select(file => (file.Stem + Ending, WriterOf(file.Agent)));
+    }
 
     public void Write(TrajectorySet set, string path, Stream stream, CancellationToken cancellation)
     {
@@ -92,11 +96,11 @@ internal sealed record TrajectoryFormat(
         else
         {
             using var zip = new ZipArchive(stream, ZipArchiveMode.Create, leaveOpen: true);
-            foreach ((string name, FlightPath agent) in FilesOf(set))
+            foreach ((string name, Action<Stream> write) in FilesOf(set))
             {
                 cancellation.ThrowIfCancellationRequested();
                 using Stream entry = zip.CreateEntry(name).Open();
-                WriteAgent(set, agent, entry);
+                write(entry);
             }
         }
     }

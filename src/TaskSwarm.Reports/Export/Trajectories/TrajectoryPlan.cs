@@ -1,14 +1,11 @@
 using System.Text.Json;
 using TaskSwarm.Kernel.World;
-using TaskSwarm.Reports.Playback;
 
 namespace TaskSwarm.Reports.Export.Trajectories;
 
-/// <summary>Writes the trajectory of one agent as a <c>.plan</c> of QGroundControl, for a multicopter: takeoff,
-/// waypoints with their speeds and waits, a landing if it landed, and the fence. A plan that is behind catches up no
-/// faster than the greatest speed flown, <paramref name="fastest"/>, m/s. No item lies above the
-/// <paramref name="ceiling"/>, m.</summary>
-internal sealed class TrajectoryPlan(MapProjection map, double fastest, double? ceiling)
+/// <summary>A part of an agent's trajectory as a <c>.plan</c> of QGroundControl, for a multicopter: takeoff, waypoints
+/// with their speeds and waits, a landing if it landed, and the fence. No item lies above the ceiling.</summary>
+internal sealed class TrajectoryPlan
 {
     // Numbers of MAVLink's MAV_CMD.
     private const int Waypoint = 16;
@@ -21,8 +18,11 @@ internal sealed class TrajectoryPlan(MapProjection map, double fastest, double? 
     private const int NoPlace = 2;
     private const int AboveHome = 3;
 
-    /// <summary>What the lines between waypoints may miss the trajectory by on each axis, m.</summary>
-    private const double Tolerance = 0.5;
+    private const double Tolerance = PlanWaypoints.Tolerance;
+    private const double ShortestWait = PlanWaypoints.ShortestWait;
+
+    /// <summary>The speed until an item sets one, m/s.</summary>
+    private const double HoverSpeed = 5;
 
     /// <summary>Up to this height a drone rises and sinks straight above its pad, m. A lower flight takes off to at
     /// least half of it, as PX4 does by default.</summary>
@@ -31,13 +31,20 @@ internal sealed class TrajectoryPlan(MapProjection map, double fastest, double? 
     /// <summary>A drone that was slower flies at this speed and then waits, m/s.</summary>
     private const double Slowest = 1;
 
-    /// <summary>A shorter time near one place is flight at a high rate of points, s.</summary>
-    private const double ShortestWait = 1;
-
     /// <summary>The speed is kept if the drone then arrives within this time, s.</summary>
     private const double Punctual = 0.1;
 
+    /// <summary>A drone reports a landing within this time, s.</summary>
+    private const double ReportSeconds = 2;
+
+    /// <summary>A drone that is nearer to its start is at home, m.</summary>
+    private const double PadRadius = 3;
+
     private readonly List<object> _items = [];
+    private readonly TrajectorySet _set;
+    private readonly FlightPath _agent;
+    private readonly Vec3 _home;
+    private readonly double _fastest;
 
     private double _speed;
 
@@ -45,27 +52,69 @@ internal sealed class TrajectoryPlan(MapProjection map, double fastest, double? 
     private Vec3 _at;
     private double _seconds;
 
-    public static void Write(TrajectorySet set, FlightPath agent, Stream stream)
+    /// <summary>Makes the plan of some points of an agent; it starts at the time of the first.</summary>
+    private TrajectoryPlan(TrajectorySet set, FlightPath agent, List<TrajectoryPoint> points)
     {
-        List<TrajectoryPoint> points = [.. set.PointsOf(agent)];
-        var plan = new TrajectoryPlan(set.Map!, points.Max(point => point.Body.Velocity.Length), set.Ceiling);
+        _set = set;
+        _agent = agent;
+        _home = points[0].Body.Position;
+        _fastest = points.Max(point => point.Body.Velocity.Length);
+        _seconds = points[0].Seconds;
         int[] rests = [.. Enumerable.Range(0, points.Count).Where(i => IsLanded(points[i]))];
         foreach ((int from, int to) in rests.Prepend(0).Zip(rests.Append(points.Count - 1)))
         {
-            plan.Fly(points[from..(to + 1)], keepsAll: set.Request.Rate is not null);
+            Fly(points[from..(to + 1)]);
+        }
+    }
+
+    public int Items => _items.Count;
+
+    public bool EndsInTheAir { get; private set; }
+
+    /// <summary>Whether a fault ended its last flight away from where the drone started.</summary>
+    public bool EndsAtFault { get; private set; }
+
+    /// <summary>Whether it keeps the time of every point, since the user has asked for a rate.</summary>
+    private bool IsTimed => _set.Request.Rate is not null;
+
+    /// <summary>One plan for all that an agent flew.</summary>
+    public static TrajectoryPlan Whole(TrajectorySet set, FlightPath agent) =>
+        new(set, agent, [.. set.PointsOf(agent)]);
+
+    /// <summary>A plan for each battery with which an agent flew; an empty one if it never did.</summary>
+    public static List<TrajectoryPlan> ByBattery(TrajectorySet set, FlightPath agent)
+    {
+        List<TrajectoryPoint> points = [.. set.PointsOf(agent)];
+        List<TrajectoryPlan> plans = [];
+        int first = 0;
+        foreach (double renewal in agent.Milestones.Renewals.Select(seconds => seconds - set.Request.From.Seconds))
+        {
+            // The next plan begins with its takeoff, since the pilot starts it.
+            int last = points.FindIndex(first, point => point.Seconds > renewal && !IsLanded(point)) - 1;
+            if (last > first && renewal > 0)
+            {
+                plans.Add(new TrajectoryPlan(set, agent, points[first..(last + 1)]));
+                first = last;
+            }
         }
 
-        GeoPoint home = TrajectoryMap.OnEarth(set.Map!, points[0].Body.Position);
-        var polygons = set.Fence.Select(area => new
+        plans.Add(new TrajectoryPlan(set, agent, points[first..]));
+        return [.. plans.Where(plan => plan.Items > 0).DefaultIfEmpty(plans[0])];
+    }
+
+    public void Write(Stream stream)
+    {
+        GeoPoint home = TrajectoryMap.OnEarth(_set.Map!, _home);
+        var polygons = _set.Fence.Select(area => new
         {
             version = 1,
             inclusion = !area.IsObstacle,
-            polygon = area.Corners.Select(corner => TrajectoryMap.OnEarth(set.Map!, corner))
+            polygon = area.Corners.Select(corner => TrajectoryMap.OnEarth(_set.Map!, corner))
                 .Select(point => new[] { point.Latitude, point.Longitude }),
         });
 
         // The format has no ceiling; ground stations ignore this field, and the import reads it.
-        object geoFence = set.Ceiling is double top
+        object geoFence = _set.Ceiling is double top
             ? new { version = 2, circles = Array.Empty<int>(), polygons, ceiling = top }
             : new { version = 2, circles = Array.Empty<int>(), polygons };
         JsonSerializer.Serialize(
@@ -81,9 +130,9 @@ internal sealed class TrajectoryPlan(MapProjection map, double fastest, double? 
                     firmwareType = 0,
                     vehicleType = 2,
                     cruiseSpeed = 15,
-                    hoverSpeed = 5,
-                    plannedHomePosition = new[] { home.Latitude, home.Longitude, set.Map!.Altitude ?? 0 },
-                    items = plan._items,
+                    hoverSpeed = HoverSpeed,
+                    plannedHomePosition = new[] { home.Latitude, home.Longitude, _set.Map!.Altitude ?? 0 },
+                    items = _items,
                 },
                 geoFence,
                 rallyPoints = new { version = 2, points = Array.Empty<int>() },
@@ -96,7 +145,7 @@ internal sealed class TrajectoryPlan(MapProjection map, double fastest, double? 
         Math.Abs(point.Body.Position.Z) < 0.1 && point.Body.Velocity.Length < Slowest;
 
     /// <summary>Adds the flight between two times on the ground.</summary>
-    private void Fly(List<TrajectoryPoint> points, bool keepsAll)
+    private void Fly(List<TrajectoryPoint> points)
     {
         double top = points.Max(point => Math.Abs(point.Body.Position.Z));
         if (top < Tolerance)
@@ -106,7 +155,8 @@ internal sealed class TrajectoryPlan(MapProjection map, double fastest, double? 
 
         Vec3 start = points[0].Body.Position;
         Vec3 end = points[^1].Body.Position;
-        bool lands = Math.Abs(end.Z) < Tolerance || (end.Z < 0 && points[^1].Body.Velocity == Vec3.Zero);
+        bool lands = Math.Abs(end.Z) < Tolerance || (end.Z < 0 && points[^1].Body.Velocity == Vec3.Zero)
+            || _agent.Milestones.Landings.Any(seconds => _agent.At(seconds).Position.DistanceTo(end) < Tolerance);
         bool IsClear(TrajectoryPoint point, Vec3 pad) => point.Body.Position - pad is var away
             && (away.Z >= Math.Min(SafeHeight, top - Tolerance) || away.Length > 2 * SafeHeight);
         int first = start.Z >= Tolerance ? 0 : Math.Max(0, points.FindIndex(point => IsClear(point, start)));
@@ -117,44 +167,84 @@ internal sealed class TrajectoryPlan(MapProjection map, double fastest, double? 
             _seconds = points[0].Seconds;
         }
 
-        // The climb and the step from there onto the path share the time that the drone took.
         Vec3 entry = points[first].Body.Position;
-        double lowest = ceiling < SafeHeight ? Math.Min(top, SafeHeight / 2) : SafeHeight / 2;
+        double lowest = _set.Ceiling < SafeHeight ? Math.Min(top, SafeHeight / 2) : SafeHeight / 2;
         Vec3 above = start with { Z = Math.Max(entry.Z, Math.Clamp(top, lowest, SafeHeight)) };
         _at = start with { Z = 0 };
-        double share = above.Z / (above.Z + above.DistanceTo(entry));
-        FlyTo(Takeoff, above, double.Lerp(_seconds, points[first].Seconds, share), 0);
-        List<TrajectoryPoint> clear = points[first..(last + 1)];
-        List<TrajectoryPoint> way = keepsAll ? clear : SwingFilter
-            .Corners(clear.ConvertAll(p => (p.Seconds, p.Body.Position)), new Vec3(Tolerance, Tolerance, Tolerance))
-            .ConvertAll(i => clear[i]);
-        for (int i = 0; i < way.Count; i++)
+        if (IsTimed)
         {
-            TrajectoryPoint to = way[i];
-            while (i + 1 < way.Count && way[i + 1].Body.Position.DistanceTo(to.Body.Position) < Tolerance)
-            {
-                i++;
-            }
-
-            FlyTo(Waypoint, to.Body.Position, to.Seconds, way[i].Seconds);
+            // The climb and the step from there onto the path share the time that the drone took.
+            double share = above.Z / (above.Z + above.DistanceTo(entry));
+            FlyOnTime(Takeoff, new PlanWaypoint(above, double.Lerp(_seconds, points[first].Seconds, share), 0));
+        }
+        else
+        {
+            Add(Takeoff, 0, above);
+            _at = above;
+            _seconds += above.Z / (_speed > 0 ? _speed : HoverSpeed);
         }
 
+        var waypoints = new PlanWaypoints(points[first..(last + 1)]);
+        foreach (PlanWaypoint waypoint in IsTimed ? waypoints.All() : waypoints.Needed())
+        {
+            if (waypoint.Cruise is double cruise)
+            {
+                CruiseTo(waypoint, cruise);
+            }
+            else
+            {
+                FlyOnTime(Waypoint, waypoint);
+            }
+        }
+
+        EndsInTheAir = !lands;
+        EndsAtFault = IsAnyDuring(_agent.Milestones.Faults, points)
+            && end.DistanceTo(_agent.At(0).Position) > PadRadius;
         if (lands)
         {
-            Add(Land, 0, end with { Z = end.Z > -Tolerance ? 0 : end.Z });
+            Add(Land, 0, end with { Z = Math.Abs(end.Z) < Tolerance ? 0 : end.Z });
             _seconds += (_at.Z - end.Z) / Slowest;
         }
     }
 
-    private void FlyTo(int command, Vec3 to, double arrival, double departure)
+    /// <summary>Whether any of some times of the run, s, belongs to a flight.</summary>
+    private bool IsAnyDuring(IEnumerable<double> times, List<TrajectoryPoint> flight) => times
+        .Select(seconds => seconds - _set.Request.From.Seconds)
+        .Any(seconds => seconds >= flight[0].Seconds && seconds <= flight[^1].Seconds + ReportSeconds);
+
+    private void CruiseTo(PlanWaypoint to, double cruise)
     {
-        const int GroundSpeed = 1;
+        double metres = _at.DistanceTo(to.At);
+        double speed = Math.Max(Slowest, Math.Round(cruise, 1));
+        double wait = to.Departure - to.Arrival;
+        if (metres < Tolerance && wait < ShortestWait)
+        {
+            return;
+        }
+
+        SetSpeed(speed);
+        _seconds += metres / speed;
+        if (cruise is > 0 and < Slowest)
+        {
+            wait = Math.Clamp(to.Departure - _seconds, wait, wait + ((metres / cruise) - (metres / speed)));
+        }
+
+        wait = wait >= ShortestWait ? Math.Round(wait, 1) : 0;
+        Add(Waypoint, wait, to.At);
+        _at = to.At;
+        _seconds += wait;
+    }
+
+    /// <summary>A plan that is behind catches up no faster than the greatest speed flown.</summary>
+    private void FlyOnTime(int command, PlanWaypoint waypoint)
+    {
+        (Vec3 to, double arrival, double departure, _) = waypoint;
         double metres = _at.DistanceTo(to);
         double time = arrival - _seconds;
-        double speed = Math.Max(Slowest, time > Punctual ? Math.Round(Math.Min(metres / time, fastest), 2) : _speed);
-        if (metres >= Tolerance && speed != _speed && Math.Abs((metres / _speed) - time) > Punctual)
+        double speed = Math.Max(Slowest, time > Punctual ? Math.Round(Math.Min(metres / time, _fastest), 2) : _speed);
+        if (metres >= Tolerance && Math.Abs((metres / _speed) - time) > Punctual)
         {
-            Add(ChangeSpeed, NoPlace, [GroundSpeed, _speed = speed, -1, 0, 0, 0, 0]);
+            SetSpeed(speed);
         }
 
         double reached = Math.Min(_seconds + (metres / _speed), arrival + Punctual);
@@ -166,10 +256,20 @@ internal sealed class TrajectoryPlan(MapProjection map, double fastest, double? 
         }
     }
 
+    private void SetSpeed(double speed)
+    {
+        const int GroundSpeed = 1;
+        if (speed != _speed)
+        {
+            Add(ChangeSpeed, NoPlace, [GroundSpeed, speed, -1, 0, 0, 0, 0]);
+            _speed = speed;
+        }
+    }
+
     private void Add(int command, double wait, Vec3 at)
     {
-        GeoPoint point = TrajectoryMap.OnEarth(map, at);
-        double height = Math.Min(Math.Round(at.Z, 2), ceiling ?? double.MaxValue);
+        GeoPoint point = TrajectoryMap.OnEarth(_set.Map!, at);
+        double height = Math.Min(Math.Round(at.Z, 2), _set.Ceiling ?? double.MaxValue);
         Add(command, AboveHome, [wait, 0, 0, null, point.Latitude, point.Longitude, height]);
     }
 

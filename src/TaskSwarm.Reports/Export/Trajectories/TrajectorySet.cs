@@ -61,6 +61,8 @@ internal sealed record TrajectorySet(IReadOnlyList<FlightPath> Agents, Trajector
             {
                 TrajectoryOf(record).AddLight(record.Time.Seconds, light.Rgb);
             }
+
+            agents.GetValueOrDefault(record.Agent.Index)?.Milestones.Read(record.Time.Seconds, record.Event);
         }
 
         FlightPath[] moving = [.. agents.Values.Where(agent => !agent.IsEmpty)];
@@ -83,6 +85,14 @@ internal sealed record TrajectorySet(IReadOnlyList<FlightPath> Agents, Trajector
         FlightPath TrajectoryOf(EventRecord record) =>
             agents.GetOrAdd(record.Agent.Index, _ => new FlightPath(run.Facts.NameOf(record.Agent)));
     }
+
+    /// <summary>How the name of each agent's file begins; only letters, digits and dashes of its own are kept.
+    /// </summary>
+    public IEnumerable<(string Stem, FlightPath Agent)> FileStems() => Agents
+        .GroupBy(
+            agent => string.Concat(agent.Name.Select(c => char.IsLetterOrDigit(c) ? c : '-')),
+            StringComparer.OrdinalIgnoreCase)
+        .SelectMany(same => same.Select((agent, i) => (i == 0 ? same.Key : Invariant($"{same.Key}_{i + 1}"), agent)));
 
     /// <summary>The points of an agent at the rate, from 0 to the end; at least two.</summary>
     public IEnumerable<TrajectoryPoint> PointsOf(FlightPath agent)

@@ -132,7 +132,7 @@ public sealed class TrajectoryTests : CommandLineTest
             "mission.legs[0].waypoints=[[10, 0, 1.2]]")));
         using var stream = new MemoryStream();
 
-        TrajectoryPlan.Write(low, low.Agents[0], stream);
+        PlanFiles.WriteWhole(low, low.Agents[0], stream);
 
         FlightMap plan = SomeFile.Of("a.plan", stream.ToArray()).Map(low.Map);
         plan.Waypoints.ShouldAllBe(waypoint => waypoint.Z < 2.4);

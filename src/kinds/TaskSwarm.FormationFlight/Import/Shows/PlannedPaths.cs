@@ -32,9 +32,9 @@ internal static class PlannedPaths
         // A moving average limits the acceleration, and delays all drones alike.
         double fastest = plans.SelectMany(plan => plan.Stops).Select(stop => stop.Flown).Append(Acceleration).Max();
         int window = (int)Math.Ceiling(fastest / Acceleration * Rate);
-        TimedPath[] paths = [.. files.Zip(plans, (file, plan) =>
+        TimedPath[] paths = [.. Drones(show, files, plans).Select(drone =>
         {
-            var path = new TimedPath(Path.GetFileNameWithoutExtension(file.Name), CornersOf(file, plan));
+            (FlightFile file, TimedPath path) = drone;
             budget.Take((path.End * Rate) + window, file, 0);
             Vec3 Mean(int k) => Enumerable.Range(k - window + 1, window)
                 .Aggregate(Vec3.Zero, (sum, i) => sum + path.PositionAt(i / Rate)) / window;
@@ -44,6 +44,31 @@ internal static class PlannedPaths
         double? ceiling = plans.All(plan => plan.Ceiling is not null) ? plans.Max(plan => plan.Ceiling) : null;
         var shared = MapFence.Of(show, shareFence ? plans[0].Zones : [], plans[0].Home, ceiling);
         return new Show(paths, IsMission: true, shared);
+    }
+
+    /// <summary>The path of each drone, with its first file. An export has a plan for each battery of a drone.
+    /// </summary>
+    private static List<(FlightFile File, TimedPath Path)> Drones(
+        FlightFile show, IReadOnlyList<FlightFile> files, FlightMap[] plans)
+    {
+        List<(FlightFile File, TimedPath Path)> drones = [];
+        foreach ((FlightFile file, FlightMap plan) in files.Zip(plans))
+        {
+            string name = Path.GetFileNameWithoutExtension(file.Name);
+            string drone = name.Split("_battery-")[0];
+            List<PathPoint> corners = CornersOf(file, plan);
+            if (drone == name || drones is not [.., var (first, path)] || path.Name != drone)
+            {
+                drones.Add((file, new TimedPath(drone, corners)));
+                continue;
+            }
+
+            show.Note("the plans for the batteries of one drone are flown in a row, without time on the ground");
+            IEnumerable<PathPoint> later = corners.Skip(1).Select(at => at with { Seconds = path.End + at.Seconds });
+            drones[^1] = (first, new TimedPath(drone, [.. path.Points, .. later]));
+        }
+
+        return drones;
     }
 
     private static List<PathPoint> CornersOf(FlightFile file, FlightMap plan)

@@ -1,0 +1,90 @@
+using System.Text.Json.Nodes;
+using Shouldly;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Export.Trajectories;
+using TaskSwarm.Tests.Hosting;
+using TaskSwarm.Tests.Kinds.FormationFlight;
+using TaskSwarm.Tests.Kinds.FormationFlight.Files;
+using Xunit;
+
+namespace TaskSwarm.Tests.Reports.Export;
+
+public sealed class PlanFileTests
+{
+    private const int Waypoint = 16, Land = 21, Takeoff = 22, ChangeSpeed = 178;
+
+    private const string Shuttle = """
+        drones: { count: 1 }
+        formations: { f: { shape: line } }
+        mission:
+          at: [0, 0, 6]
+          legs:
+            - { formation: f, speeds: [8m/s, 8m/s, 8m/s, 3m/s],
+                waypoints: [[80, 0, 6], [0, 0, 6], [80, 0, 6], [120, 0, 6]] }
+        """;
+
+    private static TrajectoryFormat Qgc => TrajectoryFormat.All.Single(format => format.Name == "qgc");
+
+    [Fact]
+    public void Each_battery_has_a_plan_with_one_takeoff_and_all_are_imported_as_one_drone()
+    {
+        TrajectorySet set = Fly("""
+            drones: { count: 1, battery: 5Wh }
+            pads: [{ swap: 10s }]
+            search: { area: [[0, 0], [100, 0], [100, 100], [0, 100]], swath: 20m, height: 10m }
+            """);
+        using var zip = new MemoryStream();
+
+        Qgc.Write(set, "a.zip", zip, CancellationToken.None);
+
+        Qgc.FilesOf(set).Select(file => file.Name).ShouldBe(["drone-01_battery-1.plan", "drone-01_battery-2.plan"]);
+        foreach ((_, Action<Stream> write) in Qgc.FilesOf(set))
+        {
+            ItemsOf(write).Select(item => item.Command).Where(command => command is Takeoff or Land)
+                .ShouldBe([Takeoff, Land]);
+        }
+
+        Qgc.Check(set, "a.zip").ShouldBe(["Plans hold no obstacles."]);
+        Qgc.Check(set, "a.plan").ShouldContain("a.plan takes 2 batteries; a folder or .zip gets a plan for each.");
+        SomeFile.Of("a.zip", zip.ToArray()).Show().Count.ShouldBe(1);
+    }
+
+    [Fact]
+    public void A_plan_has_the_speeds_and_turning_points_of_its_mission_and_none_for_the_ramps()
+    {
+        (int Command, double Second)[] items = ItemsOf(Qgc.FilesOf(Fly(Shuttle)).Single().Write);
+
+        double[] speeds = [.. items.Where(item => item.Command == ChangeSpeed).Select(item => item.Second)];
+        speeds[^2..].ShouldBe([8, 3], 0.11);
+        speeds.Length.ShouldBeLessThanOrEqualTo(3);
+        items.Count(item => item.Command == Waypoint).ShouldBeInRange(4, 6);
+    }
+
+    [Fact]
+    public void Notes_name_the_plans_that_end_in_the_air_or_at_a_fault_or_are_too_long()
+    {
+        TrajectorySet set = Fly(Shuttle, "drones.count=2", "faults=[{ at: 12s, crash: drone-02, permanent: true }]");
+
+        Qgc.Check(set, "plans").TakeLast(2).ShouldBe(
+        [
+            "Plans that end in the air, and need a landing: drone-01.plan.",
+            "Plans that end where a simulated fault struck: drone-02.plan.",
+        ]);
+
+        // A waypoint about every half metre of 280 m.
+        Qgc.Check(new TrajectorySet(set.Agents, set.Request with { Rate = 200 }), "plans")
+            .ShouldContain("Plans with over 500 items, which some autopilots cannot hold: drone-01.plan.");
+    }
+
+    private static TrajectorySet Fly(string sections, params string[] set) => TrajectorySet.Of(
+        LiveHistory.Of(SomeFlight.Of(FlownMission.Text(sections), ["origin={ lat: 47, lon: 8 }", .. set])),
+        new TrajectoryRequest(SimTime.Zero, SimTime.Never));
+
+    private static (int Command, double Second)[] ItemsOf(Action<Stream> write)
+    {
+        using var stream = new MemoryStream();
+        write(stream);
+        JsonArray items = JsonNode.Parse(stream.ToArray())!["mission"]!["items"]!.AsArray();
+        return [.. items.Select(item => ((int)item!["command"]!, (double)item["params"]![1]!))];
+    }
+}
