@@ -19,6 +19,43 @@ internal readonly record struct SpeedProfile(double Length, double Entry, double
         return new SpeedProfile(length, entry, Math.Min(cruise, reachable), exit, acceleration);
     }
 
+    /// <summary>One profile with the length, the duration and the peak of several in a row. Its ramps lead to the
+    /// lowest speeds before and after the peak.</summary>
+    public static SpeedProfile Joining(SpeedProfile[] parts)
+    {
+        const double Negligible = 1e-9;
+        if (parts is [var only])
+        {
+            return only;
+        }
+
+        (int top, SpeedProfile fastest) = parts.Index().MaxBy(part => part.Item.Peak);
+        SpeedProfile joined = fastest with
+        {
+            Length = parts.Sum(part => part.Length),
+            Entry = parts.Take(top + 1).Min(part => part.Entry),
+            Exit = parts.Skip(top).Min(part => part.Exit),
+        };
+        double lost = (joined.Peak * parts.Sum(part => part.Seconds)) - joined.Length;
+        double lostOnRamps = joined.LostFrom(joined.Entry) + joined.LostFrom(joined.Exit);
+        return lost > Negligible && lostOnRamps > 0
+            ? joined with { Acceleration = joined.Acceleration * lostOnRamps / lost }
+            : joined;
+    }
+
+    /// <summary>The time in which it covers a distance within its length, s.</summary>
+    public double SecondsTo(double metres)
+    {
+        double rising = Math.Sqrt((Entry * Entry) + (2 * Acceleration * metres));
+        double falling = Math.Sqrt((Exit * Exit) + (2 * Acceleration * (Length - metres)));
+        if (rising < Peak)
+        {
+            return (rising - Entry) / Acceleration;
+        }
+
+        return falling < Peak ? Seconds - ((falling - Exit) / Acceleration) : (metres + LostFrom(Entry)) / Peak;
+    }
+
     /// <summary>Distance (m) and speed (m/s) after some seconds; at rest before the start and after the end.</summary>
     public (double Distance, double Speed) At(double seconds)
     {

@@ -2,35 +2,23 @@ using TaskSwarm.FormationFlight.Physics;
 
 namespace TaskSwarm.FormationFlight.Control;
 
-/// <summary>How a formation takes one corner.</summary>
+/// <summary>How a formation turns at a stop.</summary>
 /// <param name="Angle">By which its heading turns, rad, positive to the left.</param>
 /// <param name="Swaps">Whether it swaps sides meanwhile.</param>
 /// <param name="Sweep">The motion of the slot with the longest way.</param>
-/// <param name="IsOnTheSpot">Whether the origin waits at the corner; otherwise the turn is half done there.</param>
-internal readonly record struct CornerTurn(double Angle, bool Swaps, SpeedProfile Sweep, bool IsOnTheSpot)
-{
-    /// <summary>The share of the turn that is done some seconds after its start, and the rate of that, 1/s.</summary>
-    public (double Share, double Rate) At(double seconds)
-    {
-        (double distance, double speed) = Sweep.At(seconds);
-        return Sweep.Length > 0 ? (distance / Sweep.Length, speed / Sweep.Length) : (1, 0);
-    }
-}
+internal sealed record CornerTurn(double Angle, bool Swaps, SpeedProfile Sweep);
 
-/// <summary>Plans the turns of a formation, so that it faces along each line of its course from end to end.</summary>
+/// <summary>Plans the turns that a formation makes on the spot.</summary>
 /// <param name="shape">The formation.</param>
 /// <param name="fastest">The speed that a slot can fly in every direction, m/s.</param>
 /// <param name="acceleration">That of the outermost slot, along its way and towards the origin, m/s^2.</param>
 /// <param name="spacing">The distance that slots keep while they swap sides, m.</param>
 internal sealed class TurnPlanner(Formation shape, double fastest, double acceleration, double spacing)
 {
-    /// <summary>Speed that a turn in flight adds at the outermost slot, m/s.</summary>
-    public const double PassingSpeed = 2;
-
-    /// <summary>A turn is flown without a stop if the outermost slot goes no farther for it, m.</summary>
+    /// <summary>A turn is slight if the outermost slot goes no farther for it, m.</summary>
     private const double ShortSweep = 1;
 
-    /// <summary>The same for a slight turn, m.</summary>
+    /// <summary>The same for a small angle, m.</summary>
     private const double SlightSweep = 8;
     private const double SlightAngle = 15 * Math.PI / 180;
 
@@ -40,22 +28,23 @@ internal sealed class TurnPlanner(Formation shape, double fastest, double accele
 
     private readonly Lazy<SideSwap?> _swap = new(() => SideSwap.Of(shape, spacing));
 
+    public Formation Shape => shape;
+
     /// <summary>Level distance of the outermost slot from the origin, m.</summary>
     public double Reach { get; } = shape.Offsets.Max(offset => VectorMath.Horizontal(offset).Length);
 
     /// <summary>The swap of the turns that have one.</summary>
     public SideSwap Swap => _swap.Value.GetValueOrDefault();
 
+    /// <summary>Whether a turn by an angle, rad, moves the slots so little that a tight corner has room for it.
+    /// </summary>
+    public bool IsSlight(double angle) =>
+        Math.Abs(angle) * Reach <= (Math.Abs(angle) <= SlightAngle ? SlightSweep : ShortSweep);
+
     /// <summary>The turn for a change of course by an angle, rad, from -pi to pi.</summary>
     public CornerTurn For(double angle)
     {
         double sweep = Math.Abs(angle) * Reach;
-        if (sweep <= (Math.Abs(angle) <= SlightAngle ? SlightSweep : ShortSweep))
-        {
-            var passing = SpeedProfile.Of(Math.Max(ShortSweep, sweep), PassingSpeed, acceleration);
-            return new CornerTurn(angle, Swaps: false, passing, IsOnTheSpot: false);
-        }
-
         if (Math.Abs(angle) > Math.PI / 2 && _swap.Value is { } swap
             && (!swap.IsOffCentre || Math.Abs(angle) >= Reversal))
         {
@@ -65,11 +54,11 @@ internal sealed class TurnPlanner(Formation shape, double fastest, double accele
             // At a right angle, a line would otherwise go either way round, by a rounding error.
             if (swapping < sweep - ShortSweep)
             {
-                return new CornerTurn(rest, Swaps: true, OnTheSpot(swapping), IsOnTheSpot: true);
+                return new CornerTurn(rest, Swaps: true, OnTheSpot(swapping));
             }
         }
 
-        return new CornerTurn(angle, Swaps: false, OnTheSpot(sweep), IsOnTheSpot: true);
+        return new CornerTurn(angle, Swaps: false, OnTheSpot(sweep));
     }
 
     private SpeedProfile OnTheSpot(double metres) =>

@@ -7,12 +7,21 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm.FormationFlight.Missions;
 
 /// <summary>Plans how a formation gets from waypoint to waypoint, and how briskly.</summary>
-/// <remarks>The frame keeps to the straight line, and drones dodge what is in their way, so that a fork can add a
-/// hazard without moving the frame. It takes the detour itself only if they might miss a waypoint.</remarks>
-internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots)
+/// <remarks>Between corners the frame keeps to the straight line, and drones dodge what is in their way, so that a fork
+/// can add a hazard without moving the frame. It takes the detour itself only if they might miss a waypoint.</remarks>
+internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots, IReadOnlyList<Vec3> ground)
 {
     /// <summary>How long before a hazard a drone leaves the line, and what it loses at a corner, s.</summary>
     private const double DodgeSeconds = 3;
+
+    /// <summary>The share of a drone's braking that its slot may take in a turn.</summary>
+    private const double TurnShare = 0.6;
+
+    /// <summary>The share that the course may take of the thrust that drag leaves.</summary>
+    private const double SpareShare = 0.7;
+
+    /// <summary>A wide corner would leave ground of a survey unseen.</summary>
+    private CornerRounding Widest => leg.Swath is null ? CornerRounding.Wide : CornerRounding.Tight;
 
     public FormationLeg Plan(FormationCache shape, Reference start)
     {
@@ -20,14 +29,17 @@ internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots)
         List<Course.Step> frame = [];
         List<Course.Step> flown = [];
         List<Detour> detours = [];
+        HashSet<int> stops = [.. leg.Stops];
         for (int i = 0; i < leg.Waypoints.Count; i++)
         {
             Vec3 from = i == 0 ? start.Origin : leg.Waypoints[i - 1];
             Vec3 to = leg.Waypoints[i];
             if (AfterTakeOff(from, to) is Vec3 above)
             {
-                frame.AddRange(Steps(from, [above], Math.Min(Lander.ClimbSpeed, leg.SpeedTo(i))));
-                flown.AddRange(Steps(from, [above], Math.Min(Lander.ClimbSpeed, leg.SpeedTo(i))));
+                Course.Step[] climb =
+                    [.. Steps(from, [above], Math.Min(Lander.ClimbSpeed, leg.SpeedTo(i)), CornerRounding.Tight)];
+                frame.AddRange(climb);
+                flown.AddRange(climb);
                 from = above;
             }
 
@@ -37,17 +49,20 @@ internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots)
             bool isLate = way is [var turn, _, ..] && i + 1 < leg.Waypoints.Count
                 && (((4 * PathPlanner.Length(turn, way)) - (3 * turn.DistanceTo(to))) / plan.CruiseSpeed)
                     + (DodgeSeconds * (way.Count - 2)) > turn.DistanceTo(to) / leg.SpeedTo(i);
-            frame.AddRange(Steps(from, isLate ? way! : [to], leg.SpeedTo(i)));
-            flown.AddRange(Steps(from, way ?? [to], leg.SpeedTo(i)));
+
+            // A drone that is still behind after a detour would cut a wide corner by more than the frame does.
+            CornerRounding passing = way is [_] ? Widest : CornerRounding.Tight;
+            CornerRounding atEnd = stops.Contains(i + 1) ? CornerRounding.Stop : passing;
+            frame.AddRange(Steps(from, isLate ? way! : [to], leg.SpeedTo(i), atEnd));
+            flown.AddRange(Steps(from, way ?? [to], leg.SpeedTo(i), atEnd));
             if (way is not [_])
             {
                 detours.Add(new Detour(i, from, to, PathPlanner.Length(from, way)));
             }
         }
 
-        TurnPlanner? turns = leg.Heading is null ? TurnsOf(shape.With(slots)) : null;
-        var course = new Course(start, frame, turns);
-        Course detoured = detours.Count == 0 ? course : new Course(start, flown, turns);
+        Course course = CourseOf(shape.With(slots), start, frame);
+        Course detoured = detours.Count == 0 ? course : CourseOf(shape.With(slots), start, flown);
         return new FormationLeg(shape, leg, course, slots, EnergyBudget.ForCourse(plan, detoured), detoured, detours);
     }
 
@@ -73,6 +88,13 @@ internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots)
 
         Vec3 above = from + (VectorMath.Up * Math.Min(to.Z - from.Z, TakeOff.Height));
         return plan.Airspace.IsClear(from, above) ? above : null;
+    }
+
+    private Course CourseOf(Formation shape, Reference start, List<Course.Step> steps)
+    {
+        List<CourseSegment> segments = CourseSegment.Through(start, steps, turns: leg.Heading is null);
+        var clearance = new CornerClearance(plan, shape, ground);
+        return new CornerPlanner(plan, TurnsOf(shape), clearance, start, segments).Plan();
     }
 
     private TurnPlanner TurnsOf(Formation shape)
@@ -102,7 +124,7 @@ internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots)
         return PathPlanner.Find(plan.Airspace, turn, to) is { } round ? [turn, .. round] : null;
     }
 
-    private IEnumerable<Course.Step> Steps(Vec3 from, List<Vec3> way, double wanted)
+    private IEnumerable<Course.Step> Steps(Vec3 from, List<Vec3> way, double wanted, CornerRounding atEnd)
     {
         DroneModel model = plan.Model;
         foreach (Vec3 to in way)
@@ -113,18 +135,25 @@ internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots)
             double spare = model.LevelAcceleration * (1 - StableMath.Pow(airspeed / model.TopAirspeed, 2));
             double braking = model.BrakingIn(Math.Abs(direction.Z));
             double gentle = Gentle(braking);
-            double acceleration = Math.Clamp(0.7 * spare, gentle, Brisk(braking));
+            double acceleration = Math.Clamp(SpareShare * spare, gentle, Brisk(braking));
+
+            // With less acceleration in a curve than on a line, a sharp corner would be slower than a stop.
+            double inTurns = Math.Max(
+                acceleration / SpeedPlanner.CurveShare,
+                Math.Min(SpareShare * spare, Math.Min(2 * acceleration, TurnShare * braking)));
+            var step = new Course.Step(to, speed, acceleration, inTurns) { Widest = Widest };
 
             // The guard brakes for a hazard behind the waypoint earlier than the frame would, by up to this distance.
             double critical = Math.Min(speed, acceleration * plan.BrakingSeconds);
             Vec3 beyond = to + (direction * (critical * (plan.BrakingSeconds - (critical / (2 * acceleration)))));
             if (!plan.Airspace.IsFree(beyond) || !plan.Airspace.IsClear(to, beyond))
             {
-                yield return new(to + (from - to).ClampLength(speed * speed / (2 * gentle)), speed, acceleration);
-                acceleration = gentle;
+                yield return step with { To = to + (from - to).ClampLength(speed * speed / (2 * gentle)) };
+                step = step with { Acceleration = gentle };
             }
 
-            yield return new(from = to, speed, acceleration);
+            yield return to == way[^1] ? step with { Widest = atEnd } : step;
+            from = to;
         }
     }
 }

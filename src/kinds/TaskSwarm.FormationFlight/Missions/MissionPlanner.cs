@@ -129,7 +129,7 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
         }
 
         // Stored runs number the tasks of every leg as if all drones with a slot had one in it.
-        return new CoursePlanner(plan, leg, SlotsOf(shape)).Plan(shape, start) with
+        return new CoursePlanner(plan, leg, SlotsOf(shape), Sections.Mission!.Ground).Plan(shape, start) with
         {
             Tasks = Sections.Drones.Slots ?? Drones,
         };

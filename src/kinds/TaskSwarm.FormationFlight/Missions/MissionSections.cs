@@ -52,6 +52,10 @@ internal sealed record LegSection(
         Default = "[]")]
     IReadOnlyList<int> Items,
     [Field(
+        "waypoints at which the formation stops instead of flying through, counted from 1", Min = 1,
+        MaxItems = LegSection.MaxWaypoints, Default = "[]")]
+    IReadOnlyList<int> Stops,
+    [Field(
         "fixed heading for the whole leg (default: the direction of flight)", Min = -1e6,
         Max = 1e6, Dimensions = 2)]
     Vec3? Heading,
@@ -100,6 +104,11 @@ internal sealed record LegSection(
             {
                 problems.Add(list, $"a list of {count}", $"{Waypoints.Count}, one for each waypoint, or []");
             }
+        }
+
+        if (Stops.Any(stop => stop > Waypoints.Count))
+        {
+            problems.Add(nameof(Stops), $"waypoint {Stops.Max()}", $"at most {Waypoints.Count}, the leg's last one");
         }
 
         if (Formation is null && Land is null)

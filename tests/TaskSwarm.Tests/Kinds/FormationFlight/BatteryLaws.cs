@@ -18,9 +18,23 @@ public sealed class BatteryLaws
 
     [Theory]
     [MemberData(nameof(Seeds))]
-    public void A_battery_that_the_report_passes_lasts_and_the_estimate_is_at_most_a_fifth_high(int seed)
+    public void A_battery_that_the_report_passes_lasts_and_the_estimate_is_at_most_a_fifth_high(int seed) =>
+        Judge(MissionOf(seed));
+
+    [Fact]
+    public void It_also_lasts_for_the_outer_drone_of_a_wide_line_that_turns_in_flight() => Judge("""
+        drones: { count: 5 }
+        control: { tick: 100ms }
+        formations: { f: { shape: line, spacing: 60m } }
+        mission:
+          at: [0, 0, 30]
+          legs:
+            - { formation: f, speed: 10m/s, waypoints: [[150, 0, 30], [150, 150, 30], [0, 150, 30], [0, 0, 30]] }
+            - { land: home }
+        """);
+
+    private static void Judge(string mission)
     {
-        string mission = MissionOf(seed);
         FlightPlan plan =
             SomeFlight.Of(FlownMission.Text(mission)).CreateReaders().OfType<FlightReader>().Single().Plan;
         var need = EnergyEstimate.Of(plan, plan.Types[0]);

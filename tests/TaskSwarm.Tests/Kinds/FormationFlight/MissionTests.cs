@@ -144,13 +144,14 @@ public sealed class MissionTests
     }
 
     [Fact]
-    public void With_a_fixed_heading_every_drone_flies_straight_lines_to_the_corners()
+    public void With_a_fixed_heading_every_drone_flies_straight_lines_to_a_stop()
     {
         var flown = FlownMission.Of(Line + """
             drones: { count: 2, start: { pads: [[0, -4, 30], [0, 4, 30]] } }
             mission:
               at: [0, 0, 30]
-              legs: [{ formation: line, heading: [1, 0], waypoints: [[60, 0, 30], [60, -40, 30]], speed: 5m/s }]
+              legs:
+                - { formation: line, heading: [1, 0], waypoints: [[60, 0, 30], [60, -40, 30]], stops: [1], speed: 5m/s }
             """);
 
         flown.Samples.Select(s => s.Event.Position - new Vec3(0, (8 * s.Drone) - 4, 0))

@@ -80,7 +80,7 @@ public sealed class TakeOffTests
     {
         var flown = FlownMission.Of(
             Far, $"drones={{ count: 5, battery: {battery} }}", "formations={ f: { shape: line, spacing: 60m } }",
-            "mission={ at: [0, 0, 30], legs: [{ formation: f, speed: 10m/s, "
+            "mission={ at: [0, 0, 30], legs: [{ formation: f, speed: 10m/s, stops: [1, 2, 3], "
             + "waypoints: [[150, 0, 30], [150, 150, 30], [0, 150, 30], [0, 0, 30]] }, { land: home }] }");
 
         flown.Result.Simulation.Briefing!().Any(row => row.Contains("raise drones.battery", StringComparison.Ordinal))

@@ -70,6 +70,20 @@ public sealed class TurnTests
         flown.Metric("formation.rmse.formed.m.max").ShouldBeLessThan(1);
     }
 
+    [Fact]
+    public void A_circle_of_sixteen_points_is_flown_at_the_speed_of_its_leg()
+    {
+        IEnumerable<string> circle = Enumerable.Range(1, 16).Select(i => i * Math.PI / 8)
+            .Select(angle => Invariant($"[{60 * Math.Sin(angle):0.##}, {60 - (60 * Math.Cos(angle)):0.##}, 40]"));
+
+        var flown = FlownMission.Of(Mission("vee", 3, string.Join(", ", circle)));
+
+        // 375 m at 8 m/s, 4 s for the ramps, and a hold of 2 s.
+        (flown.Of<LegEnded>().Single().Seconds - flown.Of<FormationReady>().Single().Seconds).ShouldBe(53, 3);
+        flown.Metric("formation.rmse.formed.m.max").ShouldBeLessThan(1);
+        flown.Result.Audit!.Findings.ShouldBeEmpty();
+    }
+
     private static string Mission(string shape, int drones, string waypoints) => $$"""
         drones: { count: {{drones}} }
         control: { tick: 100ms }

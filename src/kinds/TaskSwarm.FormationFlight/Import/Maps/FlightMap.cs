@@ -96,6 +96,9 @@ internal readonly record struct MapStop(Vec3 At, double? Speed = null, int? Item
     /// <summary>The speed of PX4's missions unless they set another, m/s.</summary>
     public const double UsualSpeed = 5;
 
+    /// <summary>Whether the file demands that the vehicle comes to rest there.</summary>
+    public bool MustStop { get; init; }
+
     /// <summary>The speed within the limits of a leg, m/s.</summary>
     public double Flown => Math.Clamp(Speed ?? UsualSpeed, 0.01, 100);
 }

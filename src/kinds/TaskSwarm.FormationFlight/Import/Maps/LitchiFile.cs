@@ -38,9 +38,11 @@ internal static class LitchiFile
                 new GeoPoint((double)row["latitude"]!, (double)row["longitude"]!), (double)row["altitude"]!,
                 Actions.Where(n => Code("actiontype" + n) == StayFor).Sum(n => Code("actionparam" + n) ?? 0) / 1000,
                 expected => file.Error(line, "row", "a waypoint", expected));
-            items.AddRange([waypoint.AtSpeed(i == 0 ? (double?)row["speed"] : speed), waypoint]);
+            bool acts = Actions.Any(n => Code("actiontype" + n) > StayFor);
+            items.Add(waypoint.AtSpeed(i == 0 ? (double?)row["speed"] : speed));
+            items.Add(waypoint with { MustStop = acts });
             speed = (double?)row["speed"];
-            if (Actions.Any(n => Code("actiontype" + n) > StayFor))
+            if (acts)
             {
                 file.Note("left out actions other than waits");
             }

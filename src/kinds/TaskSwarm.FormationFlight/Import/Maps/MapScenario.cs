@@ -140,6 +140,12 @@ internal static class MapScenario
                 text.Field("      items", new JsonArray([.. route.Stops.Select(stop => stop.Item)]));
             }
 
+            int[] stops = [.. Enumerable.Range(1, route.Stops.Count - 1).Where(n => route.Stops[n - 1].MustStop)];
+            if (stops.Length > 0)
+            {
+                text.Field("      stops", new JsonArray([.. stops]));
+            }
+
             if (route.End != RouteEnd.FlyOn)
             {
                 text.Line($"    - land: {(route.End == RouteEnd.LandHome ? "home" : "here")}");

@@ -53,6 +53,9 @@ internal sealed record MissionItem(
     /// <summary>Whether a vehicle that is higher keeps its height.</summary>
     public bool OnlyClimbs { get; init; }
 
+    /// <summary>Whether the vehicle comes to rest at its place even without a wait.</summary>
+    public bool MustStop { get; init; }
+
     /// <summary>How high its place is above the ground there, m; null if the file does not say.</summary>
     public double? Clearance { get; init; }
 

@@ -193,6 +193,11 @@ internal sealed class MissionRoutes(FlightFile file, MapSite site, Vec3 home, do
             case MavCommand.Waypoint or MavCommand.SplineWaypoint or MavCommand.LoiterTime
                 or MavCommand.LoiterUnlimited:
                 FlyTo(PlaceOf(item));
+                if (_way.Count > 0 && (item.MustStop || item.Command == MavCommand.LoiterTime))
+                {
+                    _way[^1] = _way[^1] with { MustStop = true };
+                }
+
                 Wait(item.Command == MavCommand.LoiterUnlimited ? UnlimitedLoiterSeconds : first);
                 break;
             case MavCommand.Takeoff or MavCommand.VtolTakeoff or MavCommand.LoiterToAltitude or MavCommand.ArcWaypoint:

@@ -28,6 +28,7 @@ internal sealed class WpmlFile(FlightFile file, XElement root, XElement template
             (int frame, double ground) = DatumOf(line.Key, home);
             double? usual = Number(line.Key, "autoFlightSpeed");
             double? height = Number(line.Key, "globalHeight");
+            string? turnMode = Text(line.Key, "globalWaypointTurnMode");
             double? speed = Number(root, "globalTransitionalSpeed") ?? usual;
             foreach (XElement mark in line.OrderBy(mark => Number(mark, "index")))
             {
@@ -35,7 +36,7 @@ internal sealed class WpmlFile(FlightFile file, XElement root, XElement template
                     waypoints.Count + 1, frame, PointOf(mark), HeightOf(mark, height) - ground,
                     Inside(mark, "hoverTime").Sum(Number), expected => file.Error(mark, "a waypoint", expected)));
                 _items.AddRange([waypoints[^1].AtSpeed(speed), .. waypoints is [var first] ? Approach(first) : []]);
-                _items.Add(waypoints[^1]);
+                _items.Add(waypoints[^1] with { MustStop = StopsAt(mark, turnMode) });
 
                 // Generators leave useGlobalSpeed in waylines too, where drones do not read it.
                 bool isUsual = Child(mark, "useGlobalSpeed") == "1" && Child(mark, "executeHeight") is null;
@@ -50,7 +51,7 @@ internal sealed class WpmlFile(FlightFile file, XElement root, XElement template
 
         Finish(waypoints[0], waypoints[^1]);
         string[] actions = [.. Inside(root, "actionActuatorFunc").Select(e => e.Value.Trim()).Except(["hover"])];
-        file.Note("left out headings, turn modes (legs are straight) and the reaction to a lost link");
+        file.Note("left out headings, the shapes of curves and the reaction to a lost link");
         if (actions.Length > 0)
         {
             file.Note($"left out the actions {string.Join(", ", actions)}");
@@ -63,6 +64,13 @@ internal sealed class WpmlFile(FlightFile file, XElement root, XElement template
         mark => Child(mark, "Point") is not null && (Child(mark, "index") ?? Child(mark, "executeHeight")) is not null);
 
     private static string? Text(XElement part, string name) => Inside(part, name).FirstOrDefault()?.Value.Trim();
+
+    private static bool StopsAt(XElement mark, string? globalMode)
+    {
+        string? mode = (Child(mark, "useGlobalTurnParam") == "1" ? globalMode : null)
+            ?? Text(mark, "waypointTurnMode") ?? globalMode;
+        return mode?.StartsWith("toPointAndStop", StringComparison.Ordinal) == true;
+    }
 
     private GeoPlace? Launch()
     {

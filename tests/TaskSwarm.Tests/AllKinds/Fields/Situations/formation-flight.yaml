@@ -107,6 +107,15 @@ situations:
     mission:
       at: [0, 0, 12]
       legs: [{ formation: first, hold: 0s }, { formation: first, waypoints: [[30, 0, 12]], speeds: [4m/s], items: [1] }]
+  - <<: *base
+    name: stops
+    x-for: mission.legs...stops
+    x-try: { "mission.legs[].stops": [2] }
+    mission:
+      at: [0, 0, 12]
+      legs:
+        - { formation: first, hold: 0s }
+        - { formation: first, waypoints: [[10, 0, 12], [30, 0, 12]], stops: [1] }
   - &pads
     <<: *plain
     name: swaps

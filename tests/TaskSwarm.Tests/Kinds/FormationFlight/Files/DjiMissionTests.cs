@@ -54,6 +54,18 @@ public sealed class DjiMissionTests
         <w:index>0</w:index><w:height>20</w:height><w:useGlobalHeight>1</w:useGlobalHeight></Placemark>
         """)).Map().Waypoints.ShouldBeAt(0, 0, 54);
 
+    [Theory]
+    [InlineData("toPointAndStopWithDiscontinuityCurvature", true)]
+    [InlineData("coordinateTurn", false)]
+    public void The_turn_mode_says_whether_the_drone_stops_at_a_waypoint(string mode, bool stops)
+    {
+        string waylines = Wpml($"<w:globalWaypointTurnMode>{mode}</w:globalWaypointTurnMode>{Waypoints}");
+
+        string scenario = MapScenario.Write(Of("a.wpml", waylines), Kmz(Wpml(""), waylines), null, "");
+
+        scenario.Contains("stops: [1]", StringComparison.Ordinal).ShouldBe(stops, scenario);
+    }
+
     [Fact]
     public void A_height_that_is_no_number_is_refused_at_its_line() =>
         Refusal(() => Kmz(Wpml(""), Wpml(Waypoints.Replace("454", "45,4", StringComparison.Ordinal))))
