@@ -14,11 +14,16 @@ using static System.FormattableString;
 namespace TaskSwarm.FormationFlight.Audits;
 
 /// <summary>Takes collisions, falls and crossings of the fence for accidents. It excuses a collision only if the
-/// pre-flight report names a lack of room, or if a drone without control could not be heard or avoided.</summary>
+/// pre-flight report names a lack of room or of energy, or if a drone without control could not be heard or avoided.
+/// </summary>
 internal sealed class FlightStormReferee(FlightPlan plan, Simulation simulation) : StormReferee
 {
     private readonly List<Accident> _accidents = [];
     private readonly HashSet<AgentId> _down = [];
+
+    /// <summary>The joules that each drone has used, now and when it last lost its link.</summary>
+    private readonly double[] _used = new double[plan.Drones.Count];
+    private readonly Dictionary<AgentId, double> _usedAtLoss = [];
     private bool _hasLowBattery;
 
     /// <summary>The time of the mission, and how well it was flown.</summary>
@@ -41,6 +46,12 @@ internal sealed class FlightStormReferee(FlightPlan plan, Simulation simulation)
                 break;
             case AgentRestarted:
                 _down.Remove(record.Agent);
+                break;
+            case DroneSampled sample:
+                _used[record.Agent.Index] = sample.Energy;
+                break;
+            case LinkLost:
+                _usedAtLoss[record.Agent] = _used[record.Agent.Index];
                 break;
             case DroneRetired:
                 _hasLowBattery = true;
@@ -88,7 +99,14 @@ internal sealed class FlightStormReferee(FlightPlan plan, Simulation simulation)
     private string? ExcuseFor(AgentId one, AgentId other, SimTime at) =>
         IsUnavoidable(one, other, at) || IsUnavoidable(other, one, at)
             ? "a drone is hit while its computer is down, by one that cannot hear it or is down too"
-            : Foreseen?.LackOfRoom;
+            : Foreseen?.LackOfRoom ?? ExcuseOfBattery(one) ?? ExcuseOfBattery(other);
+
+    /// <summary>The report's warning holds for a drone that lost its link with less than a way out may take.</summary>
+    private string? ExcuseOfBattery(AgentId drone) =>
+        _usedAtLoss.TryGetValue(drone, out double used) && Foreseen is { } check
+        && plan.TypeOf(drone.Index).Model.Battery - used < check.MostJoulesOf(plan.TypeOf(drone.Index))
+            ? check.LackOfEnergy
+            : null;
 
     private bool IsUnavoidable(AgentId drone, AgentId by, SimTime at) => _down.Contains(drone)
         && (_down.Contains(by) || simulation.Network.Cuts.Any(cut => cut.Stops(drone, by, at))

@@ -1,6 +1,8 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.LostLinks;
 
@@ -14,40 +16,86 @@ internal sealed class ExitLayers
     /// <summary>The distance between layers, in vertical distances of the guard.</summary>
     private const double Room = 1.1;
 
+    /// <summary>A course is sampled at about this interval, s, and all courses at so many places at most.</summary>
+    private const double SampleSeconds = 1, MaxSamples = 2000;
+
     private readonly double _ceiling;
 
-    /// <summary>The lowest and highest work of the mission, and the height of its tallest formation, m.</summary>
-    private readonly double _lowest, _highest, _tallest;
+    /// <summary>The height of the tallest formation, m.</summary>
+    private readonly double _tallest;
 
     /// <summary>From the lowest layer to the highest, where nothing limits them, m.</summary>
     private readonly double _span;
 
+    private readonly Work[] _work;
+
     public ExitLayers(FlightPlan plan)
     {
-        var layers = new FlightLayers(plan);
         Gap = Room * plan.Guard!.Downwash;
         _ceiling = plan.Airspace.Ceiling;
-        _lowest = layers.Lowest;
-        _highest = layers.Highest;
-        _tallest = layers.Tallest;
         _span = Gap * Math.Min(MaxLayers - 1, Math.Ceiling(Math.Sqrt(plan.Drones.Count) / 2));
+        _work = [.. WorkOf(plan).DefaultIfEmpty()];
+        _tallest = _work.Max(work => work.Highest - work.Lowest);
     }
 
     /// <summary>The distance between two layers, m.</summary>
     public double Gap { get; }
 
-    /// <summary>The layers for a drone at a height that has to stay above a floor, both in metres. A drone that is in
-    /// its layers already gets about the same again.</summary>
-    public HeightBand For(double height, double floor)
+    /// <summary>The layers for a drone at a place. One that is in its layers already gets about the same again.
+    /// </summary>
+    /// <param name="place">Where it waits.</param>
+    /// <param name="floor">The least height of its way, m.</param>
+    /// <param name="commonFloor">That of any drone above or below it. This decides between down and up, since drones
+    /// that wait above each other must not choose opposite ways.</param>
+    public HeightBand For(Vec3 place, double floor, double commonFloor)
     {
-        double top = Math.Min(Math.Max(height - _tallest, _lowest) - Gap, Math.Max(height, floor + _span));
+        double Distance(Work work) => Math.Max(0, VectorMath.Horizontal(work.Centre - place).Length - work.Radius);
+        double reach = _work.Min(Distance) + Gap;
+        Work[] near = Array.FindAll(_work, work => Distance(work) <= reach);
+        double lowest = near.Min(work => work.Lowest);
+        double highest = near.Max(work => work.Highest);
+
+        double top = Math.Min(Math.Max(place.Z - _tallest, lowest) - Gap, Math.Max(place.Z, floor + _span));
         var below = new HeightBand(Math.Max(floor, top - _span), Math.Min(top, _ceiling), IsFree: true);
-        double over = Math.Min(Math.Max(height, _lowest) + _tallest, _highest) + Gap;
-        double bottom = Math.Max(Math.Max(floor, over), height - _span);
+        double over = Math.Min(Math.Max(place.Z, lowest) + _tallest, highest) + Gap;
+        double bottom = Math.Max(Math.Max(floor, over), place.Z - _span);
         var above = new HeightBand(bottom, Math.Min(_ceiling, bottom + _span), IsFree: true);
-        HeightBand best = below.Depth >= Math.Min(_span / 4, above.Depth) ? below : above;
-        return best.Depth >= 0 ? best : new HeightBand(floor, Math.Min(_ceiling, floor + _span), IsFree: false);
+
+        double roomAbove = _ceiling - Math.Max(commonFloor, highest + Gap);
+        bool prefersBelow = place.Z < lowest - Gap || roomAbove < 0
+            || lowest - Gap - commonFloor >= Math.Min(_span / 4, roomAbove);
+        HeightBand[] choices = prefersBelow ? [below, above] : [above, below];
+        var shared = new HeightBand(floor, Math.Min(_ceiling, floor + _span), IsFree: false);
+        return choices.FirstOrDefault(band => band.Depth >= 0, shared);
     }
+
+    private static IEnumerable<Work> WorkOf(FlightPlan plan)
+    {
+        var layers = new FlightLayers(plan);
+        FormationLeg[] legs = [.. plan.Legs.OfType<FormationLeg>()];
+        double interval = Math.Max(SampleSeconds, legs.Sum(leg => leg.Course.Seconds) / MaxSamples);
+        foreach (FormationLeg leg in legs)
+        {
+            IReadOnlyList<Vec3> offsets = leg.Shape.With(leg.Slots).Offsets;
+            double radius = offsets.Max(offset => VectorMath.Horizontal(offset).Length);
+            double lowest = offsets.Min(offset => offset.Z);
+            double highest = layers.HighestIn(leg).Z;
+            for (double seconds = 0; seconds < leg.Course.Seconds + interval; seconds += interval)
+            {
+                Vec3 origin = leg.Course.At(seconds).Origin;
+                yield return new Work(origin, radius, origin.Z + lowest, origin.Z + highest);
+            }
+        }
+
+        if (plan.Search?.Search is { Area: var area, Height: var height })
+        {
+            Vec3 centre = (area.Aggregate(VectorMath.Min) + area.Aggregate(VectorMath.Max)) / 2;
+            yield return new Work(centre, area.Max(centre.DistanceTo), height, layers.Visits ?? height);
+        }
+    }
+
+    /// <summary>An upright cylinder in which drones work at some time, m.</summary>
+    private readonly record struct Work(Vec3 Centre, double Radius, double Lowest, double Highest);
 }
 
 /// <summary>A range of heights, m. It is free unless other drones work in it.</summary>

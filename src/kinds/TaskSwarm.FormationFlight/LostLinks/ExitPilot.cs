@@ -55,8 +55,8 @@ internal sealed class ExitPilot(FlightPlan plan) : ITrack
         _flown = flown._flown;
     }
 
-    /// <summary>Takes the way that is scheduled. If its battery would not last for that, it goes straight down.
-    /// </summary>
+    /// <summary>Takes the way that is scheduled. If its battery would not last for that, it goes straight down, unless
+    /// a drone may still wait there.</summary>
     public void Review(SimTime now, DroneBody body)
     {
         if (body.Missing.Exit is not { } exit)
@@ -68,7 +68,7 @@ internal sealed class ExitPilot(FlightPlan plan) : ITrack
             _leaves = exit.Leaves;
             _flown = Math.Min(0, now.Seconds - exit.Leaves);
             double joules = exit.Flight.JoulesOf(plan) + EnergyBudget.ForHover(plan, WayTrace.TouchdownSeconds - _flown);
-            bool lasts = body.State.EnergyJoules >= EnergyBudget.Margin * joules;
+            bool lasts = body.State.EnergyJoules >= EnergyBudget.Margin * joules || !exit.IsClearBelow;
             Way = lasts ? exit.Way : WayOut.Down(plan, exit.Way.Start);
             _flight = lasts ? exit.Flight : TimedWay.Through(plan.LostLink!.Flight, Way.CornersAt(plan, Way.Band.Top));
         }

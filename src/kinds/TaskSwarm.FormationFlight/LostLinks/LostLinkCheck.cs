@@ -87,6 +87,10 @@ internal sealed class LostLinkCheck(LostLinkPlan procedure)
             .Distinct().Where(_plan.Airspace.IsFree).Select(place => WayOut.From(procedure, _plan.Drones[0], place)),
     ];
 
+    /// <summary>The most that a way out takes of a type's battery.</summary>
+    public double MostJoulesOf(DroneType type) =>
+        Ways.Select(way => JoulesOf(_plan.For(type.First), way)).DefaultIfEmpty().Max();
+
     private static string PlaceOf(WayOut way) => Invariant($"[{(int)way.Start.X}, {(int)way.Start.Y}]");
 
     private static IEnumerable<Vec3> PlacesOn(MissionLeg leg)
@@ -108,6 +112,13 @@ internal sealed class LostLinkCheck(LostLinkPlan procedure)
         return steps.SelectMany(step => outer.Select(flown.Course.At(flown.Course.Seconds * step / PlacesOnLeg).Place));
     }
 
+    private double JoulesOf(FlightPlan own, WayOut way)
+    {
+        double waiting = procedure.LeavesAfter.Seconds + procedure.LongestTurn + WayTrace.TouchdownSeconds;
+        var highest = TimedWay.Through(_plan, way.CornersAt(_plan, way.Band.Top));
+        return EnergyBudget.Margin * (highest.JoulesOf(own) + EnergyBudget.ForHover(own, waiting));
+    }
+
     private string Range(double[] heights)
     {
         double[] ends = [heights.Min(), heights.Max()];
@@ -122,14 +133,10 @@ internal sealed class LostLinkCheck(LostLinkPlan procedure)
         FlightPlan own = _plan.For(type.First);
         double battery = own.Model.Battery;
         double reserve = battery * own.Model.Reserve;
-        double waiting = procedure.LeavesAfter.Seconds + procedure.LongestTurn + WayTrace.TouchdownSeconds;
-        double Extra(WayOut way) => reserve - EnergyBudget.ForHome(own, way.Start, way.Spot) + (EnergyBudget.Margin
-            * (TimedWay.Through(_plan, way.CornersAt(_plan, way.Band.Top)).JoulesOf(own)
-                + EnergyBudget.ForHover(own, waiting)));
-        double extra = Ways.Max(Extra);
-        return extra > reserve && extra < battery && extra > battery - EnergyEstimate.Of(_plan, type).Joules
-            ? _plan.PrefixOf(type) + "a drone that loses its link with a low battery may not get home; "
-                + Invariant($"raise drones.reserve to {Math.Ceiling(100 * extra / battery)}%")
+        double extra = reserve + Ways.Max(way => JoulesOf(own, way) - EnergyBudget.ForHome(own, way.Start, way.Spot));
+        return extra > reserve && extra > battery - EnergyEstimate.Of(_plan, type).Joules
+            ? _plan.PrefixOf(type) + "with a low battery, drones without a link may land on the way, or collide; "
+                + Invariant($"they need a drones.reserve of {Math.Ceiling(100 * extra / battery)}%")
             : null;
     }
 }

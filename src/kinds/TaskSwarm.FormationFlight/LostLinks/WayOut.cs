@@ -103,9 +103,11 @@ internal sealed record WayOut(Vec3 Start, HeightBand Band, ImmutableArray<Vec3> 
         double wanted = Math.Min(usual, VectorMath.Horizontal(corners[^1] - start).Length / 2);
         double floor = ground + Math.Max(Math.Max(least, procedure.Guard.FromParked), wanted);
         Vec3 spot = airspace.Terrain.Below(corners[^1]);
-        floor = airspace.Blocking(start, airspace.Terrain.Below(start))
+        double overObstacles = airspace.Blocking(start, airspace.Terrain.Below(start))
             .Select(hazard => Math.Min(start.Z, hazard.Solid.Bounds.High.Z + hazard.Clearance + plan.Scale))
-            .Append(Lander.HeightHome(plan, spot, spot)).Append(floor).Max();
-        return procedure.Layers.For(start.Z, Math.Min(floor, airspace.Ceiling));
+            .Append(Lander.HeightHome(plan, spot, spot)).Max();
+        double common = airspace.Terrain.HighestBetween(start, plan.Pads[plan.Pads.Count / 2]) + usual;
+        return procedure.Layers.For(
+            start, Math.Min(Math.Max(floor, overObstacles), airspace.Ceiling), Math.Max(common, overObstacles));
     }
 }

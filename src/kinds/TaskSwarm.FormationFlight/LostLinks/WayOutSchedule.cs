@@ -1,13 +1,15 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.LostLinks;
 
-/// <summary>A drone's way out at its height, and when it leaves, in seconds of the run.</summary>
-internal sealed record ScheduledExit(WayOut Way, TimedWay Flight, double Leaves);
+/// <summary>A drone's way out at its height, and when it leaves, in seconds of the run. It is clear below if no drone
+/// waits under its start by then.</summary>
+internal sealed record ScheduledExit(WayOut Way, TimedWay Flight, double Leaves, bool IsClearBelow);
 
 /// <summary>
 /// Gives the drones of one roll call their heights and departures. A drone that hears nothing cannot tell whether the
@@ -28,6 +30,11 @@ internal sealed class WayOutSchedule(LostLinkPlan procedure)
     /// <summary>What a drone would rather wait than leave the layer of its number, s. Drones that disagree about the
     /// roll call then still fly at different heights more often than not.</summary>
     private const double OwnLayerSeconds = 4;
+
+    /// <summary>How far a drone may step aside to pass one above or below it, in separations. The rest of a separation
+    /// is what others then keep from it.</summary>
+    private const double Sidestep = 0.65;
+    private const int SidestepDirections = 8;
 
     /// <summary>The shares of the separation that are tried in turn.</summary>
     private static readonly double[] Shares = [1, 0.8, 0.6, 0.45, 0.3, 0];
@@ -60,7 +67,8 @@ internal sealed class WayOutSchedule(LostLinkPlan procedure)
             {
                 if (BestFor(drone, waiting, planned, level) is { } best)
                 {
-                    exits[drone.Id] = new ScheduledExit(drone.Way, best.Trace.Way, best.Leaves);
+                    bool isClear = !waiting.Exists(other => IsBelow(other.Way.Start, drone.Way.Start));
+                    exits[drone.Id] = new ScheduledExit(drone.Way, best.Trace.Way, best.Leaves, isClear);
                     planned.Add(best);
                     waiting.Remove(drone);
                     level = 0;
@@ -89,25 +97,28 @@ internal sealed class WayOutSchedule(LostLinkPlan procedure)
                 way = WayOut.Down(plan, drone.Stop, IsTaken);
             }
 
-            waiting.Add(new Waiting(drone.Id, way, TracesOf(way, drone.Id), earliest));
+            waiting.Add(new Waiting(drone.Id, way, [.. LayersOf(way, drone.Id).Select(TraceOf)], earliest));
         }
 
         return waiting;
     }
 
-    /// <summary>One for each layer of the band, that of the drone's number first.</summary>
-    private WayTrace[] TracesOf(WayOut way, AgentId drone)
+    /// <summary>The corners of a way in each layer of its band, that of the drone's number first.</summary>
+    private IEnumerable<Vec3[]> LayersOf(WayOut way, AgentId drone)
     {
         const double Rounding = 0.01;
         double gap = procedure.Layers.Gap;
         int layers = 1 + (int)((way.Band.Depth / gap) + Rounding);
-        return
-        [
-            .. Enumerable.Range(drone.Index, layers)
-                .Select(layer => way.CornersAt(procedure.Flight, way.Band.Top - (gap * (layer % layers))))
-                .Select(corners => new WayTrace(TimedWay.Through(procedure.Flight, corners), procedure.Guard)),
-        ];
+        return Enumerable.Range(drone.Index, layers)
+            .Select(layer => way.CornersAt(procedure.Flight, way.Band.Top - (gap * (layer % layers))));
     }
+
+    private IEnumerable<WayTrace> SidestepsOf(Waiting drone) =>
+        from step in Polygon.Inscribed(Vec3.Zero, Sidestep * procedure.Guard.Separation, SidestepDirections)
+        from corners in LayersOf(drone.Way, drone.Id)
+        select TraceOf([corners[0], corners[0] + step, corners[1] + step, .. corners[2..]]);
+
+    private WayTrace TraceOf(Vec3[] corners) => new(TimedWay.Through(procedure.Flight, corners), procedure.Guard);
 
     /// <returns>Null while waiting drones are in all its ways, at the share of the separation with that index.
     /// </returns>
@@ -115,7 +126,8 @@ internal sealed class WayOutSchedule(LostLinkPlan procedure)
     {
         bool IsBlocked(WayTrace trace) => waiting.Exists(other => other.Id != drone.Id
             && trace.Passes(other.Traces[0].Start, Distance(trace, other.Traces[0], Shares[level])));
-        WayTrace[] open = Array.FindAll(drone.Traces, trace => !IsBlocked(trace));
+        IEnumerable<WayTrace> sidesteps = Shares[level] < Sidestep ? SidestepsOf(drone) : [];
+        WayTrace[] open = [.. drone.Traces.Concat(sidesteps).Where(trace => !IsBlocked(trace)).Take(drone.Traces.Length)];
         return Shares
             .Select(share => open.Select(trace => FirstDeparture(trace, drone.Earliest, planned, share))
                 .OfType<Planned>().MinBy(plan => plan.Leaves + (plan.Trace == drone.Traces[0] ? 0 : OwnLayerSeconds)))
@@ -143,6 +155,9 @@ internal sealed class WayOutSchedule(LostLinkPlan procedure)
 
         return null;
     }
+
+    private bool IsBelow(Vec3 place, Vec3 other) =>
+        place.Z < other.Z && VectorMath.Horizontal(place - other).Length < procedure.Guard.Separation;
 
     private double Distance(WayTrace one, WayTrace other, double share) =>
         Math.Min(share * procedure.Guard.Separation, StartShare * one.Start.DistanceTo(other.Start));

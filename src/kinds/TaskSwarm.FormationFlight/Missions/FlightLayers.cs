@@ -22,19 +22,6 @@ internal sealed class FlightLayers(FlightPlan plan)
     /// <summary>The highest layer, without giving way.</summary>
     public double Highest => Others().Select(layer => layer.Height).Append(Asked).Max();
 
-    /// <summary>The lowest slot or strip.</summary>
-    public double Lowest => plan.Legs.Min(leg => leg switch
-    {
-        FormationLeg flown => flown.Route.Waypoints.Append(flown.Course.At(0).Origin).Min(place => place.Z)
-            + LowestIn(flown),
-        SearchLeg search => search.Search.Height,
-        _ => (double?)null,
-    }) ?? 0;
-
-    /// <summary>The greatest difference in height between drones that work at the same time.</summary>
-    public double Tallest => plan.Legs.OfType<FormationLeg>().Select(leg => HighestIn(leg).Z - LowestIn(leg))
-        .Append(Visits - plan.Search?.Search.Height ?? 0).Max();
-
     /// <summary>How much higher a drone may climb to get past another one: twice the vertical distance that they keep,
     /// since that one may be giving way too.</summary>
     public double GivingWay => plan.Drones.Count > 1 && plan.Guard is { } guard ? 2 * guard.Downwash : 0;
@@ -62,10 +49,9 @@ internal sealed class FlightLayers(FlightPlan plan)
     private double? Reserve => plan.Legs.OfType<FormationLeg>().Where(leg => leg.Slots < plan.Drones.Count)
         .Max(leg => (double?)(TopOf(leg.Course) + leg.ReservePlace(plan, leg.Slots, 0).Z));
 
-    private double? Visits => plan.Legs.OfType<SearchLeg>().Where(leg => leg.Search.Targets.Count > 0)
+    /// <summary>The height at which the finds of a search are inspected; null without targets.</summary>
+    public double? Visits => plan.Legs.OfType<SearchLeg>().Where(leg => leg.Search.Targets.Count > 0)
         .SelectMany(leg => leg.VisitsTo(plan, 0, SimTime.Zero)).Max(visit => (double?)visit.Locations[0].Z);
-
-    private static double LowestIn(FormationLeg leg) => leg.Shape.With(leg.Slots).Offsets.Min(offset => offset.Z);
 
     private static double TopOf(Course course) =>
         course.Lines.Select(line => line.From.Z).Append(course.End.Origin.Z).Max();
@@ -81,7 +67,8 @@ internal sealed class FlightLayers(FlightPlan plan)
             .Where(way => way.Leg.Tasks > 0);
     }
 
-    private Vec3 HighestIn(FormationLeg leg)
+    /// <summary>The offset of the highest slot or spare.</summary>
+    public Vec3 HighestIn(FormationLeg leg)
     {
         Vec3[] reserve = leg.Slots < plan.Drones.Count ? [leg.ReservePlace(plan, leg.Slots, 0)] : [];
         return leg.Shape.With(leg.Slots).Offsets.Concat(reserve).MaxBy(offset => offset.Z);

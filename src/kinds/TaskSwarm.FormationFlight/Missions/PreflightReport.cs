@@ -35,6 +35,7 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
         AddHeights();
         AddGround();
         AddRates();
+        AddSome("corners", CornerReport.Lines(plan));
         AddSpacing();
         AddLostLink();
         AddStrips();
