@@ -18,6 +18,10 @@ internal sealed class SlotArrivals(FlightPlan plan, Fleet fleet, SlotBook slots)
     /// <summary>A drone may stand on the ground in a slot that is lower than this, m.</summary>
     public const double Grounded = 0.5;
 
+    /// <summary>A hold that lacks no more is flown, s. Replacing a drone for that would take many times as long.
+    /// </summary>
+    public const double HoldAllowance = 2;
+
     /// <summary>Stands for the way of a drone of which nothing is known, m.</summary>
     private const double UnknownWay = 1e6;
 
@@ -40,9 +44,9 @@ internal sealed class SlotArrivals(FlightPlan plan, Fleet fleet, SlotBook slots)
     public SimTime OldestReport(SimTime now) =>
         Members.Select(drone => _reportedAt[drone.Index]).Aggregate(now, SimTime.Min);
 
-    /// <summary>Whether an instant has come, and no member has fallen silent before it.</summary>
-    public bool HaveStayedUntil(SimTime end, SimTime now) =>
-        now >= end && Members.All(drone => _reportedAt[drone.Index] >= end || !fleet.Links.IsSilent(drone, now));
+    /// <summary>Whether the end of a hold has come, and no member has fallen silent well before it.</summary>
+    public bool HaveStayedUntil(SimTime end, SimTime now) => now >= end && Members.All(
+        drone => end.Seconds - _reportedAt[drone.Index].Seconds <= HoldAllowance || !fleet.Links.IsSilent(drone, now));
 
     /// <summary>Has every drone arrive again, since the slots have moved.</summary>
     public void Clear() => _arrived = [.. Enumerable.Repeat(AgentId.None, slots.Leg.Slots)];

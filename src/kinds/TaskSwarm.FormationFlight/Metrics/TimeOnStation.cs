@@ -15,9 +15,6 @@ namespace TaskSwarm.FormationFlight.Metrics;
 /// </summary>
 internal sealed class TimeOnStation(FlightPlan plan)
 {
-    /// <summary>A hold may be short by this and one sample, since the station's reports are late, s.</summary>
-    private const double Allowance = 2;
-
     private readonly SortedDictionary<int, LegHold> _holds = [];
 
     /// <summary>The last slot of each drone in the current leg. One whose computer is down may still hover there.
@@ -85,7 +82,7 @@ internal sealed class TimeOnStation(FlightPlan plan)
 
     /// <summary>A flight that ends on the way to a hold is told as an unfinished leg instead.</summary>
     private bool IsShort(int leg) => _holds[leg] is var hold && (hold.IsOver || hold.Held > SimDuration.Zero)
-        && hold.Held.Seconds < HoldOf(leg) - Allowance - plan.Control.Sample.Seconds;
+        && hold.Held.Seconds < HoldOf(leg) - SlotArrivals.HoldAllowance - plan.Control.Sample.Seconds;
 
     private bool IsComplete(FormationLeg leg, int slots, List<(AgentId Agent, DroneSampled Sample)> samples)
     {
