@@ -289,15 +289,8 @@ internal sealed class Teamwork(
     {
         double micros = job.Present.Values.Max(p => p.Micros) * member.StragglerFactor(job);
         var duration = new SimDuration((long)Math.Ceiling(micros));
-        var start = SimTime.Max(context.Now + member.Plan.Latency, job.Present.Values.Max(p => p.At));
-
-        // A member refuses a start that it hears of only after the end, and would do so in every attempt.
         SimTime heard = context.Now + TimeToTell(context, job);
-        if (start + duration < heard)
-        {
-            start = heard;
-        }
-
+        var start = SimTime.Max(heard, job.Present.Values.Max(p => p.At));
         if (start > member.Tasks[job.Task].LatestStart)
         {
             Abort(context, job, ReasonCode.StartMissed);
@@ -317,8 +310,9 @@ internal sealed class Teamwork(
     private SimDuration TimeToTell(AgentContext context, Job job)
     {
         AgentId[] others = OthersOf(job);
-        long oneWay = others.Select(context.DelaysTo).Max(link => (link.RoundTrip.Micros / 2) + link.Reordering.Micros);
-        return new SimDuration(oneWay) + context.TimeToSend(others, ((IMessage)StartOf(job)).SizeBytes);
+        SimDuration oneWay = others.Max(
+            other => context.LinkBetween(context.Self, other).Latency + context.DelaysTo(other).Reordering);
+        return oneWay + context.TimeToSend(others, ((IMessage)StartOf(job)).SizeBytes);
     }
 
     /// <summary>Answers a leader that has missed the report of this worker's part.</summary>

@@ -1,5 +1,6 @@
 using Shouldly;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Tests.AllKinds;
 using Xunit;
 
@@ -22,6 +23,23 @@ public sealed class ShortTeamworkTests
 
         run.Ledger.Done.ShouldBe(1);
         run.Metrics.Values["tasks.reannouncements"].ShouldBe(0);
+    }
+
+    /// <summary>The crane leads. Five messages cross the welder's link: call, bid, invitation, promise and start.
+    /// </summary>
+    [Theory]
+    [InlineData("2ms")]
+    [InlineData("5s")]
+    public void A_team_starts_only_when_its_members_have_heard_of_the_start(string duration)
+    {
+        RunResult run = TextRuns.RunWithoutOptimum(Head + $$"""
+            network: { latency: 1ms, links: [{ from: '*', to: welder, latency: 100ms }] }
+            agents: [{ name: crane, skills: [lift] }, { name: welder, skills: [weld] }]
+            tasks: [{ name: beam, duration: {{duration}}, skills: [lift, weld], team: true, known: 1s }]
+            """);
+
+        TaskRecord beam = run.Ledger.Tasks.Single();
+        (beam.StartedAt - beam.AnnouncedAt).Seconds.ShouldBe(0.5, tolerance: 0.005);
     }
 
     /// <summary>The first crane is not heard, so at the opening both it and the welder lead a team for the task.
