@@ -178,8 +178,11 @@ internal sealed class CrewTasks
     /// <summary>The cost of a task, or of one of its parts, at a multiple of the plan's speed.</summary>
     public double CostOf(int agent, int task, int parts, double speedFactor) =>
         Plan.Prices.Count > 0 && DurationOf(agent, task, parts, speedFactor) is var micros && double.IsFinite(micros)
-            ? Plan.Prices[agent] * this[task].Slots * micros / 1e6
+            ? BillFor(Plan.Prices[agent], this[task].Slots, micros)
             : _whole.Cost[agent, _wholeOf[task]] / parts;
+
+    /// <summary>What some slots cost for a time, at a price for each slot and second.</summary>
+    public static double BillFor(double price, int slots, double micros) => price * slots * micros / 1e6;
 
     public TaskRecovery RecoveryOf(int task) => Plan.Recoveries.Count == 0 ? default : Plan.Recoveries[_wholeOf[task]];
 

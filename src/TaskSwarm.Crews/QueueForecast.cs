@@ -141,18 +141,11 @@ internal sealed class QueueForecast
         return best;
     }
 
-    /// <summary>The queue with another task in its best place.</summary>
-    public QueueForecast With(QueuedTask added) => With(added, Cheapest(added).Index);
-
-    public QueueForecast With(QueuedTask added, int place) =>
-        Instead([.. Waiting.Take(place), added, .. Waiting.Skip(place)]);
-
     /// <summary>The queue with further tasks, in a row at the best place of the first.</summary>
-    public QueueForecast WithAll(QueuedTask[] added)
-    {
-        int place = Cheapest(added[0]).Index;
-        return Instead([.. Waiting.Take(place), .. added, .. Waiting.Skip(place)]);
-    }
+    public QueueForecast With(params QueuedTask[] added) => With(added, Cheapest(added[0]).Index);
+
+    public QueueForecast With(QueuedTask[] added, int place) =>
+        Instead([.. Waiting.Take(place), .. added, .. Waiting.Skip(place)]);
 
     /// <summary>The same agent with other waiting tasks.</summary>
     public QueueForecast Instead(IReadOnlyList<QueuedTask> waiting) => new(_begun, waiting);

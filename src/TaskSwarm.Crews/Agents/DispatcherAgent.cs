@@ -137,6 +137,9 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
     public double PremiumOf(AgentContext context, TaskSpec spec, AgentId bidder) =>
         _bids.PremiumOf(context.Now, spec.Id.Number, PlaceOf(bidder));
 
+    public bool Outlasts(AgentContext context, AgentId bidder, IReadOnlyList<TaskSpec> ahead) =>
+        _bids.Outlasts(context.DelaysTo(bidder).RoundTrip, ahead);
+
     /// <summary>Selects the cheapest team for a coalition task; null leaves other tasks to the award rule.</summary>
     public AwardDecision? Decide(AgentContext context, TaskSpec spec, IReadOnlyList<Bid> bids)
     {

@@ -99,6 +99,9 @@ internal sealed class OutputStore(CrewState crew)
 
     /// <summary>Whether the dispatcher's traffic with a worker shows that both reach the store. After the role has
     /// moved, it takes other links than those of the store.</summary>
+    /// <remarks>This stands for the network, which delivers a packet to the store or not. The dispatcher learns only
+    /// what the store could tell it: that the worker's packet is there now, and only while it reaches the store itself.
+    /// </remarks>
     public static bool IsOnTheWay(AgentContext context, AgentId worker)
     {
         bool Reaches(AgentId agent) =>

@@ -188,7 +188,8 @@ internal sealed class WorkQueue(CrewMember member)
     public SimTime ExpectedEndOf(Job job, SimTime now, double speedFactor)
     {
         double micros = member.MicrosOf(job) * (1 - job.RestoredShare) / speedFactor;
-        SimTime end = job.Committed || job.IsTeamwork ? job.End : member.Tasks.EndOf(job.Task, job.Start, (long)micros);
+        bool isEndKnown = job.Committed || job.IsTeamwork || member.Plan.Stragglers is null;
+        SimTime end = isEndKnown ? job.End : member.Tasks.EndOf(job.Task, job.Start, (long)micros);
         return member.Tasks.BusyUntil(member.Index, job.Start, end, now);
     }
 

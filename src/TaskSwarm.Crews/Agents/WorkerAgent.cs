@@ -253,9 +253,7 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker, ISt
     [
         .. from job in Jobs
            where job is { Running: true, Committed: false, IsTeamwork: false, IsRemake: false }
-           let end = Member.Plan.Stragglers is null
-               ? job.End
-               : _queue.ExpectedEndOf(job, context.Now, context.SpeedFactor)
+           let end = _queue.ExpectedEndOf(job, context.Now, context.SpeedFactor)
            select new AwardProgress(job.Id, job.Start, end, HasBegun: true),
         .. from queued in ForecastQueue(context).Positions
            select new AwardProgress(new TaskId(queued.Task), queued.Order.Start, queued.Order.End, HasBegun: false),

@@ -52,6 +52,19 @@ internal sealed class BidForecast(CrewState crew)
         return (pace * crew.Tasks.TieBreaks.SecondsOf(agent, task)) + (weights.Response * delay);
     }
 
+    /// <inheritdoc cref="IBidForecast.Outlasts"/>
+    /// <remarks>It does if they take no longer than the round trip to the bidder.</remarks>
+    public bool Outlasts(SimDuration roundTrip, IReadOnlyList<TaskSpec> ahead)
+    {
+        double left = roundTrip.Seconds;
+        for (int i = 0; i < ahead.Count && left >= 0; i++)
+        {
+            left -= crew.MeanSecondsOf(ahead[i].Id.Number);
+        }
+
+        return left >= 0;
+    }
+
     private BidDecision BidOf(SimTime now, SimTime awarded, int task, int agent, IReadOnlyList<TaskSpec> ahead)
     {
         if (!crew.HasRoomFor(agent, task))
@@ -65,7 +78,7 @@ internal sealed class BidForecast(CrewState crew)
         int together = 1 + (ahead.Count / MaxInsertions);
         foreach (QueuedTask[] block in ahead.Select(next => Queued(next.Id.Number)).Chunk(together))
         {
-            queue = queue.WithAll(block);
+            queue = queue.With(block);
         }
 
         (_, int parts, SimTime ready, _) = Queued(task);

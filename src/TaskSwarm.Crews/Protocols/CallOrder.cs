@@ -21,6 +21,7 @@ internal sealed class CallOrder
 
     /// <summary>The candidates by the agents that can do them; null until that is first needed.</summary>
     private Dictionary<(ulong Skills, string? Pool), SortedSet<int>>? _byPool;
+    private bool? _hasSeveralPools;
 
     public CallOrder(CrewState crew)
     {
@@ -36,6 +37,10 @@ internal sealed class CallOrder
         _candidates = new SortedSet<int>(crew.In(TaskPhase.Open), Comparer<int>.Create(Compare));
         crew.Follow(OnMoved);
     }
+
+    /// <summary>Whether the tasks of the plan differ in the agents that can do them.</summary>
+    public bool HasSeveralPools =>
+        _hasSeveralPools ??= Enumerable.Range(0, _crew.Plan.Whole.Tasks.Count).Any(task => PoolOf(task) != PoolOf(0));
 
     /// <summary>The task to call for next; null if there is none.</summary>
     /// <param name="waitsForCall">False for a task that is being called for or put off; it moves before it waits again.

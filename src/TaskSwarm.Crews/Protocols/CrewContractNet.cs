@@ -130,7 +130,7 @@ internal sealed class CrewContractNet(CrewState crew, ContractNetInitiator contr
     /// agents would otherwise keep all other pools idle.</summary>
     private int? FirstForUnaskedAgent()
     {
-        if (!ContractNet.HasRoomForCall(int.MaxValue))
+        if (!Order.HasSeveralPools || !ContractNet.HasRoomOnLink)
         {
             return null;
         }

@@ -10,7 +10,7 @@ internal sealed class QueueInsertion(QueueForecast queue, SimTime earliest)
 {
     /// <summary>The queue with a task at its best place, or at the end if it has none any more.</summary>
     public QueueForecast With(QueuedTask added) =>
-        queue.With(added, PathFor([added]).Cheapest(0)?.Position ?? queue.Waiting.Count);
+        queue.With([added], PathFor([added]).Cheapest(0)?.Position ?? queue.Waiting.Count);
 
     /// <summary>The bids for single tasks, the cheapest first.</summary>
     public IEnumerable<AuctionBid> BidsFor(IReadOnlyList<QueuedTask> offered) =>

@@ -10,6 +10,9 @@ namespace TaskSwarm.Crews.Recovery;
 /// Moves a worker's checkpoints to and from the <see cref="CheckpointStore"/>. A transfer that a cut interrupts starts
 /// again, and a crash ends it. Peers have no store, so each keeps its own checkpoints.
 /// </summary>
+/// <remarks>Packets are not simulated, so the engine says whether a transfer was cut. A worker could tell that from its
+/// own connection: it asks only about the time that a transfer has run so far, and learns neither the cause nor the
+/// length of a cut. That the store has a checkpoint, it learns only by a message.</remarks>
 internal sealed class CheckpointTransfers(CrewMember member, WorkQueue queue)
 {
     /// <summary>For each task with an upload under way, the share in its latest checkpoint.</summary>

@@ -168,7 +168,9 @@ internal sealed class WorkflowPlans(ScenarioReading<WorkflowSections> scenario)
     private double CostOf(int unit, int task)
     {
         double micros = DurationOf(unit, task);
-        return double.IsFinite(micros) ? _units.All[unit].Group.Price * _tasks[task].Declared.Cores * micros / 1e6 : 0;
+        return double.IsFinite(micros)
+            ? CrewTasks.BillFor(_units.All[unit].Group.Price, _tasks[task].Declared.Cores, micros)
+            : 0;
     }
 
     private DivisibleTask? DivisibleOf(int task) => _tasks[task].Declared.Divisible is { } division

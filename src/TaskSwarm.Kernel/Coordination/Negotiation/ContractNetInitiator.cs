@@ -82,6 +82,9 @@ public sealed class ContractNetInitiator
     /// <summary>The tasks whose calls are pending.</summary>
     internal IEnumerable<TaskId> CalledTasks => _tasks.Calling.Select(static open => open.Task.Id);
 
+    /// <inheritdoc cref="CallWindow.HasRoomOnLink"/>
+    internal bool HasRoomOnLink => _window?.HasRoomOnLink ?? !IsCalling;
+
     /// <inheritdoc cref="CallWindow.CallTimeAt"/>
     internal SimDuration CallTimeAt(SimTime now) => _window?.CallTimeAt(now) ?? SimDuration.Zero;
 

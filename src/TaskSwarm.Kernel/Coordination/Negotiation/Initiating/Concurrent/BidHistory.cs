@@ -30,6 +30,10 @@ internal sealed class BidHistory : IBidForecast
     /// <summary>The awards that bids are compared with.</summary>
     public Bidders Bidders { get; } = new();
 
+    public bool IsAnyDone { get; private set; }
+
+    public bool RenewsRivals => true;
+
     public ExpectedBid Revise(AgentContext context, TaskSpec task, ReceivedBid bid, IReadOnlyList<TaskSpec> ahead)
     {
         Record known = _records[bid.Bidder.Index];
@@ -79,6 +83,15 @@ internal sealed class BidHistory : IBidForecast
 
     public double PremiumOf(AgentContext context, TaskSpec task, AgentId bidder) => 0;
 
+    public bool Outlasts(AgentContext context, AgentId bidder, IReadOnlyList<TaskSpec> ahead) => false;
+
+    public SimTime ReviewAt(SimTime now, SimDuration roundTrip) => now + new SimDuration(roundTrip.Micros / 2);
+
+    /// <remarks>Until a task is done, nothing tells how long one takes. But a task loses no time by a wait while its
+    /// best bidder is at work on another.</remarks>
+    public bool CanWaitFreely(TaskSpec task, Bid[] bids) =>
+        !IsAnyDone && task.Duration.Micros == 0 && Bidders.HasWon(bids.MinBy(static bid => bid.Cost).Bidder);
+
     /// <summary>Learns from a bid.</summary>
     /// <param name="bid">The bid.</param>
     /// <param name="size">The size of its task; see <see cref="Bidders.SizeOf"/>.</param>
@@ -109,6 +122,7 @@ internal sealed class BidHistory : IBidForecast
     /// </summary>
     public void LearnTime(AgentContext context, OpenTask open, AgentId by, SimTime end)
     {
+        IsAnyDone = true;
         if (open.Holder != by || open.Call?.Bids.ContainsKey(by.Index) != true)
         {
             return;

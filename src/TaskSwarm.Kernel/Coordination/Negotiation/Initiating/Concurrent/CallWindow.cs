@@ -33,7 +33,6 @@ internal sealed class CallWindow(TaskBook tasks)
     private SimDuration _lastCallTime;
     private bool _hasNews;
     private int _seenCalls;
-    private bool _isAnyDone;
 
     public Bidders Bidders => History.Bidders;
 
@@ -43,10 +42,13 @@ internal sealed class CallWindow(TaskBook tasks)
     /// </summary>
     public bool HasChanged => _hasNews || _seenCalls != tasks.CallCount;
 
-    /// <summary>Whether a further call is of use, if so many tasks can be worked on at once. More calls than a narrow
-    /// link carries in a round trip would make all bids late.</summary>
-    public bool HasRoom(int capacity) => tasks.CallCount < Math.Max(MinCalls, (long)CallsPerBidder * capacity)
-        && _last.Airtime * tasks.CallCount <= _last.RoundTrip;
+    /// <summary>Whether the link has room for a further call. More calls than it carries in a round trip would make all
+    /// bids late.</summary>
+    public bool HasRoomOnLink => _last.Airtime * tasks.CallCount <= _last.RoundTrip;
+
+    /// <summary>Whether a further call is of use, if so many tasks can be worked on at once.</summary>
+    public bool HasRoom(int capacity) =>
+        tasks.CallCount < Math.Max(MinCalls, (long)CallsPerBidder * capacity) && HasRoomOnLink;
 
     /// <summary>How long a call takes: as long as the last one, or as the oldest pending one has taken already.
     /// </summary>
@@ -98,21 +100,18 @@ internal sealed class CallWindow(TaskBook tasks)
 
     public void NoteChange() => _hasNews = true;
 
-    /// <summary>Until a task is done, nothing tells how long one takes. But a task loses no time by a wait while its
-    /// best bidder is at work on another.</summary>
-    public bool CanWaitFreely(TaskSpec task, Bid best) =>
-        !_isAnyDone && task.Duration.Micros == 0 && Bidders.HasWon(best.Bidder);
-
-    /// <summary>Learns from a task that is done. The first one ends the waits of <see cref="CanWaitFreely"/>.</summary>
+    /// <summary>Learns from a task that is done. The first one ends the waits of
+    /// <see cref="BidHistory.CanWaitFreely"/>.</summary>
     public void NoteDone(AgentContext context, OpenTask done, AgentId by, SimTime end)
     {
+        bool isFirst = !History.IsAnyDone;
         History.LearnTime(context, done, by, end);
-        if (_isAnyDone)
+        if (!isFirst)
         {
             return;
         }
 
-        _isAnyDone = _hasNews = true;
+        _hasNews = true;
         foreach (OpenTask open in _calls)
         {
             open.Call!.WaitsFor = AgentId.None;

@@ -25,7 +25,7 @@ internal sealed class ConcurrentCalls(
     {
         while (window.HasChanged)
         {
-            var earlier = new EarlierCalls(ordersRenewals: IsLearnt(context));
+            var earlier = new EarlierCalls(ordersRenewals: ForecastFor(context).RenewsRivals);
             foreach (OpenTask open in window.Pending())
             {
                 if (IsReady(context, open, earlier) && Decide(context, open, earlier) is Outcome decided)
@@ -69,30 +69,15 @@ internal sealed class ConcurrentCalls(
             : open.Awaited.Count == call.Slow.Count && call.WaitsFor == AgentId.None;
     }
 
-    /// <summary>Whether a bid that an agent renewed now would outlast the awards of the tasks that wait for it. By a
-    /// host's model it does if they take no longer than a round trip.</summary>
     private bool IsNextFor(AgentContext context, AgentId agent, EarlierCalls earlier)
     {
         IReadOnlyList<TaskSpec> ahead = earlier.WaitingFor(agent);
-        if (ahead.Count == 0 || IsLearnt(context))
-        {
-            return ahead.Count == 0;
-        }
-
-        double left = context.DelaysTo(agent).RoundTrip.Seconds;
-        for (int i = 0; i < ahead.Count && left >= 0; i++)
-        {
-            left -= ForecastFor(context).SecondsOf(ahead[i], lowest: 0);
-        }
-
-        return left >= 0;
+        return ahead.Count == 0 || ForecastFor(context).Outlasts(context, agent, ahead);
     }
 
     /// <summary>A host's model does not know what a function outside the run bids.</summary>
     private IBidForecast ForecastFor(AgentContext context) =>
         host is IBidForecast model && !context.HasOutsideBids ? model : window.History;
-
-    private bool IsLearnt(AgentContext context) => ForecastFor(context) == window.History;
 
     private Outcome? Decide(AgentContext context, OpenTask open, EarlierCalls earlier)
     {
@@ -135,12 +120,11 @@ internal sealed class ConcurrentCalls(
             ? AwardDecision.Award(winner with { Cost = open.Bids[winner.Bidder.Index] }, decision.Team!)
             : decision;
 
-    /// <summary>The agents to ask with the expected winner. Learnt forecasts are rough, so all stale bids are renewed
-    /// that take no longer.</summary>
+    /// <summary>The agents to ask with the expected winner; none of them takes longer to answer.</summary>
     private AgentId[] RivalsOf(AgentContext context, AgentId favourite, BidRanking ranking)
     {
         SimDuration roundTrip = context.DelaysTo(favourite).RoundTrip;
-        return IsLearnt(context)
+        return ForecastFor(context).RenewsRivals
             ? [.. ranking.Stale.Where(agent => context.DelaysTo(agent).RoundTrip <= roundTrip)]
             : [favourite];
     }
@@ -154,8 +138,7 @@ internal sealed class ConcurrentCalls(
         call.Favourite = favourite;
         if (!IsNextFor(context, favourite, earlier))
         {
-            var latency = new SimDuration(call.RoundTrip.Micros / 2);
-            call.ReviewAt = IsLearnt(context) ? context.Now + latency : SimTime.Never;
+            call.ReviewAt = ForecastFor(context).ReviewAt(context.Now, call.RoundTrip);
             return null;
         }
 
@@ -186,7 +169,7 @@ internal sealed class ConcurrentCalls(
 
         // Only the rule of the lowest cost tells which bids cannot win.
         bool needsAll = rule is not LowestCost || context.HasOutsideAwards || open.Task.IsTeamwork
-            || (IsLearnt(context) && window.CanWaitFreely(open.Task, ranking.Bids.MinBy(bid => bid.Cost)));
+            || forecast.CanWaitFreely(open.Task, ranking.Bids);
         double patience = Negligible * forecast.SecondsOf(open.Task, ranking.Lowest);
         call.WaitsFor = awaited.Where(bid => needsAll || bid.Wait.Seconds <= patience)
             .OrderByDescending(static bid => bid.Wait).Select(static bid => bid.Bidder).FirstOrDefault(AgentId.None);

@@ -11,6 +11,9 @@ namespace TaskSwarm.Kernel.Negotiation;
 /// </summary>
 internal interface IBidForecast
 {
+    /// <summary>Whether it is so rough that other stale bids are renewed with that of the expected winner.</summary>
+    bool RenewsRivals => false;
+
     /// <summary>What a bidder whose bid may be stale would bid now.</summary>
     /// <param name="context">The initiator's context.</param>
     /// <param name="task">The task.</param>
@@ -32,6 +35,16 @@ internal interface IBidForecast
     /// <summary>What the initiator adds to a bid, such as a small cost that decides between equal ones. It
     /// is no part of the award.</summary>
     double PremiumOf(AgentContext context, TaskSpec task, AgentId bidder);
+
+    /// <summary>Whether a bid that is renewed now would still hold after the awards of the tasks ahead.</summary>
+    bool Outlasts(AgentContext context, AgentId bidder, IReadOnlyList<TaskSpec> ahead);
+
+    /// <summary>When further bids may have corrected a forecast that is made now; never, unless it learns from them.
+    /// </summary>
+    SimTime ReviewAt(SimTime now, SimDuration roundTrip) => SimTime.Never;
+
+    /// <summary>Whether a task with these bids waits for all others, without a forecast of them.</summary>
+    bool CanWaitFreely(TaskSpec task, Bid[] bids) => false;
 }
 
 /// <summary>A bid as the initiator has received it.</summary>
