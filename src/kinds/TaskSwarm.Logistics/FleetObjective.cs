@@ -36,12 +36,17 @@ internal sealed record FleetObjective(double Response, double Makespan, bool Cou
         scenario.WarnIfGiven(
             "vehicles serve all orders that they can, by priority", "allocation.objective.worth",
             "allocation.objective.unplaced");
-        const long Second = 1_000_000;
-        double driving = fleet.Max(van => van.CostOf(0, 1_000_000_000 / van.PaceNanos, Second, Second));
+        double driving = fleet.Max(CostOfDrivingSecond);
         double heaviest = Math.Max(weights.Response, weights.Makespan);
         double highest = Math.Min(MaxPrice, MaxSecondsOfDriving * Math.Max(1, driving));
         double perWeight = heaviest == 0 ? 0 : Math.Min(PlanTerms.Unit / weights.Cost, highest / heaviest);
         return new FleetObjective(weights.Response * perWeight, weights.Makespan * perWeight, weights.Cost > 0);
+    }
+
+    public static double CostOfDrivingSecond(VehicleSpec van)
+    {
+        const long Second = 1_000_000;
+        return van.CostOf(0, 1_000_000_000 / van.PaceNanos, Second, Second);
     }
 
     public IReadOnlyList<VehicleSpec> ApplyTo(IReadOnlyList<VehicleSpec> fleet) =>

@@ -387,7 +387,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
 
         Route? turning = call is ReportRoute && wasOpen == 0 ? TurningRoute(now) : null;
         RoundCall own = call is FollowRoute follow ? TurnFor(context, follow) : call;
-        if (_bidder.Answer(own, context.Stream(StreamPurposes.Market), _plan, turning) is { } answer)
+        if (_bidder.Answer(own, context.Stream(StreamPurposes.Market), _plan, turning, _driver.Arrivals) is { } answer)
         {
             context.Send(dispatcher, answer);
         }

@@ -1,6 +1,7 @@
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Futures;
 using TaskSwarm.Routing;
 
 namespace TaskSwarm.Logistics.Reauction;
@@ -11,7 +12,10 @@ internal static class Deals
     /// <summary>During the day, drivers get new routes only if that saves this share of their cost.</summary>
     private const double LeastGain = 0.001;
 
-    public static RoutingPlan For(CallForDeal call, FleetPlan plan, RandomStream random)
+    /// <summary>In an overload, a second that an order waits counts as so many seconds of driving.</summary>
+    private const double WaitWeight = 0.1;
+
+    public static RoutingPlan For(CallForDeal call, FleetPlan plan, RandomStream random, ArrivalsSoFar? arrivals)
     {
         RoutingPlan Search(RoutingProblem posed) =>
             new RouteSearch(posed, plan.Terms) { Passes = [call.Cooling] }.Run(call.Effort, random);
@@ -22,12 +26,25 @@ internal static class Deals
             return Search(problem);
         }
 
+        if (plan.VehiclesWait && arrivals?.IsOverloadAt(call.From) == true)
+        {
+            problem = new RoutingProblem { Vehicles = WithPriceOnWaits(group), Requests = call.Requests };
+        }
+
         var pickups = new DepotPickups(problem);
         RoutingPlan deal = pickups.AreFree ? pickups.Restore(Search(pickups.Problem())) : Search(problem);
         RoutingPlan present = PresentPlanOf(problem);
         int[] LeftOutBy(RoutingPlan one) => [.. one.Unplaced.Select(r => call.Requests[r].Priority).OrderDescending()];
         int order = LeftOutBy(deal).AsSpan().SequenceCompareTo(LeftOutBy(present));
         return order < 0 || (order == 0 && deal.Cost < (1 - LeastGain) * present.Cost) ? deal : present;
+    }
+
+    /// <summary>The cheapest routes fill one vehicle's shift before the next leaves its depot. In an overload, the time
+    /// for which that one has stood is missing for later orders.</summary>
+    private static VehicleState[] WithPriceOnWaits(VehicleState[] group)
+    {
+        long price = (long)(WaitWeight * group.Average(own => FleetObjective.CostOfDrivingSecond(own.Vehicle)));
+        return [.. group.Select(own => own with { Vehicle = own.Vehicle with { CostPerResponseSecond = price } })];
     }
 
     private static RoutingPlan PresentPlanOf(RoutingProblem problem)

@@ -1,6 +1,7 @@
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Futures;
 using TaskSwarm.Logistics.Plans;
 
 namespace TaskSwarm.Logistics.Reauction;
@@ -55,7 +56,10 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
     /// <param name="random">The vehicle's stream.</param>
     /// <param name="plan">The scenario, which only a deal needs.</param>
     /// <param name="turning">The route to report in place of the current one; null for that.</param>
-    public RoundReply? Answer(RoundCall call, RandomStream random, FleetPlan? plan = null, Route? turning = null)
+    /// <param name="arrivals">The orders that the vehicle has heard of, which only a deal needs.</param>
+    public RoundReply? Answer(
+        RoundCall call, RandomStream random, FleetPlan? plan = null, Route? turning = null,
+        ArrivalsSoFar? arrivals = null)
     {
         if (call.At.CompareTo(_lastAt) <= 0)
         {
@@ -73,7 +77,7 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
             ReportRoute report => Report(report, turning ?? Route),
             FollowRoute follow => Follow(follow),
             CallForDeal deal when plan is not null =>
-                new DealProposed(deal.At, Version, Price, Deals.For(deal, plan, random)),
+                new DealProposed(deal.At, Version, Price, Deals.For(deal, plan, random, arrivals)),
             _ => throw new ArgumentException(
                 $"A vehicle does not know the call [{call.GetType().Name}].", nameof(call)),
         };
