@@ -20,6 +20,14 @@ internal static class LateTasks
     public static IEnumerable<TaskRecord> PastDue(RunResult result) =>
         result.Ledger.Tasks.Where(static task => task.State == TaskState.Done && task.EndedAt > task.Due);
 
+    /// <summary>Those that are past due, and those of which an audit says that they were late on the way.</summary>
+    public static IEnumerable<TaskRecord> Known(RunResult result)
+    {
+        HashSet<TaskId> audited = [.. result.Audit?.Causes.Select(static cause => cause.Task) ?? []];
+        return result.Ledger.Tasks.Where(
+            task => task.State == TaskState.Done && (task.EndedAt > task.Due || audited.Contains(task.Id)));
+    }
+
     /// <summary>By how much a task is late. In a run that has ended without the metric, as those of older versions
     /// have, only due times count, so that its events agree with its ending. A running one has no metrics.</summary>
     public static SimDuration DelayOf(TaskLife task, IReadOnlyDictionary<string, double> metrics) =>

@@ -2,6 +2,7 @@ using TaskSwarm.App.Output;
 using TaskSwarm.App.Scenarios;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Reports;
 using TaskSwarm.Scenarios;
 
 namespace TaskSwarm.App.Runs;
@@ -95,6 +96,8 @@ internal static class NextSteps
     /// that took longest; without tasks, an agent.</summary>
     private static string[] Subject(RunReport report)
     {
+        static TaskRecord? Longest(IEnumerable<TaskRecord> tasks) => tasks.MaxBy(t => t.EndedAt - t.Release);
+
         RunResult result = report.Result;
         if (result.Failure is RunFailure failure && result.AgentNames.Contains(failure.Agent))
         {
@@ -103,8 +106,7 @@ internal static class NextSteps
 
         TaskRecord? task = report.Shortfall.Undone is [var undone, ..]
             ? undone.Tasks[0]
-            : result.Ledger.Tasks.Where(t => t.State == TaskState.Done)
-                .MaxBy(t => (t.EndedAt > t.Due, t.EndedAt - t.Release));
+            : Longest(LateTasks.Known(result)) ?? Longest(result.Ledger.Tasks.Where(t => t.State == TaskState.Done));
         if (task is not null)
         {
             return [task.Name];

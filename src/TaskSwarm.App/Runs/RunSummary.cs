@@ -140,10 +140,10 @@ internal static class RunSummary
         return reason == outcome ? $" {outcome}{andLate}" : $" {outcome}: {reason}{andLate}";
     }
 
-    /// <summary>Names the late tasks, unless some have missed a limit that the ledger does not know.</summary>
+    /// <summary>Names the late tasks, if all of them are known.</summary>
     private static void WriteLate(ScreenText screen, RunResult result)
     {
-        string[] names = [.. LateTasks.PastDue(result).Select(task => task.Name)];
+        string[] names = [.. LateTasks.Known(result).Select(task => task.Name)];
         if (names.Length > 0 && names.Length == LateTasks.CountOf(result))
         {
             screen.Line("Late: " + Some(names), Ink.Plain, Indent);

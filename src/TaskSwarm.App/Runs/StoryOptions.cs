@@ -5,6 +5,7 @@ using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports;
 using TaskSwarm.Reports.Stories;
 using TaskSwarm.Scenarios.Format;
 
@@ -49,8 +50,7 @@ internal sealed class StoryOptions
         return new StoryScope(from, to, Find(parsed, _agent, agents)?[0], Find(parsed, _task, tasks));
     }
 
-    /// <summary>What has the given name, or else its parts, which are called NAME/PART; null without the option.
-    /// </summary>
+    /// <summary>What an option names; null without the option.</summary>
     private static T[]? Find<T>(ParseResult parsed, Option<string?> option, IEnumerable<(T Id, string Name)> known)
     {
         if (parsed.GetValue(option) is not string wanted)
@@ -58,27 +58,13 @@ internal sealed class StoryOptions
             return null;
         }
 
-        List<string> names = [];
-        List<T> parts = [];
-        foreach ((T id, string name) in known)
+        (T Id, string Name)[] all = [.. known];
+        if (TypedNames.Find(wanted, all, static one => one.Name) is [_, ..] found)
         {
-            if (name == wanted)
-            {
-                return [id];
-            }
-
-            names.Add(name);
-            if (name.StartsWith(wanted + "/", StringComparison.Ordinal))
-            {
-                parts.Add(id);
-            }
+            return Array.ConvertAll(found, static one => one.Id);
         }
 
-        if (parts.Count > 0)
-        {
-            return [.. parts];
-        }
-
+        string[] names = Array.ConvertAll(all, static one => one.Name);
         string hint = Suggestion.DidYouMean(wanted, names) ?? $"it has {Readable.List(names)}";
         throw new UsageException(
             Readable.OneLine($"{option.Name}: the run has no {option.Name.TrimStart('-')} \"{wanted}\"; {hint}"));

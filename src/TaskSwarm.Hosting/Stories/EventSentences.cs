@@ -87,8 +87,7 @@ internal sealed class EventSentences(SentenceWriter writer)
         return writer.PartsOf(sentence, reason => PlainWords.Of(reason, holder));
     }
 
-    private static SentenceWriter PageWriterOf(RunFacts facts) =>
-        new(facts.Simulation, facts.NameOf, facts.AnnouncedName) { KeepsSeconds = true };
+    private static SentenceWriter PageWriterOf(RunFacts facts) => new(facts) { KeepsSeconds = true };
 
     private static EventWordingAttribute? WordingOf(DomainEvent e) =>
         Wordings.GetOrAdd(e.GetType(), static type => type.Assembly.GetCustomAttribute<EventWordingAttribute>());

@@ -2,6 +2,7 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Elections;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
@@ -40,8 +41,9 @@ internal sealed class RunMemory
         }
     }
 
-    /// <summary>The agent that has an open task, or had it last.</summary>
-    public AgentId? HolderOf(TaskId task) => _open.GetValueOrDefault(task)?.Holder;
+    /// <summary>The agent that has an open task, or had it last, and the members of its team.</summary>
+    public IEnumerable<AgentId> TeamOf(TaskId task) =>
+        _open.GetValueOrDefault(task) is { Holder: AgentId holder } held ? held.Members.Prepend(holder) : [];
 
     public void Read(in MessageRecord record)
     {
@@ -59,6 +61,10 @@ internal sealed class RunMemory
         {
             (task.Bids ??= [])[record.Peer] = bid;
         }
+        else if (message is RejectProposal { Reason: RejectionReason.Joined } && !record.IsSent)
+        {
+            task.Members = [.. task.Members, record.Agent];
+        }
     }
 
     /// <summary>Reads the next event, and adds to its circumstances what the earlier ones say.</summary>
@@ -74,6 +80,9 @@ internal sealed class RunMemory
                 return Step(record.Time, step, task, known);
             case RoundDecided round when _open.TryGetValue(round.Task, out Holding? task):
                 task.Call = round;
+                return known;
+            case ITeamEvent work when _open.TryGetValue(work.Task, out Holding? task):
+                task.Members = [.. work.Members];
                 return known;
             case RoleVacated:
                 _vacating.Add(agent);
@@ -149,6 +158,9 @@ internal sealed class RunMemory
     private sealed class Holding
     {
         public AgentId? Holder { get; init; }
+
+        /// <summary>The agents that have joined its team, or begun the work.</summary>
+        public AgentId[] Members { get; set; } = [];
 
         public bool HasFailed { get; set; }
 

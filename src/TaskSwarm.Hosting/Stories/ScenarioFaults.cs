@@ -1,6 +1,7 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
@@ -12,34 +13,35 @@ internal static class ScenarioFaults
 {
     public static IEnumerable<ToldEvent> Of(SentenceWriter writer)
     {
-        ToldEvent Tell(object fault, SimTime at, AgentId agent, FormattableString what, SimTime until) => new(
-            at, agent, fault.GetType().Name, EventImportance.Failure, writer.PartsOf($"{what} {End(until)}"))
-        {
-            Until = until,
-        };
-        IEnumerable<ToldEvent?> faults = writer.Simulation.Faults.Select(fault => fault switch
-        {
-            Fault.Silence f => Tell(f, f.At, f.Agent, $"{f.Agent} is silent", f.Until),
-            Fault.SlowDown f => Tell(f, f.At, f.Agent, $"{f.Agent} works at {100 * f.Factor} % of its speed", f.Until),
-            Fault.Lie f => Tell(f, f.At, f.Agent, $"{f.Agent} bids {f.Factor} times its true cost", f.Until),
-            _ => null,
-        });
-        IEnumerable<ToldEvent> cuts = writer.Simulation.Network.Cuts.Where(static cut => cut.SideA.Count > 0)
-            .Select(cut => Tell(cut, cut.From, cut.SideA.Min(), Cut(cut), cut.Until));
-        return faults.OfType<ToldEvent>().Concat(cuts).Concat(Maintenance(writer)).OrderBy(static told => told.Time);
+        Simulation simulation = writer.Simulation;
+        IEnumerable<FaultPeriod> cuts = simulation.Network.Cuts.Where(static cut => cut.SideA.Count > 0)
+            .Select(static cut => new FaultPeriod(nameof(LinkCut), cut.SideA.Min(), cut.From, cut.Until, Cut(cut)));
+        IEnumerable<FaultPeriod> faults = simulation.Faults.Select(PeriodOf).OfType<FaultPeriod>();
+        return
+            from period in faults.Concat(cuts).Concat(Maintenance(simulation))
+            orderby period.From
+            let parts = writer.PartsOf($"{period.What} {End(period.Until)}")
+            select new ToldEvent(period.From, period.Agent, period.Name, EventImportance.Failure, parts)
+            {
+                Until = period.Until,
+            };
     }
 
-    private static IEnumerable<ToldEvent> Maintenance(SentenceWriter writer) =>
-        from index in Enumerable.Range(0, writer.Simulation.Agents.Count)
+    private static FaultPeriod? PeriodOf(Fault fault) => fault switch
+    {
+        Fault.Silence f => new(nameof(Fault.Silence), f.Agent, f.At, f.Until, $"{f.Agent} is silent"),
+        Fault.SlowDown f => new(
+            nameof(Fault.SlowDown), f.Agent, f.At, f.Until, $"{f.Agent} works at {100 * f.Factor} % of its speed"),
+        Fault.Lie f => new(nameof(Fault.Lie), f.Agent, f.At, f.Until, $"{f.Agent} bids {f.Factor} times its true cost"),
+        _ => null,
+    };
+
+    private static IEnumerable<FaultPeriod> Maintenance(Simulation simulation) =>
+        from index in Enumerable.Range(0, simulation.Agents.Count)
         let agent = new AgentId(index)
-        from absence in writer.Simulation.Facts?.Absences(agent, SimTime.Zero, writer.Simulation.End) ?? []
+        from absence in simulation.Facts?.Absences(agent, SimTime.Zero, simulation.End) ?? []
         where absence.Use == TimeUse.Repair
-        select new ToldEvent(
-            absence.From, agent, nameof(Maintenance), EventImportance.Failure,
-            writer.PartsOf($"{agent} is in maintenance {End(absence.Until)}"))
-        {
-            Until = absence.Until,
-        };
+        select new FaultPeriod(nameof(Maintenance), agent, absence.From, absence.Until, $"{agent} is in maintenance");
 
     private static FormattableString End(SimTime until) =>
         until == SimTime.Never ? $"for good" : (FormattableString)$"until {until}";
@@ -55,4 +57,7 @@ internal static class ScenarioFaults
             _ => (FormattableString)$"{side} are cut off from {others}",
         };
     }
+
+    private sealed record FaultPeriod(
+        string Name, AgentId Agent, SimTime From, SimTime Until, FormattableString What);
 }

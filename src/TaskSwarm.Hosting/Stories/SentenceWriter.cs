@@ -19,8 +19,13 @@ internal readonly record struct SentencePart(string Text, object? Value = null);
 internal sealed partial class SentenceWriter(
     Simulation simulation, Func<AgentId, string> agentName, Func<TaskId, string?> taskName)
 {
-    private readonly RunClock? _clock = ExplanationClock.Of(simulation);
+    private readonly Lazy<RunClock?> _clock = new(() => ExplanationClock.Of(simulation));
     private readonly Dictionary<TaskId, string> _announced = [];
+
+    public SentenceWriter(RunFacts facts)
+        : this(facts.Simulation, facts.NameOf, facts.AnnouncedName)
+    {
+    }
 
     public Simulation Simulation => simulation;
 
@@ -38,7 +43,7 @@ internal sealed partial class SentenceWriter(
     public string TextOf(SimTime time) => time switch
     {
         _ when KeepsSeconds || time == SimTime.Never => time.ToString(),
-        _ when _clock is not null && RunClock.HasDate(time) => _clock.TextOf(time),
+        _ when _clock.Value is { } clock && RunClock.HasDate(time) => clock.TextOf(time),
         _ => Readable.Instant(time.Seconds),
     };
 
@@ -89,7 +94,7 @@ internal sealed partial class SentenceWriter(
         _ => Convert.ToString(value, CultureInfo.InvariantCulture) ?? "",
     };
 
-    private string WithTimes(string text) => KeepsSeconds ? text : RecordedText.Rounded(text, _clock);
+    private string WithTimes(string text) => KeepsSeconds ? text : RecordedText.Rounded(text, _clock.Value);
 
     /// <summary>In a composite format: an escaped brace, an argument with its index, or fixed words.</summary>
     [GeneratedRegex(@"\{\{|\}\}|\{([0-9]+)[^}]*\}|[^{}]+")]

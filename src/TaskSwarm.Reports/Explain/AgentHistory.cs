@@ -16,7 +16,7 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
     private readonly SortedDictionary<int, TaskLife> _tasks = [];
     private readonly Timeline _timeline = new();
 
-    /// <summary>Adds a task for which the agent was called, or that it was awarded.</summary>
+    /// <summary>Adds a task for which the agent was called, that it was awarded, or in whose team it is.</summary>
     public void Add(TaskLife task) => _tasks.TryAdd(task.Id.Number, task);
 
     /// <summary>Adds what an event of the agent says of a task.</summary>
@@ -67,11 +67,13 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
         int counted = _tasks.Values.Count(IsCountedFor);
         int unheard = _tasks.Values.Count(task => !IsCountedFor(task) && task.Awards.Exists(IsDoneUnheard));
         string unknown = unheard == 0 ? "" : $" ({Readable.Of(unheard, "report")} never arrived)";
+        int joined = _tasks.Values.Count(IsDoneAsPartner);
+        string inTeams = joined == 0 ? "" : $" ({Readable.Count(joined)} as a team member)";
         string noun = TaskNoun(facts);
         Sentence text =
             $"{facts.Mention(agent)} was asked about {Readable.Of(parts.Count(p => p.IsAsked), noun)}, bid for "
             + $"{parts.Count(p => p.HasBid):N0}, won {parts.Count(p => p.HasWon):N0} and did "
-            + $"{counted + unheard:N0}{unknown}; it worked {busy:P0} of {time} and was idle "
+            + $"{counted + joined + unheard:N0}{inTeams}{unknown}; it worked {busy:P0} of {time} and was idle "
             + $"{idle:P0}{If(down.Micros > 0, $", down {down.Micros / span:P0}")}";
         KeyValuePair<Cause, int>[] lost =
         [
@@ -93,6 +95,9 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
     }
 
     private bool IsCountedFor(TaskLife task) => task.End is TaskCompleted completed && completed.By == agent;
+
+    private bool IsDoneAsPartner(TaskLife task) =>
+        task is { End: TaskCompleted, FinalAward: { } award } && award.Partners.Contains(agent);
 
     /// <summary>Whether the agent did the work of an award, but its report was lost.</summary>
     private bool IsDoneUnheard(AwardRecord award) => award.Winner == agent && award.Report.IsLost;
@@ -148,9 +153,21 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
             AddAward(history, name, award);
         }
 
+        AwardRecord[] joined = [.. history.Awards.Where(a => a.Partners.Contains(agent))];
+        foreach (AwardRecord award in joined)
+        {
+            Mention leader = facts.Mention(award.Winner);
+            _timeline.Add(award.At, EntryKind.Award, agent, $"is in the team of {leader} for {name}");
+        }
+
+        if (IsDoneAsPartner(history))
+        {
+            _timeline.Add(history.EndedAt, EntryKind.End, agent, $"its team has done {name}");
+        }
+
         return new AgentPart(
             asked.Length > 0, asked.Any(e => e.Answer is { IsBid: true }), won.Length > 0,
-            asked.Length > 0 && won.Length == 0 ? lost : Cause.None);
+            asked.Length > 0 && won.Length + joined.Length == 0 ? lost : Cause.None);
     }
 
     private Cause? AddExchange(TaskLife history, Mention name, Exchange exchange)
@@ -202,7 +219,8 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
     private Cause? AddDefeat(TaskLife history, Mention name, Exchange exchange)
     {
         AwardRecord? award = history.Awards.FirstOrDefault(a => a.At >= exchange.Answered.HeardAt);
-        if (award is null || award.Winner == agent || exchange.Rejection == RejectionReason.Joined)
+        if (award is null || award.Winner == agent || award.Partners.Contains(agent)
+            || exchange.Rejection == RejectionReason.Joined)
         {
             return null;
         }

@@ -79,8 +79,8 @@ internal sealed class AwardDiagnosis(RunFacts facts, Outages outages)
             : new Diagnosis(Cause.Work, $"{name} was still at it, having begun at {award.BegunAt}");
     }
 
-    /// <summary>The award has outlasted any earlier ones.</summary>
-    private Outage? LastOutage(AwardRecord award) =>
+    /// <summary>The holder's last outage during an award, which has outlasted any earlier ones.</summary>
+    public Outage? LastOutage(AwardRecord award) =>
         outages.Find(award.Winner).LastOrDefault(o => o.From <= award.OverAt && o.Until > award.At);
 
     /// <summary>For a holder that was up but was considered failed: its messages were lost.</summary>

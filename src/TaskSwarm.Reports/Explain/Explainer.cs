@@ -72,7 +72,7 @@ internal sealed class Explainer
         }
 
         TaskLife[] lives = [.. explainer._account.Lives.Values.Where(life => life.Name is not null)];
-        if (LastOfJob(task, lives.Select(life => (life.Name!, life.EndedAt))) is string last)
+        if (MeantBy(task, lives.Select(life => (life.Name!, life.EndedAt))) is string last)
         {
             return Task(run, last);
         }
@@ -82,14 +82,15 @@ internal sealed class Explainer
             : Task(run, task + "/1");
     }
 
-    /// <summary>The task that ends a job, whose tasks are called JOB/NAME; null if there is no such job.</summary>
-    internal static string? LastOfJob(string job, IEnumerable<(string Name, SimTime EndedAt)> tasks) => tasks
-        .Where(task => task.Name.StartsWith(job + "/", StringComparison.Ordinal))
-        .OrderBy(task => task.EndedAt).Select(task => task.Name).LastOrDefault();
+    /// <summary>The task that a typed name means, or the one that ends such a job; null if there is neither.</summary>
+    internal static string? MeantBy(string typed, IEnumerable<(string Name, SimTime EndedAt)> tasks) =>
+        TypedNames.Find(typed, tasks.ToArray(), task => task.Name)
+            .OrderBy(task => task.EndedAt).Select(task => task.Name).LastOrDefault();
 
     public static Explanation Agent(IRunHistory run, string agent)
     {
-        int index = run.Facts.AgentNames.ToList().IndexOf(agent);
+        List<string> names = [.. run.Facts.AgentNames];
+        int index = names.IndexOf(TypedNames.Resolve(agent, names.Contains) ?? agent);
         return index < 0
             ? NoAgent(run.Facts, agent)
             : new Explainer(run, [], [new AgentId(index)]).Explain(new AgentId(index));
@@ -153,6 +154,11 @@ internal sealed class Explainer
             case ITeamEvent work when _account.Find(work.Task)?.LastAward is { } award
                 && work.Members.Contains(award.Winner):
                 award.Partners.UnionWith(work.Members.Except([award.Winner]));
+                foreach (AgentId partner in award.Partners)
+                {
+                    _agents.GetValueOrDefault(partner)?.Add(_account.Of(work.Task));
+                }
+
                 break;
             case WorkWasRedundant redundant:
                 Note(redundant.Task, new HistoryEntry(

@@ -8,17 +8,16 @@ namespace TaskSwarm.Reports.Explain;
 /// <summary>The cuts, slow-downs and other faults without an event, in the words of the run's story.</summary>
 internal sealed class FaultEntries(RunFacts facts)
 {
-    private ToldEvent[] All =>
-        field ??= [.. ScenarioFaults.Of(new SentenceWriter(facts.Simulation, facts.NameOf, facts.AnnouncedName))];
+    private ToldEvent[] All => field ??= [.. ScenarioFaults.Of(new SentenceWriter(facts))];
 
-    /// <summary>Those that concern an agent while it holds a task, each once.</summary>
+    /// <summary>Those that concern an agent while it holds a task or is in its team, each once.</summary>
     public IEnumerable<HistoryEntry> Of(TaskLife task)
     {
         var end = SimTime.Min(task.EndedAt, facts.SimulatedTime);
         return
             from fault in All.TakeWhile(fault => fault.Time < end)
-            where task.Awards.Exists(
-                award => fault.Time < award.OverAt && fault.Until > award.At && fault.Concerns(award.Winner))
+            where task.Awards.Exists(award => fault.Time < award.OverAt && fault.Until > award.At
+                && award.Partners.Prepend(award.Winner).Any(fault.Concerns))
             select new HistoryEntry(fault.Time, EntryKind.Failure, fault.Agent, SentenceOf(fault));
     }
 

@@ -18,9 +18,10 @@ internal static class LedgerExplainer
     public static Explanation Task(RunFacts facts, RunResult result, string task)
     {
         TaskLedger ledger = result.Ledger;
-        if (ledger.Tasks.FirstOrDefault(t => t.Name == task && t.AnnouncedAt < SimTime.Never) is not TaskRecord record)
+        TaskRecord[] announced = [.. ledger.Tasks.Where(t => t.AnnouncedAt < SimTime.Never)];
+        if (announced.FirstOrDefault(t => t.Name == task) is not TaskRecord record)
         {
-            return Explainer.LastOfJob(task, ledger.Tasks.Select(t => (t.Name, t.EndedAt))) is string last
+            return Explainer.MeantBy(task, announced.Select(t => (t.Name, t.EndedAt))) is string last
                 ? Task(facts, result, last)
                 : Explainer.NoTask(facts, task, ledger.Tasks.Select(t => t.Name));
         }
@@ -45,11 +46,11 @@ internal static class LedgerExplainer
     }
 
     /// <summary>The tasks that an agent completed, or held at the end.</summary>
-    public static Explanation Agent(RunFacts facts, TaskLedger ledger, string agent)
+    public static Explanation Agent(RunFacts facts, TaskLedger ledger, string typed)
     {
-        if (!facts.AgentNames.Contains(agent))
+        if (TypedNames.Resolve(typed, facts.AgentNames.Contains) is not string agent)
         {
-            return Explainer.NoAgent(facts, agent);
+            return Explainer.NoAgent(facts, typed);
         }
 
         var timeline = new Timeline();

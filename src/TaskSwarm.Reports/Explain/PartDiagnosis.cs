@@ -164,6 +164,11 @@ internal sealed class PartDiagnosis(RunFacts facts, RunTimes times)
         const TimeUse Use = TimeUse.EarlierHolder;
         Holding[] earlier = [.. time.Holdings.Where(held => time.Of(Use, held.From, held.Until).Micros > 0)];
         (AgentId agent, SimTime from, SimTime until) = earlier.MaxBy(held => time.Of(Use, held.From, held.Until))!;
+        if (CrashesInTurn(task, agent) is Sentence crashes)
+        {
+            return new Diagnosis(Cause.EarlierHolder, crashes);
+        }
+
         IEnumerable<TimeSpent> work = times.TimesOf(agent, from, until).Where(span => span.Use == TimeUse.Work)
             .Select(span => span with { From = SimTime.Max(span.From, from), Until = SimTime.Min(span.Until, until) });
         TaskId[] ahead = TasksAhead(task, agent, time, Use, work);
@@ -171,6 +176,27 @@ internal sealed class PartDiagnosis(RunFacts facts, RunTimes times)
         int others = earlier.DistinctBy(held => held.Agent).Count() - 1;
         Sentence? more = If(others > 0, $", and for a shorter time with {Readable.Of(others, "other")}");
         return new Diagnosis(Cause.EarlierHolder, $"it stayed until {until} with {facts.Mention(agent)}{busy}{more}");
+    }
+
+    /// <summary>The earlier holders that lost a task by crashes; null unless an agent is one of several. A single crash
+    /// is told as the failed attempt.</summary>
+    private Sentence? CrashesInTurn(TaskLife task, AgentId agent)
+    {
+        (AgentId Holder, SimTime At)[] crashes =
+        [
+            .. from award in task.CountedAwards
+               where award.HasFailed && award.Winner != task.FinalAward!.Winner
+               let outage = _awards.LastOutage(award)
+               where outage?.Start is AgentCrashed
+               select (award.Winner, outage!.From),
+        ];
+        AgentId[] holders = [.. crashes.Select(crash => crash.Holder).Distinct()];
+        if (holders.Length < 2 || !holders.Contains(agent))
+        {
+            return null;
+        }
+
+        return (Sentence)$"it was with {facts.Mention(holders)} until each crashed, the last at {crashes[^1].At}";
     }
 
     /// <summary>The other tasks in those spans of an agent that count as a use. Work in batches names none.</summary>

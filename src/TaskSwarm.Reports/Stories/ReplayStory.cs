@@ -19,7 +19,7 @@ internal sealed record StoryScope(SimTime From, SimTime To, AgentId? Agent = nul
 /// <summary>The story of a stored run. It is written while the run is read, one passage after another.</summary>
 internal sealed class ReplayStory(IRunHistory history, StoryScope scope)
 {
-    private readonly SentenceWriter _writer = WriterOf(history.Facts);
+    private readonly SentenceWriter _writer = new(history.Facts);
 
     /// <summary>The lines for a terminal, each with the instant at which it is due.</summary>
     public IEnumerable<(SimTime At, string Text)> Lines(CancellationToken cancellation)
@@ -35,8 +35,6 @@ internal sealed class ReplayStory(IRunHistory history, StoryScope scope)
             yield return (time, $"{margin}  {Readable.OneLine(text)}");
         }
     }
-
-    private static SentenceWriter WriterOf(RunFacts facts) => new(facts.Simulation, facts.NameOf, facts.AnnouncedName);
 
     /// <summary>What follows a crash, a restart or another fault is never folded into what came before it.</summary>
     private IEnumerable<PassageLine[]> Passages(CancellationToken cancellation)
@@ -117,8 +115,8 @@ internal sealed class ReplayStory(IRunHistory history, StoryScope scope)
             return true;
         }
 
-        // What befalls its holder is a part of the task's story.
+        // What befalls its holder or its team is a part of the task's story.
         return told.Importance >= EventImportance.Recovery && !told.Tasks.Any()
-            && tasks.Any(task => memory.HolderOf(task) is AgentId holder && told.Concerns(holder));
+            && tasks.SelectMany(memory.TeamOf).Any(told.Concerns);
     }
 }

@@ -262,6 +262,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
             [
                 new OrderAudit(plan, units), new FleetAudit(plan, simulation.Faults), new CustodyAudit(plan),
                 .. plan.Kept is { IsAsIs: true } ? [] : new[] { new UnservedOrders(plan, units) },
+                new LateStops(),
             ],
             Forks = new FleetForks(plan, scenario),
             Scene = () => LogisticsScene.Of(plan, scenario.Sections, background),

@@ -13,7 +13,7 @@ namespace TaskSwarm.Kernel.Audits;
 /// <param name="Findings">The first findings, in the order of time.</param>
 /// <param name="Delays">The first of those that are no findings, since they are <see cref="AuditFinding.IsDelay"/>.
 /// </param>
-/// <param name="Causes">Why some tasks were not done.</param>
+/// <param name="Causes">Why some tasks were not done, or were late on the way.</param>
 internal sealed record AuditReport(
     IReadOnlyList<string> Rules, int Count, IReadOnlyList<AuditFinding> Findings, IReadOnlyList<AuditFinding> Delays,
     IReadOnlyList<TaskCause> Causes)

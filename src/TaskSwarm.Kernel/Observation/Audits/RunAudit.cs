@@ -41,7 +41,8 @@ public abstract class RunAudit : IRunReader
     /// <summary>What can only be judged at the end. It changes no field, since it may be called again.</summary>
     public virtual IEnumerable<AuditFinding> Conclude(RunResult result) => [];
 
-    /// <summary>Why tasks were not done, where the whole run tells more than their last refusal.</summary>
+    /// <summary>Why tasks were not done, where the whole run tells more than their last refusal. For a task that
+    /// was done, a cause says that it missed a limit other than its due time.</summary>
     public virtual IEnumerable<TaskCause> Causes(RunResult result) => [];
 
     /// <summary>Why the run ended. The agent that ends it says what it believes, which the events may contradict.

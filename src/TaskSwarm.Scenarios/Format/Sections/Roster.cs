@@ -53,7 +53,7 @@ public sealed class Roster
             }
             else
             {
-                matches = Renumbered(pattern.Value);
+                matches = Renumbered(pattern.Value, _indexes.ContainsKey) is string meant ? [_indexes[meant]] : [];
             }
 
             found.UnionWith(matches);
@@ -67,22 +67,21 @@ public sealed class Roster
         return [.. found.Select(index => new AgentId(index))];
     }
 
-    /// <summary>The one agent whose name differs only in the zeros before its number, which depend on the size of its
-    /// group (see <see cref="NumberedNames"/>).</summary>
-    private int[] Renumbered(string name)
+    /// <summary>The one known name that differs only in the zeros before its number, which depend on the size of its
+    /// group (see <see cref="NumberedNames"/>); null if there is none, or several.</summary>
+    internal static string? Renumbered(string name, Func<string, bool> isKnown)
     {
         const int MaxDigits = 10;
         int start = name.LastIndexOf('-') + 1;
         if (start == 0 || start == name.Length || !name.Skip(start).All(char.IsAsciiDigit))
         {
-            return [];
+            return null;
         }
 
         string number = name[start..].TrimStart('0');
-        int[] found = [.. Enumerable.Range(1, MaxDigits)
-            .Select(digits => _indexes.GetValueOrDefault(name[..start] + number.PadLeft(digits, '0'), -1))
-            .Where(index => index >= 0).Distinct()];
-        return found.Length == 1 ? found : [];
+        string[] found = [.. Enumerable.Range(1, MaxDigits)
+            .Select(digits => name[..start] + number.PadLeft(digits, '0')).Where(isKnown).Distinct()];
+        return found is [string only] ? only : null;
     }
 
     private string? Advice(string name) => _problems.IsFull

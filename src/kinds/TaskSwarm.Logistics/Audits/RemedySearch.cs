@@ -12,6 +12,7 @@ internal sealed class RemedySearch(FleetPlan plan, LoadUnits units)
     private const long Minute = 60_000_000;
     private const long Kilometre = 1_000_000;
     private const int MinutesOfDay = 1440;
+    private const string OwnWindow = "its window";
 
     /// <summary>Positions of stops that may still be tried: a fraction of a second, for a fleet of any size.</summary>
     private long _effort = 10_000_000;
@@ -52,6 +53,12 @@ internal sealed class RemedySearch(FleetPlan plan, LoadUnits units)
             return late + fits;
         }
 
+        // A limit of a vehicle is shared with other orders anyway, but "its window" would blame the order alone.
+        if (decisive is [{ Rule: OwnWindow }, ..] && Displaced(order, suited) is string displaced)
+        {
+            return displaced + fits;
+        }
+
         if (decisive.Length > 0)
         {
             return $"prevented by {decisive[0].Rule}{fits}";
@@ -71,8 +78,8 @@ internal sealed class RemedySearch(FleetPlan plan, LoadUnits units)
     {
         foreach (Route from in routes.Where(route => route.Vehicle.IsSkilledFor(order)))
         {
-            foreach (TransportRequest other in from.Stops.Where(s => s.Kind != StopKind.Reload).Select(s => s.Request)
-                .Where(r => r.ReleaseMicros <= order.ReleaseMicros).DistinctBy(r => r.Id).TakeWhile(_ => HasEffortLeft))
+            foreach (TransportRequest other in OrdersOf(from)
+                .Where(r => r.ReleaseMicros <= order.ReleaseMicros).TakeWhile(_ => HasEffortLeft))
             {
                 Route rest = from.Copy();
                 if (rest.Remove(other.Id) && Fits(rest, order)
@@ -120,6 +127,39 @@ internal sealed class RemedySearch(FleetPlan plan, LoadUnits units)
             + (opens > end.Micros ? ", and after the run's end" : "");
     }
 
+    /// <summary>The cause for an order that those with a higher priority keep out by themselves; else null.</summary>
+    private string? Displaced(TransportRequest order, Route[] suited)
+    {
+        bool IsHigher(TransportRequest other) => other.Priority > order.Priority;
+        string[] rivals =
+        [
+            .. suited.Where(route => OrdersOf(route).Any(IsHigher) && Fits(Without(route, IsHigher), order))
+                .SelectMany(OrdersOf).Where(IsHigher).Select(other => other.Name).Take(2),
+        ];
+        if (rivals.Length == 0 || suited.Any(route => Fits(Without(route, other => !IsHigher(other)), order)))
+        {
+            return null;
+        }
+
+        return rivals is [string only]
+            ? $"displaced by {only}, which has a higher priority"
+            : "displaced by orders with a higher priority";
+    }
+
+    private static IEnumerable<TransportRequest> OrdersOf(Route route) =>
+        route.Stops.Where(stop => stop.Kind != StopKind.Reload).Select(stop => stop.Request).DistinctBy(r => r.Id);
+
+    private static Route Without(Route route, Func<TransportRequest, bool> isLeftOut)
+    {
+        Route rest = route.Copy();
+        foreach (TransportRequest order in OrdersOf(route).Where(isLeftOut))
+        {
+            rest.Remove(order.Id);
+        }
+
+        return rest;
+    }
+
     private Remedy[] RemediesFor(TransportRequest order, Route[] routes) =>
     [
         .. Limits(order).Select(limit => (limit.Rule, Words: RemedyOf(limit, routes)))
@@ -142,7 +182,7 @@ internal sealed class RemedySearch(FleetPlan plan, LoadUnits units)
                 stops, 2, WithDuty((d, n) => d with { MaxStops = int.CreateSaturating(d.MaxStops + n) }),
                 (van, n) => Invariant($"with {stops} {van.Duty!.MaxStops + n} for {van.Name}")),
             new(
-                "its window", MinutesOfDay, (route, n) => !plan.ServesLate && Fits(route, Later(order, n * Minute)),
+                OwnWindow, MinutesOfDay, (route, n) => !plan.ServesLate && Fits(route, Later(order, n * Minute)),
                 (_, n) => $"with a window that ends {Minutes(n)} later"),
             new(
                 "range", 40_000,

@@ -257,6 +257,61 @@ public sealed class DecisiveCauseTests : DispatcherTest
             """);
 
         Explain("beam").ShouldMatch("(?s)because its team member welder was down.*2 min  welder crashes");
+        Explain("--agent", "welder").ShouldContain("did 1 (1 as a team member)");
+        Output("replay", "last", "--task", "beam").ShouldContain("welder crashes");
+    }
+
+    [Fact]
+    public void The_crash_of_a_second_holder_is_named_too()
+    {
+        RunCrew("""
+            agents:
+              - { name: anna, at: [0m, 0m], speed: 1m/s }
+              - { name: ben, at: [300m, 0m], speed: 1m/s }
+              - { name: cleo, at: [400m, 0m], speed: 1m/s }
+            tasks: [{ name: pump, at: [60m, 0m], duration: 5min, due: 8min }]
+            faults: [{ at: 2min, crash: anna, permanent: true }, { at: 6min, crash: ben, permanent: true }]
+            """);
+
+        Explain("pump").ShouldContain("it was with anna and ben until each crashed, the last at 6 min");
+    }
+
+    [Theory]
+    [InlineData(20, "displaced by west, which has a higher priority")]
+    [InlineData(40, "prevented by its window")]
+    public void A_higher_priority_is_the_cause_if_the_order_would_fit_without_it(int km, string cause)
+    {
+        Run(Van + $$"""
+            lateService: false
+            requests:
+              - { name: east, delivery: { at: [{{km}}km, 0km], window: 08:00-08:30 } }
+              - { name: west, priority: high, delivery: { at: [-20km, 0km], window: 08:00-08:30 } }
+            """);
+
+        Explain("east").ShouldContain(cause);
+    }
+
+    [Fact]
+    public void The_summary_names_an_order_that_is_late_only_at_its_pickup()
+    {
+        Run(Van + """
+            requests:
+              - { name: milk, pickup: { at: [15km, 0km], window: 08:00-08:20 }, delivery: { at: [30km, 0km] } }
+            traffic: [{ during: 08:00-09:00, factor: 0.5 }]
+            """);
+
+        _out.ToString().ShouldContain("Late: milk");
+        Output("runs", "show", "last").ShouldContain("Late: milk");
+    }
+
+    [Fact]
+    public void Zeros_before_the_number_of_a_name_may_be_left_out()
+    {
+        RunCrew("agents: [{ name: robot-02 }]\ntasks: [{ name: box-007, duration: 1min }]");
+
+        Explain("--agent", "robot-2").ShouldStartWith("robot-02 was asked");
+        Explain("box-7").ShouldStartWith("box-007 was done");
+        Output("replay", "last", "--agent", "robot-2", "--task", "box-7").ShouldContain("box-007");
     }
 
     [Theory]
@@ -313,10 +368,12 @@ public sealed class DecisiveCauseTests : DispatcherTest
     private void RunKind(string sections) =>
         Do("run", Save("some.yaml", "taskswarm: 1\nname: some\nduration: 2h\n" + sections), "--host", "sequential");
 
-    private string Explain(params string[] words)
+    private string Explain(params string[] words) => Output(["explain", "last", .. words]);
+
+    private string Output(params string[] command)
     {
         _out.GetStringBuilder().Clear();
-        Do(["explain", "last", .. words]);
+        Do(command);
         return _out.ToString();
     }
 }

@@ -29,6 +29,8 @@ internal static class Phrases
     [
         new("it stayed until {at} with {agent}(, which was at {tasks})?", s => !s.IsHolder && s.HeldFrom <= s.At.Latest
             && (s.Happens("TaskAwarded") || s.Happens("TaskReannounced")) && WasAtAll(s, s.At.Latest)),
+        new("it was with {agents} until each crashed, the last at {at}",
+            s => s.Agents.All(agent => s.Run.Awards(s.Task, agent).Any() && s.Run.Outages(agent).Any())),
         new("{agent} was at {tasks} (first|at the same time)", s => s.IsHolder && WasAtAll(s, s.Run.EndOf(s.Task))),
         new("its team waited for {agent}, which was at {tasks}", s => !s.IsHolder && s.Tasks.All(
             other => s.Run.Events(other, "TaskStarted").Any(e => e.Time < s.Run.EndOf(s.Task)))),
@@ -73,6 +75,7 @@ internal static class Phrases
         new("the report of {agent}|{agent} did it, but", s => s.HasSent(s.Agent, "InformDone")),
         new("refused: [^;]*; {agent}", s => s.HasSent(s.Agent, "Refuse")),
         new("no agent can: [^;]*; {agent}", s => !s.Run.IsDone(s.Task)),
+        new("displaced by {task}, which has a higher priority", s => s.Run.Events(s.Task, "TaskStarted").Any()),
 
         // A remedy is about a day that did not take place.
         new("(: fits |even without other orders).*", s => !s.Run.IsDone(s.Task)),
@@ -105,6 +108,7 @@ internal static class Phrases
         new("^is called for {task}", s => IsCalled(s, s.Agent)),
         new("^loses {task} to {agent}|^does not get {task}: it goes to {agent}", IsAwarded),
         new("^assigned to {agent}|^(wins|is assigned) {task}", IsAwarded),
+        new("^is in the team of {agent} for {task}", IsAwarded),
         new("^passed on from {other} to {agent}", s => IsAwarded(s) && s.Other != s.Agent
             && s.Run.Awards(s.Task, s.Other).Any(e => e.Time <= s.Now.Latest)),
         new(@"^assigned \d+ more times until {until}, to {agents}", s => IsLater(s) && s.Agents.All(
@@ -124,6 +128,7 @@ internal static class Phrases
         new("^({agent} )?cannot do (it|{task}) after all", s => s.SentBy(s.Agent).Any(m => m.Name == "InformFailure")),
         new("^{agent} reports it done|^has done {task}, but", s => s.SentBy(s.Agent).Any(m => m.Name == "InformDone")),
         new("^(done by {agent}|has done {task})(, {span} late)?", s => IsDone(s) && (!s.Has("span") || IsLate(s))),
+        new("^its team has done {task}", s => s.Run.IsDone(s.Task) && s.Now.Is(s.Run.EndOf(s.Task))),
         new("^(not done|cancelled): ({agent})?|^the run ends.*", s => EndsUndone(s) && (!s.Has("agent") || s.HasHeld)),
         Outage("is down until {until}, after the run's end", IsRepairedAfterEnd),
         Outage("is down until {until}", s => Outages(s).Any(o => s.Until.Is(o.Until))),
