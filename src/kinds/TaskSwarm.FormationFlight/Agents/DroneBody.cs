@@ -243,7 +243,7 @@ internal sealed class DroneBody(FlightPlan plan)
         bool hitsSide = State.Position.Z > height && (!Terrain.IsStated || speed > Terrain.Touchdown);
         if (IsAirborne ? State.EnergyJoules <= 0 : speed > HardLanding || hitsSide)
         {
-            Fall(context, IsAirborne ? "battery empty" : "hit the ground");
+            Fall(context, IsAirborne ? "battery empty" : DroneFell.ByImpact);
         }
     }
 

@@ -31,6 +31,14 @@ internal sealed class FleetRoll(FlightPlan plan)
     /// <summary>A drone that is down and this low has reached the ground by the next roll, m.</summary>
     private const double Touchdown = 1;
 
+    /// <summary>On a lossy network, a broadcast repeats its sender's state at so many earlier rolls. Drones go by the
+    /// oldest of these, so that they agree on a schedule although each has missed other broadcasts.</summary>
+    private const int Repeated = 2;
+
+    /// <summary>What the broadcasts of each drone repeat, the oldest first: known only of those that are heard.
+    /// </summary>
+    private List<Body[]> _repeated = [];
+
     /// <summary>The rolls at which some drone was heard for the last time, and the latest.</summary>
     private List<Roll> _rolls = [];
     private SimTime _current;
@@ -47,6 +55,7 @@ internal sealed class FleetRoll(FlightPlan plan)
     {
         Entries = flown.Entries;
         _rolls = flown._rolls;
+        _repeated = flown._repeated;
         _current = flown._current;
     }
 
@@ -67,6 +76,7 @@ internal sealed class FleetRoll(FlightPlan plan)
             Close();
             _current = Procedure.RollAt(context.Now);
             Enrol(context, own, neighbours);
+            NoteRepeated(context);
         }
 
         foreach (RollEntry entry in Entries)
@@ -96,17 +106,19 @@ internal sealed class FleetRoll(FlightPlan plan)
         _rolls.Find(roll => roll.At >= Procedure.RollAt(entry.ReceivedAt)) ?? _rolls[^1];
 
     /// <summary>Where a drone was at the start of a roll, as all who heard it then take it.</summary>
-    public LastPosition PositionOf(RollEntry entry, SimTime roll)
+    public LastPosition PositionOf(RollEntry entry, SimTime roll) =>
+        PositionOf(entry.Other, roll, Math.Min((roll - entry.KnownAt).Seconds, Procedure.RollPeriod.Seconds));
+
+    private LastPosition PositionOf(in Contact drone, SimTime roll, double since)
     {
-        Body body = entry.Other.Body;
-        double since = Math.Min((roll - entry.KnownAt).Seconds, Procedure.RollPeriod.Seconds);
+        Body body = drone.Body;
         Vec3 stop = SeparationGuard.StoppingPoint(body, plan.BrakingSeconds + since);
 
         // A drone that descends, or follows a slope, would not stop in the ground.
         Terrain terrain = plan.Airspace.Terrain;
         double least = Math.Clamp(terrain.HeightOf(body.Position), 0, Procedure.Guard.Separation);
         stop = stop with { Z = Math.Max(stop.Z, terrain.LevelAt(stop) + least) };
-        return new LastPosition(entry.Other.Id, roll, stop, body.Velocity.Length, entry.Other.IsDown);
+        return new LastPosition(drone.Id, roll, stop, body.Velocity.Length, drone.IsDown);
     }
 
     private bool IsFar(RollEntry entry) =>
@@ -136,6 +148,10 @@ internal sealed class FleetRoll(FlightPlan plan)
             {
                 drones.Add(leaving);
             }
+            else if (_repeated.Count > 0 && entry.HeardAt + (Procedure.RollPeriod * (_repeated.Count - 1)) >= _current)
+            {
+                drones.Add(PositionOf(entry.Other with { Body = _repeated[0][entry.Other.Id.Index] }, _current, 0));
+            }
             else if (entry.KnownAt + patience >= _current)
             {
                 drones.Add(PositionOf(entry, _current));
@@ -147,6 +163,21 @@ internal sealed class FleetRoll(FlightPlan plan)
         }
 
         _rolls.Add(new Roll(_current, drones.DrainToImmutable()));
+    }
+
+    private void NoteRepeated(AgentContext context)
+    {
+        if (Procedure.Doubt == default || !Procedure.HasFullRoll)
+        {
+            _repeated.Clear();
+            return;
+        }
+
+        _repeated.Add([.. plan.Drones.Select(drone => Hearing.BroadcastOf(plan, drone, context).Body)]);
+        if (_repeated.Count > Repeated + 1)
+        {
+            _repeated.RemoveAt(0);
+        }
     }
 
     /// <summary>Chooses whom to call. At the first roll, each drone is on its pad, or has been heard until now.

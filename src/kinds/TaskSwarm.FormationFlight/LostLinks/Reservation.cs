@@ -10,8 +10,9 @@ namespace TaskSwarm.FormationFlight.LostLinks;
 /// the drone must have passed.</summary>
 /// <param name="LostAt">Its last contact.</param>
 /// <param name="Begins">Its earliest departure, in seconds of the run.</param>
+/// <param name="Latest">Its latest departure.</param>
 /// <param name="Blocks">Its waiting place first, and the space above its landing spot last.</param>
-internal sealed record Reservation(SimTime LostAt, double Begins, ImmutableArray<ReservedBlock> Blocks)
+internal sealed record Reservation(SimTime LostAt, double Begins, double Latest, ImmutableArray<ReservedBlock> Blocks)
 {
     /// <summary>A way may take so many times as long as planned, and so much more for each second of
     /// <see cref="LostLinkPlan.Doubt"/>, since short losses between lost drones stop them.</summary>
@@ -36,14 +37,17 @@ internal sealed record Reservation(SimTime LostAt, double Begins, ImmutableArray
         return reservations;
     }
 
-    /// <summary>That of a drone, which waits until those that were lost before it must be out of its way.</summary>
+    /// <summary>That of a drone, which waits until those that were lost before it must be out of its way. The
+    /// drones in front of it may have to wait for them too.</summary>
     public static Reservation For(LostLinkPlan procedure, LastPosition drone, WayOut way, List<Reservation> others)
     {
         ReservedBlock[] blocks = [.. BlocksOf(procedure, drone, way)];
         double begins = (drone.At + procedure.LeavesAfter).Seconds;
+        double free = begins;
         foreach (ReservedBlock taken in others.Where(other => other.LostAt + procedure.Doubt < drone.At)
             .SelectMany(other => other.Blocks))
         {
+            free = Math.Max(free, taken.Until);
             foreach (ReservedBlock own in blocks)
             {
                 if (taken.Until > begins + own.Enters && own.Touches(taken, procedure.Guard))
@@ -56,7 +60,8 @@ internal sealed record Reservation(SimTime LostAt, double Begins, ImmutableArray
         return new Reservation(
             drone.At,
             begins,
-            [.. blocks.Select(block => block with { Enters = begins + block.Enters, Until = begins + block.Until })]);
+            free + procedure.LongestTurn,
+            [.. blocks.Select(block => block with { Enters = begins + block.Enters, Until = free + block.Until })]);
     }
 
     /// <summary>The blocks, with times from the earliest departure.</summary>
@@ -67,20 +72,20 @@ internal sealed record Reservation(SimTime LostAt, double Begins, ImmutableArray
         double doubt = Math.Min(MaxDoubtSeconds, procedure.Doubt.Seconds);
         double error = (drone.Speed * (procedure.RollPeriod.Seconds + doubt)) + (doubt * separation / 2);
         double slowness = Slowness + (SlownessForDoubt * procedure.Doubt.Seconds);
-        double Latest(double seconds) => procedure.LongestTurn + WayTrace.TouchdownSeconds + (slowness * seconds);
+        double Deadline(double seconds) => procedure.LongestTurn + WayTrace.TouchdownSeconds + (slowness * seconds);
 
         var high = TimedWay.Through(plan, way.CornersAt(plan, way.Band.Top));
         var low = TimedWay.Through(plan, way.CornersAt(plan, way.Band.Bottom));
         double sooner = Math.Max(0, low.Lines[0].Ends - high.Lines[0].Ends);
         double later = Math.Max(0, high.Lines[0].Ends - low.Lines[0].Ends);
-        double landed = Latest(Math.Max(low.Seconds, high.Seconds));
+        double landed = Deadline(Math.Max(low.Seconds, high.Seconds));
 
         // A drone whose computer is down may stay, and one whose battery does not last goes straight down.
         Vec3 start = way.Start;
-        double gone = drone.IsDown ? landed : Latest(low.Lines[0].Ends + later);
+        double gone = drone.IsDown ? landed : Deadline(low.Lines[0].Ends + later);
         double bottom = Math.Min(start.Z, way.Band.Bottom);
         double ground = Math.Min(bottom, plan.Airspace.Terrain.LevelAt(start));
-        double down = Latest((start.Z - ground) / plan.Model.LandingSpeed);
+        double down = Deadline((start.Z - ground) / plan.Model.LandingSpeed);
         var column = new ReservedBlock(start, start, bottom, Math.Max(start.Z, way.Band.Top), separation + error, 0, gone);
         yield return column with { Bottom = start.Z, Top = start.Z, Radius = separation };
         yield return column;
@@ -94,7 +99,7 @@ internal sealed record Reservation(SimTime LostAt, double Begins, ImmutableArray
             double top = Math.Max(way.Band.Top, Math.Max(from.Z, to.Z));
             double radius = separation + (error * VectorMath.Horizontal(way.Spot - from).Length / length);
             yield return new ReservedBlock(
-                from, to, Math.Min(top, Math.Min(from.Z, to.Z)), top, radius, begins - sooner, Latest(ends + later));
+                from, to, Math.Min(top, Math.Min(from.Z, to.Z)), top, radius, begins - sooner, Deadline(ends + later));
         }
 
         double above = Math.Max(way.Spot.Z, Math.Max(way.Band.Top, way.Track[^1].Z));

@@ -91,13 +91,13 @@ internal sealed class WayOutSchedule(LostLinkPlan procedure)
         foreach (LastPosition drone in roll.Drones.Where(drone => drone.At >= roll.At))
         {
             var way = WayOut.From(procedure, drone.Id, drone.Stop);
-            double earliest = Reservation.For(procedure, drone, way, earlier).Begins;
+            var reserved = Reservation.For(procedure, drone, way, earlier);
             if (way.Pad is null && IsTaken(way.Spot))
             {
                 way = WayOut.Down(plan, drone.Stop, IsTaken);
             }
 
-            waiting.Add(new Waiting(drone.Id, way, [.. LayersOf(way, drone.Id).Select(TraceOf)], earliest));
+            waiting.Add(new Waiting(drone.Id, way, [.. LayersOf(way, drone.Id).Select(TraceOf)], reserved));
         }
 
         return waiting;
@@ -129,17 +129,16 @@ internal sealed class WayOutSchedule(LostLinkPlan procedure)
         IEnumerable<WayTrace> sidesteps = Shares[level] < Sidestep ? SidestepsOf(drone) : [];
         WayTrace[] open = [.. drone.Traces.Concat(sidesteps).Where(trace => !IsBlocked(trace)).Take(drone.Traces.Length)];
         return Shares
-            .Select(share => open.Select(trace => FirstDeparture(trace, drone.Earliest, planned, share))
+            .Select(share => open.Select(trace => FirstDeparture(trace, drone.Reserved, planned, share))
                 .OfType<Planned>().MinBy(plan => plan.Leaves + (plan.Trace == drone.Traces[0] ? 0 : OwnLayerSeconds)))
             .FirstOrDefault(best => best is not null);
     }
 
-    private Planned? FirstDeparture(WayTrace trace, double earliest, List<Planned> planned, double share)
+    private Planned? FirstDeparture(WayTrace trace, Reservation reserved, List<Planned> planned, double share)
     {
         Planned? blocker = null;
-        for (double wait = 0; wait <= procedure.LongestTurn; wait += StepSeconds)
+        for (double leaves = reserved.Begins; leaves <= reserved.Latest; leaves += StepSeconds)
         {
-            double leaves = earliest + wait;
             bool Meets(Planned other) =>
                 trace.Meets(other.Trace, leaves - other.Leaves, Distance(trace, other.Trace, share));
             if (blocker is null || !Meets(blocker))
@@ -162,7 +161,7 @@ internal sealed class WayOutSchedule(LostLinkPlan procedure)
     private double Distance(WayTrace one, WayTrace other, double share) =>
         Math.Min(share * procedure.Guard.Separation, StartShare * one.Start.DistanceTo(other.Start));
 
-    private sealed record Waiting(AgentId Id, WayOut Way, WayTrace[] Traces, double Earliest);
+    private sealed record Waiting(AgentId Id, WayOut Way, WayTrace[] Traces, Reservation Reserved);
 
     private sealed record Planned(WayTrace Trace, double Leaves);
 }
