@@ -130,7 +130,18 @@ internal sealed class OpenRoutes
         foreach ((AgentId drone, List<Strip> route) in drones.Zip(improver.Improved(improver.Oriented(routes), Rounds)))
         {
             _book.Set(drone, [.. route.SelectMany(strip => numbers[strip.From + strip.To]).Distinct()]);
-            foreach (Strip strip in _plan.HasPads ? route : [])
+            if (!_plan.HasPads)
+            {
+                continue;
+            }
+
+            // The rest of a strip that it has left for a battery is now part of some route.
+            if (_waiting.ContainsKey(_book.KeptFor(drone)))
+            {
+                _book.Release(drone);
+            }
+
+            foreach (Strip strip in route)
             {
                 _book.Direct(numbers[strip.From + strip.To].First(), strip.Direction);
             }
@@ -145,7 +156,7 @@ internal sealed class OpenRoutes
     /// <summary>A strip that the drone has handed back comes first.</summary>
     private int[] Claim(AgentId drone, Predicate<int> canDo)
     {
-        int last = _book.LastOf(drone);
+        int last = _book.KeptFor(drone);
         List<int> route = canDo(last) && _unclaimed.Remove(last) ? [last] : [];
         for (int strip = _book.NextOf(drone); _waiting.ContainsKey(strip); strip = _book.After(strip))
         {

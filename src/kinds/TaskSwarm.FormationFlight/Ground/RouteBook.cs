@@ -11,6 +11,7 @@ internal sealed class RouteBook
     private readonly SortedDictionary<int, int> _following = [];
     private readonly SortedDictionary<AgentId, int> _next = [];
     private readonly SortedDictionary<AgentId, int> _last = [];
+    private readonly SortedDictionary<AgentId, int> _kept = [];
     private readonly SortedDictionary<int, Vec3> _directions = [];
 
     public void Begin(Survey survey)
@@ -33,18 +34,45 @@ internal sealed class RouteBook
     public Strip Directed(int strip, Strip line) =>
         _directions.GetValueOrDefault(strip).Dot(line.To - line.From) < 0 ? line.Reversed() : line;
 
-    /// <summary>The drones that have won a strip last.</summary>
-    public IEnumerable<AgentId> WhoHad(int strip) => _last.Where(last => last.Value == strip).Select(last => last.Key);
+    /// <summary>The strip that a drone flies before its route if it hands that back.</summary>
+    public int KeptFor(AgentId drone) => _kept.GetValueOrDefault(drone, -1);
+
+    public void Release(AgentId drone) => _kept.Remove(drone);
+
+    /// <summary>Takes a strip out of the routes of all but its winner, who may leave it for a battery and come back.
+    /// If it was kept for a drone that is away, the route of that one goes with it.</summary>
+    public void Detach(int strip, AgentId winner, Predicate<AgentId> isAway)
+    {
+        foreach (int before in _following.Where(link => link.Value == strip).Select(link => link.Key).ToArray())
+        {
+            _following.Remove(before);
+        }
+
+        foreach (AgentId other in _next.Keys.Where(drone => drone != winner).ToArray())
+        {
+            if (KeptFor(other) == strip)
+            {
+                Release(other);
+                _following[strip] = isAway(other) ? NextOf(other) : -1;
+                _next[other] = isAway(other) ? -1 : NextOf(other);
+            }
+            else if (NextOf(other) == strip)
+            {
+                _next[other] = -1;
+            }
+        }
+    }
 
     /// <summary>A drone that wins a strip back, for its gap, keeps its route.</summary>
     public void OnAwarded(int strip, AgentId drone)
     {
-        if (strip != LastOf(drone) || strip == NextOf(drone))
+        if (strip != KeptFor(drone) || strip == NextOf(drone))
         {
             _next[drone] = After(strip);
         }
 
         _last[drone] = strip;
+        _kept[drone] = strip;
     }
 
     public void Set(AgentId drone, int[] route)

@@ -130,9 +130,9 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
         _idle.Remove(drone);
         if (plan.LegOf(task) is SearchLeg leg && leg.IsStrip(task))
         {
-            foreach (AgentId former in plan.HasPads ? _book.WhoHad(leg.IndexOf(task)).Where(fleet.IsAway) : [])
+            if (plan.HasPads)
             {
-                _book.Set(former, []);
+                _book.Detach(leg.IndexOf(task), drone, fleet.IsAway);
             }
 
             _book.OnAwarded(leg.IndexOf(task), drone);
