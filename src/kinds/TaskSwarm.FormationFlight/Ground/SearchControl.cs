@@ -212,8 +212,13 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
             tasks[fleet.HolderOf(held.Id)] = held;
         }
 
+        // A strip that was refused for the battery is not called for a while, but stays in its route.
+        TaskSpec[] open = plan.HasPads && Leg.Survey.HasRoutes
+            ? [.. contracts.OpenTasks.Where(task => fleet.HolderOf(task.Id) == AgentId.None && IsClear(task))]
+            : waiting;
+        HashSet<TaskId> callable = [.. waiting.Select(task => task.Id)];
         OpenRoutes Open() =>
-            new(plan, Leg, fleet, waiting, _book, CanDo) { Held = tasks, Now = context.Now, Divides = divides };
+            new(plan, Leg, fleet, open, _book, CanDo) { Held = tasks, Now = context.Now, Divides = divides };
         OpenRoutes routes = Open();
         if (NeedsNewRoutes(routes))
         {
@@ -224,6 +229,11 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
 
         foreach ((TaskId task, AgentId drone) in new SearchTender(plan, Leg, fleet, routes, CanDo, lanes).Choose())
         {
+            if (!callable.Contains(task))
+            {
+                continue;
+            }
+
             if (routes.AdviceFor(drone, task) is { } advice)
             {
                 bool stops = advice.StopsFirst && _advised.Add(task);

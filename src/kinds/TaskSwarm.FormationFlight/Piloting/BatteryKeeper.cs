@@ -55,8 +55,9 @@ internal sealed class BatteryKeeper(FlightPlan plan, int number)
         Vec3 position = body.Estimate.Position;
         double joules = body.State.EnergyJoules;
 
-        // On a used battery, the way to a task pays only for work that lasts as long.
-        double worthwhile = IsFull(body) ? 0 : task.Locations.Min(position.DistanceTo) / plan.CruiseSpeed;
+        // On a used battery, the way to a task pays only for work that lasts as long. A route has weighed that.
+        bool isRouted = plan.LegOf(task.Id) is SearchLeg { Survey.HasRoutes: true } leg && leg.IsStrip(task.Id);
+        double worthwhile = isRouted || IsFull(body) ? 0 : task.Locations.Min(position.DistanceTo) / plan.CruiseSpeed;
         if (!IsAway && joules >= NeedFor(task)(position) + EnergyBudget.ForHover(plan, worthwhile))
         {
             _busy = now;

@@ -16,9 +16,6 @@ internal sealed class SurveyEnergy(SurveyTimes times)
     /// <summary>For touching down, calls and lifting off, s.</summary>
     private const double TurnaroundSeconds = 8;
 
-    /// <summary>What a stop counts if the drone would refuse the work after it as too far away, s.</summary>
-    private const double BeyondSeconds = 3600;
-
     private readonly DroneModel _model = times.Plan.ModelAt(times.Height);
     private readonly Dictionary<Vec3, double> _returns = [];
     private readonly Dictionary<(Vec3, Vec3), PadVisit> _visits = [];
@@ -69,6 +66,10 @@ internal sealed class SurveyEnergy(SurveyTimes times)
         return joules;
     }
 
+    /// <summary>Whether the drone would take work at a place with a fresh battery.</summary>
+    public bool Reaches(Vec3 place) =>
+        VisitBetween(place, place).JoulesLeft >= ForReturn(place) + (HoverWatts * PadRange.ShortestStint);
+
     /// <summary>The quickest stop on the way between two places.</summary>
     public PadVisit VisitBetween(Vec3 from, Vec3 to)
     {
@@ -100,10 +101,8 @@ internal sealed class SurveyEnergy(SurveyTimes times)
         Vec3 above = spot with { Z = from.Z };
         double descent = Math.Abs(from.Z - spot.Z) / _model.LandingSpeed;
         double detour = times.Between(from, above) + times.Between(spot, to) - times.Between(from, to);
-        double stint = EnergyBudget.Margin * (Between(spot, to) + (HoverWatts * PadRange.ShortestStint));
-        double turnaround = stint + ForReturn(to) > _model.Battery ? BeyondSeconds : TurnaroundSeconds;
         return new PadVisit(
-            pad, detour + descent + turnaround, Between(from, above) + (HoverWatts * descent),
+            pad, detour + descent + TurnaroundSeconds, Between(from, above) + (HoverWatts * descent),
             _model.Battery - Between(spot, to) - (HoverWatts * TakeOff.Time.Seconds));
     }
 }

@@ -41,6 +41,13 @@ internal sealed class SurveyPlanner(
             return null;
         }
 
+        // Drones that get only part of the way do best on the near ends of long strips, which they win one by one.
+        if (plan.HasPads && IsBeyondSome(plans[0]))
+        {
+            Vec3 along = StripDirections.OfLongestSide(StripDirections.HullOf(search.Area), plan);
+            return StripsAlong(along) is { } strips ? new Survey(strips, []) : null;
+        }
+
         int pieces = plans[0].Sum(route => route.Count);
         bool isSmall = pieces + _drones.Length <= RouteImprover.MaxSearched;
         foreach ((int kept, int rounds) in isSmall && hasStation && !IsNarrow ? StagesFor(pieces) : [])
@@ -65,6 +72,9 @@ internal sealed class SurveyPlanner(
         Vec3 At(int cut) => cut == count ? strip.To : strip.From + ((strip.To - strip.From) * cut / count);
         return Enumerable.Range(0, count).Select(cut => new Strip(At(cut), At(cut + 1)));
     }
+
+    private bool IsBeyondSome(List<Strip>[] routes) => _drones.DistinctBy(drone => drone.Plan.Model).Any(drone =>
+        routes.SelectMany(route => route).Any(piece => !drone.Energy.Reaches(piece.To))) && Improver.NeedsStops(routes);
 
     private List<Strip>? StripsAlong(Vec3 along) =>
         SearchPattern.Strips(search, plan, spacing, along) is [_, ..] strips ? strips : null;
