@@ -129,7 +129,7 @@ internal sealed class FormationControl : ILegControl
 
     public void Note(SimTime now, AgentId drone, StatusReport report)
     {
-        _arrivals.OnReport(drone, now);
+        _arrivals.OnReport(drone, report, now);
         var task = new TaskId(report.Task);
         if (report.Task >= 0 && _plan.LegOf(task).Number == _slots.LegNumber)
         {
@@ -199,6 +199,7 @@ internal sealed class FormationControl : ILegControl
     private void HaltAt(double place, SimTime now, SimTime settledFrom = default)
     {
         _halts.HaltAt(place);
+        _arrivals.ForgetSilent(now);
         Apply(new FormationTrigger.Pause(settledFrom), now);
     }
 
@@ -219,7 +220,7 @@ internal sealed class FormationControl : ILegControl
     private void ResumeIfComplete(AgentContext context)
     {
         SimTime now = context.Now;
-        if (_phase is not Halted halted || !IsManned || now <= halted.SettledFrom)
+        if (_phase is not Halted halted || !_slots.HasAllMembers || now <= halted.SettledFrom)
         {
             return;
         }
@@ -262,7 +263,7 @@ internal sealed class FormationControl : ILegControl
     {
         double flown = FlownAt(context.Now);
         double done = Math.Min(flown, Leg.Course.Seconds) + _phase.Held.Seconds;
-        IEnumerable<AgentId> members = _slots.Open.Except(missing).Select(_slots.HolderOf);
+        IEnumerable<AgentId> members = _slots.Open.Except(missing).Except(_slots.Vacant).Select(_slots.HolderOf);
         int vacant = _slots.Vacant.Count(slot => !_slots.IsKept(slot));
         foreach (AgentId drone in _rota.Proceed(Leg, done, members, vacant, IsHalted))
         {
@@ -324,7 +325,7 @@ internal sealed class FormationControl : ILegControl
             double? metres = _arrivals.ErrorOf(slot);
             if (metres is not null)
             {
-                context.Emit(new SlotMissed(Leg.Number, _slots.HolderOf(slot), Math.Round(metres.Value, 1)));
+                context.Emit(new SlotMissed(Leg.Number, _slots.MemberOf(slot), Math.Round(metres.Value, 1)));
             }
 
             _contracts.Abandon(

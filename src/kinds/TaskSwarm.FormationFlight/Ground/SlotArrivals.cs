@@ -1,4 +1,5 @@
 using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.LostLinks;
 using TaskSwarm.FormationFlight.Piloting;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Time;
@@ -25,8 +26,11 @@ internal sealed class SlotArrivals(FlightPlan plan, Fleet fleet, SlotBook slots)
     /// <summary>Stands for the way of a drone of which nothing is known, m.</summary>
     private const double UnknownWay = 1e6;
 
-    private readonly Progress _progress = new();
-    private readonly SimTime[] _reportedAt = new SimTime[plan.Drones.Count];
+    private readonly Progress _progress = new(plan.Scale);
+
+    /// <summary>Each drone's last report from a slot. It outlasts the award: on a lossy radio, some lease of a large
+    /// fleet has always just expired, although its drone stays in the slot.</summary>
+    private readonly SlotReport[] _reports = [.. plan.Drones.Select(static _ => new SlotReport(-1, 0, SimTime.Zero))];
 
     /// <summary>For each slot, the drone that has arrived in it.</summary>
     private AgentId[] _arrived = [];
@@ -36,20 +40,31 @@ internal sealed class SlotArrivals(FlightPlan plan, Fleet fleet, SlotBook slots)
     public bool HasWaitingMember =>
         slots.Open.Any(slot => fleet.Links.IsWaiting(slots.HolderOf(slot)) && ErrorOf(slot) > plan.Control.Tolerance);
 
-    private IEnumerable<AgentId> Members => slots.Open.Select(slots.HolderOf).Where(drone => drone != AgentId.None);
+    private IEnumerable<AgentId> Members => slots.Open.Select(slots.MemberOf).Where(drone => drone != AgentId.None);
 
-    public void OnReport(AgentId drone, SimTime now) => _reportedAt[drone.Index] = now;
+    public void OnReport(AgentId drone, StatusReport report, SimTime now)
+    {
+        bool isOutdated = SilenceDetector.StateOf(plan, _reports[drone.Index].At, now) == LinkState.Lost;
+        if (report.Task >= 0 || isOutdated)
+        {
+            _reports[drone.Index] = new SlotReport(report.Task, report.Error, now);
+        }
+    }
 
     /// <summary>The instant since which every holder of a slot has reported.</summary>
     public SimTime OldestReport(SimTime now) =>
-        Members.Select(drone => _reportedAt[drone.Index]).Aggregate(now, SimTime.Min);
+        Members.Select(drone => _reports[drone.Index].At).Aggregate(now, SimTime.Min);
 
     /// <summary>Whether the end of a hold has come, and no member has fallen silent well before it.</summary>
     public bool HaveStayedUntil(SimTime end, SimTime now) => now >= end && Members.All(
-        drone => end.Seconds - _reportedAt[drone.Index].Seconds <= HoldAllowance || !fleet.Links.IsSilent(drone, now));
+        drone => end.Seconds - _reports[drone.Index].At.Seconds <= HoldAllowance || IsFresh(drone, now));
 
     /// <summary>Has every drone arrive again, since the slots have moved.</summary>
     public void Clear() => _arrived = [.. Enumerable.Repeat(AgentId.None, slots.Leg.Slots)];
+
+    /// <summary>A halt moves the slots, and a silent drone has not said whether it is in its own now.</summary>
+    public void ForgetSilent(SimTime now) =>
+        _arrived = [.. _arrived.Select(drone => drone != AgentId.None && IsFresh(drone, now) ? drone : AgentId.None)];
 
     public void ResetStall() => _progress.Reset();
 
@@ -64,7 +79,7 @@ internal sealed class SlotArrivals(FlightPlan plan, Fleet fleet, SlotBook slots)
         foreach (int slot in slots.Open)
         {
             bool hasArrived = HasArrived(slot, now);
-            _arrived[slot] = hasArrived ? slots.HolderOf(slot) : AgentId.None;
+            _arrived[slot] = hasArrived ? slots.MemberOf(slot) : AgentId.None;
             if (!hasArrived)
             {
                 missing.Add(slot);
@@ -81,8 +96,8 @@ internal sealed class SlotArrivals(FlightPlan plan, Fleet fleet, SlotBook slots)
         && plan.Airspace.Terrain.HeightOf(slots.PlaceOf(slot, slots.Leg.Course.End)) >= Grounded);
 
     /// <summary>The way that the holder of a slot has left by its last report, m; null if that is unknown.</summary>
-    public double? ErrorOf(int slot) => slots.HolderOf(slot) is var drone && drone != AgentId.None
-        && fleet.ReportOf(drone) is { } report && report.Task == slots.TaskOf(slot).Number ? report.Error : null;
+    public double? ErrorOf(int slot) => slots.MemberOf(slot) is var drone && drone != AgentId.None
+        && _reports[drone.Index].Task == slots.TaskOf(slot).Number ? _reports[drone.Index].Error : null;
 
     /// <summary>Whether it says nothing that some slots are not reached: all drones are unheard, or the lost-link
     /// procedure holds up a member, or a drone that could fill a vacancy.</summary>
@@ -97,9 +112,14 @@ internal sealed class SlotArrivals(FlightPlan plan, Fleet fleet, SlotBook slots)
     /// <summary>An old report is of a slot that may have moved on since.</summary>
     private bool HasArrived(int slot, SimTime now)
     {
-        AgentId holder = slots.HolderOf(slot);
+        AgentId holder = slots.MemberOf(slot);
         bool had = holder != AgentId.None && _arrived[slot] == holder;
         return ErrorOf(slot) <= plan.Control.Tolerance * (had ? Hysteresis : 1)
-            && (had || !fleet.Links.IsSilent(holder, now));
+            && (had || IsFresh(holder, now));
     }
+
+    private bool IsFresh(AgentId drone, SimTime now) =>
+        SilenceDetector.StateOf(plan, _reports[drone.Index].At, now) == LinkState.Heard;
+
+    private readonly record struct SlotReport(int Task, double Error, SimTime At);
 }

@@ -31,6 +31,8 @@ internal sealed class SlotBook(FlightPlan plan, Fleet fleet, ContractNetInitiato
     /// <summary>The slots whose tasks are open; others have failed after too many announcements.</summary>
     public IEnumerable<int> Open => Enumerable.Range(0, Count).Where(slot => contracts.Find(TaskOf(slot)) is not null);
 
+    public bool HasAllMembers => Open.All(slot => MemberOf(slot) != AgentId.None);
+
     public IEnumerable<int> Vacant => Open.Where(IsVacant);
 
     /// <summary>Whether a formation that has shrunk can get a slot back for a free drone.</summary>
@@ -40,6 +42,9 @@ internal sealed class SlotBook(FlightPlan plan, Fleet fleet, ContractNetInitiato
     public TaskId TaskOf(int slot) => _tasks[slot];
 
     public AgentId HolderOf(int slot) => fleet.HolderOf(TaskOf(slot));
+
+    /// <summary>The holder of a slot, or else the unheard drone for which it is kept.</summary>
+    public AgentId MemberOf(int slot) => fleet.Links.KeptFor(TaskOf(slot)) ?? HolderOf(slot);
 
     public bool IsVacant(int slot) => HolderOf(slot) == AgentId.None;
 

@@ -1,4 +1,5 @@
 using Shouldly;
+using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.LostLinks;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Runs;
@@ -47,11 +48,20 @@ public sealed class LostLinkTests
         faults: [{ at: 71.509s, silence: drone-04, for: 4s }, { at: 75.329s, cut: { between: drone-04 }, for: 2s }]
         """).Metrics.Values["separation.smallest.m"].ShouldBeGreaterThan(2.85);
 
-    /// <summary>Heights begin above the work, 1.5 separations of about 3.3 m apart.</summary>
-    [Fact]
-    public void The_second_drone_flies_home_at_the_second_height() =>
-        TextRuns.Run(Flight("line", "faults: [{ at: 15s, cut: { between: drone-02 } }]"))
-            .Metrics.Values["height.highest.m"].ShouldBe(15 + (2 * 4.9), 1);
+    /// <summary>Work at 15 m leaves no layer above the 10 m that a way home keeps from the ground; work at 40 m does.
+    /// Layers are 1.1 times the vertical distance of 4.9 m apart, and the second drone has the lower of two.</summary>
+    [Theory]
+    [InlineData(15, 15 + 5.4)]
+    [InlineData(40, 40 - (2 * 5.4))]
+    public void An_unheard_drone_flies_home_below_the_work_if_there_is_room_and_else_above(int work, double home)
+    {
+        string text = Flight("line", "faults: [{ at: 24s, cut: { between: drone-02 } }]");
+
+        var flown = FlownMission.Of(text[text.IndexOf("drones:")..].Replace("15]", $"{work}]"));
+
+        flown.Samples.First(sample => sample.Drone == 1 && sample.Event.Velocity.X < -7).Event.Position.Z
+            .ShouldBe(home, 0.5);
+    }
 
     /// <summary>Each of the two searches all strips once it takes the other for lost.</summary>
     [Fact]
@@ -88,25 +98,30 @@ public sealed class LostLinkTests
             .EndReason.ShouldBe("the mission is flown");
 
     [Theory]
-    [InlineData(20, true)]
-    [InlineData(30, false)]
-    public void The_report_warns_of_a_ceiling_that_leaves_too_few_heights(int ceiling, bool warns) =>
-        TextRuns.Load(Flight("line", $"fence: {{ ceiling: {ceiling}m }}")).Briefing!()
-            .Any(line => line.Contains("lost-link height for 1 of 3 drones", StringComparison.Ordinal))
-            .ShouldBe(warns);
+    [InlineData("no height is free", "mission.at=[30, 0, 6]", "fence.ceiling=18m")]
+    [InlineData("no way home clears the ground", "mission.ground=[[90, 0, 0], [90, 50, 0], [45, 25, 25]]", "fence.ceiling=20m")]
+    [InlineData("they need a drones.reserve of", "drones.battery=3.5Wh")]
+    public void The_report_warns_where_no_safe_way_out_exists(string warning, params string[] settings) =>
+        SomeFlight.Of(Flight("line", ""), settings).Briefing!().ShouldContain(line => line.Contains(warning));
+
+    [Fact]
+    public void The_report_does_not_warn_of_a_low_ceiling_with_room_below_the_work() =>
+        TextRuns.Load(Flight("line", "fence: { ceiling: 17m }")).Briefing!()
+            .ShouldNotContain(line => line.Contains("warning"));
 
     [Fact]
     public void Two_drones_work_out_one_plane_and_stay_a_separation_apart_behind_it()
     {
         var random = new RandomStream(1, 1);
+        var guard = new GuardParameters(Separation: 3, Downwash: 3, Comfort: 4, FromParked: 3);
         Vec3 Any() => new(random.NextUniform(-9, 9), random.NextUniform(-9, 9), random.NextUniform(-9, 9));
         for (int pair = 0; pair < 200; pair++)
         {
             var one = new Body(Any(), Any());
             var other = new Body(Any(), Any());
 
-            var first = Boundary.Between(one, other, isFirst: true, separation: 3, brakingSeconds: 2);
-            var second = Boundary.Between(other, one, isFirst: false, separation: 3, brakingSeconds: 2);
+            var first = Boundary.Between(one, other, isFirst: true, guard, brakingSeconds: 2);
+            var second = Boundary.Between(other, one, isFirst: false, guard, brakingSeconds: 2);
 
             first.Inward.Dot(second.Inward).ShouldBe(-1, 1e-9);
             (first.Offset + second.Offset).ShouldBe(3, 1e-9);
