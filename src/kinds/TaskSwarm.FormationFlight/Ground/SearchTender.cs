@@ -8,7 +8,8 @@ namespace TaskSwarm.FormationFlight.Ground;
 
 /// <summary>Chooses which of the waiting tasks of a search are put out to tender. Each free drone gets the nearest
 /// visit to a find, or the next strip of its route, or the nearest route that nobody has, or the end of the longest
-/// one.</summary>
+/// one. Without routes, a drone that leaves the only pad gets the farthest strip, and so works its way back while its
+/// battery drains.</summary>
 internal sealed class SearchTender(
     FlightPlan plan, SearchLeg leg, Fleet fleet, OpenRoutes routes, Func<AgentId, TaskId, bool> canDo, BusyLanes lanes)
 {
@@ -61,6 +62,8 @@ internal sealed class SearchTender(
     private (TaskId, AgentId)? Take(AgentId drone, double reach)
     {
         bool IsWanted(TaskId task) => canDo(drone, task);
+        bool setsOut = !leg.Survey.HasRoutes && plan.BatteryPads.Count == 1
+            && fleet.ReportOf(drone)?.IsAirborne != true;
         Vec3 position = fleet.PositionOf(drone);
         TaskId? taken = _visits.Take(position, reach, IsWanted);
         if (taken is null && leg.Detection[drone.Index] > 0)
@@ -68,7 +71,7 @@ internal sealed class SearchTender(
             bool IsOpen(TaskId strip) => IsWanted(strip) && lanes.IsClear(strip);
             taken = routes.NextOf(drone) switch
             {
-                null => _strips.Take(position, reach, IsOpen) ?? routes.Divide(drone, IsOpen),
+                null => _strips.Take(position, reach, IsOpen, setsOut) ?? routes.Divide(drone, IsOpen),
                 { } next => lanes.IsClear(next) ? next : null,
             };
         }
@@ -87,11 +90,11 @@ internal sealed class SearchTender(
     {
         private readonly PointTree _ends = new(tasks.SelectMany(t => new[] { t.Locations[0], t.Locations[^1] }));
 
-        public TaskId? Take(Vec3 place, double reach, Predicate<TaskId> isWanted)
+        public TaskId? Take(Vec3 place, double reach, Predicate<TaskId> isWanted, bool isFarthest = false)
         {
             IEnumerable<(int Point, double Distance)> ends =
                 _ends.Nearest(place).Where(end => isWanted(tasks[end.Point / 2].Id));
-            foreach ((int end, _) in ends.Take(1).Where(end => end.Distance <= reach))
+            foreach ((int end, _) in isFarthest ? ends.TakeLast(1) : ends.Take(1).Where(end => end.Distance <= reach))
             {
                 _ends.SetShown(end, false);
                 _ends.SetShown(end ^ 1, false);
