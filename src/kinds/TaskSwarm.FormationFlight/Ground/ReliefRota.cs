@@ -65,7 +65,7 @@ internal sealed class ReliefRota(FlightPlan plan, Fleet fleet)
             .Where((spare, turn) => IsCalled(spare) || LeftOf(spare) > LeftOf(due[turn]) + way)];
         _called.Clear();
         _called.UnionWith(spares);
-        double reach = Near + leg.ReservePlace(plan, leg.Slots, spares.Length).Length;
+        double reach = (Near * plan.Scale) + leg.ReservePlace(plan, leg.Slots, spares.Length).Length;
         return
         [
             .. spares.Where(spare => IsFlying(spare) && fleet.PositionOf(spare).DistanceTo(origin) < reach)

@@ -44,6 +44,13 @@ internal sealed class ClosedSpace(FlightPlan plan)
 
     public void Add(ReservedBlock block) => _blocks.Add(block);
 
+    /// <summary>Adds a block that a drone at a position has to leave if it is inside.</summary>
+    public void Vacate(ReservedBlock block, Vec3 position)
+    {
+        _blocks.Add(block);
+        IsIntruded = IsIntruded || block.RoomAt(position, Guard) < -Depth * Guard.Separation;
+    }
+
     /// <summary>Adds what is left of a reservation, for a drone at a position.</summary>
     public void Add(Reservation reservation, SimTime now, Vec3 position)
     {
@@ -51,8 +58,7 @@ internal sealed class ClosedSpace(FlightPlan plan)
         {
             if (now.Seconds < block.Until)
             {
-                _blocks.Add(block);
-                IsIntruded = IsIntruded || block.RoomAt(position, Guard) < -Depth * Guard.Separation;
+                Vacate(block, position);
             }
         }
 
@@ -97,16 +103,17 @@ internal sealed class ClosedSpace(FlightPlan plan)
     /// <summary>The nearest place outside all reservations, or else the one that is least deep in them.</summary>
     public Vec3 RefugeFrom(Vec3 position)
     {
-        double reach = (2 * Rings[^1]) * Guard.Separation;
+        double reach = 2 * Rings[^1] * Guard.Separation;
         List<ReservedBlock> near = _blocks.FindAll(block => block.RoomAt(position, Guard) < reach);
         double Merit(Vec3 place) => Math.Min(Depth * Guard.Separation, near.Min(block => block.RoomAt(place, Guard)))
             - (Nearness * place.DistanceTo(position));
         Airspace airspace = plan.Airspace;
         double lowest = Math.Min(Guard.Separation, airspace.Terrain.HeightOf(position));
+        bool IsOpen(Vec3 place) => airspace.IsFree(place) && airspace.Terrain.HeightOf(place) >= lowest;
         return Rings.Select(ring => ring * Guard.Separation)
             .SelectMany(metres => Polygon.Inscribed(position, metres, Directions)
                 .Append(position + (VectorMath.Up * metres)).Append(position - (VectorMath.Up * metres)))
             .OrderByDescending(Merit)
-            .FirstOrDefault(place => airspace.IsFree(place) && airspace.Terrain.HeightOf(place) >= lowest, position);
+            .FirstOrDefault(IsOpen, position);
     }
 }

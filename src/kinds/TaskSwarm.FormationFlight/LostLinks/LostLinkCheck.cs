@@ -72,7 +72,8 @@ internal sealed class LostLinkCheck(LostLinkPlan procedure)
     public string? LackOfEnergy => Ways.Length == 0 ? null : _plan.Types.Select(LackOfEnergyOf).FirstOrDefault(
         lack => lack is not null);
 
-    private string? LackOfWay =>
+    /// <summary>Where a drone without a link cannot get home; null if it can from everywhere.</summary>
+    public string? LackOfWay =>
         !LandsOnTheSpot && OneWayFlight.Of(_plan) is null && Array.Find(Ways, way => way.Pad is null) is { } none
             ? $"from {PlaceOf(none)}, no way home clears the ground and obstacles within the fence; a drone without "
                 + "a link lands there"

@@ -266,6 +266,13 @@ internal sealed class MissingDrones(FlightPlan plan)
             {
                 Space.Add(plane);
             }
+
+            // If its computer is lost too, it descends at once.
+            if (entry.Avoidance == Avoidance.Reservation)
+            {
+                Vec3 stop = SeparationGuard.StoppingPoint(entry.Other.Body, plan.BrakingSeconds);
+                Space.Vacate(ReservedBlock.Below(stop, Procedure.Guard.Separation), body.Reported.Position);
+            }
         }
         else if (entry.Avoidance == Avoidance.Reservation)
         {

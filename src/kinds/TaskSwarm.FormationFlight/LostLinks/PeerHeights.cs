@@ -46,6 +46,6 @@ internal sealed class PeerHeights(FlightPlan plan)
     {
         Vec3 pad = plan.Pads[drone.Index];
         double radius = Math.Min(plan.Guard!.FromParked, PadShare * _padSpacing.Value);
-        return new ReservedBlock(pad, pad, 0, Of(drone) + plan.Guard.Downwash, radius, 0, double.PositiveInfinity);
+        return ReservedBlock.Below(pad with { Z = Of(drone) + plan.Guard.Downwash }, radius);
     }
 }

@@ -16,6 +16,10 @@ namespace TaskSwarm.FormationFlight.LostLinks;
 internal readonly record struct ReservedBlock(
     Vec3 From, Vec3 To, double Bottom, double Top, double Radius, double Enters, double Until)
 {
+    /// <summary>The column under a place, without a limit in time.</summary>
+    public static ReservedBlock Below(Vec3 top, double radius) =>
+        new(top, top, double.NegativeInfinity, top.Z, radius, 0, double.PositiveInfinity);
+
     /// <summary>How far a place is outside, in flattened metres; negative inside.</summary>
     public double RoomAt(Vec3 place, GuardParameters guard)
     {

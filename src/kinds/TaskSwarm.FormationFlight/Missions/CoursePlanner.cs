@@ -47,7 +47,8 @@ internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots, 
 
             // A drone chases its slot, so it may enter a pocket or pass on the far side: four times the least detour.
             bool isLate = way is [var turn, _, ..] && i + 1 < leg.Waypoints.Count
-                && (((4 * PathPlanner.Length(turn, way)) - (3 * turn.DistanceTo(to))) / plan.CruiseSpeed)
+                && (((4 * PathPlanner.Length(turn, way)) - (3 * turn.DistanceTo(to)))
+                        / EnergyBudget.SpeedAlong(plan, (to - turn).Normalized(), plan.CruiseSpeed))
                     + (DodgeSeconds * (way.Count - 2)) > turn.DistanceTo(to) / leg.SpeedTo(i);
 
             // A drone that is still behind after a detour would cut a wide corner by more than the frame does.
@@ -79,14 +80,14 @@ internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots, 
     /// </summary>
     private Vec3? AfterTakeOff(Vec3 from, Vec3 to)
     {
-        const double Grounded = 0.5;
-        bool climbs = plan.Airspace.Terrain.HeightOf(from) < Grounded && to.Z - from.Z >= Grounded;
+        double grounded = 0.5 * plan.Scale;
+        bool climbs = plan.Airspace.Terrain.HeightOf(from) < grounded && to.Z - from.Z >= grounded;
         if (plan.Ideal || !climbs || Course.HeadingFor(to - from) is null)
         {
             return null;
         }
 
-        Vec3 above = from + (VectorMath.Up * Math.Min(to.Z - from.Z, TakeOff.Height));
+        Vec3 above = from + (VectorMath.Up * Math.Min(to.Z - from.Z, TakeOff.Height * plan.Scale));
         return plan.Airspace.IsClear(from, above) ? above : null;
     }
 

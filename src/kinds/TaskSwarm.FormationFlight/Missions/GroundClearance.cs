@@ -30,7 +30,7 @@ internal readonly record struct GroundClearance(string Name, Vec3 At, double Met
         }
 
         // A drone climbs straight up from the ground, and to the height of its way home.
-        double takeOff = plan.Airspace.Terrain.HeightOf(way.From) == 0 ? TakeOff.Height : 0;
+        double takeOff = plan.Airspace.Terrain.HeightOf(way.From) == 0 ? TakeOff.Height * plan.Scale : 0;
         double height = way.Leg is LandingLeg ? way.To.Z : way.From.Z + takeOff;
         if (VectorMath.Horizontal(way.To - way.From).Length > Terrain.Room)
         {

@@ -39,7 +39,6 @@ internal sealed record FormationLeg(
     IReadOnlyList<Detour> Detours) : MissionLeg(Shape.Name, Slots)
 {
     private const double ReserveGap = 15;
-    private const double ReserveSpacing = 6;
     private const int LongestColumn = 4;
 
     /// <summary>Where the slots come to rest, m.</summary>
@@ -54,9 +53,9 @@ internal sealed record FormationLeg(
     {
         int spares = plan.Drones.Count - Slots;
         int width = spares <= LongestColumn ? 1 : (int)Math.Ceiling(Math.Sqrt(spares));
-        double spacing = Math.Max(ReserveSpacing, Math.Max(2 * plan.Control.Separation, Margins.SafeSpacing(plan)));
+        double spacing = Math.Max(2 * plan.Control.Separation, Margins.ForWaiting(plan));
         return new Vec3(
-            Shape.With(slots).Rear - ReserveGap - (spacing * (rank / width)),
+            Shape.With(slots).Rear - (plan.Scale < 1 ? spacing : ReserveGap) - (spacing * (rank / width)),
             spacing * ((rank % width) - ((width - 1) / 2.0)), spacing);
     }
 }
@@ -104,7 +103,7 @@ internal sealed record SearchLeg(SearchSection Search, Survey Survey, double Spa
     /// <summary>The visits to a target: places on a ring around it, above the strips so that they go on.</summary>
     public IEnumerable<TaskSpec> VisitsTo(FlightPlan plan, int target, SimTime now)
     {
-        double apart = Math.Max(1, Math.Max(2 * plan.Control.Separation, Margins.SafeSpacing(plan)));
+        double apart = Math.Max(plan.Scale, Math.Max(2 * plan.Control.Separation, Margins.SafeSpacing(plan)));
         double height = Math.Min(plan.Airspace.Ceiling, Search.Height + apart);
         Vec3 above = Search.Targets[target] + new Vec3(0, 0, height);
         return Polygon.Regular(above, apart, Search.Call).Select((place, k) => MakeTask(

@@ -32,12 +32,13 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
             return [];
         }
 
+        LostLinkCheck? lostLink = plan.LostLink is { } procedure ? new LostLinkCheck(procedure) : null;
         AddHeights();
         AddGround();
         AddRates();
         AddSome("corners", CornerReport.Lines(plan));
         AddSpacing();
-        AddLostLink();
+        AddSome("lost link", lostLink is null ? [] : [lostLink.Text]);
         AddStrips();
         AddSome("swath", Formations.Where(leg => leg.Route.Swath is not null).Select(DescribeSwath).Distinct());
         AddAir();
@@ -54,6 +55,7 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
             AddEnergy(type);
         }
 
+        AddSome("warning", lostLink?.Warnings ?? WarningsWithoutProcedure());
         return _rows.OrderBy(row => row.Topic != "warning").Select(row => $"  {row.Topic,-10}{row.Text}")
             .Prepend("pre-flight report");
     }
@@ -157,14 +159,16 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
         }
     }
 
-    private void AddLostLink()
+    /// <summary>A drone that need not fear others still has to get home over the ground.</summary>
+    private string[] WarningsWithoutProcedure()
     {
-        if (plan.LostLink is { } procedure)
+        if (plan.Guard is null || !plan.Airspace.Terrain.IsStated)
         {
-            var check = new LostLinkCheck(procedure);
-            Add("lost link", $"{check.Text}");
-            AddSome("warning", check.Warnings);
+            return [];
         }
+
+        var alone = new LostLinkPlan(plan, new LinkSpec(plan.TalkTime), hasStation: true);
+        return new LostLinkCheck(alone).LackOfWay is string lack ? [lack] : [];
     }
 
     private void AddStrips()

@@ -1,5 +1,6 @@
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Physics;
@@ -16,6 +17,11 @@ internal sealed class Terrain(double floor, IReadOnlyList<Vec3> pads, Roofs roof
     /// <summary>A drone that meets the ground faster is not landing, m/s.</summary>
     public const double Touchdown = 2;
 
+    private const int CacheSize = 4096;
+
+    /// <summary>All who hear a drone ask for the ground under it. Threads may race for an entry; each writes a complete
+    /// one.</summary>
+    private readonly Sample?[] _cache = new Sample?[CacheSize];
     private readonly Vec3[] _pads = [.. pads];
     private readonly GroundProfile? _profile = profile;
     private readonly bool _isFlat = floor == 0 && profile is null && roofs.IsEmpty;
@@ -45,7 +51,7 @@ internal sealed class Terrain(double floor, IReadOnlyList<Vec3> pads, Roofs roof
 
     /// <summary>Height of the ground at a place, m. It goes by millimetres, as samples do, so that they show a drone
     /// that stands on a slope as standing.</summary>
-    public double LevelAt(Vec3 place) => _isFlat ? 0 : Roofs.LevelAt(place) ?? GroundAt(place);
+    public double LevelAt(Vec3 place) => _isFlat ? 0 : Roofs.LevelAt(place) ?? CachedGroundAt(place);
 
     /// <summary>The place of a line that is lowest above the ground, or deepest in it, to about a metre.</summary>
     public Vec3 LowestOn(Vec3 from, Vec3 to)
@@ -71,6 +77,20 @@ internal sealed class Terrain(double floor, IReadOnlyList<Vec3> pads, Roofs roof
     public double HeightOf(Vec3 place) => place.Z - LevelAt(place);
 
     public Vec3 Below(Vec3 place) => place with { Z = LevelAt(place) };
+
+    private double CachedGroundAt(Vec3 place)
+    {
+        ulong hash = StableHash.Combine(BitConverter.DoubleToUInt64Bits(place.X), BitConverter.DoubleToUInt64Bits(place.Y));
+        ref Sample? entry = ref _cache[hash % CacheSize];
+        Sample? sample = entry;
+        if (sample is null || sample.X != place.X || sample.Y != place.Y)
+        {
+            sample = new Sample(place.X, place.Y, GroundAt(place));
+            entry = sample;
+        }
+
+        return sample.Level;
+    }
 
     private double GroundAt(Vec3 place)
     {
@@ -99,4 +119,6 @@ internal sealed class Terrain(double floor, IReadOnlyList<Vec3> pads, Roofs roof
 
         return false;
     }
+
+    private sealed record Sample(double X, double Y, double Level);
 }

@@ -67,12 +67,14 @@ internal static class EnergyBudget
     /// </summary>
     public static double ForHome(FlightPlan plan, Vec3 position, Vec3 pad, double? speed = null)
     {
-        double safe = (plan.Airspace.Terrain.Roofs.LevelAt(pad) ?? 0) + (Lander.SafeHeight * plan.Scale);
+        Terrain terrain = plan.Airspace.Terrain;
+        double ground = terrain.IsStated ? terrain.HighestBetween(position, pad) : terrain.Roofs.LevelAt(pad) ?? 0;
+        double safe = ground + (Lander.SafeHeight * plan.Scale);
         Vec3 above = position with { Z = Math.Max(position.Z, Math.Min(safe, plan.Airspace.Ceiling)) };
         Vec3 end = pad with { Z = above.Z };
         return (plan.Model.Battery * plan.Model.Reserve) + (Margin * (ForLine(plan, position, above, Lander.ClimbSpeed)
             + ForWay(plan, above, end, speed ?? plan.CruiseSpeed)
-            + ForDescent(plan, plan.Airspace.Terrain.HeightOf(end))));
+            + ForDescent(plan, terrain.HeightOf(end))));
     }
 
     /// <summary>With less than this, a drone leaves its work: it just gets home, or to the destination of a one-way

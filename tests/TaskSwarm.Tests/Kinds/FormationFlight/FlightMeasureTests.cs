@@ -24,7 +24,7 @@ public sealed class FlightMeasureTests
     [Theory]
     [InlineData("ground", 30, "obstacles=[]")]
     [InlineData("ground", 12, "mission.ground=[[50, 0, 0], [100, 0, 18], [150, 0, 0], [200, 0, 0]]")]
-    [InlineData("ground", 8, "mission.legs[0].waypoints=[[100, 0, 8], [200, 0, 30]]")]
+    [InlineData("ground", 8, "mission.legs[0].waypoints=[[80, 0, 8], [120, 0, 8], [200, 0, 30]]")]
     [InlineData("obstacles", 7, "obstacles=[{ name: a, sphere: [50, 20, 30], radius: 2m }, "
         + "{ name: b, cylinder: [150, 9, 0], radius: 2m, height: 50m }]")]
     public void Clearance_is_that_of_the_flight_between_take_off_and_landing(string from, double metres, string set) =>

@@ -1,0 +1,135 @@
+using Shouldly;
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.LostLinks;
+using TaskSwarm.FormationFlight.Metrics;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using Xunit;
+
+namespace TaskSwarm.Tests.Kinds.FormationFlight;
+
+public sealed class ReservedSpaceTests
+{
+    /// <summary>The cube stands from about 12 s on, and then becomes a wall in the same place.</summary>
+    private const string Cube = """
+        drones: { count: 8 }
+        control: { tick: 100ms }
+        formations:
+          cube:
+            shape: custom
+            offsets: [[0, 0, 0], [0, 6, 0], [6, 0, 0], [6, 6, 0], [0, 0, 6], [0, 6, 6], [6, 0, 6], [6, 6, 6]]
+          wall:
+            shape: custom
+            offsets: [[3, 0, 0], [3, 6, 0], [3, 0, 6], [3, 6, 6], [3, 0, 12], [3, 6, 12], [3, 0, 18], [3, 6, 18]]
+        mission: { at: [20, 0, 20], legs: [{ formation: cube, hold: 8s }, { formation: wall }, { land: home }] }
+        """;
+
+    /// <summary>At 60 s, the drones hover 30 m high behind a hill of 60 m.</summary>
+    private const string Hill = """
+        drones: { count: 2 }
+        control: { tick: 100ms }
+        formations: { line: { shape: line } }
+        mission:
+          at: [0, 0, 30]
+          ground: [[100, 0, 60], [200, 0, 0]]
+          legs:
+            - { formation: line, waypoints: [[100, 0, 90], [200, 0, 30]], hold: 20s }
+            - { formation: line, waypoints: [[100, 0, 90], [0, 0, 30]] }
+            - { land: home }
+        """;
+
+    public static TheoryData<string, int> ShippedSilences => new(
+        from name in new[] { "v-formation", "search-and-rescue", "reshape-and-survey", "grid-to-circle", "word-show" }
+        from tenth in Enumerable.Range(0, 10)
+        select (name, tenth));
+
+    [Theory]
+    [InlineData("faults=[{ at: 16s, cut: { between: drone-05 } }]")]
+    [InlineData("faults=[{ at: 16s, cut: { between: drone-02 }, for: 24s }]")]
+    [InlineData("faults=[{ at: 16s, cut: { between: [ground, drone-01], and: drone-05, oneWay: true } }]")]
+    [InlineData("faults=[{ at: 16s, cut: { between: [drone-03, drone-06] } }, { at: 23s, silence: drone-06 }]")]
+    [InlineData("faults=[{ at: 5s, silence: '*', for: 60s }]")]
+    [InlineData("faults=[{ at: 16s, silence: '*', for: 60s }]")]
+    [InlineData("faults=[{ at: 16s, silence: '*', for: 60s }]", "mission.at=[15, 0, 12]")]
+    [InlineData("faults=[{ at: 16s, silence: '*', for: 60s }]", "network.loss=10%")]
+    [InlineData("faults=[{ at: 14s, silence: drone-02, for: 80s }, { at: 19s, silence: '*', for: 75s }]")]
+    [InlineData("network.loss=25%", "network.burst=2s")]
+    public void Drones_above_each_other_keep_their_distance_without_a_radio(params string[] settings)
+    {
+        var flown = FlownMission.Of(Cube, settings);
+
+        flown.SmallestDistance().ShouldBeGreaterThan(2.85);
+        flown.Result.EndReason.ShouldBe("the mission is flown");
+    }
+
+    [Theory]
+    [InlineData("cut: { between: ground }", 1)]
+    [InlineData("cut: { between: ground }", 2)]
+    [InlineData("silence: '*'", 2)]
+    public void Drones_without_a_link_cross_a_known_hill_on_their_way_home_and_back(string fault, int drones)
+    {
+        var flown = FlownMission.Of(Hill, $"faults=[{{ at: 60s, {fault}, for: 2min }}]", $"drones.count={drones}");
+
+        flown.Of<DroneLanded>().Count(landing => landing.Event.FromHome < 1).ShouldBe(2 * drones);
+        flown.Samples.Select(sample => sample.Event.Position).Where(place => Math.Abs(place.X - 100) < 2)
+            .Min(place => place.Z).ShouldBeGreaterThan(65);
+    }
+
+    [Fact]
+    public void Scheduled_ways_stay_in_their_reservations_and_apart()
+    {
+        foreach (int seed in LawSeeds.From(1, TestExtent.Of(8, 300)))
+        {
+            var random = new RandomStream((ulong)seed, "test", "ways out");
+            FlightPlan plan = SomeFlight
+                .Of(FlownMission.Text(Cube), $"drones.count={8 + random.NextInt(30)}", "drones.slots=8")
+                .CreateReaders().OfType<FlightReader>().Single().Plan;
+            var roll = new Roll(SimTime.Zero, [.. Cloud(plan, random)]);
+            ScheduledExit[] exits = [.. plan.Drones.Select(drone => plan.LostLink!.Schedule.ExitOf(drone, roll))];
+            Reservation[] reserved = [.. roll.Drones.Zip(exits, (d, e) => Reservation.For(plan.LostLink!, d, e.Way, []))];
+
+            for (double now = 0; now < 120; now += 0.1)
+            {
+                (int Drone, Vec3 Place)[] flying = [.. exits.Index()
+                    .Where(exit => now < exit.Item.Leaves + exit.Item.Flight.Seconds)
+                    .Select(exit => (exit.Index, exit.Item.Flight.At(now - exit.Item.Leaves).Position))];
+
+                flying.All(drone => reserved[drone.Drone].Blocks.Any(
+                    block => now < block.Until && block.RoomAt(drone.Place, plan.Guard!) < -1)).ShouldBeTrue($"{seed}");
+                ProximityPairs.SmallestDistance([.. flying.Select(drone => drone.Place)]).ShouldBeGreaterThan(1.5, $"{seed}");
+            }
+        }
+    }
+
+    [Theory]
+    [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
+    [MemberData(nameof(ShippedSilences))]
+    public void A_shipped_flight_comes_through_a_minute_of_total_silence(string name, int tenth)
+    {
+        int at = (int)(SomeFlight.RunOf(name).SimulatedTime.Seconds * (tenth + 0.5) * 100);
+
+        var flown = FlownMission.Of(
+            SomeFlight.Shipped(name, "duration=10min", $"faults[]={{ at: {at}ms, silence: '*', for: 60s }}"));
+
+        flown.Metric("drones.fallen").ShouldBe(0);
+        flown.Result.EndReason.ShouldBe("the mission is flown");
+    }
+
+    /// <summary>Drones at least 5 m apart, in a box around the formation that reaches over the pads.</summary>
+    private static List<LastPosition> Cloud(FlightPlan plan, RandomStream random)
+    {
+        List<LastPosition> cloud = [];
+        while (cloud.Count < plan.Drones.Count)
+        {
+            var place = new Vec3(random.NextUniform(0, 35), random.NextUniform(-15, 15), random.NextUniform(8, 38));
+            if (cloud.TrueForAll(other => other.Stop.DistanceTo(place) >= 5))
+            {
+                cloud.Add(new LastPosition(plan.Drones[cloud.Count], SimTime.Zero, place, Speed: 0, IsDown: false));
+            }
+        }
+
+        return cloud;
+    }
+}
