@@ -412,7 +412,8 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
             Withdraw(context, Withdrawal.Weight);
         }
 
-        if (_plan.Show is not null || !(_body.IsAirborne || UsesPads) || _withdrawal == Withdrawal.Fall)
+        bool isUnderWay = _body.IsAirborne || (_body.Missing.LeavesFrom is not null && _contracts.Held.Count > 0);
+        if (_plan.Show is not null || !(isUnderWay || UsesPads) || _withdrawal == Withdrawal.Fall)
         {
             return;
         }
@@ -423,7 +424,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
             CheckBattery(context);
         }
 
-        if (HasGround && _body.IsAirborne && _link.TimesOut(context.Now))
+        if (HasGround && isUnderWay && _link.TimesOut(context.Now))
         {
             LoseLink(context);
         }
@@ -434,7 +435,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         Vec3 position = _body.Estimate.Position;
         double joules = _body.State.EnergyJoules;
         bool isTooWindy = EnergyBudget.IsTooWindy(_plan);
-        _isEmergency |= isTooWindy || (_body.IsAirborne && !_pilot.IsDescending
+        _isEmergency |= isTooWindy || (_body.IsAirborne && !_pilot.IsDescending(_body)
             && joules < EnergyBudget.ForEmergency(_plan, position));
         if (UsesPads)
         {

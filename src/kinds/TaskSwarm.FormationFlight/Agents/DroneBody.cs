@@ -12,8 +12,9 @@ namespace TaskSwarm.FormationFlight.Agents;
 /// <param name="Velocity">Desired velocity, m/s.</param>
 /// <param name="Acceleration">Its rate of change, for feed-forward, m/s^2.</param>
 /// <param name="Floor">Height to stay above, m.</param>
+/// <param name="Presses">Whether it goes up to the separation, so that others make way.</param>
 internal readonly record struct Setpoint(
-    Vec3 Velocity, Vec3 Acceleration = default, double Floor = double.NegativeInfinity);
+    Vec3 Velocity, Vec3 Acceleration = default, double Floor = double.NegativeInfinity, bool Presses = false);
 
 /// <summary>
 /// The physical part of a drone: motion, energy, sensing, collisions and sampling. Between ticks its state is that at
@@ -162,7 +163,7 @@ internal sealed class DroneBody(FlightPlan plan)
         }
         else if (plan.Ideal)
         {
-            (Vec3 velocity, Vec3 acceleration, _) = setpoint.GetValueOrDefault();
+            (Vec3 velocity, Vec3 acceleration, _, _) = setpoint.GetValueOrDefault();
             Vec3 position = State.Position + ((velocity + (acceleration * (seconds / 2))) * seconds);
             Spend(
                 PowerModel.HoverWatts(Model) * seconds,
@@ -253,7 +254,7 @@ internal sealed class DroneBody(FlightPlan plan)
     {
         GuardParameters? distances = plan.Guard;
         Vec3 velocity = plan.Model.Limit(setpoint.Velocity).ClampLength(plan.Model.MaxSpeed * context.SpeedFactor)
-            + (distances is null ? Vec3.Zero : Around.Repulsion(distances, Reported.Position));
+            + (distances is null || setpoint.Presses ? Vec3.Zero : Around.Repulsion(distances, Reported.Position));
         Vec3 wanted = DroneDynamics.Track(
             plan.Model, State.Velocity, velocity, setpoint.Acceleration, plan.Tick.Seconds, (plan.Wind.Mean, _wind));
         if (plan.Show is not null)

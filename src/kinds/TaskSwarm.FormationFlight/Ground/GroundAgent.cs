@@ -203,6 +203,12 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
         }
     }
 
+    /// <summary>Keeps the run going until a drone that was written off has flown home. That too is the act of an
+    /// observer, who would otherwise miss the end of that flight.</summary>
+    private bool AwaitsUnheardLanding(AgentContext context) => (_isGivenUp || _plan.Legs[^1] is LandingLeg)
+        && _plan.Drones.Any(drone => _contracts.IsFailed(drone) && context.World.HasBody(drone)
+            && Hearing.BroadcastOf(_plan, drone, context) is { IsAirborne: true, IsDown: false });
+
     /// <summary>Takes the mission's next step if it is due.</summary>
     /// <returns>The tasks to announce.</returns>
     private IReadOnlyList<TaskSpec> Proceed(AgentContext context)
@@ -235,7 +241,7 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
     private IReadOnlyList<TaskSpec> NextLeg(AgentContext context)
     {
         bool isOver = _isGivenUp || _leg == _plan.Legs.Count - 1;
-        if (isOver && !_fleet.HasReturning)
+        if (isOver && !_fleet.HasReturning && !AwaitsUnheardLanding(context))
         {
             string end = _hasFailedTasks ? Over : Flown;
             context.FinishRun(_isGivenUp ? "the mission is given up" : end);

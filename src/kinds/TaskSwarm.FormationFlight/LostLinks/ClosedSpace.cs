@@ -23,6 +23,9 @@ internal sealed class ClosedSpace(FlightPlan plan)
     private readonly List<ReservedBlock> _blocks = [];
     private readonly List<ReservedBlock> _waitingPlaces = [];
 
+    /// <summary>Where unheard drones will land, or have landed.</summary>
+    private readonly List<Vec3> _spots = [];
+
     /// <summary>Whether the drone is inside a reservation, which has come into force around it.</summary>
     public bool IsIntruded { get; private set; }
 
@@ -37,6 +40,7 @@ internal sealed class ClosedSpace(FlightPlan plan)
         _boundaries.Clear();
         _blocks.Clear();
         _waitingPlaces.Clear();
+        _spots.Clear();
         IsIntruded = false;
     }
 
@@ -62,6 +66,7 @@ internal sealed class ClosedSpace(FlightPlan plan)
             }
         }
 
+        _spots.Add(reservation.Blocks[^1].To);
         if (now.Seconds < reservation.Blocks[0].Until)
         {
             _waitingPlaces.Add(reservation.Blocks[0]);
@@ -69,6 +74,11 @@ internal sealed class ClosedSpace(FlightPlan plan)
     }
 
     public bool IsReserved(Vec3 place) => _blocks.Exists(block => block.RoomAt(place, Guard) < 0);
+
+    /// <summary>Whether a drone can descend to a spot from a height, m, without waiting.</summary>
+    public bool AllowsLanding(Vec3 spot, double height) =>
+        _spots.TrueForAll(taken => taken.DistanceTo(spot) >= Guard.FromParked)
+        && _blocks.TrueForAll(block => block.RoomAt(spot with { Z = Math.Min(height, block.Top) }, Guard) > 0);
 
     public bool AllowsTakeOff(Vec3 position) => !IsIntruded && _boundaries.TrueForAll(b => b.RoomAt(position) >= 0);
 

@@ -56,7 +56,7 @@ internal sealed record SilentDrones(ImmutableArray<SilentDrone> Drones) : IUnrec
 /// <summary>A drone as the station heard it last. One that is only deaf says from where it leaves.</summary>
 internal readonly record struct SilentDrone(Contact Drone, SimTime At, LastPosition? LeavesFrom = null);
 
-/// <summary>From a drone that waits for its way out or flies it, to the drones that it still hears.</summary>
+/// <summary>From a drone that has scheduled its way out, to the drones that it still hears.</summary>
 internal sealed record LeavingNotice(LastPosition From) : IUnrecordedMessage
 {
     public int SizeBytes => 28;

@@ -111,7 +111,7 @@ internal sealed class MissingDrones(FlightPlan plan)
     /// <summary>Tells the drones that it hears of its way out, once a second, in case it loses them too.</summary>
     public void SendNotice(AgentContext context)
     {
-        if (LeavesFrom is { } from && IsSlowReportDue(context.Now))
+        if (Exit is not null && LeavesFrom is { } from && IsSlowReportDue(context.Now))
         {
             IEnumerable<AgentId> heard = _roll.Entries
                 .Where(entry => entry.Other.IsAirborne && StateOf(entry, context.Now) == LinkState.Heard)
@@ -152,7 +152,7 @@ internal sealed class MissingDrones(FlightPlan plan)
         WaitingPlace = null;
         IsLostPeer = false;
         KeepsClear = false;
-        if (!_unheard.Exists(static entry => entry.Avoidance == Avoidance.Schedule))
+        if (Exit is null || !IsExitBinding(link.StateAt(now)))
         {
             Exit = null;
             LeavesFrom = null;
@@ -182,6 +182,9 @@ internal sealed class MissingDrones(FlightPlan plan)
             known.Add(other with { Body = last with { Position = last.Position + (last.Velocity * age.Seconds) } });
         }
     }
+
+    private bool IsExitBinding(LinkState station) => _unheard.Exists(entry => entry.Avoidance == Avoidance.Schedule
+        || (entry.Avoidance == Avoidance.Reservation && station == LinkState.Lost));
 
     private bool IsSlowReportDue(SimTime now) => now.Micros % SlowPeriod.Micros < plan.Control.Beacon.Micros;
 

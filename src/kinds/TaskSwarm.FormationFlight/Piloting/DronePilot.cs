@@ -39,9 +39,6 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
 
     public ExitPilot Exit { get; } = new(plan);
 
-    /// <summary>Whether it is on its last descent.</summary>
-    public bool IsDescending => Lander.IsDescending || Exit.IsDescending;
-
     /// <summary>Whether it is on the way to a landing, or has landed.</summary>
     public bool IsLanding => Lander.Place is not null;
 
@@ -50,6 +47,10 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
     public bool IsInReserve => _mission.Reserve >= 0 && Leg is FormationLeg;
 
     Body ITrack.At(double seconds) => Body.At(_hover!.Value);
+
+    /// <summary>Whether it is on its last descent, and waits for no unheard drone.</summary>
+    public bool IsDescending(DroneBody body) =>
+        (Lander.IsDescending || Exit.IsDescending) && !(body.IsHeldBack && body.Missing.KeepsClear);
 
     /// <summary>Seconds since the frame of the current leg set off; 0 before.</summary>
     public double Flown(SimTime now) => Math.Max(0, Formation.SinceDeparture(now.Seconds));

@@ -262,7 +262,8 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
         double room = Margin * (isPad ? Math.Max(plan.Control.Collision, guard.FromParked - (2 * plan.Gps.Noise))
             : guard.Separation);
         _others.RemoveAll(other => other.Position.Z > lower);
-        bool IsTaken(Vec3 spot) => _others.Exists(other => VectorMath.Horizontal(other.Position - spot).Length < room);
+        bool IsTaken(Vec3 spot) => _others.Exists(other => VectorMath.Horizontal(other.Position - spot).Length < room)
+            || (Place == LandingPlace.Here && !body.Missing.Space.AllowsLanding(spot, body.Reported.Position.Z));
         if (IsTaken(_spot))
         {
             Choose(plan.Airspace.LandingSpot(_spot, IsTaken, context.Random.NextUniform(0, 2 * Math.PI)),

@@ -33,6 +33,8 @@ internal sealed class Navigator(FlightPlan plan)
     private static readonly SimDuration LookAfterFailure = SimDuration.FromMillis(5000);
 
     private readonly GroundAvoidance _overGround = new(plan);
+    private readonly Progress _entry = new(plan.Scale);
+    private double _pressesUntil;
     private List<Vec3> _way = [];
     private SimTime _nextLook;
     private bool _isCutOff;
@@ -144,10 +146,32 @@ internal sealed class Navigator(FlightPlan plan)
             position, target, Vec3.Zero, plan.Control.Gain.Value, deceleration).ClampLength(fastest));
 
         // No step aside leads into reserved space.
-        bool waits = body.Missing.Space.HasReservations && track is not ExitPilot && body.Missing.Space.IsReserved(target);
+        ClosedSpace closed = body.Missing.Space;
+        bool waits = closed.HasReservations && track is not ExitPilot && closed.IsReserved(target);
+        double distance = waits ? 0 : position.DistanceTo(target);
+        if (track is SlotKeeper && IsShutOut(context.Now, body, aim, distance))
+        {
+            return new Setpoint(approach.ClampLength(SideSpeed), Floor: floor, Presses: true);
+        }
+
         return new Setpoint(
-            aim.Velocity + StepAside(context, body, aim.Velocity, approach, waits ? 0 : position.DistanceTo(target)),
+            aim.Velocity + StepAside(context, body, aim.Velocity, approach, distance),
             (track.At(now + tick).Velocity - aim.Velocity) / tick, floor);
+    }
+
+    /// <summary>Steps aside lead round a solid formation, but not to a slot inside. So a drone that gets no nearer
+    /// presses straight on for a while, and then steps aside again.</summary>
+    private bool IsShutOut(SimTime now, DroneBody body, Body slot, double distance)
+    {
+        const double StallSeconds = 8;
+        bool isKeptOut = slot.Velocity == Vec3.Zero && distance > plan.Control.Tolerance && !plan.IsAdrift
+            && plan.Guard is not null && body.Around.Drones.Count > 1;
+        if (_entry.StalledFor(now, isKeptOut && now.Seconds >= _pressesUntil ? distance : null) > StallSeconds)
+        {
+            _pressesUntil = now.Seconds + StallSeconds;
+        }
+
+        return isKeptOut && now.Seconds < _pressesUntil;
     }
 
     /// <summary>A point on the ground is approached from above, and aimed below so that the drone does not hover by the

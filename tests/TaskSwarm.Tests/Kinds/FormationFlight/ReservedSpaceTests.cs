@@ -39,10 +39,10 @@ public sealed class ReservedSpaceTests
             - { land: home }
         """;
 
-    public static TheoryData<string, int> ShippedSilences => new(
+    public static IEnumerable<object[]> ShippedSilences =>
         from name in new[] { "v-formation", "search-and-rescue", "reshape-and-survey", "grid-to-circle", "word-show" }
         from tenth in Enumerable.Range(0, 10)
-        select (name, tenth));
+        select new object[] { name, tenth };
 
     [Theory]
     [InlineData("faults=[{ at: 16s, cut: { between: drone-05 } }]")]
@@ -74,6 +74,23 @@ public sealed class ReservedSpaceTests
         flown.Of<DroneLanded>().Count(landing => landing.Event.FromHome < 1).ShouldBe(2 * drones);
         flown.Samples.Select(sample => sample.Event.Position).Where(place => Math.Abs(place.X - 100) < 2)
             .Min(place => place.Z).ShouldBeGreaterThan(65);
+    }
+
+    /// <summary>The third drone takes the second's slot, below which that one lands on a one-way flight.</summary>
+    [Fact]
+    public void A_drone_lands_beside_the_spot_of_a_lost_one_and_the_run_waits_for_both()
+    {
+        var flown = FlownMission.Of("""
+            drones: { count: 3, battery: 7Wh }
+            control: { tick: 100ms }
+            formations: { vee: { shape: vee } }
+            mission: { at: [0, 0, 30], legs: [{ formation: vee, speed: 10m/s, waypoints: [[1200, 0, 30]] }, { land: here }] }
+            faults: [{ at: 110s, cut: { between: drone-02 } }]
+            """);
+
+        Vec3[] ends = [.. Enumerable.Range(0, 3).Select(flown.LastPlaceOf)];
+        flown.Of<DroneLanded>().Count().ShouldBe(3);
+        ProximityPairs.SmallestDistance(ends).ShouldBeGreaterThan(2);
     }
 
     [Fact]
