@@ -35,6 +35,9 @@ internal sealed class ExitPilot(FlightPlan plan) : ITrack
     /// <summary>Whether only the descent onto its spot is left.</summary>
     public bool IsDescending => Way is not null && _flown >= _flight!.Lines[^1].Begins;
 
+    /// <summary>Whether it has yet to set off.</summary>
+    public bool IsWaiting => _place is not null || _flown < 0;
+
     public Body At(double seconds)
     {
         if (_place is Vec3 place)

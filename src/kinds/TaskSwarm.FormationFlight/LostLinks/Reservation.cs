@@ -11,7 +11,7 @@ namespace TaskSwarm.FormationFlight.LostLinks;
 /// <param name="LostAt">Its last contact.</param>
 /// <param name="Begins">Its earliest departure, in seconds of the run.</param>
 /// <param name="Latest">Its latest departure.</param>
-/// <param name="Blocks">Its waiting place first, and the space above its landing spot last.</param>
+/// <param name="Blocks">Its waiting place, the column there, and so on to the space above its spot.</param>
 internal sealed record Reservation(SimTime LostAt, double Begins, double Latest, ImmutableArray<ReservedBlock> Blocks)
 {
     /// <summary>A way may take so many times as long as planned, and so much more for each second of
@@ -44,10 +44,16 @@ internal sealed record Reservation(SimTime LostAt, double Begins, double Latest,
         ReservedBlock[] blocks = [.. BlocksOf(procedure, drone, way)];
         double begins = (drone.At + procedure.LeavesAfter).Seconds;
         double free = begins;
+        double displaced = 0;
         foreach (ReservedBlock taken in others.Where(other => other.LostAt + procedure.Doubt < drone.At)
             .SelectMany(other => other.Blocks))
         {
             free = Math.Max(free, taken.Until);
+            if (taken.Until > drone.At.Seconds && blocks[0].Touches(taken, procedure.Guard))
+            {
+                displaced = Math.Max(displaced, taken.Radius);
+            }
+
             foreach (ReservedBlock own in blocks)
             {
                 if (taken.Until > begins + own.Enters && own.Touches(taken, procedure.Guard))
@@ -57,6 +63,8 @@ internal sealed record Reservation(SimTime LostAt, double Begins, double Latest,
             }
         }
 
+        // A drone that was lost inside another's space waits beside that.
+        blocks[1] = blocks[1] with { Radius = blocks[1].Radius + displaced };
         return new Reservation(
             drone.At,
             begins,

@@ -145,9 +145,10 @@ internal sealed class Navigator(FlightPlan plan)
         Vec3 approach = byLaw - aim.Velocity ?? plan.Model.Paced(SlotTracking.DesiredVelocity(
             position, target, Vec3.Zero, plan.Control.Gain.Value, deceleration).ClampLength(fastest));
 
-        // No step aside leads into reserved space.
+        // No step aside leads into reserved space, and a drone that waits in its own must not leave that.
         ClosedSpace closed = body.Missing.Space;
-        bool waits = closed.HasReservations && track is not ExitPilot && closed.IsReserved(target);
+        bool waits = !closed.IsIntruded
+            && (track is ExitPilot { IsWaiting: true } || (closed.HasReservations && closed.IsReserved(target)));
         double distance = waits ? 0 : position.DistanceTo(target);
         if (track is SlotKeeper && IsShutOut(context.Now, body, aim, distance))
         {
