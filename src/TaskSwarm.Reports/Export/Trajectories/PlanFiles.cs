@@ -34,10 +34,11 @@ internal static class PlanFiles
     public static IEnumerable<string> Notes(TrajectorySet set, string? onlyFile)
     {
         List<string> notes = ["Plans hold no obstacles."];
+        (string Name, TrajectoryPlan Plan)[] files =
+            onlyFile is null ? [.. Of(set)] : [(onlyFile, TrajectoryPlan.Whole(set, set.Agents[0]))];
         if (set.Ceiling is double ceiling)
         {
-            notes.Add(Invariant($"Higher points are lowered to the ceiling of {ceiling:0.##} m. No autopilot reads it ")
-                + "from a plan: set GF_MAX_VER_DIST in PX4, or FENCE_ALT_MAX in ArduPilot.");
+            notes.Add(CeilingNote(ceiling, [.. files.Select(file => file.Plan)]));
         }
 
         if (set.Agents.Count > 1)
@@ -45,18 +46,19 @@ internal static class PlanFiles
             notes.Add("Plans share no clock: drones do not keep their separation.");
         }
 
-        if (onlyFile is null)
-        {
-            return [.. notes, .. Warnings(Of(set))];
-        }
-
-        if (Of(set).Count() is > 1 and var batteries)
+        if (onlyFile is not null && Of(set).Count() is > 1 and var batteries)
         {
             notes.Add(Invariant($"{onlyFile} takes {batteries} batteries; a folder or .zip gets a plan for each."));
         }
 
-        return [.. notes, .. Warnings([(onlyFile, TrajectoryPlan.Whole(set, set.Agents[0]))])];
+        return [.. notes, .. Warnings(files)];
     }
+
+    private static string CeilingNote(double ceiling, TrajectoryPlan[] plans) =>
+        Invariant($"No autopilot reads the ceiling of {ceiling:0.##} m from a plan: ")
+        + "set GF_MAX_VER_DIST in PX4, or FENCE_ALT_MAX in ArduPilot."
+        + (plans.Any(plan => plan.HomeHeight > 0) ? " Both count from home, so subtract the height of its roof." : "")
+        + (plans.Any(plan => plan.IsLowered) ? " Higher points are lowered to the ceiling." : "");
 
     private static IEnumerable<string> Warnings(IEnumerable<(string Name, TrajectoryPlan Plan)> plans) =>
         from file in plans

@@ -4,7 +4,8 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm.Reports.Export.Trajectories;
 
 /// <summary>A part of an agent's trajectory as a <c>.plan</c> of QGroundControl, for a multicopter: takeoff, waypoints
-/// with their speeds and waits, a landing if it landed, and the fence. No item lies above the ceiling.</summary>
+/// with their speeds and waits, a landing if it landed, and the fence. No item lies above the ceiling. Heights in
+/// the file count from its home, where it takes off.</summary>
 internal sealed class TrajectoryPlan
 {
     // Numbers of MAVLink's MAV_CMD.
@@ -57,10 +58,10 @@ internal sealed class TrajectoryPlan
     {
         _set = set;
         _agent = agent;
-        _home = points[0].Body.Position;
+        _home = points[0].Body.Position with { Z = set.Roofs.LevelAt(points[0].Body.Position) };
         _fastest = points.Max(point => point.Body.Velocity.Length);
         _seconds = points[0].Seconds;
-        int[] rests = [.. Enumerable.Range(0, points.Count).Where(i => IsLanded(points[i]))];
+        int[] rests = [.. Enumerable.Range(0, points.Count).Where(i => IsLanded(set, points[i]))];
         foreach ((int from, int to) in rests.Prepend(0).Zip(rests.Append(points.Count - 1)))
         {
             Fly(points[from..(to + 1)]);
@@ -68,6 +69,12 @@ internal sealed class TrajectoryPlan
     }
 
     public int Items => _items.Count;
+
+    /// <summary>The height of its home in the scenario, m.</summary>
+    public double HomeHeight => _home.Z;
+
+    /// <summary>Whether an item was lowered to the ceiling.</summary>
+    public bool IsLowered { get; private set; }
 
     public bool EndsInTheAir { get; private set; }
 
@@ -90,7 +97,7 @@ internal sealed class TrajectoryPlan
         foreach (double renewal in agent.Milestones.Renewals.Select(seconds => seconds - set.Request.From.Seconds))
         {
             // The next plan begins with its takeoff, since the pilot starts it.
-            int last = points.FindIndex(first, point => point.Seconds > renewal && !IsLanded(point)) - 1;
+            int last = points.FindIndex(first, point => point.Seconds > renewal && !IsLanded(set, point)) - 1;
             if (last > first && renewal > 0)
             {
                 plans.Add(new TrajectoryPlan(set, agent, points[first..(last + 1)]));
@@ -113,9 +120,9 @@ internal sealed class TrajectoryPlan
                 .Select(point => new[] { point.Latitude, point.Longitude }),
         });
 
-        // The format has no ceiling; ground stations ignore this field, and the import reads it.
+        // The format has no ceiling and no homeHeight; ground stations ignore these fields, and the import reads them.
         object geoFence = _set.Ceiling is double top
-            ? new { version = 2, circles = Array.Empty<int>(), polygons, ceiling = top }
+            ? new { version = 2, circles = Array.Empty<int>(), polygons, ceiling = top - _home.Z }
             : new { version = 2, circles = Array.Empty<int>(), polygons };
         JsonSerializer.Serialize(
             stream,
@@ -131,7 +138,8 @@ internal sealed class TrajectoryPlan
                     vehicleType = 2,
                     cruiseSpeed = 15,
                     hoverSpeed = HoverSpeed,
-                    plannedHomePosition = new[] { home.Latitude, home.Longitude, _set.Map!.Altitude ?? 0 },
+                    plannedHomePosition = new[] { home.Latitude, home.Longitude, (_set.Map!.Altitude ?? 0) + _home.Z },
+                    homeHeight = _home.Z,
                     items = _items,
                 },
                 geoFence,
@@ -141,13 +149,14 @@ internal sealed class TrajectoryPlan
     }
 
     /// <summary>A flight into a valley passes the height of its pad too, but not at rest.</summary>
-    private static bool IsLanded(TrajectoryPoint point) =>
-        Math.Abs(point.Body.Position.Z) < 0.1 && point.Body.Velocity.Length < Slowest;
+    private static bool IsLanded(TrajectorySet set, TrajectoryPoint point) =>
+        Math.Abs(set.Roofs.HeightOf(point.Body.Position)) < 0.1 && point.Body.Velocity.Length < Slowest;
 
     /// <summary>Adds the flight between two times on the ground.</summary>
     private void Fly(List<TrajectoryPoint> points)
     {
-        double top = points.Max(point => Math.Abs(point.Body.Position.Z));
+        double level = _set.Roofs.LevelAt(points[0].Body.Position);
+        double top = points.Max(point => Math.Abs(point.Body.Position.Z - level));
         if (top < Tolerance)
         {
             return;
@@ -155,11 +164,12 @@ internal sealed class TrajectoryPlan
 
         Vec3 start = points[0].Body.Position;
         Vec3 end = points[^1].Body.Position;
-        bool lands = Math.Abs(end.Z) < Tolerance || (end.Z < 0 && points[^1].Body.Velocity == Vec3.Zero)
+        bool endsOnLevel = Math.Abs(_set.Roofs.HeightOf(end)) < Tolerance;
+        bool lands = endsOnLevel || (end.Z < 0 && points[^1].Body.Velocity == Vec3.Zero)
             || _agent.Milestones.Landings.Any(seconds => _agent.At(seconds).Position.DistanceTo(end) < Tolerance);
         bool IsClear(TrajectoryPoint point, Vec3 pad) => point.Body.Position - pad is var away
             && (away.Z >= Math.Min(SafeHeight, top - Tolerance) || away.Length > 2 * SafeHeight);
-        int first = start.Z >= Tolerance ? 0 : Math.Max(0, points.FindIndex(point => IsClear(point, start)));
+        int first = start.Z - level >= Tolerance ? 0 : Math.Max(0, points.FindIndex(point => IsClear(point, start)));
         int last = Math.Max(first, points.FindLastIndex(point => !lands || IsClear(point, end)));
         if (points[0].Seconds - _seconds >= ShortestWait)
         {
@@ -168,20 +178,21 @@ internal sealed class TrajectoryPlan
         }
 
         Vec3 entry = points[first].Body.Position;
-        double lowest = _set.Ceiling < SafeHeight ? Math.Min(top, SafeHeight / 2) : SafeHeight / 2;
-        Vec3 above = start with { Z = Math.Max(entry.Z, Math.Clamp(top, lowest, SafeHeight)) };
-        _at = start with { Z = 0 };
+        double lowest = _set.Ceiling - level < SafeHeight ? Math.Min(top, SafeHeight / 2) : SafeHeight / 2;
+        Vec3 above = start with { Z = Math.Max(entry.Z, level + Math.Clamp(top, lowest, SafeHeight)) };
+        double climb = above.Z - level;
+        _at = start with { Z = level };
         if (IsTimed)
         {
             // The climb and the step from there onto the path share the time that the drone took.
-            double share = above.Z / (above.Z + above.DistanceTo(entry));
+            double share = climb / (climb + above.DistanceTo(entry));
             FlyOnTime(Takeoff, new PlanWaypoint(above, double.Lerp(_seconds, points[first].Seconds, share), 0));
         }
         else
         {
             Add(Takeoff, 0, above);
             _at = above;
-            _seconds += above.Z / (_speed > 0 ? _speed : HoverSpeed);
+            _seconds += climb / (_speed > 0 ? _speed : HoverSpeed);
         }
 
         var waypoints = new PlanWaypoints(points[first..(last + 1)]);
@@ -202,7 +213,7 @@ internal sealed class TrajectoryPlan
             && end.DistanceTo(_agent.At(0).Position) > PadRadius;
         if (lands)
         {
-            Add(Land, 0, end with { Z = Math.Abs(end.Z) < Tolerance ? 0 : end.Z });
+            Add(Land, 0, end with { Z = endsOnLevel ? _set.Roofs.LevelAt(end) : end.Z });
             _seconds += (_at.Z - end.Z) / Slowest;
         }
     }
@@ -269,7 +280,9 @@ internal sealed class TrajectoryPlan
     private void Add(int command, double wait, Vec3 at)
     {
         GeoPoint point = TrajectoryMap.OnEarth(_set.Map!, at);
-        double height = Math.Min(Math.Round(at.Z, 2), _set.Ceiling ?? double.MaxValue);
+        double flown = Math.Round(at.Z - _home.Z, 2);
+        double height = Math.Min(flown, (_set.Ceiling ?? double.MaxValue) - _home.Z);
+        IsLowered |= height < flown;
         Add(command, AboveHome, [wait, 0, 0, null, point.Latitude, point.Longitude, height]);
     }
 

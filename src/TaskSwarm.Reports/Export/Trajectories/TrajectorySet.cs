@@ -37,6 +37,8 @@ internal sealed record TrajectorySet(IReadOnlyList<FlightPath> Agents, Trajector
     /// <summary>The greatest height at which they may fly, m; null if there is none.</summary>
     public double? Ceiling { get; private init; }
 
+    public LaunchRoofs Roofs { get; private init; } = new([], []);
+
     /// <summary>Reads the trajectories of a run.</summary>
     /// <exception cref="RunArchiveException">The run has none in the time that is asked for.</exception>
     public static TrajectorySet Of(IRunHistory run, TrajectoryRequest request, CancellationToken cancellation = default)
@@ -78,6 +80,7 @@ internal sealed record TrajectorySet(IReadOnlyList<FlightPath> Agents, Trajector
         {
             Fence = [.. scene.Areas.Where(a => a.Form == AreaForm.Polygon && (a.IsObstacle || a.Name == "fence"))],
             Ceiling = scene.Ceiling,
+            Roofs = new LaunchRoofs(scene.Areas, moving),
         };
         return set.Millis > 0 ? set : throw new RunArchiveException(Invariant(
             $"The time range is empty: the trajectories end at {moving.Max(agent => agent.End):0.###} s."));

@@ -76,15 +76,47 @@ public sealed class PlanFileTests
             .ShouldContain("Plans with over 500 items, which some autopilots cannot hold: drone-01.plan.");
     }
 
+    [Fact]
+    public void Each_plan_counts_its_heights_from_the_roof_or_the_street_on_which_it_starts()
+    {
+        TrajectorySet set = Fly("""
+            drones: { count: 1, battery: 5Wh, start: { at: [0, 0, 25] } }
+            obstacles: [{ name: house, box: [-5, -5, 0], to: [5, 5, 25] }]
+            pads: [{ at: [60, 0, 0], swap: 10s }]
+            fence: { ceiling: 55m }
+            formations: { f: { shape: line } }
+            mission: { at: [30, 0, 40], legs: [{ formation: f, waypoints: [[60, 0, 15]], hold: 110s }, { land: home }] }
+            """, "origin.alt=400m");
+        using var zip = new MemoryStream();
+
+        Qgc.Write(set, "a.zip", zip, CancellationToken.None);
+
+        JsonNode[] missions = [.. Qgc.FilesOf(set).Select(file => MissionOf(file.Write))];
+        double[] HeightsOf(int command) => [.. missions.SelectMany(mission => mission["items"]!.AsArray())
+            .Where(item => (int)item!["command"]! == command).Select(item => (double)item!["params"]![6]!)];
+        missions.Select(mission => (double)mission["plannedHomePosition"]![2]!).ShouldBe([425, 400]);
+        HeightsOf(Takeoff).ShouldBe([5, 5], 1.5);
+        HeightsOf(Waypoint).ShouldContain(height => Math.Abs(height + 10) < 0.5);
+        HeightsOf(Land).ShouldBe([-25, 25]);
+        Qgc.Check(set, "a.zip").ShouldAllBe(note => !note.Contains("lowered"));
+        double[] read = [.. SomeFile.Of("a.zip", zip.ToArray()).Show().Single().Points.Select(at => at.Position.Z)];
+        new[] { read[0], read.Max(), read.Min(), read[^1] }.ShouldBe([25, 40, 0, 25], 2);
+    }
+
     private static TrajectorySet Fly(string sections, params string[] set) => TrajectorySet.Of(
         LiveHistory.Of(SomeFlight.Of(FlownMission.Text(sections), ["origin={ lat: 47, lon: 8 }", .. set])),
         new TrajectoryRequest(SimTime.Zero, SimTime.Never));
 
-    private static (int Command, double Second)[] ItemsOf(Action<Stream> write)
+    private static JsonNode MissionOf(Action<Stream> write)
     {
         using var stream = new MemoryStream();
         write(stream);
-        JsonArray items = JsonNode.Parse(stream.ToArray())!["mission"]!["items"]!.AsArray();
+        return JsonNode.Parse(stream.ToArray())!["mission"]!;
+    }
+
+    private static (int Command, double Second)[] ItemsOf(Action<Stream> write)
+    {
+        JsonArray items = MissionOf(write)["items"]!.AsArray();
         return [.. items.Select(item => ((int)item!["command"]!, (double)item["params"]![1]!))];
     }
 }

@@ -14,6 +14,9 @@ internal sealed record FlightMap
     /// <summary>Where the flight takes off; null if the file does not say.</summary>
     public Vec3? Home { get; init; }
 
+    /// <summary>The height of an exported plan's home in its scenario, m. All other heights count from home.</summary>
+    public double HomeHeight { get; init; }
+
     /// <summary>The paths, in the order in which they are flown.</summary>
     public IReadOnlyList<MapRoute> Routes { get; init; } = [];
 

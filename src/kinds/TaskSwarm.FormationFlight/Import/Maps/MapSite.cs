@@ -37,6 +37,7 @@ internal sealed class MapSite(FlightFile file, MapProjection? map)
     private const double Farthest = 1e6;
     private const string Remedy = "to set the ground, name the file in a scenario with origin.alt";
 
+    private readonly bool _isGiven = map is not null;
     private double _ground;
 
     /// <summary>The projection; null as long as there was no place in degrees.</summary>
@@ -61,6 +62,15 @@ internal sealed class MapSite(FlightFile file, MapProjection? map)
         };
         GeoPlace[] absolute = [.. places.Where(p => p.Datum != HeightDatum.Ground && !double.IsNaN(p.Height))];
         _ground = absolute.Length == 0 ? 0 : GroundUnder(absolute, Map.Altitude ?? ground);
+    }
+
+    /// <summary>Puts height 0 some metres below the home that gave the origin. A scenario's own origin stays.</summary>
+    public void LowerOrigin(double metres)
+    {
+        if (!_isGiven && Map is { Altitude: double altitude })
+        {
+            Map = new MapProjection(Map.Origin) { Altitude = altitude - metres };
+        }
     }
 
     /// <summary>Metres east, north and above the ground.</summary>

@@ -36,6 +36,11 @@ internal static class PlanFile
             file, site, home,
             [.. mission["items"].Items.SelectMany(item => ItemsOf(file, item)), .. FenceOf(root["geoFence"])],
             speed > 0 ? speed : null);
+        if (mission["homeHeight"].Optional is double height && Math.Abs(height) <= GeoPlace.MaxHeight)
+        {
+            map = map with { HomeHeight = height };
+        }
+
         return root["geoFence"]["ceiling"].Optional is > 0 and var ceiling ? map with { Ceiling = ceiling } : map;
     }
 

@@ -13,9 +13,13 @@ internal static class PlannedPaths
     /// <summary>From rest to the greatest speed, m/s^2; twice as much where a path turns back.</summary>
     private const double Acceleration = 3.5;
 
+    /// <summary>A drone that lands so near to a plan's home does so at its height, m.</summary>
+    private const double PadRadius = 3;
+
     public static Show Read(FlightFile show, IReadOnlyList<FlightFile> files, MapSite site, PointBudget budget)
     {
-        FlightMap[] plans = [.. files.Select(file => FlightMap.Read(file, site))];
+        FlightMap[] plans = [.. files.Select(file => FlightMap.Read(file, site)).Select(AboveGround)];
+        site.LowerOrigin(plans[0].HomeHeight);
         show.Note("each plan is one drone; all start at once, round their corners, and avoid nothing");
         if (plans.Any(plan => plan.Ground.Count > 0))
         {
@@ -46,6 +50,23 @@ internal static class PlannedPaths
         return new Show(paths, IsMission: true, shared);
     }
 
+    /// <summary>A plan with heights from the ground that all plans share, not from its own home.</summary>
+    private static FlightMap AboveGround(FlightMap plan)
+    {
+        var lift = new Vec3(0, 0, plan.HomeHeight);
+        MapRoute Lift(MapRoute route) =>
+            route with { Stops = [.. route.Stops.Select(stop => stop with { At = stop.At + lift })] };
+        return plan with
+        {
+            Home = plan.Home + lift,
+            Routes = [.. plan.Routes.Select(Lift)],
+            Ceiling = plan.Ceiling + plan.HomeHeight,
+        };
+    }
+
+    private static double LevelAt(Vec3 place, FlightMap[] plans) => plans.Select(plan => plan.Home).OfType<Vec3>()
+        .FirstOrDefault(home => home.DistanceTo(place with { Z = home.Z }) < PadRadius).Z;
+
     /// <summary>The path of each drone, with its first file. An export has a plan for each battery of a drone.
     /// </summary>
     private static List<(FlightFile File, TimedPath Path)> Drones(
@@ -56,7 +77,7 @@ internal static class PlannedPaths
         {
             string name = Path.GetFileNameWithoutExtension(file.Name);
             string drone = name.Split("_battery-")[0];
-            List<PathPoint> corners = CornersOf(file, plan);
+            List<PathPoint> corners = CornersOf(file, plan, plans);
             if (drone == name || drones is not [.., var (first, path)] || path.Name != drone)
             {
                 drones.Add((file, new TimedPath(drone, corners)));
@@ -71,7 +92,7 @@ internal static class PlannedPaths
         return drones;
     }
 
-    private static List<PathPoint> CornersOf(FlightFile file, FlightMap plan)
+    private static List<PathPoint> CornersOf(FlightFile file, FlightMap plan, FlightMap[] plans)
     {
         Vec3 home = plan.Home ?? throw file.Error(0, "mission", "no place", "a home or a waypoint");
         List<PathPoint> points = [new(0, home, 0)];
@@ -97,7 +118,7 @@ internal static class PlannedPaths
             if (route.End != RouteEnd.FlyOn)
             {
                 Fly(route.End == RouteEnd.LandHome ? home with { Z = last.Z } : last, route.Stops[^1].Flown);
-                Fly(points[^1].Position with { Z = 0 }, MapScenario.Descent);
+                Fly(points[^1].Position with { Z = LevelAt(points[^1].Position, plans) }, MapScenario.Descent);
             }
         }
 
