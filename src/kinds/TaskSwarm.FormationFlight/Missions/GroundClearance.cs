@@ -3,6 +3,7 @@ using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.FormationFlight.Piloting;
 using TaskSwarm.Kernel.World;
+using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Missions;
 
@@ -12,6 +13,13 @@ namespace TaskSwarm.FormationFlight.Missions;
 /// <param name="Metres">Negative under the ground.</param>
 internal readonly record struct GroundClearance(string Name, Vec3 At, double Metres)
 {
+    /// <summary>What to tell of a line that leads under the ground, with the remedy.</summary>
+    public string Warning =>
+        Invariant($"the way {Name} leads {-Metres:0} m under the ground at [{(int)At.X}, {(int)At.Y}]; ")
+        + (Name == Approach.Home
+            ? "add waypoints over the hill before land: home"
+            : "raise its ends, or add waypoints over the hill");
+
     /// <summary>Those of all lines that are not vertical, for the outermost and lowest slots of a formation.</summary>
     public static IEnumerable<GroundClearance> Of(FlightPlan plan)
     {

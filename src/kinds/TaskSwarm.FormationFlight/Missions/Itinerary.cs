@@ -9,7 +9,9 @@ namespace TaskSwarm.FormationFlight.Missions;
 /// <summary>The straight line on which a drone gets to a leg. That to a landing ends above its spot.</summary>
 internal readonly record struct Approach(MissionLeg Leg, Vec3 From, Vec3 To)
 {
-    public string Name => Leg is LandingLeg ? "home" : Invariant($"to the start of leg {Leg.Number + 1}");
+    public const string Home = "home";
+
+    public string Name => Leg is LandingLeg ? Home : Invariant($"to the start of leg {Leg.Number + 1}");
 }
 
 /// <summary>One drone's way through the legs of a mission, for all that is worked out before take-off.</summary>

@@ -111,8 +111,8 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
         GroundClearance[] lines = [.. GroundClearance.Of(plan).OrderBy(line => line.Metres)];
         IEnumerable<string> least = lines.Take(1).Select(line => Invariant($"; least clearance {line.Metres:0} m"));
         Add("ground", $"interpolated between the points that the mission gives{string.Concat(least)}");
-        AddSome("warning", lines.Where(line => line.Metres < 0).DistinctBy(line => line.Name).Select(line => Invariant(
-            $"the way {line.Name} leads {-line.Metres:0} m under the ground at [{(int)line.At.X}, {(int)line.At.Y}]")));
+        AddSome("warning", lines.Where(line => line.Metres < 0).DistinctBy(line => line.Name)
+            .Select(line => line.Warning));
     }
 
     private void AddRates()
@@ -345,7 +345,9 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
         {
             double swaps =
                 Math.Ceiling((need.Joules - usable) / Math.Max(usable / 10, usable - need.RoundTrip(type.First)));
-            Add("pads", $"{who}roughly {1 + swaps} batteries a drone");
+            bool hasSpares = plan.Legs.OfType<FormationLeg>().Any(leg => leg.Slots < plan.Drones.Count);
+            string more = hasSpares ? "; more if drones are relieved early, or wait for each other" : "";
+            Add("pads", $"{who}roughly {1 + swaps} batteries a drone{more}");
         }
         else if (!plan.HasPads && need.ToFinish > usable)
         {

@@ -17,6 +17,7 @@ public sealed class MissionGroundTests
         FlownMission flown = Fly(TakeOff, OverGround(1, 470), OverGround(2, 405), Item(20, 0, 0));
 
         flown.Result.Simulation.Briefing!().ElementAt(1).ShouldContain("the way home leads 45 m under the ground");
+        flown.Result.Simulation.Briefing!().ElementAt(1).ShouldEndWith("over the hill before land: home");
         flown.HasFailed.ShouldBeTrue();
 
         // It returns at 25 m, which the slope from 5 to 70 m reaches after 20 / 65 of a step.
