@@ -135,8 +135,15 @@ internal sealed class FlightReader(FlightPlan plan)
 
     public void OnSum(RegionSum sum) => _regions.Add((RegionClusters)sum);
 
-    public override string TrueEndReason(string stated) =>
-        stated == GroundAgent.Flown && _verdict.Holds.Trouble is not null ? GroundAgent.Over : stated;
+    public override string TrueEndReason(string stated)
+    {
+        if (_verdict.WaitsInVain && stated.StartsWith("end of the simulated time", StringComparison.Ordinal))
+        {
+            return "the station is lost for good, so more time would not help";
+        }
+
+        return stated == GroundAgent.Flown && _verdict.Holds.Trouble is not null ? GroundAgent.Over : stated;
+    }
 
     public override void OnEvent(in EventRecord record)
     {

@@ -48,10 +48,12 @@ internal sealed class HomeLandings(FlightPlan plan)
         }
     }
 
+    /// <summary>How far from its spot a drone may land, m.</summary>
+    public static double Reach(FlightPlan plan) => PadRadius + (MissionVerdict.GpsDeviations * plan.Gps.Noise);
+
     private void Check(int drone)
     {
-        double reach = PadRadius + (MissionVerdict.GpsDeviations * plan.Gps.Noise);
-        if (_last.TryGetValue(drone, out DroneLanded? landed) && !landed.IsEmergency && landed.FromHome > reach)
+        if (_last.TryGetValue(drone, out DroneLanded? landed) && !landed.IsEmergency && landed.FromHome > Reach(plan))
         {
             _away[drone] = Math.Max(landed.FromHome, _away.GetValueOrDefault(drone));
         }

@@ -13,6 +13,9 @@ namespace TaskSwarm.FormationFlight.Metrics;
 /// </summary>
 internal sealed class LeastClearance(FlightPlan plan)
 {
+    /// <summary>A drone without a slot that sinks straight down faster than this is landing, m/s.</summary>
+    private const double Sinking = 0.2;
+
     private readonly Dictionary<int, HeightTrend> _trends = [];
 
     /// <summary>For each drone a ball without obstacles, which spares most samples the search among them.</summary>
@@ -59,7 +62,7 @@ internal sealed class LeastClearance(FlightPlan plan)
     }
 
     /// <summary>A take-off lasts until the drone gains no more height. A descent counts once the drone levels off, in
-    /// a slot or on its way; otherwise it was a landing.</summary>
+    /// a slot or on its way; otherwise it was a landing. One that is broken off is followed by a take-off.</summary>
     private HeightTrend Follow(HeightTrend before, DroneSampled sample, double height)
     {
         bool isTravelling = VectorMath.Horizontal(sample.Velocity).Length > Terrain.Touchdown;
@@ -69,6 +72,14 @@ internal sealed class LeastClearance(FlightPlan plan)
         }
 
         bool isDescending = height < before.Height && sample.Velocity.Z < 0;
+        bool isLanding = !isTravelling && sample.Slot < 0 && sample.Velocity.Z < -Sinking;
+        bool isInSlot = sample.Slot >= 0 && sample.Position.DistanceTo(sample.Target) <= plan.Control.Separation;
+        bool hasSetOff = before.HasClimbedOut || isInSlot || (isTravelling && !isDescending);
+        if (!plan.IsFlock && (isLanding || !hasSetOff))
+        {
+            return new HeightTrend(height, HasClimbedOut: false);
+        }
+
         if (!isDescending && (isTravelling || sample.Slot >= 0 || plan.IsFlock))
         {
             _ground = Math.Min(_ground, Math.Min(height, before.Height));

@@ -35,6 +35,9 @@ internal sealed class MissionVerdict(FlightPlan plan)
     /// <summary>The drones that have lost contact with the station, and have begun no task since.</summary>
     private readonly SortedSet<AgentId> _unlinked = [];
 
+    /// <summary>The drones that have ever left their work because they had lost contact.</summary>
+    private readonly SortedSet<AgentId> _interrupted = [];
+
     /// <summary>The drones that are lost, or have left the mission for good.</summary>
     private readonly SortedSet<AgentId> _gone = [];
 
@@ -46,11 +49,13 @@ internal sealed class MissionVerdict(FlightPlan plan)
     private readonly SortedSet<AgentId> _returning = [];
     private readonly Fallbacks _fallbacks = new(plan);
     private readonly HomeLandings _homeLandings = new(plan);
+    private readonly Whereabouts _whereabouts = new(plan);
     private MissionGivenUp? _givenUp;
 
     /// <summary>False if this state was restored from a version that did not have it, and knows nothing.</summary>
     private bool _hasRead;
     private bool _hasLostDrone;
+    private bool _isStationLost;
 
     /// <summary>Whether one of the drones without contact has lost it before the last leg.</summary>
     private bool _isUnlinkedEarly;
@@ -81,7 +86,15 @@ internal sealed class MissionVerdict(FlightPlan plan)
         || _failedTasks + _breaches + _pathsLeft > 0 || _givenUp is not null || HasNoDroneLeft
         || _landings.Exists(landing => landing.IsEmergency);
 
-    public IReadOnlyList<string> Troubles => _hasRead ? [.. Accidents().Concat(Omissions()).Concat(plan.Findings)] : [];
+    public IReadOnlyList<string> Troubles =>
+        _hasRead ? [.. Accidents(), .. Omissions(), .. Interruptions(), .. plan.Findings] : [];
+
+    /// <summary>Whether the drones have landed for want of a station that will never be back.</summary>
+    public bool WaitsInVain => _isStationLost && _legsEnded < plan.Legs.Count && _unlinked.Count > 0
+        && _unlinked.Except(_gone).All(_whereabouts.HasLanded);
+
+    private string LostContact =>
+        $"{Some(_unlinked.Count, "drone")} lost contact with the station{_whereabouts.Of(_unlinked)}";
 
     private bool HasNoDroneLeft => _hasLostDrone && _gone.Count == plan.Drones.Count && _legsEnded < plan.Legs.Count;
 
@@ -90,10 +103,15 @@ internal sealed class MissionVerdict(FlightPlan plan)
         _hasRead = true;
         _fallbacks.OnEvent(record);
         _homeLandings.OnEvent(record);
+        _whereabouts.OnEvent(record);
         Holds.OnEvent(record);
         if (record.Agent.Index < plan.Drones.Count)
         {
             FollowLosses(record);
+        }
+        else
+        {
+            _isStationLost |= IsLoss(record.Event);
         }
 
         switch (record.Event)
@@ -129,8 +147,14 @@ internal sealed class MissionVerdict(FlightPlan plan)
             case LinkLost:
                 _unlinked.Add(record.Agent);
                 _isUnlinkedEarly |= _legsEnded < plan.Legs.Count - 1;
+                if (plan.LegAt(_legsEnded) is FormationLeg or SearchLeg)
+                {
+                    _interrupted.Add(record.Agent);
+                }
+
                 break;
             case TaskStarted:
+                _isStationLost = false; // Another agent has taken over its role.
                 _unlinked.Remove(record.Agent);
                 _isUnlinkedEarly &= _unlinked.Count > 0;
                 break;
@@ -196,9 +220,12 @@ internal sealed class MissionVerdict(FlightPlan plan)
 
     internal static string Some(int count, string noun) => Invariant($"{count} {noun}{(count == 1 ? "" : "s")}");
 
+    private static bool IsLoss(DomainEvent happened) =>
+        happened is AgentStopped or AgentCrashed { Directive: SupervisionDirective.Stop };
+
     private void FollowLosses(in EventRecord record)
     {
-        bool isLost = record.Event is AgentStopped or AgentCrashed { Directive: SupervisionDirective.Stop };
+        bool isLost = IsLoss(record.Event);
         if (isLost)
         {
             _hasLostDrone = true;
@@ -267,6 +294,17 @@ internal sealed class MissionVerdict(FlightPlan plan)
         }
     }
 
+    /// <summary>A link that came back is no trouble by itself, but may explain what was left out.</summary>
+    private IEnumerable<string> Interruptions()
+    {
+        int count = _interrupted.Except(_unlinked).Count();
+        if (count > 0 && Omissions().Any())
+        {
+            string action = plan.Control.WithoutStation == WithoutStation.Land ? "began to land" : "turned for home";
+            yield return $"{Some(count, "drone")} lost contact with the station for a time and {action}";
+        }
+    }
+
     private IEnumerable<string> Omissions()
     {
         if (Holds.Trouble is string holds)
@@ -286,14 +324,12 @@ internal sealed class MissionVerdict(FlightPlan plan)
         }
         else if (_legsEnded < plan.Legs.Count)
         {
-            string cause = _unlinked.Count == 0
-                ? "time ran out"
-                : $"{Some(_unlinked.Count, "drone")} lost contact with the station; mission unfinished";
+            string cause = _unlinked.Count == 0 ? "time ran out" : $"{LostContact}; mission unfinished";
             yield return Invariant($"{cause} in leg {_legsEnded + 1} of {plan.Legs.Count}");
         }
         else if (_isUnlinkedEarly)
         {
-            yield return $"{Some(_unlinked.Count, "drone")} lost contact with the station; the others flew on";
+            yield return $"{LostContact}; the others flew on";
         }
 
         if (_missed.MaxBy(missed => missed.Metres) is { } worst)

@@ -210,7 +210,7 @@ public sealed class ElectionTests
           legs: [{ formation: vee, waypoints: [[150, 0, 20]] }, { formation: ring, hold: 5s }, { land: home }]
         faults: [{ at: 20s, cut: { between: [drone-01, drone-04] } }]
         """).Readers.OfType<ITroubleSource>().SelectMany(reader => reader.Troubles)
-        .ShouldContain("2 drones lost contact with the station; the others flew on");
+        .ShouldContain("2 drones lost contact with the station and landed at home; the others flew on");
 
     [Fact]
     public void A_task_that_is_given_up_for_an_input_done_behind_a_cut_names_that_cause()

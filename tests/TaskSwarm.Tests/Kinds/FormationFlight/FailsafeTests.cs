@@ -100,6 +100,9 @@ public sealed class FailsafeTests
         (FlownMission home, FlownMission here) = (Flown("return"), Flown("land"));
         (home.Of<DroneLanded>().Count(), here.Of<DroneLanded>().Count()).ShouldBe((3, 3));
         here.Troubles.ShouldContain(trouble => trouble.StartsWith("3 drones lost contact", StringComparison.Ordinal));
+        here.Troubles.ShouldContain(trouble => trouble.Contains("and landed away from home"));
+        home.Troubles.ShouldContain(trouble => trouble.Contains("and landed at home"));
+        home.Result.EndReason.ShouldBe("the station is lost for good, so more time would not help");
         here.LastPlaceOf(0).X.ShouldBeGreaterThan(home.LastPlaceOf(0).X + 20);
     }
 

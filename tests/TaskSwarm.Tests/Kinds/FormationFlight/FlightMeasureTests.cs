@@ -31,6 +31,16 @@ public sealed class FlightMeasureTests
         FlownMission.Of(Pass, set).Metric($"clearance.{from}.smallest.m").ShouldBe(metres, 0.5);
 
     [Fact]
+    public void A_landing_that_is_broken_off_is_no_part_of_the_clearance()
+    {
+        var flown = FlownMission.Of(
+            Pass, "control.withoutStation=land", "faults=[{ at: 15s, silence: '*', for: 18s }]");
+
+        flown.Samples.Where(s => s.Seconds is > 15 and < 45).Min(s => s.Event.Position.Z).ShouldBeInRange(0.5, 20);
+        flown.Metric("clearance.ground.smallest.m").ShouldBe(30, 1);
+    }
+
+    [Fact]
     public void The_lowest_battery_is_the_one_that_was_swapped()
     {
         var flown = FlownMission.Of(Pass, "drones.battery=6Wh", "pads=[{ swap: 5s }]", "mission.legs[0].hold=100s");

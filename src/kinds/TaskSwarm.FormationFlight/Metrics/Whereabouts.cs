@@ -1,0 +1,42 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Ground;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using static System.FormattableString;
+
+namespace TaskSwarm.FormationFlight.Metrics;
+
+/// <summary>Knows which drones have landed and not taken off again, and where.</summary>
+internal sealed class Whereabouts(FlightPlan plan)
+{
+    /// <summary>The level distance of each from its start, or from its spot on a pad, m.</summary>
+    private readonly Dictionary<int, double> _landed = [];
+
+    public void OnEvent(in EventRecord record)
+    {
+        switch (record.Event)
+        {
+            case DroneLanded landed:
+                _landed[record.Agent.Index] = landed.FromHome;
+                break;
+            case DroneSampled sample when HasLanded(record.Agent)
+                && plan.Airspace.Terrain.HeightOf(sample.Position) > SlotArrivals.Grounded:
+                _landed.Remove(record.Agent.Index);
+                break;
+        }
+    }
+
+    public bool HasLanded(AgentId drone) => _landed.ContainsKey(drone.Index);
+
+    /// <summary>Continues a clause on some drones with where they landed; empty if none has.</summary>
+    public string Of(IReadOnlyCollection<AgentId> drones)
+    {
+        string home = plan.HasPads ? "at home or on a pad" : "at home";
+        return string.Concat(drones.Where(HasLanded)
+            .CountBy(drone => _landed[drone.Index] <= HomeLandings.Reach(plan) ? home : "away from home")
+            .OrderBy(place => place.Key, StringComparer.Ordinal)
+            .Select(place => place.Value == drones.Count
+                ? $" and landed {place.Key}"
+                : Invariant($", {place.Value} landed {place.Key}")));
+    }
+}
