@@ -22,7 +22,7 @@ internal sealed class LostLinkPlan
     /// <summary>The time that others get to leave a reserved space, s.</summary>
     public const double ClearingSeconds = 5;
 
-    private const long RollMicros = 200_000;
+    private const long RollMicros = 200_000, LargeFleetRollMicros = 500_000;
 
     /// <summary>The time to fly back to a stopping point, in time constants of braking.</summary>
     private const double Returning = 3;
@@ -43,7 +43,7 @@ internal sealed class LostLinkPlan
         Peers = hasStation ? null : new PeerHeights(plan);
         Schedule = new WayOutSchedule(this);
         _layers = new Lazy<ExitLayers>(() => new ExitLayers(plan));
-        RollPeriod = plan.Tick * Math.Max(1, RollMicros / plan.Tick.Micros);
+        RollPeriod = plan.Tick * Math.Max(1, (HasFullRoll ? RollMicros : LargeFleetRollMicros) / plan.Tick.Micros);
         double gap = Math.Max(link.Burst.Seconds, plan.Tick.Seconds * link.Loss / (1 - link.Loss));
         Doubt = link.Loss > 0 ? RollPeriod + SimDuration.FromSeconds(Math.Min(MaxDoubtSeconds, 2 * gap)) : default;
         StopsAfter = SilenceDetector.SilentAfter(plan) + plan.TalkTime + (RollPeriod * 3) + Doubt;
