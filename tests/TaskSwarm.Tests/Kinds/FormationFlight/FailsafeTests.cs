@@ -70,7 +70,7 @@ public sealed class FailsafeTests
             mission:
               at: [0, 0, 30]
               legs: [{ formation: one, speed: 5m/s, waypoints: [[400, 0, 30]] }, { land: home }]
-            """, "network.range=150m");
+            """, "network.range=150m", "duration=65s");
 
         flown.Of<DroneLanded>().ShouldBeEmpty();
         flown.Troubles.ShouldContain("1 drone still in the air, so distance and energy lack the rest of the way");
