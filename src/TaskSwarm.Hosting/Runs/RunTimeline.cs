@@ -83,7 +83,7 @@ internal sealed class RunTimeline(IReadOnlyList<(SimTime From, Simulation Simula
                 run.Recorder.HoldUntilReady();
             }
 
-            if (cancellation.IsCancellationRequested || run.Unanswered is not null)
+            if (cancellation.IsCancellationRequested || run.IsWindowDropped)
             {
                 return run;
             }

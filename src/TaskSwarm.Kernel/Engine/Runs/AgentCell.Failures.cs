@@ -112,7 +112,9 @@ public sealed partial class AgentCell
     private AgentCrash? Fail(RegionCore region, SimTime now, string reactedTo, Exception error)
     {
         region.Abandon();
-        string message = $"{error.GetType().Name}: {error.Message}".ReplaceLineEndings(" ");
+        bool isOfUser = error is UserCodeException;
+        string message =
+            (isOfUser ? error.Message : $"{error.GetType().Name}: {error.Message}").ReplaceLineEndings(" ");
 
         // Lack of memory depends on the machine, so a run must not go on with it as a crash.
         ErrorPolicy policy = error is OutOfMemoryException ? ErrorPolicy.Escalate : region.OnError;
@@ -124,7 +126,8 @@ public sealed partial class AgentCell
 
         if (policy == ErrorPolicy.Escalate)
         {
-            region.Report(new RunFailure(Name, now, reactedTo, message, region.Seed, error.ToString()));
+            var failure = new RunFailure(Name, now, reactedTo, message, region.Seed, error.ToString());
+            region.Report(failure, isResumable: isOfUser);
         }
 
         if (isInBody)

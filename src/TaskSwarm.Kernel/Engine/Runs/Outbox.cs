@@ -57,7 +57,7 @@ internal sealed class Outbox
 
     public List<(SimTime At, AgentId Agent, string Reason)> Finishes { get; } = [];
 
-    public List<(SimTime At, AgentId Agent, RunFailure Failure)> Failures { get; } = [];
+    public List<(SimTime At, AgentId Agent, RunFailure Failure, bool IsResumable)> Failures { get; } = [];
 
     public TrafficCounts Traffic;
 

@@ -52,6 +52,15 @@ public sealed partial class RunCore
             return;
         }
 
+        // All nodes have the failures of all regions, so all drop the window.
+        bool hasRareOutput = Array.Exists(_regions, static region => region.Outbox.HasRareOutput);
+        if (hasRareOutput && FirstFailure() is (RunFailure failure, IsResumable: true))
+        {
+            Fail(failure);
+            DropWindow();
+            return;
+        }
+
         _isOpen = false;
         if (_commitsEvents)
         {
@@ -60,7 +69,7 @@ public sealed partial class RunCore
         }
 
         CommitWorld();
-        if (Array.Exists(_regions, static region => region.Outbox.HasRareOutput))
+        if (hasRareOutput)
         {
             CommitSpawns();
             CommitLoads();
@@ -257,10 +266,14 @@ public sealed partial class RunCore
     private bool IsWithin(int squad, int ancestor) => squad == ancestor
         || (Simulation.Squads[squad].Parent is string parent && IsWithin(_squadNumbers[parent], ancestor));
 
+    /// <summary>The first in key order, not in arrival order: the result must not depend on the regions' speed.
+    /// </summary>
+    private (RunFailure Failure, bool IsResumable)? FirstFailure() =>
+        InOrder(o => o.Failures, f => (f.At, f.Agent)) is [var first, ..] ? (first.Failure, first.IsResumable) : null;
+
     private void CommitEnds()
     {
-        // The first in key order, not in arrival order: the result must not depend on the regions' speed.
-        if (InOrder(o => o.Failures, f => (f.At, f.Agent)) is [(_, _, RunFailure failure), ..])
+        if (FirstFailure() is (RunFailure failure, _))
         {
             Fail(failure);
         }

@@ -241,7 +241,8 @@ public sealed partial class RunCore
     private RunStop Stop(bool interrupted)
     {
         Trail?.CatchUp();
-        interrupted |= Unanswered is not null;
+        bool isFailureResumable = _failure is not null && _isWindowDropped;
+        interrupted |= Unanswered is not null || isFailureResumable;
         if (interrupted && _isOpen)
         {
             _window = _previous;
@@ -254,8 +255,11 @@ public sealed partial class RunCore
             Inspect(end + new SimDuration(1), isEnd: true);
         }
 
-        string reason = interrupted ? Unanswered ?? "interrupted" : WhyEnded(end);
-        return new RunStop(end, interrupted, reason, _failure, _events, _traffic);
+        string reason = interrupted && !isFailureResumable ? Unanswered ?? "interrupted" : WhyEnded(end);
+        return new RunStop(end, interrupted, reason, _failure, _events, _traffic)
+        {
+            IsFailureResumable = isFailureResumable,
+        };
     }
 
     private string WhyEnded(SimTime end)

@@ -11,7 +11,7 @@ public enum RunOutcome
     /// <summary>A bug in an agent, or a failure escalated above the top squad, stopped it.</summary>
     Failed,
 
-    /// <summary>The user stopped it.</summary>
+    /// <summary>It can be resumed: the user stopped it, or a <see cref="UserCodeException"/> did.</summary>
     Interrupted,
 }
 
@@ -34,9 +34,12 @@ public sealed record RunFailure(string Agent, SimTime Time, string Event, string
 internal sealed record RunStop(
     SimTime At, bool IsInterrupted, string Reason, RunFailure? Failure, long Events, TrafficCounts Traffic)
 {
+    /// <summary>Whether the window of the failure is not committed; see <see cref="UserCodeException"/>.</summary>
+    public bool IsFailureResumable { get; init; }
+
     public RunOutcome Outcome => this switch
     {
-        { Failure: not null } => RunOutcome.Failed,
+        { Failure: not null, IsFailureResumable: false } => RunOutcome.Failed,
         { IsInterrupted: true } => RunOutcome.Interrupted,
         _ => RunOutcome.Completed,
     };

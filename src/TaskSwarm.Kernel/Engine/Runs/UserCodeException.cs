@@ -1,0 +1,20 @@
+namespace TaskSwarm.Kernel.Runs;
+
+/// <summary>
+/// Thrown by a kind when a class that a program has added to its agents fails, such as a bid or a control law. The run
+/// then fails without committing the window, so it can be resumed with a corrected class.
+/// </summary>
+public sealed class UserCodeException : Exception
+{
+    /// <summary>The method has thrown an exception.</summary>
+    public UserCodeException(Type type, string method, Exception cause)
+        : base($"{type.Name}.{method} threw {cause.GetType().Name}: {cause.Message}", cause)
+    {
+    }
+
+    /// <summary>The method has made a mistake, in words that follow its name: <c>returned NaN</c>.</summary>
+    public UserCodeException(Type type, string method, string mistake)
+        : base($"{type.Name}.{method} {mistake}")
+    {
+    }
+}
