@@ -188,7 +188,9 @@ internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? 
             terminal.Error.WriteLine(trouble.Message);
         }
 
-        if (report.IsStored && report.ExitCode == ExitCode.Interrupted)
+        bool isCorrectable =
+            report is { Trouble: null, Result: { Failure: not null, Outcome: RunOutcome.Interrupted } };
+        if (report.IsStored && (report.ExitCode == ExitCode.Interrupted || isCorrectable))
         {
             terminal.Error.WriteLines(ShellCommand.ResumeHint(terminal, report.Run, store, Nodes));
         }
