@@ -9,6 +9,7 @@ using TaskSwarm.App.Swarms;
 using TaskSwarm.Hosting.Answers;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Peers;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios;
@@ -33,14 +34,15 @@ public sealed class TaskSwarmApp
 
     /// <summary>The kinds and strategies added so far, with a loader of scenario files.</summary>
     /// <exception cref="ArgumentException">Two kinds, or two strategies, have the same name.</exception>
-    public ScenarioCatalog Catalog => new(_kinds, new StrategyCatalog(_strategies));
+    public ScenarioCatalog Catalog =>
+        new(_kinds, new StrategyCatalog([.. ShippedStrategies.All, .. _strategies]) { Added = [.. _strategies] });
 
     /// <summary>Creates the program with the built-in kinds and strategies.</summary>
     /// <param name="args">The command-line arguments, such as <c>run depot.yaml --nodes 3</c>.</param>
     public static TaskSwarmApp Create(params string[] args)
     {
         ArgumentNullException.ThrowIfNull(args);
-        TaskSwarmApp app = new TaskSwarmApp(args)
+        return new TaskSwarmApp(args)
             .AddKind<FormationFlight.FormationFlightKind>()
             .AddKind<Logistics.LogisticsKind>()
             .AddKind<Assignments.AssignmentKind>()
@@ -51,7 +53,6 @@ public sealed class TaskSwarmApp
             .AddKind<Serving.ServingKind>()
             .AddKind<Foraging.ForagingKind>()
             .AddKind<Traffic.TrafficKind>();
-        return ShippedStrategies.All.Aggregate(app, static (a, strategy) => a.AddStrategy(strategy));
     }
 
     /// <summary>
@@ -113,6 +114,20 @@ public sealed class TaskSwarmApp
         ArgumentNullException.ThrowIfNull(strategy);
         _strategies.Add(strategy);
         return this;
+    }
+
+    /// <summary>Adds a bid, as a strategy of every kind: the kind's default strategy, in which the rule makes the bids,
+    /// and awards are final. A scenario's <c>allocation.bidders</c> limits it to some agents.</summary>
+    /// <param name="name">Its name in scenario files and after <c>--strategy</c>.</param>
+    public TaskSwarmApp AddBid<TRule>(string name)
+        where TRule : BidRule, new()
+    {
+        ArgumentException.ThrowIfNullOrEmpty(name);
+        return AddStrategy(new Strategy(name, StrategyFamily.ContractNet, $"agents bid by {typeof(TRule).Name}")
+        {
+            BidRule = typeof(TRule),
+            Allocator = _ => throw new InvalidOperationException($"{name} is a bid of agents, without a central form."),
+        });
     }
 
     /// <summary>Adds a protocol for peers, as a strategy of every kind that has them.</summary>

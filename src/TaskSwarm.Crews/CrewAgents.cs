@@ -53,7 +53,9 @@ public static class CrewAgents
 
     private static void WarnOfUnusedFields(ScenarioReading scenario, CrewPlan plan)
     {
-        scenario.WarnOfOtherStrategies();
+        // The rule plain ends the re-auctions of every contract net, also of one that lists no rules.
+        scenario.WarnOfOtherStrategies(
+            scenario.IsByAwardRule && plan.Options.Rule == StrategyOptions.PlainRule ? ["rule"] : []);
         scenario.WarnIfGiven(
             "it does not save the progress of tasks; a task of a workflow can have checkpoint: { every, takes }",
             "supervision.checkpointEvery", "squads.supervision.checkpointEvery");
@@ -97,6 +99,7 @@ public static class CrewAgents
             return null;
         }
 
+        scenario.HasTrades = scenario.IsByAwardRule && plan.HasReauctions;
         if (plan.RadioReach is not null && HasPlaces(plan) && plan.DispatcherPlace is null)
         {
             scenario.Note(

@@ -63,6 +63,9 @@ public sealed partial record CrewPlan
     internal bool ImprovesQueues => Strategy.Family == StrategyFamily.ContractNet
         && Strategy.Rules.Contains(StrategyOptions.PlainRule) && Options.Rule != StrategyOptions.PlainRule;
 
+    /// <summary>Whether a contract net auctions held tasks again.</summary>
+    internal bool HasReauctions => Options.Rule != StrategyOptions.PlainRule && ContractNet.Directory is null;
+
     /// <summary>Whether workers order their own queues, since no dispatcher fills the gaps.</summary>
     internal bool HasPeers { get; init; }
 

@@ -14,7 +14,7 @@ public static class KindStrategies
         ArgumentNullException.ThrowIfNull(strategies);
         return
         [
-            .. strategies.All.Union(kind.Strategies).Where(s => kind.Objection(s) is null)
+            .. strategies.All.Union(kind.Strategies).Where(s => s.BidRule is not null || kind.Objection(s) is null)
                 .OrderBy(s => string.Equals(s.Name, kind.DefaultStrategy, StringComparison.Ordinal) ? 0 : 1),
         ];
     }
@@ -22,7 +22,9 @@ public static class KindStrategies
     /// <summary>The common strategies and those that only the kind has.</summary>
     /// <exception cref="ArgumentException">Two have the same name.</exception>
     internal static StrategyCatalog CatalogFrom(this IScenarioKind kind, StrategyCatalog strategies) =>
-        kind.Strategies.Count == 0 ? strategies : new StrategyCatalog([.. strategies.All, .. kind.Strategies]);
+        kind.Strategies.Count == 0
+            ? strategies
+            : new StrategyCatalog([.. strategies.All, .. kind.Strategies]) { Added = strategies.Added };
 
     /// <summary>The strategies that a learning strategy can select for a kind, in catalog order. If there are none, any
     /// of the kind's strategies may be named, without effect.</summary>

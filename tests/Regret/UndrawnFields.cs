@@ -22,6 +22,7 @@ internal sealed record UndrawnFields(string Kind, string Reason, params string[]
         new(FieldCoverage.AllKinds, Storms, "faults(cut).cut.oneWay", "faults(partition)", "faults(silence)"),
         new(FieldCoverage.AllKinds, "needs a bug in an agent", "onError"),
         new(FieldCoverage.AllKinds, "needs a program outside the run", "allocation.outside"),
+        new(FieldCoverage.AllKinds, "needs a program with a bid of its own", "allocation.bidders"),
         new(FieldCoverage.AllKinds, "regret sets it to choose the rule plain", "allocation.rule"),
         new("assignment", Text, "tasks.address"),
         new("assignment", Storms, "ignoreDeadlines"),

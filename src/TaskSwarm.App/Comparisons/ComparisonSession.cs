@@ -64,7 +64,8 @@ internal sealed class ComparisonSession(
         if (_asksOutside && Storms is not null && !parsed.GetValue(options.Outside.Stdio))
         {
             throw new UsageException(
-                $"{file} asks outside its runs; storms can do that only through taskswarm.stress in Python");
+                $"{file} asks outside its runs; storms can do that only with --ask-stdio, as through "
+                + "taskswarm.stress. A C# class that is registered by AddBid or AddProtocol needs neither");
         }
 
         int? workers = parsed.GetValue(options.Workers);

@@ -112,6 +112,7 @@ internal sealed class SwarmKind(Swarm swarm, SimDuration until) : IScenarioKind<
             Strategy = stated.Strategy,
             Seed = stated.Seed,
             HasOutsideBids = stated.HasOutsideBids,
+            Bidders = stated.Bidders,
             HasOutsideAwards = stated.HasOutsideAwards,
             Network = NetworkOf(hasLinks ? stated.Network : own.Network, scenario.Link, [own, stated]),
             Agents =

@@ -232,6 +232,10 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker, ISt
 
     public Vec3 PositionAt(SimTime at) => _journey.Leg.PositionAt(at);
 
+    public Vec3? BidderPosition(SimTime now) => Member.Tasks.HasTravel && Member.Plan.Whole.Travel is null
+        ? PositionAt(now)
+        : null;
+
     internal override double? MetresUntil(SimTime at) => _journey.MetresUntil(at);
 
     /// <inheritdoc cref="RadioContact.MeetingPlace"/>

@@ -78,7 +78,7 @@ internal sealed class Reauction(CrewState crew)
     public bool IsOpen { get; private set; }
 
     /// <summary>With a directory the messages for a task must not grow with the crew.</summary>
-    public bool IsEnabled => Plan.Options.Rule != StrategyOptions.PlainRule && Plan.ContractNet.Directory is null;
+    public bool IsEnabled => Plan.HasReauctions;
 
     private CrewPlan Plan => crew.Plan;
 

@@ -76,7 +76,7 @@ internal sealed class OutsideSession(OutsideAccess? access, AnswerShelf shelf) :
 
     private static IEnumerable<string> RulesOf(Simulation simulation)
     {
-        if (simulation.HasOutsideBids)
+        if (simulation.HasUserBids)
         {
             yield return OutsideRules.BidFunction;
         }

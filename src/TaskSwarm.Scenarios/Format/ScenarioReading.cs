@@ -42,11 +42,16 @@ public sealed class ScenarioReading<TSections> : ScenarioReading
 /// <summary>The part of a scenario that is common to all kinds.</summary>
 public abstract partial class ScenarioReading
 {
+    private const string BiddersField = "allocation.bidders";
+
     private readonly CommonSections _common;
     private readonly AllocationSection _allocation;
     private readonly InitiatorChoice _statedInitiator;
     private readonly ScenarioContext _context;
     private readonly Problems _problems;
+
+    /// <summary>The strategy that the scenario names. For a program's own bid, the kind sees its default one.</summary>
+    private readonly Strategy _chosen;
     private SimDuration? _failureNoticedWithin;
 
     private protected ScenarioReading(ScenarioHead head, ScenarioContext context)
@@ -54,10 +59,17 @@ public abstract partial class ScenarioReading
         _context = context;
         _problems = context.Problems;
         _common = head.Common;
-        Strategy strategy = AllocationSection.Find(Strategies, head.Allocation.Strategy.Value)!;
+        _chosen = AllocationSection.Find(Strategies, head.Allocation.Strategy.Value)!;
+        Strategy strategy =
+            _chosen.BidRule is null ? _chosen : AllocationSection.Find(Strategies, context.Kind.DefaultStrategy)!;
         _allocation = head.Allocation.For(strategy);
         _statedInitiator = head.Allocation.Initiator.Value;
-        Allocation = InTimeForBids(_allocation.ToSettings(strategy), Link.Latency);
+        Allocation = InTimeForBids(_allocation.ToSettings(strategy, HasOutsideRules), Link.Latency);
+        if (_chosen.BidRule is not null || _allocation.Outside.Contains(OutsideDecision.Bid))
+        {
+            // It has an effect even in a kind that ignores the rest of the section.
+            context.Unused.Exempt([BiddersField]);
+        }
     }
 
     /// <summary>A bid that takes the whole reply time is in time, but the timer would come before it.</summary>
@@ -90,8 +102,12 @@ public abstract partial class ScenarioReading
     /// <summary>The allocation settings.</summary>
     public AllocationSettings Allocation { get; private set; }
 
-    /// <summary>Whether a program outside the run makes bids or awards, which nothing may then overrule.</summary>
-    public bool HasOutsideRules => _allocation.Outside.Count > 0;
+    /// <summary>Whether the user's code makes bids or awards, which nothing may then overrule.</summary>
+    public bool HasOutsideRules => _allocation.Outside.Count > 0 || _chosen.BidRule is not null;
+
+    /// <summary>Whether agents trade the strategy's awards afterwards, unless the rule is <c>plain</c>. The summary
+    /// then tells the author of a strategy so. Kinds set it before <see cref="Assemble"/>.</summary>
+    public bool HasTrades { get; set; }
 
     /// <summary>False if no agent ever bids, so that the network may be slower than the timeout for bids.</summary>
     public bool HasBids { get; set; } = true;
@@ -425,6 +441,7 @@ public abstract partial class ScenarioReading
             CheckTimeForBids();
         }
 
+        CheckOwnBids();
         WarnOfOverruledFields();
         _problems.Warn(BareSpeeds.Fields.SelectMany(_context.Unused.Find)
             .Select(speed => new Located<string?>(BareSpeeds.WarningOf(speed.Value), speed.Value.Place, speed.Path)));
@@ -441,7 +458,7 @@ public abstract partial class ScenarioReading
             Name = Name,
             Description = _common.Description ?? "",
             Kind = _context.Kind.Name,
-            Strategy = Allocation.Strategy.Name,
+            Strategy = _chosen.Name,
             Seed = Seed,
             End = End,
             Network = network,
@@ -452,6 +469,8 @@ public abstract partial class ScenarioReading
             OnError = _common.OnError,
             HasOutsideBids = _allocation.Outside.Contains(OutsideDecision.Bid),
             HasOutsideAwards = _allocation.Outside.Contains(OutsideDecision.Award),
+            BidRule = _chosen.BidRule,
+            Bidders = _allocation.Bidders is { } bidders ? roster.Find(bidders).ToHashSet() : null,
             Objective = ObjectiveText,
             FailureNoticedWithin = _failureNoticedWithin,
             HasAccrualDetector = Allocation.ContractNet.IsAccrual,
@@ -464,6 +483,12 @@ public abstract partial class ScenarioReading
         {
             // They time an election, also in a kind whose agents do not bid.
             _context.Unused.Exempt(["allocation.replyWithin", "allocation.heartbeat", "allocation.missedHeartbeats"]);
+        }
+
+        if (HasTrades && Strategies.Added.Contains(_chosen))
+        {
+            Func<IReadOnlyList<IRunReader>> usual = simulation.CreateMonitors;
+            simulation = simulation with { CreateMonitors = () => [.. usual(), new TradedAwards(_chosen.Name)] };
         }
 
         return Link.IsShared ? WithChannel(simulation) : simulation;
@@ -505,11 +530,28 @@ public abstract partial class ScenarioReading
         }
     }
 
+    private void CheckOwnBids()
+    {
+        if (_chosen.BidRule is null)
+        {
+            WarnIfGiven($"with {_chosen.Name} no agent has a bid of your own", BiddersField);
+        }
+        else if (_allocation.Outside.Contains(OutsideDecision.Bid))
+        {
+            RefuseStrategy($"{_chosen.Name} makes the bids, so allocation.outside cannot");
+        }
+        else if (BidRules.FlawOf(_chosen.BidRule) is string flaw)
+        {
+            RefuseStrategy(flaw);
+        }
+    }
+
     private void WarnOfOverruledFields()
     {
         if (HasOutsideRules && _allocation.Rule?.Value != Allocation.Options.Rule)
         {
-            WarnIfGiven("with allocation.outside, awards are final", "allocation.rule", "reauction.*");
+            string cause = _chosen.BidRule is null ? "allocation.outside" : $"the bid {_chosen.Name}";
+            WarnIfGiven($"with {cause}, awards are final", "allocation.rule", "reauction.*");
         }
     }
 

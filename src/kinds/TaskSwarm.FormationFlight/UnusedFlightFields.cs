@@ -1,4 +1,5 @@
 using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Scenarios.Format;
 
@@ -61,10 +62,31 @@ internal static class UnusedFlightFields
             scenario.WarnIfGiven("only peers talk along a graph", "allocation.topology");
         }
 
+        NoteLimitsOfOwnBids(scenario, plan);
         scenario.WarnOfOtherStrategies();
         if (!plan.CanUseDirectory && scenario.Allocation.ContractNet.Directory is not null)
         {
             scenario.WarnIfGiven("the ground station knows which drones to call", "allocation.directory");
+        }
+    }
+
+    private static void NoteLimitsOfOwnBids(ScenarioReading scenario, FlightPlan plan)
+    {
+        if (!scenario.HasOutsideRules || scenario.HasPeers)
+        {
+            return;
+        }
+
+        if (plan is { Call: SlotCall.Matched, Show: null } && plan.Legs.Any(leg => leg is FormationLeg))
+        {
+            scenario.Note("each slot is first offered only to the drone matched to it, so your code can only refuse "
+                + "it; control.call: all offers it to every drone");
+        }
+
+        if (plan.Legs.Any(leg => leg is SearchLeg { Survey.HasRoutes: true }))
+        {
+            scenario.Note("each strip is first offered to the drone whose route has it, mostly without a rival, so "
+                + "a refusal by your code changes more than a cost");
         }
     }
 

@@ -150,7 +150,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
         AllocationSettings settings = scenario.ForFleet(found.Fleet.Count, MaxCalled(scenario, found), CalledFirst);
         ReauctionSection reauction = scenario.Sections.Reauction;
         long day = scenario.Sections.Planning.Micros;
-        bool isPlain = settings.Options.Rule == StrategyOptions.PlainRule;
+        bool isPlain = settings.Options.Rule == StrategyOptions.PlainRule || scenario.HasOutsideRules;
         ReauctionOptions options = reauction.Options(settings.Options.Effort, scenario.Sections.Balance > 0);
         if (settings.Options.Effort > 1 && options.TradeEffort == 0 && scenario.IsByAwardRule)
         {
@@ -202,6 +202,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
 
         bool isAsIs = plan.Kept is { IsAsIs: true };
         bool isByBids = scenario.IsByAwardRule || scenario.HasPeers;
+        scenario.HasTrades = !isAsIs && !scenario.HasPeers && plan is { Router: null, Reauction.Rounds: > 0 };
         scenario.ObjectiveText = isAsIs ? null : ObjectiveOf(plan, objective, isByBids);
         if (plan.Terms.Balance > 0 && (scenario.HasPeers || plan.Terms is { Kept.Count: > 0, MovePrice: null }
             || (plan.Router is not ITermsRouter && (plan.Reauction.Rounds == 0 || plan.PlanningEndMicros == 0

@@ -330,7 +330,8 @@ internal sealed class Elector : Companion
             context, new CallForProposals(conversation, Round: 1, call.Task, SimTime.Never) { Terms = call.Terms });
         if (cost is double own)
         {
-            BidDecision bid = OutsideRules.Reconsider(context, call.Task, BidDecision.Propose(own));
+            BidDecision bid =
+                OutsideRules.Reconsider(context, call.Task, BidDecision.Propose(own), worker as IParticipantHost);
             cost = bid.Refusal is null ? bid.Cost : null;
         }
 

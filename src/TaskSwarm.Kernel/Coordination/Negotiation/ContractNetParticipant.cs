@@ -6,6 +6,7 @@ using TaskSwarm.Kernel.Elections;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Negotiation;
 
@@ -159,7 +160,7 @@ public sealed class ContractNetParticipant(ContractNetOptions options, IParticip
     private void Answer(AgentContext context, AgentId initiator, CallForProposals call)
     {
         BidDecision decision =
-            OutsideRules.Reconsider(context, call.Task, _host.Evaluate(context, call), (_host, call));
+            OutsideRules.Reconsider(context, call.Task, _host.Evaluate(context, call), _host, call);
         string? refusal = decision.Refusal;
         double cost = decision.Cost * context.BidFactor;
         if (refusal is null && cost >= call.Ceiling)
@@ -433,6 +434,12 @@ public interface IParticipantHost
     void DescribeCall(CallForProposals call, Utf8JsonWriter json)
     {
     }
+
+    /// <inheritdoc cref="BidCall.Position"/>
+    Vec3? BidderPosition(SimTime now) => null;
+
+    /// <inheritdoc cref="BidCall.Battery"/>
+    double? BidderBattery(SimTime now) => null;
 
     /// <summary>Called when an award arrives.</summary>
     /// <returns>False if the task has become infeasible: the initiator receives a <c>failure</c>.</returns>

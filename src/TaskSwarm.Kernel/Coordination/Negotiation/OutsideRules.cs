@@ -12,7 +12,8 @@ namespace TaskSwarm.Kernel.Answers;
 
 /// <summary>
 /// Lets a program outside the run, such as a Python function, make bids or choose winners. It stands for a part of the
-/// agent, so it takes no simulated time, and it is told only what that agent has been told or has worked out.
+/// agent, so it takes no simulated time, and it is told only what that agent has been told or has worked out. A
+/// <see cref="BidRule"/> is asked at the same points, but within the process, and its answers are not stored.
 /// </summary>
 /// <remarks>Stored answers are found by the hashes of these questions, so their form must never change.</remarks>
 public static class OutsideRules
@@ -24,18 +25,36 @@ public static class OutsideRules
     public const string AwardRule = OutsideFunctions.Award;
 
     private const string Nothing = "null";
+    private const string Declines = "its bid function declines";
 
     /// <summary>The bid that an agent makes instead of its own. An agent that cannot do a task still refuses it.
     /// </summary>
     internal static BidDecision Reconsider(
-        AgentContext context, TaskSpec task, BidDecision own,
-        (IParticipantHost Host, CallForProposals Call)? called = null)
+        AgentContext context, TaskSpec task, BidDecision own, IParticipantHost? host = null,
+        CallForProposals? call = null)
     {
-        if (!context.HasOutsideBids || own.Refusal is not null)
+        if (!context.HasOutsideBids || own.Refusal is not null || !context.IsAmongBidders)
         {
             return own;
         }
 
+        if (context.BidRule is not Type rule)
+        {
+            return AskOutside(context, task, own, host, call);
+        }
+
+        context.NoteConsulted(BidFunction);
+        BidDecision bid = BidRules.Ask(rule, BidCall.Of(context, task, own, host, call));
+
+        // Kinds act on the terms and on their own reasons, so a rule can state neither.
+        return bid.Refusal is null
+            ? BidDecision.Propose(bid.Cost, own.Terms)
+            : BidDecision.Refuse($"{Declines}: {bid.Refusal}");
+    }
+
+    private static BidDecision AskOutside(
+        AgentContext context, TaskSpec task, BidDecision own, IParticipantHost? host, CallForProposals? call)
+    {
         string answer = context.Consult(QuestionOf(BidFunction, context, task, json =>
         {
             json.WriteNumber("cost", own.Cost);
@@ -44,10 +63,13 @@ public static class OutsideRules
             Write(json, "backlog", own.Terms?.Backlog?.Seconds);
             Write(json, "metres", own.Terms?.Metres);
             Write(json, "load", own.Terms?.Load);
-            called?.Host.DescribeCall(called.Value.Call, json);
+            if (call is not null)
+            {
+                host?.DescribeCall(call, json);
+            }
         }));
         return answer == Nothing
-            ? BidDecision.Refuse("its bid function declines")
+            ? BidDecision.Refuse(Declines)
             : BidDecision.Propose(double.Parse(answer, CultureInfo.InvariantCulture), own.Terms);
     }
 

@@ -100,9 +100,12 @@ public abstract partial class PeerWork
         }
 
         BidDecision bid = Board.IsReady(task.Id) ? Quote(context, task) : BidDecision.Refuse("awaits its inputs");
-        bid = OutsideRules.Reconsider(context, task, bid);
+        bid = Reconsider(context, task, bid);
         return bid.Refusal is null ? BidDecision.Propose(bid.Cost * context.BidFactor, bid.Terms) : bid;
     }
+
+    private BidDecision Reconsider(AgentContext context, TaskSpec task, BidDecision own) =>
+        OutsideRules.Reconsider(context, task, own, Worker as IParticipantHost);
 
     /// <summary>Tells all of the vacant tasks that the worker cannot do although it is idle.</summary>
     internal void RefuseWhatIsImpossible(AgentContext context)
@@ -205,7 +208,7 @@ public abstract partial class PeerWork
         const double Clearly = 0.05;
         BidDecision? own = Requote(context, claim.Task);
         if (own is null
-            || OutsideRules.Reconsider(context, Board.SpecOf(claim.Task), own.Value) is not { Refusal: null } bid
+            || Reconsider(context, Board.SpecOf(claim.Task), own.Value) is not { Refusal: null } bid
             || (bid.Cost * context.BidFactor) - claim.Cost <= Clearly * Math.Abs(claim.Cost))
         {
             return claim;

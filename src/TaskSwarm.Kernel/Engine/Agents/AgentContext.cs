@@ -151,8 +151,17 @@ public sealed class AgentContext
     /// <summary>Takes back the messages that this reaction has sent to an agent so far, in their order.</summary>
     internal void Intercept(AgentId to, Queue<IMessage> taken) => Acting.Intercept(to, taken);
 
-    /// <inheritdoc cref="Simulation.HasOutsideBids"/>
-    public bool HasOutsideBids => Reading.Run.Simulation.HasOutsideBids;
+    /// <summary>Whether the user's code makes bids, as a class of this program or from outside the run.</summary>
+    public bool HasOutsideBids => Reading.Run.Simulation.HasUserBids;
+
+    /// <inheritdoc cref="Simulation.BidRule"/>
+    internal Type? BidRule => Reading.Run.Simulation.BidRule;
+
+    /// <summary>Whether the reacting agent is one of the <see cref="Simulation.Bidders"/>.</summary>
+    internal bool IsAmongBidders => Reading.Run.Simulation.Bidders?.Contains(Self) != false;
+
+    /// <inheritdoc cref="AnswerDoor.NoteNeeded"/>
+    internal void NoteConsulted(string responder) => Acting.Run.Door.NoteNeeded(responder);
 
     /// <inheritdoc cref="Simulation.HasOutsideAwards"/>
     public bool HasOutsideAwards => Reading.Run.Simulation.HasOutsideAwards;

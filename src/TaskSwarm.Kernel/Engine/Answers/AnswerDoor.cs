@@ -24,6 +24,9 @@ internal sealed class AnswerDoor(IReadOnlyDictionary<string, IResponder> respond
     /// <summary>Whether an agent has waited for an answer of a responder, stored or not.</summary>
     public bool HasNeeded(string responder) => _needed.ContainsKey(responder);
 
+    /// <summary>Notes that a responder was needed, or a class of this program in its place.</summary>
+    public void NoteNeeded(string responder) => _needed.GetOrAdd(responder, true);
+
     /// <summary>Sends a question off without waiting, so that many can be under way together. A failure shows only
     /// when the answer is awaited.</summary>
     public void Begin(Question question) => _ = AnswerOf(question);
@@ -32,7 +35,7 @@ internal sealed class AnswerDoor(IReadOnlyDictionary<string, IResponder> respond
     /// <exception cref="OperationCanceledException">The run is to stop.</exception>
     public Response Await(Question question, CancellationToken stopping)
     {
-        _needed.TryAdd(question.To, true);
+        NoteNeeded(question.To);
         try
         {
             return AnswerOf(question).WaitAsync(stopping).GetAwaiter().GetResult();
@@ -115,14 +118,18 @@ internal sealed class AnswerDoor(IReadOnlyDictionary<string, IResponder> respond
         return answer;
     }
 
+    private static string NoFunction(string function, string registration) =>
+        $"no answer of the {function} function is stored for a question, and no program answers. In C#, register a "
+        + $"class by {registration}, and choose its name as the strategy, without allocation.outside; Python's "
+        + $"taskswarm.run and taskswarm.resume take a function as {function}=";
+
     private static UnansweredException Missing(Question question) => new(question.To switch
     {
-        OutsideFunctions.Bid or OutsideFunctions.Award =>
-            $"no answer of the {question.To} function is stored for a question, and no program answers: give the "
-            + $"function to taskswarm.run or taskswarm.resume in Python, as {question.To}=",
+        OutsideFunctions.Bid => NoFunction(question.To, "AddBid"),
+        OutsideFunctions.Award => NoFunction(question.To, "AddStrategy"),
         OutsideFunctions.Protocol =>
-            "the strategy outside needs a program that holds the protocol: give its class to taskswarm.run, "
-            + "taskswarm.resume or taskswarm.fork in Python, as protocol=",
+            "the strategy outside needs a program that holds the protocol. In C#, register a class by AddProtocol, "
+            + "and choose its name as the strategy; Python's taskswarm.run, resume and fork take it as protocol=",
         _ => $"no answer of {question.To} is stored for a question, and it cannot be asked from here: only run, "
             + "resume, fork, compare and sweep ask, and only responders that the scenario or the program names",
     });

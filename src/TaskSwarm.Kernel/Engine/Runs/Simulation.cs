@@ -89,6 +89,14 @@ public sealed record Simulation
     /// </summary>
     internal bool HasOutsideState { get; init; }
 
+    /// <summary>The class of this program that makes the bids; null if there is none.</summary>
+    internal Type? BidRule { get; init; }
+
+    internal bool HasUserBids => HasOutsideBids || BidRule is not null;
+
+    /// <summary>The agents whose bids the user's code makes; null for all.</summary>
+    internal IReadOnlySet<AgentId>? Bidders { get; init; }
+
     /// <summary>Tells the dialogues of a fork from those of its parent; 0 if this is no fork's scenario.</summary>
     internal ulong ForkKey { get; init; }
 

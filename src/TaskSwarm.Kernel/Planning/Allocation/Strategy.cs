@@ -56,6 +56,10 @@ public sealed record Strategy(string Name, StrategyFamily Family, string Descrip
 
     /// <summary>Makes one peer's protocol; see <c>PeerStrategies</c>, which is a layer above.</summary>
     internal Func<IStrategyPart>? Protocol { get; init; }
+
+    /// <summary>A program's class that makes the bids. The strategy then stands for each kind's default one with these
+    /// bids.</summary>
+    internal Type? BidRule { get; init; }
 }
 
 /// <summary>The decision mechanism of a strategy during a run.</summary>
@@ -143,6 +147,9 @@ public sealed class StrategyCatalog
 
     /// <summary>The strategies in the order in which they are listed to users.</summary>
     public IReadOnlyList<Strategy> All { get; }
+
+    /// <summary>The strategies that a program has added to the shipped ones.</summary>
+    internal IReadOnlyList<Strategy> Added { get; init; } = [];
 
     /// <summary>Makes the centralised form of a strategy.</summary>
     /// <exception cref="ArgumentException">There is no such strategy.</exception>

@@ -66,7 +66,9 @@ internal sealed record AllocationSection(
     [Field(
         "what a program outside the run decides, such as a Python function: bid, award or both; awards are then final",
         OrSingle = true, MaxItems = 2, Default = "[]")]
-    IReadOnlyList<OutsideDecision> Outside)
+    IReadOnlyList<OutsideDecision> Outside,
+    [Agents("the agents that use a bid of your own, by name or pattern (default: all)", MinItems = 0)]
+    IReadOnlyList<Located<string>>? Bidders)
 {
     public bool HasPeers => Initiator.Value == InitiatorChoice.Peers;
 
@@ -95,12 +97,12 @@ internal sealed record AllocationSection(
         ? this with { Initiator = Initiator with { Value = InitiatorChoice.Peers } }
         : this;
 
-    public AllocationSettings ToSettings(Strategy strategy) => new(
+    public AllocationSettings ToSettings(Strategy strategy, bool areAwardsFinal) => new(
         strategy,
         new StrategyOptions
         {
             // A re-auction would move tasks by the kind's own costs.
-            Rule = Outside.Count > 0 && strategy.Rules.Contains(StrategyOptions.PlainRule)
+            Rule = areAwardsFinal && strategy.Rules.Contains(StrategyOptions.PlainRule)
                 ? StrategyOptions.PlainRule
                 : Rule?.Value,
             Table = new SortedDictionary<string, string>(

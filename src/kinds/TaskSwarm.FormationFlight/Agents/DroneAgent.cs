@@ -247,6 +247,10 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         return bid;
     }
 
+    public Vec3? BidderPosition(SimTime now) => Position;
+
+    public double? BidderBattery(SimTime now) => _plan.Ideal ? null : _body.State.EnergyJoules / _plan.Model.Battery;
+
     /// <summary>Its answer to a call, without consequences. A landing needs no energy for the way home.</summary>
     public BidDecision Quote(AgentContext context, TaskSpec task, bool isLanding)
     {

@@ -18,6 +18,10 @@ internal sealed partial class Driver
     /// <summary>The range that is used at the end of the leg, millimetres.</summary>
     public long UsedOnArrival => _odometer.DrivenAt(_odometer.Arrival) - _odometer.Charged;
 
+    /// <summary>The range that is used at an instant, millimetres; what the load costs counts from the start of a leg.
+    /// </summary>
+    public long UsedAt(long now) => IsInDepot ? 0 : _odometer.DrivenAt(NotBeforeDeparture(now)) - _odometer.Charged;
+
     /// <summary>Whether it can change its destination now, instead of driving to the end of its leg first.</summary>
     public bool CanTurn => !_odometer.IsMoving || CanTurnBefore(_odometer.Leg.To);
 

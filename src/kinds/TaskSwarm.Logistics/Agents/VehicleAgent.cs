@@ -197,6 +197,12 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
 
     public Vec3 PositionAt(SimTime time) => _driver.PositionAt(time);
 
+    public Vec3? BidderPosition(SimTime now) => PositionAt(now);
+
+    public double? BidderBattery(SimTime now) => _spec.RangeMillimetres < VehicleSpec.Unlimited
+        ? Math.Clamp(1 - ((double)_driver.UsedAt(now.Micros) / _spec.RangeMillimetres), 0, 1)
+        : null;
+
     public bool MayGiveUp(int request) => _bidder.IsOpen(request);
 
     /// <summary>The route from now on, which must not be changed; null while the vehicle takes no requests.</summary>

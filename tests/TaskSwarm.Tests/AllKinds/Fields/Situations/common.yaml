@@ -4,6 +4,7 @@ unproven:
   origin: a fork has its places in metres already
   onError: needs an agent with a bug
   allocation.outside: needs a program that answers, as the tests of the Python package are
+  allocation.bidders: needs a program with a bid of its own, as in OwnBidTests
   startedWith: only forks write it
   "squads[].onEscalation.state": &ignored has no effect, and the loader says so
   "squads[].onEscalation.checkpointEvery": *ignored

@@ -1,0 +1,47 @@
+using System.Reflection;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Runs;
+
+namespace TaskSwarm.Kernel.Negotiation;
+
+/// <summary>Checks and calls the classes that derive from <see cref="BidRule"/>.</summary>
+internal static class BidRules
+{
+    /// <summary>Why a class cannot serve as it is meant to; null if it can.</summary>
+    public static string? FlawOf(Type rule) =>
+        FieldTypes.FieldsOf(rule).FirstOrDefault(static field => !field.IsInitOnly) is { } state
+            ? $"{rule.Name}.{ObjectLayout.NameOf(state)} can change, but a bid keeps nothing between calls; make it "
+                + "const or readonly"
+            : null;
+
+    /// <exception cref="UserCodeException">The rule has failed.</exception>
+    public static BidDecision Ask(Type type, BidCall call)
+    {
+        BidRule rule = Create(type);
+        BidDecision bid;
+        try
+        {
+            bid = rule.Bid(call);
+        }
+        catch (Exception error) when (error is not OutOfMemoryException)
+        {
+            throw new UserCodeException(type, nameof(BidRule.Bid), error);
+        }
+
+        return bid is { Refusal: null, Cost: double.NaN }
+            ? throw new UserCodeException(type, nameof(BidRule.Bid), "refused without a reason")
+            : bid;
+    }
+
+    private static BidRule Create(Type type)
+    {
+        try
+        {
+            return (BidRule)Activator.CreateInstance(type)!;
+        }
+        catch (TargetInvocationException error)
+        {
+            throw new UserCodeException(type, type.Name, error.GetBaseException());
+        }
+    }
+}
