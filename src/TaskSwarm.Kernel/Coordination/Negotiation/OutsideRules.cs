@@ -24,8 +24,10 @@ public static class OutsideRules
     /// <summary>The name of the function that chooses winners.</summary>
     public const string AwardRule = OutsideFunctions.Award;
 
+    /// <summary>How the reason of a refusal by the user's code begins.</summary>
+    public const string Declines = "its bid function declines";
+
     private const string Nothing = "null";
-    private const string Declines = "its bid function declines";
 
     /// <summary>The bid that an agent makes instead of its own. An agent that cannot do a task still refuses it.
     /// </summary>

@@ -104,8 +104,11 @@ public abstract partial class PeerWork
         return bid.Refusal is null ? BidDecision.Propose(bid.Cost * context.BidFactor, bid.Terms) : bid;
     }
 
+    /// <summary>Whether the user's code has no say in the bid for a task, such as a drone's own landing.</summary>
+    protected virtual bool IsMandatory(TaskId task) => false;
+
     private BidDecision Reconsider(AgentContext context, TaskSpec task, BidDecision own) =>
-        OutsideRules.Reconsider(context, task, own, Worker as IParticipantHost);
+        IsMandatory(task.Id) ? own : OutsideRules.Reconsider(context, task, own, Worker as IParticipantHost);
 
     /// <summary>Tells all of the vacant tasks that the worker cannot do although it is idle.</summary>
     internal void RefuseWhatIsImpossible(AgentContext context)

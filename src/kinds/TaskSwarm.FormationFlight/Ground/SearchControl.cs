@@ -3,6 +3,7 @@ using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Piloting;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -36,6 +37,9 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
     /// </summary>
     private readonly SortedSet<TaskId> _called = [];
 
+    /// <summary>The drones whose bid function has refused a task since their last award. Waiting in the air would drain
+    /// the battery that such a function mostly wants to spare.</summary>
+    private readonly SortedSet<AgentId> _declining = [];
 
     /// <summary>The tasks before which a stop on a pad has been advised. If that is lost, the drone flies on.
     /// </summary>
@@ -59,6 +63,7 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
     {
         _leg = leg.Number;
         _idleSince = SimTime.Never;
+        _declining.Clear();
         _book.Begin(Leg.Survey);
         context.Emit(new LegBegan(_leg, leg.Name, 0));
         return [.. Leg.StripTasks(context.Now)];
@@ -127,6 +132,7 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
     public void OnAwarded(TaskId task, AgentId drone)
     {
         _called.Remove(task);
+        _declining.Remove(drone);
         _idle.Remove(drone);
         if (plan.LegOf(task) is SearchLeg leg && leg.IsStrip(task))
         {
@@ -144,7 +150,8 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
     }
 
     /// <summary>Whether a drone should fly home already. It is still called if work turns up.</summary>
-    public bool IsDismissed(AgentId drone) => _idle.Contains(drone) && Leg.Survey.HasRoutes && Leg.EndsAtHome(plan);
+    public bool IsDismissed(AgentId drone) =>
+        (_idle.Contains(drone) || _declining.Contains(drone)) && Leg.Survey.HasRoutes && Leg.EndsAtHome(plan);
 
     public void Note(AgentId drone, Refuse? refusal)
     {
@@ -156,6 +163,11 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
         else if (refusal?.Reason == BatteryKeeper.Leaves)
         {
             _called.Remove(refusal.Conversation.Task);
+        }
+        else if (refusal?.Reason.StartsWith(OutsideRules.Declines, StringComparison.Ordinal) == true
+            && plan.LegOf(refusal.Conversation.Task) is SearchLeg)
+        {
+            _declining.Add(drone);
         }
     }
 

@@ -53,6 +53,8 @@ internal sealed class DroneWork(SearchPeers plan, int number) : PeerWork(plan, n
 
     protected override Vec3 PlaceAt(SimTime now) => _drone.Position;
 
+    protected override bool IsMandatory(TaskId task) => plan.IsLanding(task);
+
     protected override BidDecision Quote(AgentContext context, TaskSpec task)
     {
         if (!plan.CanDo(context.Self, task.Id) || _unreachable.Contains(task.Id)
