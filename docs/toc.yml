@@ -6,6 +6,9 @@
     - href: tutorials/route-sheets.md
     - href: tutorials/first-team.md
     - href: tutorials/own-agents.md
+    - href: tutorials/supervision.md
+    - href: tutorials/own-bid.md
+    - href: tutorials/own-law.md
     - href: tutorials/python-agent.md
     - href: tutorials/own-protocol.md
 - name: How-to guides
@@ -64,6 +67,7 @@
     - href: reference/team-rules.md
     - href: reference/strategies.md
     - href: reference/protocols.md
+    - href: reference/extensions.md
     - href: reference/store.md
     - href: reference/compatibility.md
     - href: reference/benchmarks.md

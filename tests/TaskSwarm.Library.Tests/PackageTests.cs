@@ -41,6 +41,7 @@ public sealed class PackageTests : IDisposable
         if (TestExtent.IsAll)
         {
             await TryProtocolAsync();
+            await TryBidAsync();
             await TryOtherTemplatesAsync();
             await TryTutorialAsync();
             await TryAllCommandsAsync();
@@ -93,6 +94,17 @@ public sealed class PackageTests : IDisposable
         await File.WriteAllTextAsync(_stranger.PathOf("cbaa.cs"), Stranger.ProgramOf("docs/tutorials/own-protocol.md"));
         (await _stranger.TypeAsync("dotnet run cbaa.cs -- compare some.yaml --strategies my-cbaa,cbaa"))
             .ShouldContain("2 strategies with 10 seeds each, 20 runs");
+    }
+
+    private async Task TryBidAsync()
+    {
+        await File.WriteAllTextAsync(_stranger.PathOf("spare.cs"), Stranger.ProgramOf("docs/tutorials/own-bid.md"));
+        await _stranger.TypeAsync("dotnet run spare.cs -- new logistics vans.yaml");
+        async Task<string> DigestAsync(string host) => JsonNode.Parse(await _stranger.TypeAsync(
+            $"dotnet run spare.cs -- run vans.yaml --strategy spare-battery --format json {host}"))!["digest"]!
+            .GetValue<string>();
+
+        (await DigestAsync("--nodes 2")).ShouldBe(await DigestAsync("--workers 2"));
     }
 
     /// <summary>The sample Warehouse as one file, with the commands of <c>taskswarm</c>.</summary>

@@ -14,8 +14,8 @@ internal sealed class TradedAwards(string strategy) : IRunReader, IAdviceSource
 
     public IReadOnlyList<string> Advice => _awards.Count == 0 ? [] :
     [
-        Invariant($"{Traded:N0} of the {_awards.Count:N0} awards of {strategy} were traded away to other agents, and ")
-            + "trades may have reordered the rest. To see the strategy alone, add --set allocation.rule=plain.",
+        Invariant($"Awards of {strategy} that were traded away: {Traded:N0} of {_awards.Count:N0}. Trades ")
+            + "also reorder an agent's work. To see the strategy alone, add --set allocation.rule=plain.",
     ];
 
     private int Traded => _awards.Values.Count(static award => award.Winner != award.Holder);
