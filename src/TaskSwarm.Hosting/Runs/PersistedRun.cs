@@ -29,7 +29,7 @@ internal sealed class PersistedRun
         {
             try
             {
-                return WithoutDefaults(Timeline.Last);
+                return WithStoredSquads(WithoutDefaults(Timeline.Last), formerEnding);
             }
             catch (RunArchiveException)
             {
@@ -93,6 +93,18 @@ internal sealed class PersistedRun
     /// <summary>Its result and summary; null if the run was interrupted before they were stored.</summary>
     /// <exception cref="RunArchiveException">The ending cannot be read.</exception>
     public StoredEnding? Ending => _ending.Value;
+
+    /// <summary>The squads of a swarm come from its program's code, which may have changed since the run.</summary>
+    private Simulation WithStoredSquads(Simulation loaded, FormerLayout? formerEnding)
+    {
+        if (!Record.Kind.StartsWith("swarm-", StringComparison.Ordinal)
+            || EndingData.Find(Record.Ending, formerEnding)?.Supervisors is not { } stored)
+        {
+            return loaded;
+        }
+
+        return loaded with { Squads = [.. stored.UnionBy(loaded.Squads, static squad => squad.Name)] };
+    }
 
     /// <summary>Loading fills in today's defaults. The run's own are in its row and its ending, if anywhere.</summary>
     private Simulation WithoutDefaults(Simulation loaded)

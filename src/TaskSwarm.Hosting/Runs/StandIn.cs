@@ -14,6 +14,10 @@ namespace TaskSwarm.Hosting.Runs;
 internal static class StandIn
 {
     private static readonly SimDuration LeastLatency = new(1);
+    private static readonly SupervisionPolicy UnknownPolicy = new();
+
+    /// <summary>False for a squad of which the store has only the name.</summary>
+    public static bool KnowsPolicyOf(SquadSpec squad) => !ReferenceEquals(squad.Policy, UnknownPolicy);
 
     /// <summary>The ending names the agents; it is null if the run has none, or if the first version stored
     /// it.</summary>
@@ -35,10 +39,10 @@ internal static class StandIn
             End = SimTime.Max(new SimTime(record.SimulatedMicros), SimTime.Zero + duration),
             Network = new NetworkModel(new LinkSpec(latency)),
             Agents = [.. squads.Select((squad, i) => new AgentBlueprint(ending!.Agents[i], Refuse) { Squad = squad })],
-            Squads =
+            Squads = ending?.Supervisors ??
             [
                 .. squads.Append(SquadSpec.DefaultName).Distinct()
-                    .Select(static name => new SquadSpec(name, SupervisionPolicy.Default)),
+                    .Select(static name => new SquadSpec(name, UnknownPolicy)),
             ],
         };
     }

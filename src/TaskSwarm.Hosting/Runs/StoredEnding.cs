@@ -2,6 +2,7 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Monitors;
 using TaskSwarm.Kernel.Runs;
@@ -72,7 +73,8 @@ internal sealed record EndingData(
     IReadOnlyList<string> Agents, IReadOnlyList<SquadSize> Squads, IReadOnlyList<TaskRecord> Tasks,
     IReadOnlyList<RunFile>? Files, IReadOnlyList<string>? Troubles = null, bool HasFailed = false,
     AuditReport? Audit = null, string? Objective = null, SimDuration? FailureNoticedWithin = null,
-    bool HasAccrualDetector = false, bool HasSettings = false, IReadOnlyList<string>? Advice = null)
+    bool HasAccrualDetector = false, bool HasSettings = false, IReadOnlyList<string>? Advice = null,
+    IReadOnlyList<SquadSpec>? Supervisors = null)
 {
     /// <summary>Begins the data, where the first version has the kind of host, which is not negative.</summary>
     private const int Mark = -1;
@@ -89,7 +91,7 @@ internal sealed record EndingData(
             [.. result.Readers.OfType<ITroubleSource>().SelectMany(r => r.Troubles)],
             Shortfall.IsFailure(result), result.Audit, result.Simulation.Objective,
             result.Simulation.FailureNoticedWithin, result.Simulation.HasAccrualDetector, HasSettings: true,
-            [.. result.Readers.OfType<IAdviceSource>().SelectMany(r => r.Advice)]);
+            [.. result.Readers.OfType<IAdviceSource>().SelectMany(r => r.Advice)], result.Simulation.Squads);
     }
 
     /// <summary>The id of the layout of an ending; null for nothing, and for an ending by the first version.</summary>

@@ -1,4 +1,5 @@
 using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Hosting.Stories;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Elections;
@@ -26,8 +27,8 @@ internal sealed record PlaybackLead(int Role, int Holder, int Term, double From,
     public double? Until { get; set; }
 }
 
-/// <summary>What a supervisor does if a member fails, and if that is escalated.</summary>
-internal sealed record PlaybackSquad(string? Parent, string Directive, string OnEscalation);
+/// <summary>What a supervisor does if a member fails, and if that is escalated; null if that is unknown.</summary>
+internal sealed record PlaybackSquad(string? Parent, string? Directive, string? OnEscalation);
 
 /// <summary>A crash of a machine. That of a leader may end with a successor for its role.</summary>
 internal sealed record PlaybackCrash(
@@ -91,8 +92,9 @@ internal sealed class SupervisionLog(Simulation simulation)
                 .OrderBy(one => one.Outage.From).Take(limit).Select(one => CrashOf(one.Agent, one.Outage)),
         ]);
 
-    private static PlaybackSquad SquadOf(SquadSpec squad) =>
-        new(squad.Parent, squad.Policy.Directive.Word(), squad.OnEscalation.Directive.Word());
+    private static PlaybackSquad SquadOf(SquadSpec squad) => StandIn.KnowsPolicyOf(squad)
+        ? new(squad.Parent, squad.Policy.Directive.Word(), squad.OnEscalation.Directive.Word())
+        : new(squad.Parent, null, null);
 
     private static PlaybackCrash CrashOf(AgentId agent, Outage outage) => new(
         agent.Index, outage.From.Seconds, EndOf(outage.Until), ((AgentCrashed)outage.Start).Directive.Word(),

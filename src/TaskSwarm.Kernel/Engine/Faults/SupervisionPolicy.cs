@@ -5,6 +5,8 @@ namespace TaskSwarm.Kernel.Faults;
 /// <summary>How a squad's supervisor handles a crashed agent, in simulated time.</summary>
 public sealed record SupervisionPolicy
 {
+    private const long DefaultMaxBackoffMicros = 30_000_000;
+
     /// <summary>Restart from the last checkpoint after a second, at most three times a minute.</summary>
     public static readonly SupervisionPolicy Default = new();
 
@@ -23,8 +25,12 @@ public sealed record SupervisionPolicy
     /// <summary>Growth of the delay with each further restart inside <see cref="Within"/>; at least 1.</summary>
     public double BackoffFactor { get; init; } = 2;
 
-    /// <summary>Maximum delay.</summary>
-    public SimDuration MaxBackoff { get; init; } = SimDuration.FromMillis(30_000);
+    /// <summary>Maximum delay. The default of 30 s rises to a longer <see cref="Backoff"/>.</summary>
+    public SimDuration MaxBackoff
+    {
+        get => field.Micros == DefaultMaxBackoffMicros && Backoff > field ? Backoff : field;
+        init;
+    } = new(DefaultMaxBackoffMicros);
 
     /// <summary>After this many restarts inside <see cref="Within"/> the agent is stopped.</summary>
     public int MaxRestarts { get; init; } = 3;

@@ -373,6 +373,15 @@ public sealed class SupervisionTests
         growing.DelayAfter(int.MaxValue).ShouldBe(Stage.For(3));
     }
 
+    [Fact]
+    public void A_long_back_off_is_cut_only_by_a_bound_that_was_set()
+    {
+        var policy = new SupervisionPolicy { Backoff = Stage.For(120) };
+
+        policy.DelayAfter(0).ShouldBe(Stage.For(120));
+        (policy with { MaxBackoff = Stage.For(50) }).DelayAfter(0).ShouldBe(Stage.For(50));
+    }
+
     private static Fault.Crash Crash(int agent, double at) => new(Stage.Id(agent), Stage.At(at), "scenario");
 
     private static SupervisionPolicy OnEscalation(SupervisionDirective directive) =>

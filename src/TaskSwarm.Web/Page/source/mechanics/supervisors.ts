@@ -56,7 +56,7 @@ export class SupervisorsPanel implements Panel {
       const members = [...run.header.agents.keys()].filter((agent) => run.column('squad')[agent] === squad)
         .sort((a, b) => Number(troubled.has(b)) - Number(troubled.has(a)));
       const below = this.squadsBelow(run, number, name);
-      const policy = [
+      const policy = directive === null || onEscalation === null ? [] : [
         ...(members.length > 0 ? [POLICIES[directive]] : []),
         ...(directive === 'escalate' || below.length > 0 ? [`an escalation ${ESCALATIONS[onEscalation]}`] : []),
       ];

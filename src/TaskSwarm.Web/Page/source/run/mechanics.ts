@@ -35,8 +35,8 @@ export interface Crash {
 export interface Mechanics {
   cuts: Cut[];
   leads: Lead[];
-  /** In the order of the header's names. */
-  squads: { parent: string | null; directive: Directive; onEscalation: Directive }[];
+  /** In the order of the header's names. A policy that was not stored is null. */
+  squads: { parent: string | null; directive: Directive | null; onEscalation: Directive | null }[];
   crashes: Crash[];
 }
 

@@ -1,0 +1,25 @@
+using Shouldly;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Store;
+using TaskSwarm.Tests.AllKinds;
+using Xunit;
+
+namespace TaskSwarm.Tests.Hosting;
+
+public sealed class StoredSupervisorsTests
+{
+    [Fact]
+    public void A_run_that_cannot_be_loaded_has_its_stored_policies_or_none()
+    {
+        RunResult run = ShippedRuns.Of("scenarios/assignment/two-halls.yaml");
+        byte[] stored = new StoredEnding(run, new HostSettings(HostKind.Sequential, 1, 1), 1, "").ToData("");
+        EndingData ending = EndingData.Find(stored, null)!;
+        var record = new RunRecord { Scenario = "halls", Kind = "unknown" };
+        var description = RunDescription.Read("""{ "Scenarios": [{ "Document": "{}" }] }"""u8.ToArray());
+
+        StandIn.For(record, description, ending).Squads.Where(StandIn.KnowsPolicyOf).ShouldBe(run.Simulation.Squads);
+        StandIn.For(record, description, ending with { Supervisors = null }).Squads
+            .Where(StandIn.KnowsPolicyOf).ShouldBeEmpty();
+    }
+}
