@@ -62,10 +62,10 @@ internal static class ScalarShapes
     /// <summary>One of several keywords. <paramref name="objection"/> says why a known keyword is not permitted here,
     /// and gives null for an unknown one.</summary>
     public static Shape<string> Word(
-        string[] words, Func<string, string?>? objection = null, string? unlisted = null) => Of<string>(
+        string[] words, Func<string, string?>? objection = null, Predicate<string>? isUnlisted = null) => Of<string>(
         (words.Length == 1 ? "" : "one of ") + string.Join(", ", words),
         () => SchemaOf("string", ("enum", new JsonArray([.. words]))),
-        scalar => scalar.Kind == ScalarKind.Text && (words.Contains(scalar.Text) || scalar.Text == unlisted)
+        scalar => scalar.Kind == ScalarKind.Text && (words.Contains(scalar.Text) || isUnlisted?.Invoke(scalar.Text) == true)
             ? scalar.Text
             : null,
         scalar => objection?.Invoke(scalar.Text) ?? Suggestion.DidYouMean(scalar.Text, words));

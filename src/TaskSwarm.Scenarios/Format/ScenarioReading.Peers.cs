@@ -111,7 +111,7 @@ public abstract partial class ScenarioReading
             Squads = [.. simulation.Squads, new SquadSpec(WorldName, SupervisionPolicy.Default)],
             Faults = faults,
             SensedWorld = world,
-            HasOutsideState = Allocation.Strategy == PeerStrategies.Outside,
+            HasOutsideState = PeerStrategies.IsOutside(Allocation.Strategy.Name),
         };
     }
 

@@ -13,15 +13,14 @@ from typing import Any
 from . import _arguments, _program
 from ._arguments import Location, Scenario
 from ._errors import RunStoppedError, TaskSwarmError, TaskSwarmWarning
-from ._protocols import ProtocolClass
+from ._protocols import ProtocolClass, Protocols
 from ._results import Comparison, Run
 from ._rules import AwardRule, BidFunction, Rules
 
 # From `_warn` up to the user's code.
 _CALLER = 4
 
-# The strategy whose protocol is given in Python.
-_OUTSIDE = "outside"
+_STRATEGY = "allocation.strategy"
 
 
 def run(
@@ -42,7 +41,7 @@ def run(
     Raises `RunStoppedError` if the run stops early, and `TaskSwarmError` if it is refused or fails.
     """
     rules = Rules(bid, award, protocol)
-    chosen = {"seed": seed, "set": _settings(set, rules) + _strategy(protocol), **options}
+    chosen = {"seed": seed, "set": _settings(set, rules) + _strategy(rules), **options}
     with _arguments.command_line(scenario, chosen) as given:
         return _run(["run", *given], rules, store)
 
@@ -84,17 +83,17 @@ def compare(
     set: Mapping[str, object] | None = None,
     bid: BidFunction | None = None,
     award: AwardRule | None = None,
-    protocol: ProtocolClass | None = None,
+    protocol: Protocols | None = None,
     **options: object,
 ) -> Comparison:
     """Runs a scenario with each strategy and each seed; by default with the seeds 1 to 10.
 
-    A `protocol` is compared with them as the strategy `outside`.
+    `protocol` adds a class, a list of them, or a dictionary by name. Results list each as in `outside:Nearest`.
     """
     rules = Rules(bid, award, protocol)
     names = strategies if strategies is None or isinstance(strategies, str) else ",".join(strategies)
-    if protocol is not None and _OUTSIDE not in (names or "").split(","):
-        names = f"{_OUTSIDE},{names or 'contract-net'}"
+    if rules.protocols is not None:
+        names = rules.protocols.among(names or "contract-net")
     fixed = _settings(set, rules)
     chosen = {"strategies": names, "seeds": _arguments.seeds(seeds), "set": fixed, **options}
     return _compare("compare", scenario, chosen, rules)
@@ -108,17 +107,23 @@ def sweep(
     set: Mapping[str, object] | None = None,
     bid: BidFunction | None = None,
     award: AwardRule | None = None,
-    protocol: ProtocolClass | None = None,
+    protocol: Protocols | None = None,
     **options: object,
 ) -> Comparison:
-    """Runs a scenario with each combination of values, as in `{"network.loss": ["0%", "5%"]}`, and each seed."""
+    """Runs a scenario with each combination of values, as in `{"network.loss": ["0%", "5%"]}`, and each seed.
+
+    `protocol` is as in `compare`, and adds to the values of `allocation.strategy`.
+    """
     rules = Rules(bid, award, protocol)
+    if rules.protocols is not None:
+        values = dict(values or {})
+        values[_STRATEGY] = rules.protocols.among(values.get(_STRATEGY, []))
     varied = [
         f"{path}={each if isinstance(each, str) else ','.join(map(_arguments.yaml, each))}"
         for path, each in (values or {}).items()
     ]
     fixed = _settings(set, rules)
-    chosen = {"seeds": _arguments.seeds(seeds), "set": varied + fixed + _strategy(protocol), **options}
+    chosen = {"seeds": _arguments.seeds(seeds), "set": varied + fixed, **options}
     return _compare("sweep", scenario, chosen, rules)
 
 
@@ -139,7 +144,7 @@ def stress(
     objective and in discarded work, and the `costliest` storm. Warns if work is undone even without a storm.
     """
     rules = Rules(bid, award, protocol)
-    chosen = {"storms": storms, "seed": seed, "set": _settings(set, rules) + _strategy(protocol), **options}
+    chosen = {"storms": storms, "seed": seed, "set": _settings(set, rules) + _strategy(rules), **options}
     with _arguments.command_line(scenario, chosen) as given:
         arguments = ["stress", *given, *_asking(rules), "--format=json"]
         ended = _program.call(arguments, rules)
@@ -152,8 +157,8 @@ def _settings(values: Mapping[str, object] | None, rules: Rules) -> list[str]:
     return _arguments.settings(values or {}) + outside
 
 
-def _strategy(protocol: ProtocolClass | None) -> list[str]:
-    return [] if protocol is None else [f"allocation.strategy={_OUTSIDE}"]
+def _strategy(rules: Rules) -> list[str]:
+    return [] if rules.protocols is None else [f"{_STRATEGY}={rules.protocols.among([])}"]
 
 
 def _run(arguments: list[str], rules: Rules, store: Location | None) -> Run:

@@ -6,8 +6,9 @@ Tasks and peers go by their names. Times are simulated seconds since the start o
 import difflib
 import json
 import math
+import re
 import warnings
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from typing import Any, NamedTuple
 
 from ._errors import TaskSwarmWarning
@@ -158,21 +159,42 @@ class Protocol:
 ProtocolClass = Callable[[], Protocol]
 """Makes one robot's protocol."""
 
+Protocols = ProtocolClass | Iterable[ProtocolClass] | Mapping[str, ProtocolClass]
+"""One protocol or several, which have the names of their classes, or their keys."""
+
+OUTSIDE = "outside"
+"""The program's strategy for a protocol in Python. With a name, it is as in `outside:Nearest`."""
+
 
 class Instances:
     """The protocols of all robots in the runs of one command."""
 
-    def __init__(self, create: ProtocolClass) -> None:
-        if not callable(create):
-            raise TypeError("protocol= needs the class, not an instance: each robot gets its own")
-        self._create = create
+    def __init__(self, protocols: Protocols) -> None:
+        self._classes: dict[str, ProtocolClass] = {}
         self._protocols: dict[tuple[int, str], tuple[Protocol, dict[str, list[Any]]]] = {}
+        for name, create in _named(protocols):
+            if not callable(create):
+                raise TypeError("protocol= needs the class, not an instance: each robot gets its own")
+            if not re.fullmatch(r"[\w.-]+", name):
+                raise ValueError(f"a protocol is named {name!r}; expected letters, digits, dots and dashes")
+            if f"{OUTSIDE}:{name}" in self._classes:
+                raise ValueError(f"two protocols are named {name}; pass a dictionary with a name for each")
+            self._classes[f"{OUTSIDE}:{name}"] = create
+        if not self._classes:
+            raise ValueError("protocol= is empty; expected a class, or several")
+
+    def among(self, strategies: Iterable[object] | str) -> str:
+        """Some strategies as the program names them, after the protocols that they leave out."""
+        given = strategies.split(",") if isinstance(strategies, str) else map(str, strategies)
+        names = [f"{OUTSIDE}:{name}" if f"{OUTSIDE}:{name}" in self._classes else name for name in given]
+        missing = [] if OUTSIDE in names else [name for name in self._classes if name not in names]
+        return ",".join(missing + names)
 
     def call(self, fields: dict[str, Any], exchange: Exchange) -> bytes:
         """Makes the call that a question describes, and returns the line that ends it."""
         robot = (fields["run"], fields["agent"])
         if fields["number"] == 0:
-            self._protocols[robot] = (self._create(), {"open": [], "others": []})
+            self._protocols[robot] = (self._class_of(fields.get("strategy", OUTSIDE))(), {"open": [], "others": []})
         protocol, lists = self._protocols[robot]
         lists.update((name, fields[name]) for name in lists.keys() & fields.keys())
         peer = Peer(fields, lists, exchange)
@@ -190,6 +212,21 @@ class Instances:
                 protocol.on_heartbeat(peer)
         peer._exchange = None
         return _encode(peer._wake_at).encode() + b"\n"
+
+    def _class_of(self, strategy: str) -> ProtocolClass:
+        """A single protocol answers to any name, so a run can go on with a corrected class."""
+        if len(self._classes) == 1:
+            return next(iter(self._classes.values()))
+        if strategy not in self._classes:
+            raise ValueError(f"{strategy} is none of the protocols {', '.join(self._classes)}")
+        return self._classes[strategy]
+
+
+def _named(protocols: Protocols) -> list[tuple[str, ProtocolClass]]:
+    if isinstance(protocols, Mapping):
+        return list(protocols.items())
+    classes = protocols if isinstance(protocols, Iterable) else [protocols]
+    return [(getattr(each, "__name__", "protocol").strip("<>"), each) for each in classes]
 
 
 def _names(tasks: Iterable[str]) -> list[str]:

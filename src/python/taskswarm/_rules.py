@@ -8,7 +8,7 @@ import math
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any, NamedTuple, SupportsFloat
 
-from ._protocols import Exchange, Instances, ProtocolClass
+from ._protocols import Exchange, Instances, Protocols
 from ._tasks import Task
 
 
@@ -70,7 +70,7 @@ _decode = json.JSONDecoder().raw_decode
 class Rules:
     """The functions of one command. After an exception, they are not called again."""
 
-    def __init__(self, bid: BidFunction | None, award: AwardRule | None, protocol: ProtocolClass | None) -> None:
+    def __init__(self, bid: BidFunction | None, award: AwardRule | None, protocol: Protocols | None) -> None:
         self.bid = bid
         self.award = award
         self.protocols = None if protocol is None else Instances(protocol)

@@ -81,6 +81,20 @@ def test_a_protocol_is_compared_with_a_shipped_one_and_each_run_has_its_own_stat
     assert sorted(runs["distance.km"]) == pytest.approx([0.03, 0.03, 0.39, 0.39])
 
 
+def test_protocols_have_their_names_and_share_a_sweep_with_a_shipped_one(line):
+    class Alone(Turns):
+        def deal(self, peer, task, robot):
+            super().deal(peer, task, "west")
+
+    values = {"allocation.strategy": ["Alone", "cbaa"]}
+    runs = taskswarm.sweep(line, values, seeds=[1], protocol=[Turns, Alone], set=SHARED).runs
+
+    distances = dict(zip(runs["allocation.strategy"], runs["distance.km"], strict=True))
+    assert distances == pytest.approx({"outside:Turns": 0.39, "outside:Alone": 0.19, "cbaa": 0.03})
+    with pytest.raises(ValueError, match="two protocols are named Turns"):
+        taskswarm.compare(line, protocol=[Turns, Turns])
+
+
 def test_storms_find_that_a_protocol_deals_no_task_out_again(line):
     report = taskswarm.stress(line, storms=8, protocol=Turns, set=SHARED)
 

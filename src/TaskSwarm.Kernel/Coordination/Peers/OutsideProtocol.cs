@@ -12,7 +12,7 @@ internal sealed record OutsideMessage(string Json) : IUnrecordedMessage
 }
 
 /// <summary>Passes each call on to a protocol in another program, such as a Python class.</summary>
-internal sealed class OutsideProtocol : PeerProtocol
+internal sealed class OutsideProtocol(string strategy) : PeerProtocol
 {
     private long _calls;
 
@@ -56,6 +56,7 @@ internal sealed class OutsideProtocol : PeerProtocol
         IReadOnlyList<TaskId> open = peer.Open;
         var dialogue = new PeerDialogue(peer, _calls++, name, writeRest)
         {
+            Strategy = strategy,
             TellsOpen = !open.SequenceEqual(_open),
             TellsOthers = !peer.Others.SequenceEqual(_others),
         };

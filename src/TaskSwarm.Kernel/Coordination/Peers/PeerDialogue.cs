@@ -19,6 +19,8 @@ internal sealed class PeerDialogue(Peer peer, long number, string call, Action<U
 
     public override string Occasion => $"{Context.Name} at {peer.Now}";
 
+    public string? Strategy { get; init; }
+
     public bool TellsOpen { get; init; }
 
     public bool TellsOthers { get; init; }
@@ -36,6 +38,11 @@ internal sealed class PeerDialogue(Peer peer, long number, string call, Action<U
         json.WriteNumber("next_round", peer.NextRound.Seconds);
         json.WriteBoolean("idle", peer.IsIdle);
         json.WriteNumber("hops", peer.Hops);
+        if (number == 0)
+        {
+            json.WriteString("strategy", Strategy);
+        }
+
         if (TellsOpen)
         {
             Tell(json, "open");

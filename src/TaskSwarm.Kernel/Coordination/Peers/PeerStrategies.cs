@@ -7,15 +7,32 @@ namespace TaskSwarm.Kernel.Peers;
 /// <summary>The strategies that peers can follow.</summary>
 internal static class PeerStrategies
 {
+    private const string OutsideName = "outside";
+    private const string NamedOutside = OutsideName + ":";
+
     /// <summary>Leaves the protocol to the program that has started the run. No catalogue lists it, since it cannot run
     /// by itself.</summary>
-    public static Strategy Outside { get; } = Of<OutsideProtocol>("outside", "a protocol of another program");
+    public static Strategy Outside { get; } =
+        Of(OutsideName, "a protocol of another program", static () => new OutsideProtocol(OutsideName));
+
+    /// <summary>Whether a name is <c>outside</c>, or that with the name of one of the program's protocols, as in
+    /// <c>outside:Nearest</c>.</summary>
+    public static bool IsOutside(string name) =>
+        name == OutsideName || (name.StartsWith(NamedOutside, StringComparison.Ordinal) && name != NamedOutside);
+
+    /// <summary>Null unless the name <see cref="IsOutside"/>.</summary>
+    public static Strategy? FindOutside(string name) => IsOutside(name)
+        ? Of(name, Outside.Description, () => new OutsideProtocol(name))
+        : null;
 
     public static Strategy Of<TProtocol>(string name, string description)
-        where TProtocol : PeerProtocol, new() => new(name, StrategyFamily.Peers, description)
+        where TProtocol : PeerProtocol, new() => Of(name, description, static () => new TProtocol());
+
+    private static Strategy Of(string name, string description, Func<PeerProtocol> create) =>
+        new(name, StrategyFamily.Peers, description)
         {
             Fields = [],
-            Protocol = static () => new TProtocol(),
+            Protocol = create,
             Allocator = _ => new WithoutCentralForm(name),
         };
 
