@@ -107,6 +107,15 @@ public abstract class Shape
         () => CompositeShapes.AnyOf(word.Schema(), number.Schema()),
         at => at.As(at.Node is ScalarNode { Kind: ScalarKind.Number } ? number : word));
 
+    /// <summary>One of several keywords, or the name of something that a program adds, which the kind must check.
+    /// </summary>
+    public static Shape<string> WordOrName(params string[] words)
+    {
+        Shape<string> word = ScalarShapes.Word(words, isUnlisted: IsName);
+        return new ValueShape<string>(
+            word.Expected, () => CompositeShapes.AnyOf(word.Schema(), Name().Schema()), at => at.As(word));
+    }
+
     /// <summary>A simulated duration, exact to the microsecond. Only 0 may be without a unit.</summary>
     public static Shape<SimDuration> Duration(string? min = null, string? above = null, string? max = null) =>
         Exact(Quantity.Time, min, above, max).Select(micros => new SimDuration(micros));

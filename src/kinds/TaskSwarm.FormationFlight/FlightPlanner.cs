@@ -20,7 +20,7 @@ internal static class FlightPlanner
     private const int MaxCalledInBatches = 200;
 
     /// <summary>The plan; null if problems were reported that leave none.</summary>
-    public static FlightPlan? Plan(ScenarioReading<FormationFlightSections> scenario)
+    public static FlightPlan? Plan(ScenarioReading<FormationFlightSections> scenario, LawCatalog laws)
     {
         FormationFlightSections sections = scenario.Sections;
         DronesSection drones = sections.Drones;
@@ -31,6 +31,15 @@ internal static class FlightPlanner
             ? FleetPlanner.Starts(scenario)
             : show?.Select(path => path.Points[0].Position).ToArray();
         if (pads is null)
+        {
+            return null;
+        }
+
+        Arena? arena = control.Law == LawFamily.Flocking && flock.Arena.Value.Radius > 0
+            ? new Arena(flock.Centre, 2 * flock.Arena.Value.Radius)
+            : null;
+        LawPlan? law = laws.PlanFor(scenario, arena);
+        if (law is null && control.Law == LawFamily.Own)
         {
             return null;
         }
@@ -63,9 +72,10 @@ internal static class FlightPlanner
             Airspace = Over(pads),
             Control = control,
             Flock = flock,
-            Arena = control.Law == ControlLaw.Flocking && flock.Arena.Value.Radius > 0
-                ? new Arena(flock.Centre, 2 * flock.Arena.Value.Radius)
-                : null,
+            Law = law,
+            IsFlock = control.Law == LawFamily.Flocking
+                || (control.Law == LawFamily.Own && sections is { Mission: null, Search: null, Drones.Paths: null }),
+            Arena = arena,
             Drones = [.. Enumerable.Range(0, pads.Count).Select(i => new AgentId(i))],
             Pads = [.. pads.Select(pad => pad with { Z = Math.Max(roofs.LevelAt(pad) ?? 0, pad.Z) })],
             Station = sections.Ground.At ?? VectorMath.Horizontal(pads.Aggregate((a, b) => a + b) / pads.Count),
@@ -86,7 +96,9 @@ internal static class FlightPlanner
             Legs = legs,
             Field = sections.Mission?.Area,
             Ground = legs.Count > 0 ? new AgentId(pads.Count) : AgentId.None,
-            Graph = GraphOf(scenario, drones.Slots ?? pads.Count, control),
+            Graph = law is { UsesGraph: true } && !plan.IsFlock
+                ? GraphOf(scenario, drones.Slots ?? pads.Count, control)
+                : null,
             Guard = isIdeal || show is not null || control.Separation <= 0
                 ? null
                 : Margins.GuardOf(scenario, plan, legs),
@@ -108,10 +120,10 @@ internal static class FlightPlanner
 
     private static InteractionGraph? GraphOf(ScenarioReading scenario, int slots, ControlSection control)
     {
-        if (control.Law != ControlLaw.Consensus
-            || scenario.MakeGraph(control.Graph, slots, "slots") is not InteractionGraph graph)
+        InteractionGraph? graph = scenario.MakeGraph(control.Graph, slots, "slots");
+        if (graph is null || control.Law != LawFamily.Consensus)
         {
-            return null;
+            return graph;
         }
 
         // No eigenvalue exceeds the number of slots, nor the degrees at the two ends of an edge (Anderson and Morley

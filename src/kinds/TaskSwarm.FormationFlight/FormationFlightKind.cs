@@ -1,5 +1,6 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Audits;
+using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Ground;
 using TaskSwarm.FormationFlight.Import;
 using TaskSwarm.FormationFlight.Metrics;
@@ -94,10 +95,12 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
           - { at: 40s, crash: drone-03, permanent: true }
         """;
 
+    internal LawCatalog Laws { get; } = new();
+
     /// <inheritdoc/>
     Simulation? IScenarioKind<FormationFlightSections>.Build(ScenarioReading<FormationFlightSections> scenario)
     {
-        if (FlightPlanner.Plan(scenario) is not { } plan)
+        if (FlightPlanner.Plan(scenario, Laws) is not { } plan)
         {
             return null;
         }

@@ -233,7 +233,10 @@ internal enum WithoutStation
 /// <summary>The section <c>control</c>: control law, gains, periods and separation.</summary>
 [Section("the control")]
 internal sealed record ControlSection(
-    [Field("control law for keeping formation", Default = "virtual-structure")] ControlLaw Law,
+    [Field(
+        "control law for keeping formation: a shipped one, or one that your program adds", Key = "law",
+        Default = "virtual-structure")]
+    Located<LawChoice> Choice,
     [Field(
         "approach speed for each metre from the slot; in consensus the gain on each neighbour; 1/s", Above = 0,
         Max = 1000, Default = 0.9)]
@@ -281,6 +284,8 @@ internal sealed record ControlSection(
         Default = "go-on")]
     WithoutStation WithoutStation) : ICheckedSection
 {
+    public LawFamily Law => Choice.Value.Family;
+
     public void Check(SectionProblems problems)
     {
         if (Sample.Micros % Tick.Value.Micros != 0)

@@ -17,7 +17,7 @@ internal static class ShowPlanner
     public static IReadOnlyList<TimedPath>? Paths(
         ScenarioReading<FormationFlightSections> scenario, Located<string> file)
     {
-        if (scenario.Sections.Control.Law != ControlLaw.VirtualStructure)
+        if (scenario.Sections.Control.Law != LawFamily.VirtualStructure)
         {
             scenario.Problem(file.Problem("a show", "none with a control.law", "each drone follows its own path"));
         }

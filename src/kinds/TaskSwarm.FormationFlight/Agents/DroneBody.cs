@@ -14,7 +14,11 @@ namespace TaskSwarm.FormationFlight.Agents;
 /// <param name="Floor">Height to stay above, m.</param>
 /// <param name="Presses">Whether it goes up to the separation, so that others make way.</param>
 internal readonly record struct Setpoint(
-    Vec3 Velocity, Vec3 Acceleration = default, double Floor = double.NegativeInfinity, bool Presses = false);
+    Vec3 Velocity, Vec3 Acceleration = default, double Floor = double.NegativeInfinity, bool Presses = false)
+{
+    /// <summary>Whether it is up to the control law to avoid drones and obstacles.</summary>
+    public bool IsUnguarded { get; init; }
+}
 
 /// <summary>
 /// The physical part of a drone: motion, energy, sensing, collisions and sampling. Between ticks its state is that at
@@ -252,7 +256,7 @@ internal sealed class DroneBody(FlightPlan plan)
     /// </summary>
     private Vec3 Command(AgentContext context, Setpoint setpoint)
     {
-        GuardParameters? distances = plan.Guard;
+        GuardParameters? distances = setpoint.IsUnguarded ? null : plan.Guard;
         Vec3 velocity = plan.Model.Limit(setpoint.Velocity).ClampLength(plan.Model.MaxSpeed * context.SpeedFactor)
             + (distances is null || setpoint.Presses ? Vec3.Zero : Around.Repulsion(distances, Reported.Position));
         Vec3 wanted = DroneDynamics.Track(

@@ -60,7 +60,10 @@ internal sealed record FlightPlan
 
     public required ControlSection Control { get; init; }
 
-    /// <summary>Communication graph of the slots in consensus.</summary>
+    /// <summary>Null if drones only track their slots or their leader.</summary>
+    public LawPlan? Law { get; init; }
+
+    /// <summary>Communication graph of the slots, for a law that uses it.</summary>
     public InteractionGraph? Graph { get; init; }
 
     /// <summary>The distances between drones; null if they avoid neither each other nor obstacles.</summary>
@@ -113,14 +116,15 @@ internal sealed record FlightPlan
 
     public bool HasPads => BatteryPads.Count > 0;
 
-    public bool IsFlock => Control.Law == ControlLaw.Flocking;
+    /// <summary>Whether the control law steers without slots.</summary>
+    public bool IsFlock { get; init; }
 
     /// <summary>Whether a directory could help to find bidders. In a search, or with matched slots, the station knows
     /// the right drones itself.</summary>
     public bool CanUseDirectory => Call == SlotCall.All && Legs.All(leg => leg is FormationLeg);
 
     /// <summary>Whether the formation agrees on its place by itself, so that slots have none of their own.</summary>
-    public bool IsAdrift => Control is { Law: ControlLaw.Consensus, Pin: <= 0 };
+    public bool IsAdrift => Control is { Law: LawFamily.Consensus, Pin: <= 0 };
 
     /// <summary>Whether it matters where the formation is. Ideal drones without waypoints only study its shape.
     /// </summary>

@@ -138,17 +138,32 @@ internal sealed class Hearing(FlightPlan plan)
         }
     }
 
-    /// <summary>The same for those who need only the bodies. A parked drone reports no height.</summary>
-    public void Recall(SimTime now, List<Body> known)
+    /// <summary>Fills a list with the same for a control law. A parked drone reports no height.</summary>
+    public void Recall(SimTime now, List<DroneNeighbour> known)
     {
+        // Written in place, since a flock spends much of its time here.
+        CollectionsMarshal.SetCount(known, _senders.Count);
+        Span<DroneNeighbour> places = CollectionsMarshal.AsSpan(known);
+        int count = 0;
         foreach (ref readonly Sender sender in CollectionsMarshal.AsSpan(_senders))
         {
-            if (IsKnown(sender, now))
+            if (!IsKnown(sender, now))
             {
-                Body body = Expected(sender, now);
-                known.Add(sender.IsAirborne ? body : Body.At(plan.Airspace.Terrain.Below(body.Position)));
+                continue;
             }
+
+            (Vec3 position, Vec3 velocity) = Expected(sender, now);
+            if (!sender.IsAirborne)
+            {
+                position = plan.Airspace.Terrain.Below(position);
+                velocity = Vec3.Zero;
+            }
+
+            SimDuration age = now - sender.ReportedAt - LatenessOf(sender.Delay) + sender.Delay;
+            places[count++] = new DroneNeighbour(sender.Drone, position, velocity, age);
         }
+
+        CollectionsMarshal.SetCount(known, count);
     }
 
     /// <summary>Where a drone seems to be that it has not listened for; null unless the sensor sees it, or one of its
@@ -176,6 +191,7 @@ internal sealed class Hearing(FlightPlan plan)
     }
 
     /// <summary>The whole ticks by which a delay exceeds the tick in which the broadcast is made.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private SimDuration LatenessOf(SimDuration delay) =>
         delay <= _tick ? SimDuration.Zero : _tick * ((delay.Micros - 1) / _tick.Micros);
 

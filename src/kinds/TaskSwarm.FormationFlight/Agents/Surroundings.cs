@@ -38,7 +38,7 @@ internal sealed class Surroundings(FlightPlan plan)
     [ThreadStatic]
     private static List<Neighbour>? s_found;
     [ThreadStatic]
-    private static List<Body>? s_followed;
+    private static List<DroneNeighbour>? s_followed;
 
     [Transient]
     private readonly List<Contact> _contacts = [];
@@ -109,17 +109,18 @@ internal sealed class Surroundings(FlightPlan plan)
 
     /// <summary>The drones within a range as they are heard or sensed, by ascending number, for a drone that asks in
     /// every tick. They are valid until the next call on this thread.</summary>
-    public ReadOnlySpan<Body> Follow(AgentContext context, Vec3 position, double range)
+    public ReadOnlySpan<DroneNeighbour> Follow(AgentContext context, Vec3 position, double range)
     {
-        List<Body> found = s_followed ??= [];
+        List<DroneNeighbour> found = s_followed ??= [];
+        found.Clear();
+        ReadOnlySpan<Neighbour> others = TrulyWithin(context, position, range);
         if (_knowsTruth)
         {
-            Within(context, position, range, found);
+            AddAsTheyAre(position, others, found);
             return CollectionsMarshal.AsSpan(found);
         }
 
         Listener listener = ListenerOf(context);
-        ReadOnlySpan<Neighbour> others = TrulyWithin(context, position, range);
         if (!IsNoiseless)
         {
             plan.GpsErrors.Prepare(plan, others, listener.Now);
@@ -134,7 +135,6 @@ internal sealed class Surroundings(FlightPlan plan)
         }
 
         _inRange.Finish(listener);
-        found.Clear();
         _inRange.Recall(listener.Now, found);
         return CollectionsMarshal.AsSpan(found);
     }
@@ -222,8 +222,22 @@ internal sealed class Surroundings(FlightPlan plan)
         return CollectionsMarshal.AsSpan(found);
     }
 
+    private void AddAsTheyAre(Vec3 place, ReadOnlySpan<Neighbour> others, List<DroneNeighbour> found)
+    {
+        foreach (ref readonly Neighbour other in others)
+        {
+            if (other.Id != plan.Ground)
+            {
+                Vec3 position = place + other.Offset;
+                Vec3 velocity = IsAirborne(Body.At(position)) ? other.Velocity : Vec3.Zero;
+                found.Add(new DroneNeighbour(other.Id, position, velocity, SimDuration.Zero));
+            }
+        }
+    }
+
     private bool IsAirborne(Body body) => plan.Airspace.Terrain.HeightOf(body.Position) > 0;
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private Contact ContactOf(AgentId drone, Body body, SimTime downSince) =>
         new(drone, body, downSince < SimTime.Never, IsAirborne(body));
 

@@ -3,22 +3,6 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Control;
 
-internal enum ControlLaw
-{
-    /// <summary>Every drone tracks its point of a planned rigid body (Lewis and Tan, Autonomous Robots 4, 1997).
-    /// </summary>
-    VirtualStructure,
-
-    /// <summary>Every drone keeps a displacement from the leader's actual position.</summary>
-    LeaderFollower,
-
-    /// <summary>Every drone runs consensus with its neighbours in a graph.</summary>
-    Consensus,
-
-    /// <summary>Self-organised flocking, without slots.</summary>
-    Flocking,
-}
-
 /// <summary>
 /// The braking curve D of Vasarhelyi et al. (Science Robotics 3, eaat3536, 2018): the highest speed that allows
 /// stopping within a distance, with gain p (1/s) near the goal and constant deceleration a (m/s^2) farther out.
@@ -83,32 +67,22 @@ internal static class LeaderFollowerLaw
 /// offset), without global knowledge. R. Olfati-Saber, IEEE TAC 51(3), 2006; W. Ren and R. Beard, Distributed Consensus
 /// in Multi-vehicle Cooperative Control, Springer 2008, chapters 2, 4 and 5.
 /// </summary>
-internal static class ConsensusLaw
+/// <param name="pin">Gain on the planned origin, for a drone that knows the leader (a pinned node), 1/s.</param>
+internal sealed class ConsensusLaw(double pin) : ControlLaw
 {
-    /// <summary>First order, m/s: minus the gain times the sum of differences to the neighbours. All values are
-    /// positions minus slot offsets (m), rotated into the world frame.</summary>
-    public static Vec3 FirstOrder(Vec3 own, IReadOnlyList<Vec3> neighbours, double gain)
+    public override bool UsesGraph => true;
+
+    /// <summary>First-order consensus with a moving reference (Ren and Beard 2008, chapter 3).</summary>
+    public override Vec3 Steer(DroneView drone)
     {
-        Vec3 sum = Vec3.Zero;
-        foreach (Vec3 other in neighbours)
+        FormationSlot slot = drone.Slot!.Value;
+        Vec3 origin = drone.Position - slot.Offset;
+        Vec3 disagreement = Vec3.Zero;
+        foreach (ref readonly GraphNeighbour other in drone.GraphNeighbours)
         {
-            sum += other - own;
+            disagreement += other.Position - other.Offset - origin;
         }
 
-        return sum * gain;
+        return slot.Velocity + (disagreement * drone.Gain) + ((slot.Origin - origin) * (drone.KnowsLeader ? pin : 0));
     }
-
-    /// <summary>
-    /// First-order formation with a moving reference (Ren and Beard 2008, chapter 3): consensus with the neighbours,
-    /// plus the reference's velocity and attraction to it for a drone that knows the reference (a pinned node), m/s.
-    /// </summary>
-    /// <param name="own">Own position minus own rotated offset, m.</param>
-    /// <param name="neighbours">The same for the neighbours, m.</param>
-    /// <param name="frame">The reference as this drone knows it.</param>
-    /// <param name="slotVelocity">Velocity of the own slot in that reference, m/s.</param>
-    /// <param name="gain">Gain on each neighbour, 1/s.</param>
-    /// <param name="pin">Gain on the reference, 1/s; 0 for an unpinned drone.</param>
-    public static Vec3 Tracking(
-        Vec3 own, IReadOnlyList<Vec3> neighbours, Reference frame, Vec3 slotVelocity, double gain, double pin) =>
-        slotVelocity + FirstOrder(own, neighbours, gain) + ((frame.Origin - own) * pin);
 }

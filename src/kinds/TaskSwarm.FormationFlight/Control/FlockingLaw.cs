@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Format;
@@ -11,36 +12,34 @@ namespace TaskSwarm.FormationFlight.Control;
 /// </summary>
 /// <remarks>The published model is planar; here the caller holds the height and the terms act in three
 /// dimensions.</remarks>
-internal static class FlockingLaw
+internal sealed class FlockingLaw(FlockingParameters flock, Arena? bounds) : ControlLaw
 {
-    /// <summary>Desired velocity, m/s. Neighbours are summed in the order given, which must be deterministic.</summary>
-    public static Vec3 DesiredVelocity(
-        FlockingParameters p,
-        Body self,
-        ReadOnlySpan<Body> neighbours,
-        Arena? arena,
-        IReadOnlyList<SolidObstacle> obstacles)
+    public override Vec3 Steer(DroneView drone)
     {
-        Vec3 sum = VectorMath.DirectionOr(self.Velocity, Vec3.Zero) * p.Speed;
-        foreach (Body other in neighbours)
+        var self = new Body(drone.Position, drone.Velocity);
+        Vec3 sum = VectorMath.DirectionOr(self.Velocity, Vec3.Zero) * flock.Speed;
+        foreach (ref readonly DroneNeighbour other in drone.Neighbours)
         {
-            sum += Repulsion(p, self.Position, other.Position) + Friction(p, self, other);
+            sum += Repulsion(flock, self.Position, other.Position)
+                + Friction(flock, self, new Body(other.Position, other.Velocity));
         }
 
-        if (arena is not null)
+        if (bounds is not null)
         {
-            sum += Walls(p, self, arena);
+            sum += Walls(flock, self, bounds);
         }
 
-        foreach (SolidObstacle obstacle in obstacles)
+        foreach (Vec3 obstacle in drone.Obstacles)
         {
-            sum += AwayFrom(p, self, obstacle);
+            Vec3 away = self.Position - obstacle;
+            sum += Shill(flock, self.Velocity, VectorMath.DirectionOr(away, VectorMath.Up), away.Length);
         }
 
-        return sum.ClampLength(p.MaxSpeed);
+        return sum.ClampLength(flock.MaxSpeed) with { Z = 0 };
     }
 
     /// <summary>Repulsion by one neighbour: grows linearly as the distance falls below the range, m/s.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vec3 Repulsion(FlockingParameters p, Vec3 self, Vec3 other)
     {
         Vec3 apart = self - other;
@@ -58,6 +57,7 @@ internal static class FlockingLaw
 
     /// <summary>Alignment with one neighbour: only the part of the velocity difference above what braking still
     /// allows at this distance, m/s.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vec3 Friction(FlockingParameters p, Body self, Body other)
     {
         Vec3 difference = other.Velocity - self.Velocity;
@@ -83,14 +83,6 @@ internal static class FlockingLaw
         }
 
         return sum;
-    }
-
-    private static Vec3 AwayFrom(FlockingParameters p, Body self, SolidObstacle obstacle)
-    {
-        Vec3 away = self.Position - obstacle.Nearest(self.Position);
-        double distance = away.Length;
-        Vec3 outward = VectorMath.DirectionOr(away, VectorMath.Up);
-        return distance > p.Range ? Vec3.Zero : Shill(p, self.Velocity, outward, distance);
     }
 
     private static Vec3 Shill(FlockingParameters p, Vec3 velocity, Vec3 direction, double distance)

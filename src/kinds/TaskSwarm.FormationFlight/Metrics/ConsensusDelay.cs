@@ -1,4 +1,5 @@
 using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Graphs;
 
@@ -46,7 +47,9 @@ internal sealed class ConsensusDelay
     /// <summary>The latency beyond which the formation oscillates, s; infinite if there is none, and NaN without
     /// consensus.</summary>
     public static double MarginOf(FlightPlan plan) =>
-        plan.Graph is { Count: > 1 } graph ? new ConsensusDelay(plan, graph).Margin() : double.NaN;
+        plan is { Control.Law: LawFamily.Consensus, Graph: { Count: > 1 } graph }
+            ? new ConsensusDelay(plan, graph).Margin()
+            : double.NaN;
 
     /// <summary>A drone sends the position that it will have at the next tick, so that is m ticks old only if the
     /// latency exceeds m ticks.</summary>

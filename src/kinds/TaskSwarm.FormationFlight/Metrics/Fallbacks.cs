@@ -32,7 +32,7 @@ internal sealed class Fallbacks(FlightPlan plan)
             string names = string.Join(
                 ", ", _drones.Take(MaxNamed).Select(drone => FlightPlan.NameOf(drone.Index, plan.Drones.Count)));
             string more = _drones.Count > MaxNamed ? Invariant($" and {_drones.Count - MaxNamed} more") : "";
-            return plan.Control.Law == ControlLaw.Consensus
+            return plan.Control.Law == LawFamily.Consensus
                 ? $"{names}{more} heard no neighbour and flew by the plan instead"
                 : $"{names}{more} did not hear the leader and flew by the plan instead";
         }
@@ -48,7 +48,7 @@ internal sealed class Fallbacks(FlightPlan plan)
             case FellBackOnPlan:
                 _drones.Add(record.Agent);
                 break;
-            case LeadershipTaken taken when plan.Control.Law == ControlLaw.LeaderFollower:
+            case LeadershipTaken taken when plan.Control.Law == LawFamily.LeaderFollower:
                 // A leader flies by the plan, so one that is elected beside a working leader has fallen back on it.
                 if (_leaders.Values.Any(former => former.Term == taken.Term - 1 && former.HasSlot))
                 {

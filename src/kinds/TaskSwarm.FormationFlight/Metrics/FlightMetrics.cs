@@ -27,7 +27,7 @@ internal static class FlightMetrics
 
         double near = reader.Instants.Select(i => i.Separation).Where(double.IsFinite).DefaultIfEmpty(double.NaN).Min();
         metrics.Set(DroneMetrics.SeparationSmallestM, near);
-        if (plan.Control.Law == ControlLaw.Flocking)
+        if (plan.IsFlock)
         {
             Flocking(reader, metrics);
             return;
@@ -41,7 +41,7 @@ internal static class FlightMetrics
             metrics.Set(DroneMetrics.ConsensusDelayIndependent, double.IsInfinity(reader.DelayMargin) ? 1 : 0);
         }
 
-        if (plan is { Control.Law: ControlLaw.Consensus, Ideal: true, Graph: { } graph }
+        if (plan is { Control.Law: LawFamily.Consensus, Ideal: true, Graph: { } graph }
             && HasSpectrum(plan.Control.Graph.Value, graph.Count))
         {
             Consensus(plan, reader, metrics);

@@ -116,7 +116,7 @@ internal static class FlightPicture
     private static IEnumerable<SeriesPanel> Charts(
         FlightPlan plan, FlightReader reader, IReadOnlyList<Moment> moments)
     {
-        if (plan.Control.Law == ControlLaw.Flocking)
+        if (plan.IsFlock)
         {
             yield return Chart(
                 "Order parameters", "order of the flock", "share",

@@ -191,7 +191,7 @@ internal sealed class MissionVerdict(FlightPlan plan)
             metrics.Set(DroneMetrics.FormationHaltedSeconds, plan.HasPads || _halted > 0 ? _halted : double.NaN);
         }
 
-        if (plan.Control.Law is ControlLaw.LeaderFollower or ControlLaw.Consensus)
+        if (plan.Control.Law is LawFamily.LeaderFollower or LawFamily.Consensus)
         {
             metrics.Set(DroneMetrics.FormationFallbacks, _fallbacks.Count);
         }

@@ -74,7 +74,7 @@ internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots, 
     /// <summary>Leaves a single drone a fifth for corrections; a formation more, for turns and for keeping apart.
     /// </summary>
     private double Brisk(double braking) =>
-        plan.Control.Law == ControlLaw.VirtualStructure ? (slots == 1 ? 0.8 : 0.4) * braking : Gentle(braking);
+        plan.Control.Law == LawFamily.VirtualStructure ? (slots == 1 ? 0.8 : 0.4) * braking : Gentle(braking);
 
     /// <summary>The place straight above the start of a line that would climb from the ground at a slant; else null.
     /// </summary>

@@ -54,7 +54,7 @@ internal static class PreflightCheck
                 + "drones find them only by chance");
         }
 
-        if (plan.IsFlock && plan.Flock.Arena.Place.IsDefault)
+        if (plan.Arena is not null && plan.Flock.Arena.Place.IsDefault)
         {
             scenario.Note("the arena is 230 m wide; that of the model's authors is flock.arena: { radius: 230m }");
         }

@@ -19,6 +19,7 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
 {
     private readonly Navigator _navigator = new(plan);
     private readonly TakeOff _takeOff = new(plan);
+    private readonly LawHost _flock = new(plan);
     private MissionState _mission = MissionState.None;
     private TaskId? _task;
     private Vec3? _hover;
@@ -156,7 +157,7 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
         }
         else if (plan.IsFlock)
         {
-            setpoint = Flock(context, body);
+            setpoint = _flock.SteerInFlock(context, body);
         }
         else if (Search.IsBusy)
         {
@@ -279,13 +280,5 @@ internal sealed class DronePilot(FlightPlan plan, int number) : ITrack
         return Formation.SlotPlace(now) is Vec3 place
             ? (place, Formation.Slot, _mission.Leg)
             : (body.State.Position, -1, -1);
-    }
-
-    private Setpoint Flock(AgentContext context, DroneBody body)
-    {
-        Body self = body.Reported;
-        ReadOnlySpan<Body> others = body.Around.Follow(context, self.Position, plan.Flock.Range);
-        Vec3 wanted = FlockingLaw.DesiredVelocity(plan.Flock, self, others, plan.Arena, plan.Obstacles);
-        return new Setpoint(wanted with { Z = Math.Clamp(plan.Flock.Height - body.Estimate.Position.Z, -1, 1) });
     }
 }

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Missions;
@@ -17,9 +18,10 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
 
     private readonly Leadership _lead = new();
     private readonly SlotEntry _entry = new(plan);
-    private readonly SortedDictionary<int, (Vec3 Position, SimTime At)> _heard = [];
+    private readonly LawHost _law = new(plan);
+    private readonly SortedDictionary<int, (Body Body, SimTime At)> _reports = [];
     [Transient]
-    private readonly List<Vec3> _agreement = [];
+    private readonly List<GraphNeighbour> _neighbours = [];
     private MissionState _mission = MissionState.None;
     private int _slotLeg = -1;
 
@@ -91,7 +93,7 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
     {
         if (mission.Leg != _mission.Leg)
         {
-            _heard.Clear();
+            _reports.Clear();
             _offset = null;
             _gap = null;
         }
@@ -112,7 +114,7 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
         }
     }
 
-    public void Hear(ConsensusState state, SimTime now) => _heard[state.Slot] = (state.Body.Position, now);
+    public void Hear(ConsensusState state, SimTime now) => _reports[state.Slot] = (state.Body, now);
 
     /// <summary>Claims leadership if the leader is silent, and sends the beacon if it leads.</summary>
     public void Lead(AgentContext context, Body body)
@@ -133,7 +135,7 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
         }
     }
 
-    /// <summary>In consensus, sends the drone's state to the holders of the neighbouring slots.</summary>
+    /// <summary>Along the graph, sends the drone's state to the holders of the neighbouring slots.</summary>
     public void SendToNeighbours(AgentContext context, Body body)
     {
         if (plan.Graph is null || !HasSlot)
@@ -162,8 +164,8 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
 
         Reference frame = FrameAt(at.Seconds);
         Vec3 own = position - frame.ArmOf(Shape.Offsets[Slot]);
-        return plan.IsAdrift && Agreement(at, frame).Count > 0
-            ? _agreement.Max(own.DistanceTo)
+        return plan.IsAdrift && Neighbours(at, frame).Length > 0
+            ? _neighbours.Max(other => own.DistanceTo(other.Position - other.Offset))
             : position.DistanceTo(place);
     }
 
@@ -198,8 +200,17 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
         }
 
         bool isByLaw = HasSlot && transit >= 1 && _offset == Shape.Offsets[Slot];
-        return _offset is null ? null : navigator.Follow(
-            context, body, this, byLaw: isByLaw ? ByLaw(context, position, _offset.Value) : null);
+        Vec3? byLaw = isByLaw ? ByLaw(context, body, _offset!.Value) : null;
+
+        // A law knows nothing of reserved space, and would find no way round it.
+        if (byLaw is Vec3 velocity && plan.Law is { UsesAvoidance: false } && !body.Missing.Space.HasReservations)
+        {
+            navigator.Reset();
+            double tick = plan.Tick.Seconds;
+            return new Setpoint(velocity, (At(now + tick).Velocity - At(now).Velocity) / tick) { IsUnguarded = true };
+        }
+
+        return _offset is null ? null : navigator.Follow(context, body, this, byLaw: byLaw);
     }
 
     /// <summary>From the ground, a transit begins where the take-off ends.</summary>
@@ -214,22 +225,25 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
 
     /// <summary>The desired velocity by a law that depends on other drones, m/s; null for the virtual structure.
     /// </summary>
-    private Vec3? ByLaw(AgentContext context, Vec3 position, Vec3 offset)
+    private Vec3? ByLaw(AgentContext context, DroneBody body, Vec3 offset)
     {
         ControlSection control = plan.Control;
-        if (control.Law == ControlLaw.VirtualStructure)
+        if (control.Law == LawFamily.VirtualStructure)
         {
             return null;
         }
 
         Reference frame = FrameAt(context.Now.Seconds);
-        if (control.Law == ControlLaw.Consensus)
+        if (plan.Law is not null)
         {
-            List<Vec3> agreement = Agreement(context.Now, frame);
-            NoteGuidance(context, isMissing: agreement.Count == 0 && plan.Graph!.Neighbours(Slot).Any(IsHeld));
-            return ConsensusLaw.Tracking(
-                position - frame.ArmOf(offset), agreement, frame, frame.VelocityAt(offset),
-                control.Gain.Value, _lead.Term > 0 ? control.Pin : 0);
+            ReadOnlySpan<GraphNeighbour> heard = Neighbours(context.Now, frame);
+            if (control.Law == LawFamily.Consensus)
+            {
+                NoteGuidance(context, isMissing: heard.IsEmpty && plan.Graph!.Neighbours(Slot).Any(IsHeld));
+            }
+
+            var slot = new FormationSlot(Slot, frame.Origin, frame.ArmOf(offset), frame.VelocityAt(offset));
+            return _law.SteerInSlot(context, body, slot, heard, knowsLeader: _lead.Term > 0);
         }
 
         LeaderState? beacon = context.Now - _lead.Beacon?.At <= control.LeaderTimeout ? _lead.Beacon : null;
@@ -245,7 +259,7 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
             beacon.Leader.Position + (beacon.Leader.Velocity * (context.Now - beacon.At).Seconds),
             beacon.Leader.Velocity + frame.VelocityAt(offset) - frame.VelocityAt(leading));
         return LeaderFollowerLaw.DesiredVelocity(
-            position, leader, displacement, control.Gain.Value, control.Deceleration);
+            body.Estimate.Position, leader, displacement, control.Gain.Value, control.Deceleration);
     }
 
     private bool IsHeld(int slot) => slot < _mission.Holders.Length && _mission.Holders[slot] != AgentId.None;
@@ -261,19 +275,20 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
         }
     }
 
-    /// <summary>Where the neighbours that are still heard take the formation's origin to be, m.</summary>
-    private List<Vec3> Agreement(SimTime now, Reference frame)
+    /// <summary>The neighbours in the graph that are still heard; valid until the next call.</summary>
+    private ReadOnlySpan<GraphNeighbour> Neighbours(SimTime now, Reference frame)
     {
-        _agreement.Clear();
+        _neighbours.Clear();
         Formation shape = Shape;
-        foreach ((int slot, (Vec3 position, SimTime at)) in _heard)
+        foreach ((int slot, (Body body, SimTime at)) in _reports)
         {
             if (slot < shape.Count && now - at <= plan.Control.LeaderTimeout + plan.Tick)
             {
-                _agreement.Add(position - frame.ArmOf(shape.Offsets[slot]));
+                _neighbours.Add(
+                    new GraphNeighbour(slot, frame.ArmOf(shape.Offsets[slot]), body.Position, body.Velocity, now - at));
             }
         }
 
-        return _agreement;
+        return CollectionsMarshal.AsSpan(_neighbours);
     }
 }

@@ -1,4 +1,5 @@
 using FsCheck;
+using TaskSwarm.FormationFlight;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Metrics;
 using TaskSwarm.FormationFlight.Physics;
@@ -65,7 +66,7 @@ public sealed class FlockingTests
         var mast = new CylinderObstacle(new Vec3(10, 0, 0), 2, 100) { Name = "mast" };
         var self = new Body(new Vec3(7, 0, 10), new Vec3(4, 0, 0));
 
-        Assert.True(FlockingLaw.DesiredVelocity(P, self, [], null, [mast]).X < 0);
+        Assert.True(Steer(self, [], null, mast.Nearest(self.Position)).X < 0);
     }
 
     [Property]
@@ -73,7 +74,7 @@ public sealed class FlockingTests
     {
         var self = new Body(new Vec3(x, y, 0), new Vec3(vx * 0.01, vy * 0.01, 0));
         Body[] others = [new(new Vec3(x + 1, y, 0), Vec3.Zero), new(new Vec3(x, y + 0.5, 0), new Vec3(9, 9, 0))];
-        return FlockingLaw.DesiredVelocity(P, self, others, new Arena(Vec3.Zero, 230), []).Length <= 8 + 1e-9;
+        return Steer(self, others, new Arena(Vec3.Zero, 230)).Length <= 8 + 1e-9;
     }
 
     [Fact]
@@ -148,10 +149,19 @@ public sealed class FlockingTests
         return FlockMeasures.Measure(positions, velocities, P, arena, clusters);
     }
 
+    private static Vec3 Steer(Body self, Body[] others, Arena? arena, params Vec3[] obstacles) =>
+        new FlockingLaw(P, arena).Steer(new DroneView
+        {
+            Position = self.Position,
+            Velocity = self.Velocity,
+            Neighbours = Array.ConvertAll(others, o => new DroneNeighbour(default, o.Position, o.Velocity, default)),
+            Obstacles = obstacles,
+        });
+
     private static Body Fly(Body self, Body[] others, Arena arena, double tick)
     {
         Body[] heard = others.Where(o => (o.Position - self.Position).Length < P.Range).ToArray();
-        Vec3 wanted = FlockingLaw.DesiredVelocity(P, self, heard, arena, []);
+        Vec3 wanted = Steer(self, heard, arena);
         Vec3 velocity = self.Velocity + ((wanted - self.Velocity).ClampLength(6) * tick);
         return new Body(self.Position + (velocity * tick), velocity);
     }

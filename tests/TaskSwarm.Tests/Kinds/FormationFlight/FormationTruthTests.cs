@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using TaskSwarm.FormationFlight;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Metrics;
 using TaskSwarm.Kernel.World;
@@ -122,8 +123,14 @@ public sealed class FormationTruthTests
 
     private static Vec3[] Step(InteractionGraph graph, Vec3[] offsets, Vec3[] x, double eps) =>
     [
-        .. x.Select((position, i) => position + ConsensusLaw.FirstOrder(
-            position - offsets[i], [.. graph.Neighbours(i).Select(j => x[j] - offsets[j])], eps)),
+        .. x.Select((position, i) => position + new ConsensusLaw(pin: 0).Steer(new DroneView
+        {
+            Position = position,
+            Gain = eps,
+            Slot = new FormationSlot(i, Vec3.Zero, offsets[i], Vec3.Zero),
+            GraphNeighbours =
+                graph.Neighbours(i).Select(j => new GraphNeighbour(j, offsets[j], x[j], default, default)).ToArray(),
+        })),
     ];
 
     private static double[] SimulatedLags(int followers, double gain, double speed)

@@ -1,0 +1,119 @@
+using System.Reflection;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Scenarios.Format;
+
+namespace TaskSwarm.FormationFlight.Control;
+
+internal enum LawFamily
+{
+    /// <summary>Every drone tracks its point of a planned rigid body (Lewis and Tan, Autonomous Robots 4, 1997).
+    /// </summary>
+    VirtualStructure,
+
+    /// <summary>Every drone keeps a displacement from the leader's actual position.</summary>
+    LeaderFollower,
+
+    /// <summary>Every drone runs consensus with its neighbours in a graph.</summary>
+    Consensus,
+
+    /// <summary>Self-organised flocking, without slots.</summary>
+    Flocking,
+
+    /// <summary>A law that a program has added.</summary>
+    Own,
+}
+
+/// <summary>The value of <c>control.law</c>.</summary>
+internal sealed record LawChoice(string Name, LawFamily Family) : IShaped<LawChoice>
+{
+    private static readonly LawChoice[] Shipped =
+    [
+        new("virtual-structure", LawFamily.VirtualStructure), new("leader-follower", LawFamily.LeaderFollower),
+        new("consensus", LawFamily.Consensus), new("flocking", LawFamily.Flocking),
+    ];
+
+    public static IEnumerable<string> ShippedNames => Shipped.Select(law => law.Name);
+
+    public static Shape<LawChoice> Shaped { get; } = Shape.WordOrName([.. ShippedNames])
+        .Select(name => Array.Find(Shipped, law => law.Name == name) ?? new LawChoice(name, LawFamily.Own));
+}
+
+/// <summary>The <see cref="ControlLaw"/> of a flight: how each drone gets its instance, and what that needs.</summary>
+internal sealed record LawPlan(Func<ControlLaw> Create, bool UsesAvoidance, bool UsesGraph)
+{
+    /// <summary>The class and fields of a program's law, which tell whether a saved state fits it. Null for a shipped
+    /// law, which has no state.</summary>
+    public string? Layout { get; init; }
+}
+
+/// <summary>The shipped control laws, and those that a program has added.</summary>
+internal sealed class LawCatalog
+{
+    private readonly SortedDictionary<string, Func<ControlLaw>> _own = new(StringComparer.Ordinal);
+
+    private IEnumerable<string> Names => LawChoice.ShippedNames.Concat(_own.Keys);
+
+    /// <exception cref="ArgumentException">The name is taken.</exception>
+    public void Add(string name, Func<ControlLaw> create)
+    {
+        if (Names.Contains(name))
+        {
+            throw new ArgumentException($"There are two control laws named '{name}'.", nameof(name));
+        }
+
+        _own.Add(name, create);
+    }
+
+    /// <summary>Null for the laws that only track a point, and if a problem was reported.</summary>
+    public LawPlan? PlanFor(ScenarioReading<FormationFlightSections> scenario, Arena? arena)
+    {
+        ControlSection control = scenario.Sections.Control;
+        FlockingParameters flock = scenario.Sections.Flock;
+        return control.Law switch
+        {
+            LawFamily.Consensus => PlanOf(() => new ConsensusLaw(control.Pin)),
+            LawFamily.Flocking => PlanOf(() => new FlockingLaw(flock, arena)),
+            LawFamily.Own => PlanOfOwn(scenario, control.Choice),
+            _ => null,
+        };
+    }
+
+    private static LawPlan PlanOf(Func<ControlLaw> create)
+    {
+        ControlLaw law = create();
+        return new LawPlan(create, law.UsesAvoidance, law.UsesGraph);
+    }
+
+    private static string LayoutOf(Type type)
+    {
+        const BindingFlags Declared =
+            BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
+        return type == typeof(ControlLaw)
+            ? ""
+            : $"{LayoutOf(type.BaseType!)}{type}({string.Join<FieldInfo>(',', type.GetFields(Declared))})";
+    }
+
+    private LawPlan? PlanOfOwn(ScenarioReading scenario, Located<LawChoice> choice)
+    {
+        string name = choice.Value.Name;
+        if (!_own.TryGetValue(name, out Func<ControlLaw>? create))
+        {
+            scenario.Problem(choice.Problem(
+                $"\"{name}\"", $"one of {string.Join(", ", Names)}", Suggestion.DidYouMean(name, Names)));
+            return null;
+        }
+
+        try
+        {
+            ControlLaw law = create();
+            AgentState.RequireKept(law);
+            return PlanOf(create) with { Layout = LayoutOf(law.GetType()) };
+        }
+        catch (Exception e) when (e is not OutOfMemoryException)
+        {
+            scenario.Problem(choice.Problem(
+                $"\"{name}\"", "a law that can be created and stored", e.GetBaseException().Message));
+            return null;
+        }
+    }
+}
