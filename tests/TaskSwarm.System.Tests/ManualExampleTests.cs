@@ -13,7 +13,8 @@ public sealed partial class ManualExampleTests(CommandHost host) : IClassFixture
 
     /// <summary>These take as long as all other pages, so they count only at the full extent. Other pages also start
     /// a C# program, Python and nodes.</summary>
-    private static readonly string[] SlowPages = ["peers.md", "own-protocol.md", "python-agent.md", "cluster.md"];
+    private static readonly string[] SlowPages =
+        ["peers.md", "own-protocol.md", "own-law.md", "python-agent.md", "cluster.md"];
 
     public static TheoryData<string> Pages =>
     [
