@@ -65,7 +65,8 @@ internal static class ScalarShapes
         string[] words, Func<string, string?>? objection = null, Predicate<string>? isUnlisted = null) => Of<string>(
         (words.Length == 1 ? "" : "one of ") + string.Join(", ", words),
         () => SchemaOf("string", ("enum", new JsonArray([.. words]))),
-        scalar => scalar.Kind == ScalarKind.Text && (words.Contains(scalar.Text) || isUnlisted?.Invoke(scalar.Text) == true)
+        scalar => scalar.Kind == ScalarKind.Text
+            && (words.Contains(scalar.Text) || isUnlisted?.Invoke(scalar.Text) == true)
             ? scalar.Text
             : null,
         scalar => objection?.Invoke(scalar.Text) ?? Suggestion.DidYouMean(scalar.Text, words));

@@ -77,7 +77,9 @@ internal sealed class Hearing(FlightPlan plan)
         }
 
         ref Sender sender = ref CollectionsMarshal.AsSpan(_senders)[_next++];
-        Vec3 change = sender.NearAt + _tick == now ? other.Body.Velocity - sender.Velocity : Vec3.Zero;
+        Vec3 change = sender.NearAt.Micros + _tick.Micros == now.Micros
+            ? other.Body.Velocity - sender.Velocity
+            : Vec3.Zero;
         sender.Velocity = other.Body.Velocity;
         sender.NearAt = now;
 
@@ -141,7 +143,7 @@ internal sealed class Hearing(FlightPlan plan)
     /// <summary>Fills a list with the same for a control law. A parked drone reports no height.</summary>
     public void Recall(SimTime now, List<DroneNeighbour> known)
     {
-        // Written in place, since a flock spends much of its time here.
+        // In place and without the checks of times, since a flock spends much of its time here.
         CollectionsMarshal.SetCount(known, _senders.Count);
         Span<DroneNeighbour> places = CollectionsMarshal.AsSpan(known);
         int count = 0;
@@ -159,7 +161,8 @@ internal sealed class Hearing(FlightPlan plan)
                 velocity = Vec3.Zero;
             }
 
-            SimDuration age = now - sender.ReportedAt - LatenessOf(sender.Delay) + sender.Delay;
+            long missed = now.Micros - sender.ReportedAt.Micros - LatenessOf(sender.Delay).Micros;
+            var age = new SimDuration(missed + sender.Delay.Micros);
             places[count++] = new DroneNeighbour(sender.Drone, position, velocity, age);
         }
 
@@ -277,7 +280,9 @@ internal sealed class Hearing(FlightPlan plan)
         }
     }
 
-    private bool IsKnown(in Sender sender, SimTime now) => sender.IsReported && now - sender.ReportedAt <= _oldest;
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private bool IsKnown(in Sender sender, SimTime now) =>
+        sender.IsReported && now.Micros - sender.ReportedAt.Micros <= _oldest.Micros;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private Body Expected(in Sender sender, SimTime now)
