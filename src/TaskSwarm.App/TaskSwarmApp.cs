@@ -139,6 +139,17 @@ public sealed class TaskSwarmApp
         return AddStrategy(PeerStrategies.Of<TProtocol>(name, $"peers follow {typeof(TProtocol).Name}"));
     }
 
+    /// <summary>Adds a control law for drones.</summary>
+    /// <param name="name">Its name in <c>control.law</c>.</param>
+    /// <exception cref="ArgumentException">The name is taken.</exception>
+    public TaskSwarmApp AddControlLaw<TLaw>(string name)
+        where TLaw : FormationFlight.ControlLaw, new()
+    {
+        ArgumentException.ThrowIfNullOrEmpty(name);
+        _kinds.OfType<FormationFlight.FormationFlightKind>().First().Laws.Add(name, static () => new TLaw());
+        return this;
+    }
+
     /// <summary>Adds the client of a language model, for a live model of that name without a <c>url</c> in
     /// <c>outcomes.models</c>. The program keeps owning it.</summary>
     public TaskSwarmApp AddChatClient(string model, IChatClient client)

@@ -77,7 +77,9 @@ internal sealed class FlightSite
                 return Block("solid", spacing, deep: Math.Max(2, side / 2), high: Math.Max(2, side / 2));
             default:
                 // On a slope, the ends of a long formation would be in the ground.
-                string flat = _hill > 0 || side > MaxRows ? "grid" : _random.Pick("vee", "line", "column", "circle", "grid");
+                string flat = _hill > 0 || side > MaxRows
+                    ? "grid"
+                    : _random.Pick("vee", "line", "column", "circle", "grid");
                 return Invariant($"shape: {flat}, spacing: {spacing}m");
         }
     }
@@ -85,10 +87,11 @@ internal sealed class FlightSite
     private string Block(string trait, int spacing, int deep, int high)
     {
         int middle = _drones / (deep * high) / 2;
+        int Column(int slot) => (slot / high / deep) - middle;
         _tallest = Math.Max(_tallest, spacing * (high - 1));
         _traits.Add(trait);
         IEnumerable<string> offsets = Enumerable.Range(0, _drones).Select(slot => Invariant(
-            $"[{-spacing * (slot / high % deep)}, {spacing * ((slot / high / deep) - middle)}, {spacing * (slot % high)}]"));
+            $"[{-spacing * (slot / high % deep)}, {spacing * Column(slot)}, {spacing * (slot % high)}]"));
         return $"shape: custom, offsets: [{string.Join(", ", offsets)}]";
     }
 
@@ -100,8 +103,9 @@ internal sealed class FlightSite
             ? Invariant($"hold: {_random.Between(2, 10)}s, light: \"#ffb000\"")
             : Invariant($"waypoints: [{Place(60)}, {Place(60)}], speed: {_random.Between(4, 8)}m/s"));
         _traits.Add(_isShow ? "a show" : "a course");
+        int wall = padsReach + 8;
         string house = Invariant(
-            $"obstacles: [{{ name: house, box: [{padsReach + 8}, -20, 0], to: [{padsReach + 28}, 20, {_height - 5}] }}]\n");
+            $"obstacles: [{{ name: house, box: [{wall}, -20, 0], to: [{wall + 20}, 20, {_height - 5}] }}]\n");
         return $"mission:\n  at: {Place(_random.LogBetween(10, _isShow ? 50 : 150))}\n"
             + $"  legs:\n{Lines(Enumerable.Range(0, count).Select(Leg).Append("land: home"), indent: 4)}"
             + Sometimes(5, "a building", house);

@@ -43,11 +43,13 @@ internal abstract class MissionRegret(bool hasLoss) : RegretKind
         string battery = site is not null && random.OneIn(4) ? Text($", battery: {random.Between(6, 16)}Wh") : "";
         string[] types =
         [
-            Text($"count: {drones - slower}, start: {{ {start} }}{battery}") + (hasSpare ? Text($", slots: {drones - 1}") : ""),
+            Text($"count: {drones - slower}, start: {{ {start} }}{battery}")
+                + (hasSpare ? Text($", slots: {drones - 1}") : ""),
             Text($"count: {slower}, start: {{ {start} }}, mass: 2kg, battery: 90Wh")
                 + Text($", maxSpeed: {random.Between(9, 11)}m/s"),
         ];
-        string wind = Text($"wind: {{ mean: [{Place(random, site is null ? 3 : 6)}, 0], gust: {random.Between(0, 2)}m/s }}\n");
+        int breeze = site is null ? 3 : 6;
+        string wind = Text($"wind: {{ mean: [{Place(random, breeze)}, 0], gust: {random.Between(0, 2)}m/s }}\n");
         string crash = Text(
             $"{{ at: {random.Between(5, 15)}s, crash: drone-{random.Between(1, drones):00}, permanent: true }}");
         string text = Text($"taskswarm: 1\nkind: formation-flight\nname: mission\nseed: {seed}\nduration: 10min\n")

@@ -1,4 +1,5 @@
 using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Scenarios.Format;
@@ -12,6 +13,11 @@ internal static class UnusedFlightFields
     {
         WarnOfStart(scenario);
         WarnOfSensor(scenario, plan);
+        if (plan is { Control.Law: LawFamily.Own, IsFlock: false } && !plan.Legs.Any(leg => leg is FormationLeg))
+        {
+            scenario.WarnIfGiven("a control law steers only in formations and flocks", "control.law");
+        }
+
         if (plan.Types.All(type => type.Figures.Count > 0))
         {
             scenario.WarnIfGiven(
@@ -96,7 +102,7 @@ internal static class UnusedFlightFields
         {
             scenario.WarnIfGiven("with sensing: exact, drones know where all others are", "drones.sensor");
         }
-        else if (plan.Guard is null && !plan.IsFlock)
+        else if (plan.Guard is null && !plan.IsFlock && plan.Control.Law != LawFamily.Own)
         {
             scenario.WarnIfGiven("these drones do not avoid each other", "drones.sensor");
         }

@@ -78,7 +78,7 @@ internal sealed record AllocationSection(
         Shape<string> Among(IEnumerable<Strategy> suitable, Func<Strategy, string?> objection) => ScalarShapes.Word(
             [.. suitable.Select(strategy => strategy.Name)],
             word => Find(strategies, word) is { } known ? objection(known) : null,
-            unlisted: objection(PeerStrategies.Outside) is null ? PeerStrategies.Outside.Name : null);
+            isUnlisted: objection(PeerStrategies.Outside) is null ? PeerStrategies.IsOutside : null);
 
         IEnumerable<string> rules = strategies.All.SelectMany(strategy => strategy.Rules).Distinct();
         return SectionFields.Of(typeof(AllocationSection))
@@ -90,7 +90,7 @@ internal sealed record AllocationSection(
     }
 
     public static Strategy? Find(StrategyCatalog strategies, string name) =>
-        strategies.All.Append(PeerStrategies.Outside).FirstOrDefault(known => known.Name == name);
+        strategies.All.FirstOrDefault(known => known.Name == name) ?? PeerStrategies.FindOutside(name);
 
     /// <summary>A protocol of peers brings them with it, whatever the initiator is for other strategies.</summary>
     public AllocationSection For(Strategy strategy) => strategy.Family == StrategyFamily.Peers

@@ -70,7 +70,8 @@ internal sealed class ExitPilot(FlightPlan plan) : ITrack
         {
             _leaves = exit.Leaves;
             _flown = Math.Min(0, now.Seconds - exit.Leaves);
-            double joules = exit.Flight.JoulesOf(plan) + EnergyBudget.ForHover(plan, WayTrace.TouchdownSeconds - _flown);
+            double joules = exit.Flight.JoulesOf(plan)
+                + EnergyBudget.ForHover(plan, WayTrace.TouchdownSeconds - _flown);
             bool lasts = body.State.EnergyJoules >= EnergyBudget.Margin * joules || !exit.IsClearBelow;
             Way = lasts ? exit.Way : WayOut.Down(plan, exit.Way.Start);
             _flight = lasts ? exit.Flight : TimedWay.Through(plan.LostLink!.Flight, Way.CornersAt(plan, Way.Band.Top));

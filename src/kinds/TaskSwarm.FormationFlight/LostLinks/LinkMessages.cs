@@ -12,15 +12,12 @@ namespace TaskSwarm.FormationFlight.LostLinks;
 /// <param name="At">The instant of the position in that.</param>
 /// <param name="IsWaiting">Whether it keeps clear of a drone that it has lost.</param>
 /// <param name="Missed">The drones with which the station is to relay it.</param>
-internal sealed record DelayedReport(IMessage Report, SimTime At, bool IsWaiting, ImmutableArray<RelayRequest> Missed)
-    : IUnrecordedMessage
+/// <param name="ConfirmedAt">When it last heard that the station hears it.</param>
+/// <param name="LeavesFrom">The start of its way out, while it waits for that or flies it.</param>
+internal sealed record DelayedReport(
+    IMessage Report, SimTime At, bool IsWaiting, ImmutableArray<RelayRequest> Missed, SimTime ConfirmedAt,
+    LastPosition? LeavesFrom) : IUnrecordedMessage
 {
-    /// <summary>When it last heard that the station hears it.</summary>
-    public SimTime ConfirmedAt { get; init; }
-
-    /// <inheritdoc cref="MissingDrones.LeavesFrom"/>
-    public LastPosition? LeavesFrom { get; init; }
-
     public int SizeBytes => Report.SizeBytes + (LeavesFrom is null ? 16 : 36) + (4 * Missed.Length);
 
     /// <summary>Null unless it asks for a drone.</summary>

@@ -45,7 +45,7 @@ internal sealed class LostLinkCheck(LostLinkPlan procedure)
             int drones = _plan.Drones.Count;
             if (procedure.Peers is { } peers && peers.Count < drones)
             {
-                return Invariant($"there is a lost-link height for {peers.Count} of {drones} peers; others may collide");
+                return Invariant($"{peers.Count} of {drones} peers have a lost-link height; others may collide");
             }
 
             if (!procedure.HasFullRoll)
@@ -58,7 +58,7 @@ internal sealed class LostLinkCheck(LostLinkPlan procedure)
             double needed = (2 * _plan.Control.Collision) + Margins.ForNoise(_plan);
             if (apart < needed)
             {
-                return Invariant($"pads are {apart:0.##} m apart; drones that land without a link need {needed:0.##} m");
+                return Invariant($"pads are {apart:0.##} m apart; landings without a link need {needed:0.##} m");
             }
 
             return Array.Find(Ways, way => !way.Band.IsFree) is { } tight

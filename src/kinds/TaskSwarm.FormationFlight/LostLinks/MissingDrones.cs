@@ -326,8 +326,8 @@ internal sealed class MissingDrones(FlightPlan plan)
     {
         Roll roll = _roll.LastRollWith(entry);
         LastPosition last = _roll.PositionOf(entry, Procedure.RollAt(entry.KnownAt));
-        LastPosition drone = entry.LeavesFrom
-            ?? roll.Drones.FirstOrDefault(other => !entry.IsRelayed && (other.Id, other.At) == (last.Id, last.At), last);
+        bool IsAgreed(LastPosition listed) => !entry.IsRelayed && listed.Id == last.Id && listed.At == last.At;
+        LastPosition drone = entry.LeavesFrom ?? roll.Drones.FirstOrDefault(IsAgreed, last);
         List<Reservation> earlier = Reservation.OfMissing(
             Procedure, roll with { Drones = roll.Drones.RemoveAll(other => other.Id == drone.Id) });
         var reservation = Reservation.For(Procedure, drone, WayOut.From(Procedure, drone.Id, drone.Stop), earlier);

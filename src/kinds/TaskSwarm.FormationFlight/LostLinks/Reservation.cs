@@ -94,7 +94,8 @@ internal sealed record Reservation(SimTime LostAt, double Begins, double Latest,
         double bottom = Math.Min(start.Z, way.Band.Bottom);
         double ground = Math.Min(bottom, plan.Airspace.Terrain.LevelAt(start));
         double down = Deadline((start.Z - ground) / plan.Model.LandingSpeed);
-        var column = new ReservedBlock(start, start, bottom, Math.Max(start.Z, way.Band.Top), separation + error, 0, gone);
+        var column =
+            new ReservedBlock(start, start, bottom, Math.Max(start.Z, way.Band.Top), separation + error, 0, gone);
         yield return column with { Bottom = start.Z, Top = start.Z, Radius = separation };
         yield return column;
         yield return column with { Bottom = ground, Top = bottom, Enters = double.PositiveInfinity, Until = down };

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Time;
@@ -73,11 +74,7 @@ internal sealed class StationLink(FlightPlan plan)
 
         IsDelayed = !(error <= plan.Control.Tolerance);
         bool isWaiting = IsLost || missing.KeepsClear;
-        bool isHeard = StateAt(now) == LinkState.Heard;
-        return new DelayedReport(report, now, isWaiting, isHeard ? missing.RelayRequests(now) : [])
-        {
-            ConfirmedAt = ConfirmedAt,
-            LeavesFrom = missing.LeavesFrom,
-        };
+        ImmutableArray<RelayRequest> missed = StateAt(now) == LinkState.Heard ? missing.RelayRequests(now) : [];
+        return new DelayedReport(report, now, isWaiting, missed, ConfirmedAt, missing.LeavesFrom);
     }
 }

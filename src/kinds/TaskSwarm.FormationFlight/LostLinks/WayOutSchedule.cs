@@ -127,7 +127,8 @@ internal sealed class WayOutSchedule(LostLinkPlan procedure)
         bool IsBlocked(WayTrace trace) => waiting.Exists(other => other.Id != drone.Id
             && trace.Passes(other.Traces[0].Start, Distance(trace, other.Traces[0], Shares[level])));
         IEnumerable<WayTrace> sidesteps = Shares[level] < Sidestep ? SidestepsOf(drone) : [];
-        WayTrace[] open = [.. drone.Traces.Concat(sidesteps).Where(trace => !IsBlocked(trace)).Take(drone.Traces.Length)];
+        WayTrace[] open =
+            [.. drone.Traces.Concat(sidesteps).Where(trace => !IsBlocked(trace)).Take(drone.Traces.Length)];
         return Shares
             .Select(share => open.Select(trace => FirstDeparture(trace, drone.Reserved, planned, share))
                 .OfType<Planned>().MinBy(plan => plan.Leaves + (plan.Trace == drone.Traces[0] ? 0 : OwnLayerSeconds)))

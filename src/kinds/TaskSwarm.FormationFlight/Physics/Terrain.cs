@@ -80,7 +80,8 @@ internal sealed class Terrain(double floor, IReadOnlyList<Vec3> pads, Roofs roof
 
     private double CachedGroundAt(Vec3 place)
     {
-        ulong hash = StableHash.Combine(BitConverter.DoubleToUInt64Bits(place.X), BitConverter.DoubleToUInt64Bits(place.Y));
+        ulong hash =
+            StableHash.Combine(BitConverter.DoubleToUInt64Bits(place.X), BitConverter.DoubleToUInt64Bits(place.Y));
         ref Sample? entry = ref _cache[hash % CacheSize];
         Sample? sample = entry;
         if (sample is null || sample.X != place.X || sample.Y != place.Y)

@@ -65,8 +65,9 @@ public sealed class PreflightTests
             "  height    90 m (limit 120 m)", "  layers    work 90 m, transit 30 m, way home 30 m",
             "  speed     10 m/s (limit 12 m/s; up to that in transit and on detours)",
             "  climb     6 m/s (limit 10 m/s)",
-            "  descent   4 m/s (limit 4 m/s)", "  corners   rounded within 0.13 m of the course (limit 2 m), at up to 10 m/s",
- "  slower    to item 7: wind, climb or descent allow 6.7 of 10 m/s",
+            "  descent   4 m/s (limit 4 m/s)",
+            "  corners   rounded within 0.13 m of the course (limit 2 m), at up to 10 m/s",
+            "  slower    to item 7: wind, climb or descent allow 6.7 of 10 m/s",
         ]);
     }
 

@@ -84,7 +84,9 @@ public sealed class ReservedSpaceTests
             drones: { count: 3, battery: 7Wh }
             control: { tick: 100ms }
             formations: { vee: { shape: vee } }
-            mission: { at: [0, 0, 30], legs: [{ formation: vee, speed: 10m/s, waypoints: [[1200, 0, 30]] }, { land: here }] }
+            mission:
+              at: [0, 0, 30]
+              legs: [{ formation: vee, speed: 10m/s, waypoints: [[1200, 0, 30]] }, { land: here }]
             faults: [{ at: 110s, cut: { between: drone-02 } }]
             """);
 
@@ -104,7 +106,8 @@ public sealed class ReservedSpaceTests
                 .CreateReaders().OfType<FlightReader>().Single().Plan;
             var roll = new Roll(SimTime.Zero, [.. Cloud(plan, random)]);
             ScheduledExit[] exits = [.. plan.Drones.Select(drone => plan.LostLink!.Schedule.ExitOf(drone, roll))];
-            Reservation[] reserved = [.. roll.Drones.Zip(exits, (d, e) => Reservation.For(plan.LostLink!, d, e.Way, []))];
+            Reservation[] reserved =
+                [.. roll.Drones.Zip(exits, (d, e) => Reservation.For(plan.LostLink!, d, e.Way, []))];
 
             for (double now = 0; now < 120; now += 0.1)
             {
@@ -114,7 +117,8 @@ public sealed class ReservedSpaceTests
 
                 flying.All(drone => reserved[drone.Drone].Blocks.Any(
                     block => now < block.Until && block.RoomAt(drone.Place, plan.Guard!) < -1)).ShouldBeTrue($"{seed}");
-                ProximityPairs.SmallestDistance([.. flying.Select(drone => drone.Place)]).ShouldBeGreaterThan(1.5, $"{seed}");
+                ProximityPairs.SmallestDistance([.. flying.Select(drone => drone.Place)])
+                    .ShouldBeGreaterThan(1.5, $"{seed}");
             }
         }
     }
