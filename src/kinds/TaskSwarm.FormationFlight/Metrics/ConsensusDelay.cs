@@ -1,6 +1,5 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
-using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Graphs;
 
 namespace TaskSwarm.FormationFlight.Metrics;

@@ -1,5 +1,3 @@
-using TaskSwarm.Kernel.World;
-
 namespace TaskSwarm.FormationFlight.Metrics;
 
 /// <summary>A complex number whose arithmetic, unlike the platform's, is specified to the last bit.</summary>

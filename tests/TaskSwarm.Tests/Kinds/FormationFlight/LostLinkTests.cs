@@ -57,7 +57,7 @@ public sealed class LostLinkTests
     {
         string text = Flight("line", "faults: [{ at: 24s, cut: { between: drone-02 } }]");
 
-        var flown = FlownMission.Of(text[text.IndexOf("drones:")..].Replace("15]", $"{work}]"));
+        var flown = FlownMission.Of(TextRuns.Load(text.Replace("15]", $"{work}]", StringComparison.Ordinal)));
 
         flown.Samples.First(sample => sample.Drone == 1 && sample.Event.Velocity.X < -7).Event.Position.Z
             .ShouldBe(home, 0.5);

@@ -39,8 +39,11 @@ public sealed class ReservedSpaceTests
             - { land: home }
         """;
 
+    private static readonly string[] Missions =
+        ["v-formation", "search-and-rescue", "reshape-and-survey", "grid-to-circle", "word-show", "consensus-ring"];
+
     public static IEnumerable<object[]> ShippedSilences =>
-        from name in new[] { "v-formation", "search-and-rescue", "reshape-and-survey", "grid-to-circle", "word-show" }
+        from name in Missions
         from tenth in Enumerable.Range(0, 10)
         select new object[] { name, tenth };
 
