@@ -77,7 +77,7 @@ internal sealed class DroneBody(FlightPlan plan)
     public bool MustLand { get; set; }
 
     /// <summary>Whether a fault has taken it off the planned ways, which are flown as they are. From then on it climbs
-    /// over the ground that it knows.</summary>
+    /// over the ground that it knows on every way, and not only on that to a landing.</summary>
     public bool AvoidsGround { get; set; }
 
     /// <summary>Why it has no thrust any more; null while it can fly.</summary>

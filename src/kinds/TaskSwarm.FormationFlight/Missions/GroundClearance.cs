@@ -14,11 +14,25 @@ namespace TaskSwarm.FormationFlight.Missions;
 internal readonly record struct GroundClearance(string Name, Vec3 At, double Metres)
 {
     /// <summary>What to tell of a line that leads under the ground, with the remedy.</summary>
-    public string Warning =>
-        Invariant($"the way {Name} leads {-Metres:0} m under the ground at [{(int)At.X}, {(int)At.Y}]; ")
-        + (Name == Approach.Home
-            ? "add waypoints over the hill before land: home"
-            : "raise its ends, or add waypoints over the hill");
+    public string Warning => Name == Approach.Home
+        ? $"the ground at {Place} leaves no way home below the ceiling, so drones land on the way; add waypoints "
+            + "round the hill, or raise fence.ceiling"
+        : Invariant($"the way {Name} leads {-Metres:0} m under the ground at {Place}; ")
+            + "raise its ends, or add waypoints over the hill";
+
+    private string Place => Invariant($"[{(int)At.X}, {(int)At.Y}]");
+
+    /// <summary>What to tell of the ways home that climb over a hill, which a real autopilot may not know.</summary>
+    public static IEnumerable<string> ClimbsHome(FlightPlan plan)
+    {
+        Terrain terrain = plan.Airspace.Terrain;
+        return from way in Itinerary.Of(plan, plan.Types[0]).First().Approaches()
+               where way.Leg is LandingLeg { Place: LandingPlace.Home, Tasks: > 0 }
+                   && way.To.Z > Lander.HeightHome(plan, way.From, terrain.Below(way.To))
+               let summit = terrain.Below(terrain.LowestOn(way.From with { Z = way.To.Z }, way.To))
+               where summit.Z < way.To.Z
+               select new GroundClearance(way.Name, summit, way.From.Z - summit.Z).DescribeClimb(way);
+    }
 
     /// <summary>Those of all lines that are not vertical, for the outermost and lowest slots of a formation.</summary>
     public static IEnumerable<GroundClearance> Of(FlightPlan plan)
@@ -29,6 +43,11 @@ internal readonly record struct GroundClearance(string Name, Vec3 At, double Met
                let lowest = terrain.LowestOn(line.From, line.To)
                select new GroundClearance(line.Name, lowest, terrain.HeightOf(lowest));
     }
+
+    private string DescribeClimb(Approach way) =>
+        Invariant($"the way home climbs to {way.To.Z:0} m to clear the hill at {Place}; ")
+        + Invariant($"an autopilot that returns at its present height of {way.From.Z:0} m would ")
+        + (Metres > 0 ? Invariant($"clear it by only {Metres:0.#} m") : "hit the ground");
 
     private static IEnumerable<(string Name, Vec3 From, Vec3 To)> LinesOf(FlightPlan plan, Approach way)
     {

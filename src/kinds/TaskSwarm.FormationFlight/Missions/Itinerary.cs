@@ -48,7 +48,8 @@ internal sealed record Itinerary(FlightPlan Plan, Vec3 Pad, IReadOnlyList<Strip>
                 FormationLeg flown =>
                     (flown.Course.At(0).Place(OffsetIn(flown)), flown.Course.End.Place(OffsetIn(flown))),
                 SearchLeg => Strips is [] ? (at, at) : (Strips[0].From, Strips[^1].To),
-                LandingLeg { Place: LandingPlace.Home } => (home with { Z = Lander.HeightHome(Plan, at, home) }, home),
+                LandingLeg { Place: LandingPlace.Home } =>
+                    (home with { Z = Lander.HeightOverHills(Plan, at, home) }, home),
                 _ => (at, Plan.Airspace.Terrain.Below(at)),
             };
             yield return new Approach(leg, at, start);

@@ -113,6 +113,7 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
         Add("ground", $"interpolated between the points that the mission gives{string.Concat(least)}");
         AddSome("warning", lines.Where(line => line.Metres < 0).DistinctBy(line => line.Name)
             .Select(line => line.Warning));
+        AddSome("warning", GroundClearance.ClimbsHome(plan).Distinct());
     }
 
     private void AddRates()

@@ -11,8 +11,9 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm.FormationFlight.Piloting;
 
 /// <summary>
-/// Flies to a spot at the present height and descends onto it. Where spots are nearer than the separation, the lower
-/// drone lands first. It takes the nearest free spot if its own is taken, or if it gets no nearer.
+/// Flies to a spot at the present height, or above the known ground between, and descends onto it. Where spots are
+/// nearer than the separation, the lower drone lands first. It takes the nearest free spot if its own is taken, or if
+/// it gets no nearer.
 /// </summary>
 internal sealed class Lander(FlightPlan plan, int number) : ITrack
 {
@@ -43,7 +44,7 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
     private bool _hops;
     private SimTime _nextLook;
 
-    /// <summary>For how long a hovering drone has been in the way, s, and the corners of the way down past it.
+    /// <summary>For how long a hovering drone has been in the way, s, and the corners of the way past it or up.
     /// </summary>
     private double _blocked;
     private List<Vec3> _bypass = [];
@@ -66,7 +67,7 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
     /// </summary>
     private double Shaft => plan.Scale + plan.Gps.Noise;
 
-    /// <summary>The height at which a drone flies from a position to a spot on the ground, m.</summary>
+    /// <summary>The height at which a drone flies from a position to a spot if no hill is between, m.</summary>
     public static double HeightHome(FlightPlan plan, Vec3 position, Vec3 spot)
     {
         bool isFar = VectorMath.Horizontal(spot - position).Length > 3 * NearIn(plan);
@@ -74,6 +75,10 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
         double above = Math.Max(isFar ? SafeHeight * plan.Scale : 0, clearance + plan.Scale);
         return Math.Min(plan.Airspace.Ceiling, Math.Max(position.Z, spot.Z + above));
     }
+
+    /// <summary>The same over the known ground, m.</summary>
+    public static double HeightOverHills(FlightPlan plan, Vec3 position, Vec3 spot) =>
+        GroundAvoidance.HeightOver(plan, position with { Z = HeightHome(plan, position, spot) }, spot);
 
     public Body At(double seconds) => Body.At(_bypass.FirstOrDefault(_spot with { Z = _height }));
 
@@ -238,8 +243,8 @@ internal sealed class Lander(FlightPlan plan, int number) : ITrack
     {
         _spot = plan.Airspace.LandingSpot(above);
         _blocked = 0;
-        _bypass = [];
-        _height = HeightHome(plan, position, _spot);
+        _height = HeightOverHills(plan, position, _spot);
+        _bypass = _height > HeightHome(plan, position, _spot) ? [position with { Z = _height }] : [];
         while (_height > _spot.Z + (2 * plan.Scale) && IsRoofedBelow(_height))
         {
             _height -= plan.Scale;

@@ -114,10 +114,11 @@ internal sealed class Navigator(FlightPlan plan)
         bool isTravelling = VectorMath.Horizontal(body.State.Velocity).Length > SlowestPace;
         double lowestAtRest = terrain.HeightOf(aim.Position) < Grounded ? double.NegativeInfinity : Grounded / 2;
 
-        // On its planned ways, an autopilot knows no hills.
-        double ground = terrain.IsStated && !body.AvoidsGround ? terrain.Floor : terrain.LevelAt(position);
+        // Courses are flown as written, even into a hill.
+        bool avoidsGround = body.AvoidsGround || track is Lander;
+        double ground = terrain.IsStated && !avoidsGround ? terrain.Floor : terrain.LevelAt(position);
         double floor = ground + (isTravelling ? Lowest : lowestAtRest);
-        if (terrain.IsStated && body.AvoidsGround
+        if (terrain.IsStated && avoidsGround
             && _overGround.Detour(context.Now, body.Estimate, _way.FirstOrDefault(aim.Position)) is Vec3 above)
         {
             Vec3 over = plan.Model.Paced(SlotTracking.DesiredVelocity(

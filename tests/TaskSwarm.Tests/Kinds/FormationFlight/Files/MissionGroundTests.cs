@@ -12,12 +12,24 @@ public sealed class MissionGroundTests
     private static readonly string TakeOff = Item(22, step: 0, height: 20);
 
     [Fact]
-    public void A_way_home_through_a_ridge_is_named_before_and_after_the_flight()
+    public void A_way_home_climbs_over_a_ridge_as_the_report_says()
     {
         FlownMission flown = Fly(TakeOff, OverGround(1, 470), OverGround(2, 405), Item(20, 0, 0));
+        string[] report = [.. flown.Result.Simulation.Briefing!()];
 
-        flown.Result.Simulation.Briefing!().ElementAt(1).ShouldContain("the way home leads 45 m under the ground");
-        flown.Result.Simulation.Briefing!().ElementAt(1).ShouldEndWith("over the hill before land: home");
+        report[1].ShouldMatch("the way home climbs to (79|80) m .* present height of 25 m would hit the ground$");
+        flown.Troubles.ShouldBeEmpty();
+        flown.LastPlaceOf(0).X.ShouldBe(0, 1);
+        flown.Metric("clearance.ground.smallest.m").ShouldBe(10, 1.5);
+    }
+
+    [Fact]
+    public void A_course_through_a_ridge_is_named_before_and_after_the_flight()
+    {
+        FlownMission flown = Fly(TakeOff, OverGround(1, 470), OverGround(2, 405), Item(16, 0, 25));
+
+        flown.Result.Simulation.Briefing!().ElementAt(1).ShouldContain("leads 45 m under the ground");
+        flown.Result.Simulation.Briefing!().ElementAt(1).ShouldEndWith("add waypoints over the hill");
         flown.HasFailed.ShouldBeTrue();
 
         // It returns at 25 m, which the slope from 5 to 70 m reaches after 20 / 65 of a step.
