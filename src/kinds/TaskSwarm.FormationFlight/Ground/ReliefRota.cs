@@ -1,5 +1,6 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.FormationFlight.Piloting;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
@@ -8,7 +9,8 @@ namespace TaskSwarm.FormationFlight.Ground;
 
 /// <summary>
 /// Chooses which members of a formation are relieved. Spares wait on the ground, and are called to the places in
-/// reserve so early that they can take over in turn, although all members took off together.
+/// reserve so early that they can take over in turn, although all members took off together. Where they could
+/// not keep that up, members stay until their batteries are used.
 /// </summary>
 internal sealed class ReliefRota(FlightPlan plan, Fleet fleet)
 {
@@ -59,8 +61,7 @@ internal sealed class ReliefRota(FlightPlan plan, Fleet fleet)
         AgentId[] due = [.. members.Where(drone => LeftOf(drone) < rest).OrderBy(LeftOf)];
         double interval = Math.Max(
             round / Math.Max(1, spares.Length + fleet.Away), pad.SecondsFor(1) / pad.Section.Places);
-        int wanted = (int)Math.Ceiling(due
-            .Select((drone, turn) => turn + Math.Min(1, (way + Handover - LeftOf(drone)) / interval)).Append(0).Max());
+        int wanted = KeepsUp(leg.Slots * interval, way) ? SparesFor(due, way, interval) : 0;
         spares = [.. spares.Take(Math.Min(due.Length, Math.Max(wanted, spares.Count(IsCalled))))
             .Where((spare, turn) => IsCalled(spare) || LeftOf(spare) > LeftOf(due[turn]) + way)];
         _called.Clear();
@@ -73,6 +74,15 @@ internal sealed class ReliefRota(FlightPlan plan, Fleet fleet)
                 .Select(pair => pair.Second),
         ];
     }
+
+    /// <summary>Whether a battery lasts for the way there and back, and for the time in which all members are relieved
+    /// once, both in seconds.</summary>
+    private bool KeepsUp(double rotation, double way) =>
+        EnergyBudget.ForHover(plan, (2 * way) + Handover + rotation) <= plan.Model.Battery * (1 - plan.Model.Reserve);
+
+    /// <summary>How many spares must be under way, if a member can be relieved every so many seconds.</summary>
+    private int SparesFor(AgentId[] due, double way, double interval) => (int)Math.Ceiling(
+        due.Select((drone, turn) => turn + Math.Min(1, (way + Handover - LeftOf(drone)) / interval)).Append(0).Max());
 
     private bool IsFlying(AgentId drone) => fleet.ReportOf(drone)?.IsAirborne == true;
 

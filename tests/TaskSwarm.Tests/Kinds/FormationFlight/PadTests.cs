@@ -122,6 +122,16 @@ public sealed class PadTests
     }
 
     [Fact]
+    public void Nobody_is_relieved_early_if_the_spares_cannot_keep_that_up()
+    {
+        // A battery gives over 100 s in a slot, so each of the three slots needs one more.
+        var flown = FlownMission.Of(Watch, "drones={ count: 4, slots: 3, battery: 6Wh }");
+
+        flown.Metric("battery.swaps").ShouldBeLessThanOrEqualTo(3);
+        flown.Metric("formation.time.on.station.seconds").ShouldBeInRange(149, 156);
+    }
+
+    [Fact]
     public void Members_are_relieved_where_no_slot_is_in_a_zone()
     {
         // A battery gives at least 160 - 2 x 30 s of travel - 20 s of landing = 80 s in a slot. So each of the two
