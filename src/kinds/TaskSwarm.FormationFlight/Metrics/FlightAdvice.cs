@@ -18,6 +18,8 @@ internal static class FlightAdvice
     public static IEnumerable<string> Of(FlightPlan plan, FlightReader reader) => new[]
     {
         WhereLost(plan, [.. reader.Lost]),
+        NearObstacle(plan, reader.ObstacleClearance),
+        BeyondDelayMargin(plan, reader.DelayMargin),
         NeverFormed(plan, reader.LegsNeverFormed),
         plan.Sensing == Sensing.Exact ? ExactSensing : null,
     }.OfType<string>();
@@ -37,6 +39,20 @@ internal static class FlightAdvice
         string more = lost.Length > MaxNamed ? Invariant($" Another {lost.Length - MaxNamed} are lost too.") : "";
         return lost.Length == 0 ? null : string.Join(' ', lost.Take(MaxNamed).Select(Describe)) + more;
     }
+
+    /// <summary>A hit is named among the troubles, and drones without a guard keep no clearance.</summary>
+    private static string? NearObstacle(FlightPlan plan, double metres)
+    {
+        double wanted = plan.Control.Clearance;
+        return plan.Guard is not null && metres > 0 && metres < MissionVerdict.Allowance * wanted
+            ? Invariant($"A drone came within {metres:0.##} m of an obstacle; control.clearance is {wanted:0.##} m.")
+            : null;
+    }
+
+    private static string? BeyondDelayMargin(FlightPlan plan, double margin) => plan.TalkTime.Seconds > margin
+        ? Invariant($"Messages take up to {plan.TalkTime.Seconds:0.###} s, but this consensus tolerates a delay of ")
+            + Invariant($"{margin:0.###} s, so the formation may oscillate. A lower control.gain tolerates more.")
+        : null;
 
     private static string? NeverFormed(FlightPlan plan, IEnumerable<int> legs)
     {

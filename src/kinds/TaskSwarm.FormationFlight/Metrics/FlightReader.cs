@@ -92,6 +92,9 @@ internal sealed class FlightReader(FlightPlan plan)
 
     public FlightPlan Plan => plan;
 
+    /// <inheritdoc cref="LeastClearance.FromObstacles"/>
+    public double ObstacleClearance => _clearance.FromObstacles;
+
     /// <inheritdoc cref="ConsensusDelay.MarginOf"/>
     public double DelayMargin => _delayMargin ??= ConsensusDelay.MarginOf(plan);
 
@@ -142,7 +145,8 @@ internal sealed class FlightReader(FlightPlan plan)
             return "the station is lost for good, so more time would not help";
         }
 
-        return stated == GroundAgent.Flown && _verdict.Holds.Trouble is not null ? GroundAgent.Over : stated;
+        bool fallsShort = _verdict.HasFallenDrone || _verdict.Holds.Trouble is not null;
+        return stated == GroundAgent.Flown && fallsShort ? GroundAgent.Over : stated;
     }
 
     public override void OnEvent(in EventRecord record)

@@ -24,13 +24,16 @@ internal sealed class LeastClearance(FlightPlan plan)
     private double _ground = double.PositiveInfinity;
     private double _obstacles = double.PositiveInfinity;
 
+    /// <summary>The least distance from an obstacle, m; infinite without any.</summary>
+    public double FromObstacles => _obstacles;
+
     /// <summary>Takes the sample of a drone that is <paramref name="height"/> metres above the ground.</summary>
     public void OnSample(int drone, DroneSampled sample, double height)
     {
         ref HeightTrend trend = ref CollectionsMarshal.GetValueRefOrAddDefault(_trends, drone, out _);
         if (height <= 0)
         {
-            trend = default;
+            trend = new HeightTrend(0, HasClimbedOut: false, sample.Position);
             return;
         }
 
@@ -61,31 +64,39 @@ internal sealed class LeastClearance(FlightPlan plan)
         metrics.Set(DroneMetrics.ClearanceObstaclesSmallestM, Math.Round(_obstacles, 3));
     }
 
-    /// <summary>A take-off lasts until the drone gains no more height. A descent counts once the drone levels off, in
-    /// a slot or on its way; otherwise it was a landing. One that is broken off is followed by a take-off.</summary>
+    /// <summary>Above the spot where a drone has last stood or begun to land, only flight in a slot counts. The climb
+    /// from there lasts until it gains no more height. A descent counts once the drone levels off.</summary>
     private HeightTrend Follow(HeightTrend before, DroneSampled sample, double height)
     {
         bool isTravelling = VectorMath.Horizontal(sample.Velocity).Length > Terrain.Touchdown;
+        bool isLanding = !isTravelling && sample.Slot < 0 && sample.Velocity.Z < -Sinking;
+        HeightTrend trend = before with { Height = height, Spot = isLanding ? sample.Position : before.Spot };
+        if (!IsAtWork(sample) && trend.Spot is Vec3 spot
+            && VectorMath.Horizontal(sample.Position - spot).Length < Terrain.Room * plan.Scale)
+        {
+            return trend with { HasClimbedOut = false };
+        }
+
         if ((height < SlotArrivals.Grounded && !isTravelling) || (!before.HasClimbedOut && height > before.Height))
         {
-            return before with { Height = height };
+            return trend;
         }
 
         bool isDescending = height < before.Height && sample.Velocity.Z < 0;
-        bool isLanding = !isTravelling && sample.Slot < 0 && sample.Velocity.Z < -Sinking;
-        bool isInSlot = sample.Slot >= 0 && sample.Position.DistanceTo(sample.Target) <= plan.Control.Separation;
-        bool hasSetOff = before.HasClimbedOut || isInSlot || (isTravelling && !isDescending);
-        if (!plan.IsFlock && (isLanding || !hasSetOff))
-        {
-            return new HeightTrend(height, HasClimbedOut: false);
-        }
-
         if (!isDescending && (isTravelling || sample.Slot >= 0 || plan.IsFlock))
         {
             _ground = Math.Min(_ground, Math.Min(height, before.Height));
         }
 
-        return new HeightTrend(height, HasClimbedOut: true);
+        return trend with { HasClimbedOut = before.HasClimbedOut || !isDescending || IsAtWork(sample) };
+    }
+
+    /// <summary>A flock and a formation that is adrift have no places to be in.</summary>
+    private bool IsAtWork(DroneSampled sample)
+    {
+        double reach = Math.Max(plan.Control.Separation, plan.Control.Tolerance);
+        return plan.IsFlock
+            || (sample.Slot >= 0 && (plan.IsAdrift || sample.Position.DistanceTo(sample.Target) <= reach));
     }
 
     private void MeasureObstacles(int drone, Vec3 position)
@@ -113,6 +124,7 @@ internal sealed class LeastClearance(FlightPlan plan)
         obstacle.Distance(plan.Pads[drone]) < SlotArrivals.Grounded
         && VectorMath.Horizontal(position - obstacle.Nearest(position)).Length < Airspace.Touching;
 
-    /// <summary>A drone's last height above the ground, m, and whether its take-off is over.</summary>
-    private readonly record struct HeightTrend(double Height, bool HasClimbedOut);
+    /// <summary>A drone's last height above the ground, m, whether its take-off is over, and where it has last
+    /// stood or begun to land.</summary>
+    private readonly record struct HeightTrend(double Height, bool HasClimbedOut, Vec3? Spot);
 }

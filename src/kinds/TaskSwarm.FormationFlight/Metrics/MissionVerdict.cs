@@ -82,6 +82,8 @@ internal sealed class MissionVerdict(FlightPlan plan)
     /// <summary>The drones that left a mission that was given up, and have not landed since.</summary>
     public IEnumerable<AgentId> Returning => _givenUp is null ? [] : _returning;
 
+    public bool HasFallenDrone => _fallen.Count > 0;
+
     public bool HasFailed => _fallen.Keys.Any(cause => cause != DroneFell.ByFault)
         || _failedTasks + _breaches + _pathsLeft > 0 || _givenUp is not null || HasNoDroneLeft
         || _landings.Exists(landing => landing.IsEmergency);

@@ -1,7 +1,9 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Ground;
+using TaskSwarm.FormationFlight.Piloting;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.World;
 using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Metrics;
@@ -11,6 +13,7 @@ internal sealed class Whereabouts(FlightPlan plan)
 {
     /// <summary>The level distance of each from its start, or from its spot on a pad, m.</summary>
     private readonly Dictionary<int, double> _landed = [];
+    private readonly Dictionary<int, Vec3> _places = [];
 
     public void OnEvent(in EventRecord record)
     {
@@ -19,9 +22,13 @@ internal sealed class Whereabouts(FlightPlan plan)
             case DroneLanded landed:
                 _landed[record.Agent.Index] = landed.FromHome;
                 break;
-            case DroneSampled sample when HasLanded(record.Agent)
-                && plan.Airspace.Terrain.HeightOf(sample.Position) > SlotArrivals.Grounded:
-                _landed.Remove(record.Agent.Index);
+            case DroneSampled sample:
+                _places[record.Agent.Index] = sample.Position;
+                if (HasLanded(record.Agent) && plan.Airspace.Terrain.HeightOf(sample.Position) > SlotArrivals.Grounded)
+                {
+                    _landed.Remove(record.Agent.Index);
+                }
+
                 break;
         }
     }
@@ -29,14 +36,21 @@ internal sealed class Whereabouts(FlightPlan plan)
     public bool HasLanded(AgentId drone) => _landed.ContainsKey(drone.Index);
 
     /// <summary>Continues a clause on some drones with where they landed; empty if none has.</summary>
-    public string Of(IReadOnlyCollection<AgentId> drones)
+    public string Of(IReadOnlyCollection<AgentId> drones) => string.Concat(drones.Where(HasLanded).CountBy(LandingOf)
+        .OrderBy(place => place.Key, StringComparer.Ordinal)
+        .Select(place => place.Value == drones.Count
+            ? $" and landed {place.Key}"
+            : Invariant($", {place.Value} landed {place.Key}")));
+
+    private string LandingOf(AgentId drone)
     {
-        string home = plan.HasPads ? "at home or on a pad" : "at home";
-        return string.Concat(drones.Where(HasLanded)
-            .CountBy(drone => _landed[drone.Index] <= HomeLandings.Reach(plan) ? home : "away from home")
-            .OrderBy(place => place.Key, StringComparer.Ordinal)
-            .Select(place => place.Value == drones.Count
-                ? $" and landed {place.Key}"
-                : Invariant($", {place.Value} landed {place.Key}")));
+        if (_landed[drone.Index] <= HomeLandings.Reach(plan))
+        {
+            return plan.HasPads ? "at home or on a pad" : "at home";
+        }
+
+        return _places.TryGetValue(drone.Index, out Vec3 place) && OneWayFlight.Of(plan)?.EndsAt(place) == true
+            ? "at the destination"
+            : "away from home";
     }
 }

@@ -44,6 +44,10 @@ internal sealed class OneWayFlight(FlightPlan plan, MissionLeg last)
         return joules >= Enough * (Need(nearer) - (plan.Model.Battery * plan.Model.Reserve)) ? nearer : position;
     }
 
+    /// <summary>Whether a place is at the destination. Drones change slots, so that of any drone counts.</summary>
+    public bool EndsAt(Vec3 place) => plan.Drones.Any(
+        drone => VectorMath.Horizontal(DestinationOf(drone.Index, place) - place).Length <= Terrain.Room * plan.Scale);
+
     private Vec3 DestinationOf(int drone, Vec3 position)
     {
         if (last is FormationLeg leg)

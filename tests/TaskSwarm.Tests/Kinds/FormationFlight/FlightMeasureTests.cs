@@ -41,6 +41,34 @@ public sealed class FlightMeasureTests
     }
 
     [Fact]
+    public void Drones_that_are_called_back_from_just_above_their_pads_keep_their_clearance()
+    {
+        var flown = FlownMission.Of(
+            Pass, "drones={ count: 5 }", "formations.line.shape=circle", "mission.at=[50, 0, 30]",
+            "mission.legs=[{ formation: line, hold: 120s }, { land: home }]",
+            "faults=[{ at: 40s, silence: ground, for: 30s }]");
+
+        flown.Samples.Where(s => s.Seconds is > 40 and < 100).Min(s => s.Event.Position.Z).ShouldBeLessThan(5);
+        flown.Metric("clearance.ground.smallest.m").ShouldBe(30, 1);
+    }
+
+    [Fact]
+    public void Too_little_clearance_from_an_obstacle_is_named_but_is_no_trouble()
+    {
+        var flown = FlownMission.Of(
+            Pass, "drones.start.at=[0, 0, 30]", "mission.at=[10, 0, 30]",
+            "obstacles=[{ name: a, sphere: [-4, 0, 30], radius: 2m }]");
+
+        flown.Advice.ShouldHaveSingleItem().ShouldMatch(@"within 2(\.0\d)? m of an obstacle; control.clearance is 3 m");
+        flown.Troubles.ShouldBeEmpty();
+    }
+
+    [Fact]
+    public void A_mission_in_which_a_drone_fell_is_not_called_flown() =>
+        FlownMission.Of(Pass, "drones.count=2", "faults=[{ at: 20s, crash: drone-01, permanent: true, then: fall }]")
+            .Result.EndReason.ShouldBe("the mission is over");
+
+    [Fact]
     public void The_lowest_battery_is_the_one_that_was_swapped()
     {
         var flown = FlownMission.Of(Pass, "drones.battery=6Wh", "pads=[{ swap: 5s }]", "mission.legs[0].hold=100s");
@@ -74,9 +102,12 @@ public sealed class FlightMeasureTests
             Consensus, $"control.graph={graph}", $"drones.count={drones}", $"control.gain={gain}", $"control.pin={pin}",
             $"network.latency={latency}ms", "duration=200s");
         FlownMission below = With(millis - 150);
+        FlownMission above = With(millis + 150);
 
         below.Metric("consensus.delay.margin.seconds").ShouldBe(millis / 1000.0, 1e-9);
         below.Metric("formation.shape.rmse.final.m").ShouldBeLessThan(0.01);
-        With(millis + 150).Metric("formation.shape.rmse.final.m").ShouldBeGreaterThan(1);
+        below.Advice.ShouldNotContain(text => text.Contains("may oscillate"));
+        above.Advice.ShouldContain(text => text.Contains("may oscillate"));
+        above.Metric("formation.shape.rmse.final.m").ShouldBeGreaterThan(1);
     }
 }

@@ -15,6 +15,9 @@ internal sealed class FlownMission
     /// <summary>What the summary of the run begins with.</summary>
     public IReadOnlyList<string> Troubles => Result.Reader<ITroubleSource>()!.Troubles;
 
+    /// <summary>The paragraphs below the summary.</summary>
+    public IEnumerable<string> Advice => Result.Readers.OfType<IAdviceSource>().SelectMany(source => source.Advice);
+
     public bool HasFailed => Result.Reader<ITroubleSource>()!.HasFailed;
 
     /// <summary>The true positions and velocities, in order of time and drone.</summary>
