@@ -46,6 +46,17 @@ public sealed class ReaderCaptureTests
             allocation: { objective: { response: 1 } }
             faults: [{ at: 0s, lie: a, factor: 0.1 }]
             """, ScenarioOverrides.None), bytes);
+        Check("late", Shipped.Loader.LoadText("late.yaml", """
+            taskswarm: 1
+            kind: logistics
+            name: late
+            duration: 2h
+            allocation: { heartbeat: 10s }
+            depots: { yard: [0, 0] }
+            vehicles: [{ name: van, depot: yard, speed: 10m/s }]
+            requests: [{ name: post, delivery: { at: [1000, 0], window: [0s, 3min], service: 1h } }]
+            faults: [{ at: 50s, crash: van, repair: 100s }]
+            """, ScenarioOverrides.None), bytes);
         Check("hill", Shipped.Loader.LoadText(
             "hill.yaml", Shipped.Kind("formation-flight").Template,
             ScenarioOverrides.None with { Set = ["mission.ground=[[100, 0, 2]]"] }), bytes);

@@ -218,7 +218,7 @@ internal sealed class FlightReader(FlightPlan plan)
         _verdict.Report(metrics);
         _coverage.Report(metrics);
         _clearance.Report(metrics);
-        metrics.Set(DroneMetrics.BatteryLowestShare, _battery.Share(_last));
+        metrics.Set(DroneMetrics.BatteryLowestShare, _battery.Share);
         metrics.Set(DroneMetrics.HeightHighestM, _highest);
         metrics.Set(DroneMetrics.SpeedHighestMetresPerSecond, Math.Round(_fastest, 3));
         metrics.Set(DroneMetrics.Collisions, _collisions);
@@ -328,6 +328,11 @@ internal sealed class FlightReader(FlightPlan plan)
         {
             double height = plan.Airspace.Terrain.HeightOf(sample.Position);
             _clearance.OnSample(drone.Index, sample, height);
+            if (height > 0)
+            {
+                _battery.OnAirborne(drone.Index, sample);
+            }
+
             if (height > 0 && !_down.Contains(drone))
             {
                 flying.Add((drone, sample));
