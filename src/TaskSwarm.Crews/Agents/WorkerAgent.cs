@@ -42,7 +42,7 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker, ISt
     {
         Member = member;
         _skills = member.Plan.SkillsOf(member.Self.Skills);
-        _participant = new ContractNetParticipant(member.Plan.ContractNet, this);
+        _participant = new ContractNetParticipant(member.Plan.ContractNet, this) { FlagsChangedBids = true };
         _protocol = AllocationParticipant.For(this);
         _alarms = new Alarms(member.Plan.ContractNet.RetryAfter);
         _queue = new WorkQueue(member);

@@ -27,6 +27,7 @@ internal sealed record TracedMessage(SimTime Sent, AgentId From, AgentId Machine
         PeerPacket packet => packet.Message,
         InterimAward interim => interim.Award,
         UnansweredHeartbeat unanswered => unanswered.Heartbeat,
+        ChangedBid changed => changed.Content,
         _ => Payload,
     };
 

@@ -362,6 +362,7 @@ public sealed class ContractNetInitiator
     {
         Propose propose => _rounds.Hear(context, sender, propose),
         Refuse refuse => _rounds.Hear(context, sender, refuse),
+        ChangedBid changed => _rounds.Hear(context, sender, changed),
         NotUnderstood odd => _rounds.Hear(context, sender, new Refuse(odd.Conversation, odd.Round, "not understood")),
         InformDone done => _holders.Hear(context, sender, done),
         InformFailure failure => _holders.Hear(context, sender, failure),

@@ -42,6 +42,10 @@ public sealed class ContractNetParticipant(ContractNetOptions options, IParticip
     /// <summary>The held awards in order of arrival.</summary>
     public IReadOnlyList<HeldTask> Held => _held;
 
+    /// <summary>Whether it sends <see cref="ChangedBid"/>, as an initiator that is an <see cref="IBidForecast"/> needs.
+    /// </summary>
+    internal bool FlagsChangedBids { get; init; }
+
     /// <summary>What an interim leader needs to know of its work: the timely results that are not acknowledged, or all
     /// if there are tasks that everybody knows.</summary>
     internal IReadOnlyList<InformDone> Results => _results;
@@ -159,8 +163,8 @@ public sealed class ContractNetParticipant(ContractNetOptions options, IParticip
 
     private void Answer(AgentContext context, AgentId initiator, CallForProposals call)
     {
-        BidDecision decision =
-            OutsideRules.Reconsider(context, call.Task, _host.Evaluate(context, call), _host, call);
+        BidDecision builtIn = _host.Evaluate(context, call);
+        BidDecision decision = OutsideRules.Reconsider(context, call.Task, builtIn, _host, call);
         string? refusal = decision.Refusal;
         double cost = decision.Cost * context.BidFactor;
         if (refusal is null && cost >= call.Ceiling)
@@ -168,9 +172,11 @@ public sealed class ContractNetParticipant(ContractNetOptions options, IParticip
             refusal = "not below the ceiling";
         }
 
-        context.Send(initiator, refusal is null
+        ContractNetMessage answer = refusal is null
             ? new Propose(call.Conversation, call.Round, cost) { Terms = AsPromised(decision.Terms, context) }
-            : new Refuse(call.Conversation, call.Round, refusal) { UnmetConstraint = decision.UnmetConstraint });
+            : new Refuse(call.Conversation, call.Round, refusal) { UnmetConstraint = decision.UnmetConstraint };
+        bool isFlagged = FlagsChangedBids && context.BidRule is not null && decision != builtIn;
+        context.Send(initiator, isFlagged ? new ChangedBid(answer) : (IMessage)answer);
     }
 
     /// <summary>Reports every held task as failed.</summary>

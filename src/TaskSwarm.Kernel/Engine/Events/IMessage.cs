@@ -26,6 +26,12 @@ public interface INegotiationMessage : IMessage;
 /// can be added or get new fields, and older runs still continue under their id.</summary>
 public interface IUnrecordedMessage : IMessage;
 
+/// <summary>Wraps a negotiation message to tell its receiver more. Readers get only the content.</summary>
+internal interface IFlaggedMessage : IUnrecordedMessage
+{
+    IMessage Content { get; }
+}
+
 /// <summary>A report that replaces all earlier ones of its sender, and may be its last. While the role of an elected
 /// leader is vacant, its journal keeps the latest of each sender for the successor.</summary>
 public interface IStatusMessage : IMessage;

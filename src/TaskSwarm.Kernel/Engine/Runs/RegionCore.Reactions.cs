@@ -175,7 +175,13 @@ public sealed partial class RegionCore
     /// <summary>Records for readers that the agent has sent or handled a message, and so knows its content.</summary>
     internal void RecordMessage(AgentCell cell, bool isSent, AgentId peer, IMessage message)
     {
-        if (_recordsMessages && message is INegotiationMessage said && DataTransfer.RecordOf(said) is { } record)
+        if (!_recordsMessages)
+        {
+            return;
+        }
+
+        IMessage content = message is IFlaggedMessage flagged ? flagged.Content : message;
+        if (content is INegotiationMessage said && DataTransfer.RecordOf(said) is { } record)
         {
             _outbox.Messages.Add(new MessageRecord(_now, cell.Id, isSent, peer, record));
         }

@@ -35,6 +35,19 @@ public sealed class OwnBidTests : CommandLineTest
     private const string LaterOrder =
         "requests[]={ name: second, release: 500s, load: { kg: 1 }, delivery: { at: [1km, 0km] } }";
 
+    private const string Units = """
+        taskswarm: 1
+        kind: workflow
+        name: units
+        duration: 10min
+        units: [{ name: fast, speed: 4 }, { name: slow, speed: 1 }]
+        tasks:
+          - { name: first, work: 4 }
+          - { name: a, work: 4, release: 20s }
+          - { name: b, work: 4, release: 20s }
+          - { name: c, work: 4, release: 20s }
+        """;
+
     private const string Search = """
         taskswarm: 1
         kind: formation-flight
@@ -55,7 +68,7 @@ public sealed class OwnBidTests : CommandLineTest
     [MoreData("foraging/two-players", "1min", Plain)]
     [InlineData("serving/help-desk", "10s", Plain)]
     [MoreData("traffic/grid-4x4", "1min", Plain)]
-    [MoreData("workflow/map-reduce-stragglers", "30s", NoBidders)]
+    [InlineData("workflow/map-reduce-stragglers", "30s", Plain)]
     [MoreData("serving/cheap-or-good", "5s", NoBidders)]
     public void A_rule_that_returns_the_built_in_bid_is_asked_and_changes_nothing(
         string scenario, string duration, string baseline)
@@ -74,6 +87,17 @@ public sealed class OwnBidTests : CommandLineTest
         SequentialHost.Run(own).Digest.ShouldBe(SequentialHost.Run(shipped).Digest);
         own.Door.HasNeeded("bid").ShouldBeTrue();
         shipped.Door.HasNeeded("bid").ShouldBeFalse();
+    }
+
+    /// <summary>Built-in bids are positive, and a forecast of them would spread the tasks over both units.</summary>
+    [Fact]
+    public void A_worker_whose_rule_begins_to_underbid_wins_every_task_from_then_on()
+    {
+        RunResult run = Run<LowestLater>(Units, "allocation.bidders=[slow]");
+
+        HolderOfFirst(run).ShouldBe("fast");
+        run.Ledger.Tasks.Count(task => run.AgentNames[task.Holder.Index] == "slow").ShouldBe(3);
+        run.Violations.ShouldBeEmpty();
     }
 
     [Fact]
@@ -198,6 +222,12 @@ public sealed class OwnBidTests : CommandLineTest
     {
         public override BidDecision Bid(BidCall call) =>
             call.Now.Seconds < 10 ? call.BuiltIn : BidDecision.Refuse("has done its share");
+    }
+
+    private sealed class LowestLater : BidRule
+    {
+        public override BidDecision Bid(BidCall call) =>
+            call.Task.Name == "first" ? call.BuiltIn : BidDecision.Propose(-1);
     }
 
     private sealed class NotANumber : BidRule

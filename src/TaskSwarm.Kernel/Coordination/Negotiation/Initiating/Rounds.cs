@@ -20,6 +20,8 @@ internal sealed class Rounds(
 
     public SimTime? LastCallAt { get; private set; }
 
+    public bool HasHeardChangedBid { get; private set; }
+
     /// <summary>Opens a new conversation about a task, and calls unless the host or <paramref name="waits"/> says
     /// otherwise.</summary>
     public Outcome? Announce(AgentContext context, OpenTask open, bool waits = false)
@@ -116,6 +118,14 @@ internal sealed class Rounds(
         open.RefusalsOfRound++;
         open.Refusals[refuse.Reason] = open.Refusals.GetValueOrDefault(refuse.Reason) + 1;
         return AfterAnswer(context, open, bidder);
+    }
+
+    public IEnumerable<Outcome> Hear(AgentContext context, AgentId bidder, ChangedBid changed)
+    {
+        HasHeardChangedBid = true;
+        return changed.Content is Propose propose
+            ? Hear(context, bidder, propose)
+            : Hear(context, bidder, (Refuse)changed.Content);
     }
 
     /// <summary>Decides a round whose answers are complete or whose deadline has come.</summary>

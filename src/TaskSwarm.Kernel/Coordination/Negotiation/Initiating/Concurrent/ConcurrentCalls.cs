@@ -75,9 +75,13 @@ internal sealed class ConcurrentCalls(
         return ahead.Count == 0 || ForecastFor(context).Outlasts(context, agent, ahead);
     }
 
-    /// <summary>A host's model does not know what a function outside the run bids.</summary>
-    private IBidForecast ForecastFor(AgentContext context) =>
-        host is IBidForecast model && !context.HasOutsideBids ? model : window.History;
+    /// <summary>A host's model knows only the built-in bids, so it serves until a rule changes one. It never serves
+    /// with a function outside the run, whose stored answers fit only the same calls.</summary>
+    private IBidForecast ForecastFor(AgentContext context)
+    {
+        bool areBuiltIn = context.BidRule is null ? !context.HasOutsideBids : !rounds.HasHeardChangedBid;
+        return host is IBidForecast model && areBuiltIn ? model : window.History;
+    }
 
     private Outcome? Decide(AgentContext context, OpenTask open, EarlierCalls earlier)
     {
