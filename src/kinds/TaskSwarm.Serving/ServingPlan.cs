@@ -47,6 +47,10 @@ internal sealed record ServingPlan(
     /// <summary>Whether the user's own program bids or awards.</summary>
     public bool HasOutsideRules { get; init; }
 
+    /// <summary>Whether no forecast may stand for the user's decisions: they come from outside the run, or distant
+    /// instances would never be asked for theirs.</summary>
+    public bool NeedsAllBids { get; init; }
+
     /// <summary>Tokens that the caches of all instances hold together.</summary>
     public long CacheTokens { get; } = Instances.Sum(i => (long)i.Limits.Blocks * KvCache.BlockTokens);
 
@@ -72,7 +76,7 @@ internal sealed record ServingPlan(
     public bool UsesIndex => IsByBids ? FirstCalled is not null : Instances.Count > SmallFleet && !PlansBatches;
 
     /// <summary>Whether instances bid, and routers can tell from load reports what they would bid.</summary>
-    public bool PredictsBids => IsByBids && Learning is null && !HasOutsideRules;
+    public bool PredictsBids => IsByBids && Learning is null && !NeedsAllBids;
 
     /// <summary>Whether some instances are not called, since every request would wait for their bids.</summary>
     public bool SkipsDistant => PredictsBids && Links.HasDistant;

@@ -113,6 +113,7 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
     public ServingPlan Connect(ServingPlan plan, Simulation simulation)
     {
         var links = new FleetLinks(plan, simulation);
+        plan = plan with { NeedsAllBids = plan.HasOutsideRules && (simulation.AsksOutside || links.HasDistant) };
         ContractNetOptions net = plan.Allocation.ContractNet;
         if (plan.PredictsBids && links.LongestCall is { } call && !scenario.States("allocation", "replyWithin"))
         {

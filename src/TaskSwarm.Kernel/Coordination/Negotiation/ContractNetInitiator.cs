@@ -69,6 +69,10 @@ public sealed class ContractNetInitiator
     /// <summary>When agents were last called for a task; null before the first call.</summary>
     public SimTime? LastCallAt => _rounds.LastCallAt;
 
+    /// <summary>Whether any answer has said that a <see cref="BidRule"/> changed it; see
+    /// <see cref="ContractNetParticipant.FlagsChangedBids"/>.</summary>
+    public bool HasHeardChangedBid => _rounds.HasHeardChangedBid;
+
     /// <summary>The tasks that are not yet in a final state, by number.</summary>
     public IEnumerable<TaskSpec> OpenTasks => _tasks.Open.Select(static o => o.Task);
 

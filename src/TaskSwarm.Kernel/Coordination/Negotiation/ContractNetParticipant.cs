@@ -42,9 +42,9 @@ public sealed class ContractNetParticipant(ContractNetOptions options, IParticip
     /// <summary>The held awards in order of arrival.</summary>
     public IReadOnlyList<HeldTask> Held => _held;
 
-    /// <summary>Whether it sends <see cref="ChangedBid"/>, as an initiator that is an <see cref="IBidForecast"/> needs.
-    /// </summary>
-    internal bool FlagsChangedBids { get; init; }
+    /// <summary>Whether its answers say that a <see cref="BidRule"/> has changed them, for an initiator that forecasts
+    /// bids. Only a <see cref="ContractNetInitiator"/> can read such answers.</summary>
+    public bool FlagsChangedBids { get; init; }
 
     /// <summary>What an interim leader needs to know of its work: the timely results that are not acknowledged, or all
     /// if there are tasks that everybody knows.</summary>

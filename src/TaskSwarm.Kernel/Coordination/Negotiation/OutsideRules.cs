@@ -84,6 +84,11 @@ public static class OutsideRules
         return bid.Refusal is null ? Math.Max(0, -bid.Cost) : 0;
     }
 
+    /// <summary>Whether the agent's <see cref="BidRule"/> changes or refuses a built-in bid. It checks an award that
+    /// was made on a forecast of that bid.</summary>
+    public static bool RuleChanges(AgentContext context, TaskSpec task, BidDecision builtIn) =>
+        context.BidRule is not null && Reconsider(context, task, builtIn) != builtIn;
+
     /// <summary>The bids that may win: only the one that the rule chooses, if it chooses any. The kind's own checks of
     /// a winner then still apply. A team is chosen by its kind.</summary>
     public static Bid[] Narrow(AgentContext context, TaskSpec task, Bid[] bids)

@@ -100,7 +100,8 @@ public sealed record Simulation
     /// <summary>Tells the dialogues of a fork from those of its parent; 0 if this is no fork's scenario.</summary>
     internal ulong ForkKey { get; init; }
 
-    internal bool AsksOutside =>
+    /// <summary>Whether agents get answers from outside the run, as from a Python function.</summary>
+    public bool AsksOutside =>
         HasOutsideBids || HasOutsideAwards || HasOutsideState || Responders.Count + ChatEndpoints.Count > 0;
 
     /// <summary>The roles of the leaders that are succeeded.</summary>

@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Kernel.Negotiation;
@@ -7,6 +8,7 @@ using TaskSwarm.Kernel.Time;
 using TaskSwarm.Serving.Engine;
 using TaskSwarm.Serving.Fleet;
 using TaskSwarm.Serving.Requests;
+using TaskSwarm.Serving.Routing;
 
 namespace TaskSwarm.Serving.Agents;
 
@@ -49,7 +51,7 @@ internal sealed class ModelInstance : Agent, IParticipantHost
     {
         _plan = plan;
         _self = plan.Instances[index];
-        _participant = new ContractNetParticipant(plan.Allocation.ContractNet, this);
+        _participant = new ContractNetParticipant(plan.Allocation.ContractNet, this) { FlagsChangedBids = true };
         _time = StepTime.Of(_self.Constants);
         _engine = new InferenceEngine(_self.Limits, _time);
         _model = _self.IsStandby ? ModelState.Unloaded : ModelState.Ready;
@@ -191,15 +193,13 @@ internal sealed class ModelInstance : Agent, IParticipantHost
         Continue(context);
     }
 
-    BidDecision IParticipantHost.Evaluate(AgentContext context, CallForProposals call)
-    {
-        var terms = (RequestTerms)call.Terms!;
-        Request request = _plan.Requests[terms.Request];
-        if (_model != ModelState.Ready)
-        {
-            return BidDecision.Refuse("no model loaded");
-        }
+    BidDecision IParticipantHost.Evaluate(AgentContext context, CallForProposals call) => _model == ModelState.Ready
+        ? BidFor(context, call.Conversation.Initiator, (RequestTerms)call.Terms!)
+        : BidDecision.Refuse("no model loaded");
 
+    private BidDecision BidFor(AgentContext context, AgentId router, RequestTerms terms)
+    {
+        Request request = _plan.Requests[terms.Request];
         if (!_self.CanHold(request))
         {
             return BidDecision.Refuse(
@@ -215,7 +215,7 @@ internal sealed class ModelInstance : Agent, IParticipantHost
         int cached = _engine.Cache.CachedTokens(request);
         EngineLoad load = _engine.Load;
         LatencyEstimate expected = _self.Expect(load, request.Prompt, cached, terms.ExpectedOutput).Adjusted(
-            context.SpeedFactor, _plan.Links.DelayOf(call.Conversation.Initiator, context.Self.Index, request.Prompt));
+            context.SpeedFactor, _plan.Links.DelayOf(router, context.Self.Index, request.Prompt));
         double price = _plan.PriceOf(_self).OfThousand(request.Prompt, cached, terms.ExpectedOutput);
         StreamSection stream = _plan.StreamOf(request);
         if (price > stream.Budget)
@@ -238,6 +238,12 @@ internal sealed class ModelInstance : Agent, IParticipantHost
     {
         Request request = _plan.Requests[held.Task.Id.Number];
         bool isServed = _model is ModelState.Ready or ModelState.Draining && !ExceedsMemory(request);
+        if (isServed && IsAgainstRule(context, held))
+        {
+            _participant.Fail(context, held.Task.Id, QueueMoves.Declined);
+            return false;
+        }
+
         if (isServed)
         {
             _engine.Add(request, context.Now);
@@ -262,6 +268,11 @@ internal sealed class ModelInstance : Agent, IParticipantHost
         _lastResorts.Remove(held.Task.Id.Number);
         return true;
     }
+
+    /// <summary>Whether an award without a call assumes a bid that the user's rule would not make.</summary>
+    private bool IsAgainstRule(AgentContext context, HeldTask held) =>
+        _plan is { HasOutsideRules: true, PredictsBids: true } && held is { Round: 0, Terms: RequestTerms terms }
+        && OutsideRules.RuleChanges(context, held.Task, BidFor(context, held.Conversation.Initiator, terms));
 
     /// <summary>Possible only after a fork. Such a request would block the queue for ever.</summary>
     private bool ExceedsMemory(Request request) =>

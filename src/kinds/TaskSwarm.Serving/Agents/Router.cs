@@ -251,6 +251,10 @@ internal sealed class Router : Dispatcher, IInitiatorHost
         {
             _fleet.Escalate(task.Id.Number, lastHolder);
         }
+        else if (reason == QueueMoves.Declined)
+        {
+            _moves.NoteDeclined();
+        }
         else if (lastHolder != AgentId.None && reason.Code != ReasonCode.Replanned)
         {
             _fleet.NoteFailure(lastHolder);

@@ -33,6 +33,15 @@ internal sealed class QueueMoves(
     /// <summary>For each request in a queue, its instance.</summary>
     private readonly SortedDictionary<int, int> _holders = [];
     private SimTime _checksUntil;
+    private bool _wasDeclined;
+
+    /// <summary>Why an instance returns a request that came without a call.</summary>
+    public static Reason Declined => "its bid function differs from the forecast";
+
+    /// <summary>Whether a user's rule is known to change bids, so that a move could overrule it.</summary>
+    private bool AreBidsChanged => _wasDeclined || contractNet.HasHeardChangedBid;
+
+    public void NoteDeclined() => _wasDeclined = true;
 
     public void NoteAward(int request, int instance)
     {
@@ -59,7 +68,7 @@ internal sealed class QueueMoves(
     {
         NoteAnswer(now, planned.Task.Number, contractNet.HolderOf(planned.Task));
         AgentId target = planned.Winner.Bidder;
-        if (!wasHeld || !fleet.IsReady(target.Index) || contractNet.IsFailed(target))
+        if (!wasHeld || AreBidsChanged || !fleet.IsReady(target.Index) || contractNet.IsFailed(target))
         {
             return new Decision.Reannounce(planned.Task, ReasonCode.Replanned);
         }
@@ -88,7 +97,7 @@ internal sealed class QueueMoves(
     public void Check(AgentContext context, int source, LoadReport report)
     {
         bool isDue = plan.PredictsBids || (!plan.HasOutsideRules && context.Now < _checksUntil);
-        if (!isDue || report.Load.Waiting == 0 || !_queues.TryGetValue(source, out List<int>? queue)
+        if (!isDue || AreBidsChanged || report.Load.Waiting == 0 || !_queues.TryGetValue(source, out List<int>? queue)
             || report.SentAt < _answeredAt.GetValueOrDefault(source)
             || queue.Exists(request => contractNet.IsAskedBack(new TaskId(request))))
         {

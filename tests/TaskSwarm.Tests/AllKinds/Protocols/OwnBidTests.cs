@@ -16,7 +16,6 @@ namespace TaskSwarm.Tests.AllKinds.Protocols;
 public sealed class OwnBidTests : CommandLineTest
 {
     private const string Plain = "allocation.rule=plain";
-    private const string NoBidders = "allocation.bidders=[]";
 
     /// <summary>The cheap van leaves at 10 min, and covers 10 m in a second.</summary>
     private const string Vans = """
@@ -48,6 +47,21 @@ public sealed class OwnBidTests : CommandLineTest
           - { name: c, work: 4, release: 20s }
         """;
 
+    /// <summary>All calls are over before the reserve has loaded its model.</summary>
+    private const string Burst = """
+        taskswarm: 1
+        kind: serving
+        name: burst
+        duration: 1h
+        allocation: { strategy: contract-net }
+        models: [{ name: chat, architecture: Llama-3.1-8B, price: { input: 0.2, output: 0.2 } }]
+        instances:
+          - { name: busy, model: chat, accelerator: L40S }
+          - { name: reserve, model: chat, accelerator: H100, standby: true }
+        requests: [{ name: chat, arrivals: { every: 10ms, count: 150, prompt: 4000, output: 800 } }]
+        scaling: { above: 10, below: 1, every: 5s }
+        """;
+
     private const string Search = """
         taskswarm: 1
         kind: formation-flight
@@ -59,19 +73,19 @@ public sealed class OwnBidTests : CommandLineTest
 
     [Theory]
     [Trait("Category", "Long")]
-    [InlineData("formation-flight/v-formation", "3s", Plain)]
-    [InlineData("logistics/city-couriers", "30min", Plain)]
-    [MoreData("manufacturing/factory-day", "1h", Plain)]
-    [InlineData("assignment/twenty-targets", "20s", Plain)]
-    [MoreData("model-collaboration/clinic", "6min", Plain)]
-    [InlineData("content-delivery/edge-caches", "1min", Plain)]
-    [MoreData("foraging/two-players", "1min", Plain)]
-    [InlineData("serving/help-desk", "10s", Plain)]
-    [MoreData("traffic/grid-4x4", "1min", Plain)]
-    [InlineData("workflow/map-reduce-stragglers", "30s", Plain)]
-    [MoreData("serving/cheap-or-good", "5s", NoBidders)]
-    public void A_rule_that_returns_the_built_in_bid_is_asked_and_changes_nothing(
-        string scenario, string duration, string baseline)
+    [InlineData("formation-flight/v-formation", "3s")]
+    [InlineData("logistics/city-couriers", "30min")]
+    [MoreData("manufacturing/factory-day", "1h")]
+    [InlineData("assignment/twenty-targets", "20s")]
+    [MoreData("model-collaboration/clinic", "6min")]
+    [InlineData("content-delivery/edge-caches", "1min")]
+    [MoreData("foraging/two-players", "1min")]
+    [InlineData("serving/help-desk", "10s")]
+    [MoreData("traffic/grid-4x4", "1min")]
+    [InlineData("workflow/map-reduce-stragglers", "30s")]
+    [MoreData("serving/cheap-or-good", "5s")]
+    [MoreData("serving/burst-and-failure", "80s")]
+    public void A_rule_that_returns_the_built_in_bid_is_asked_and_changes_nothing(string scenario, string duration)
     {
         string file = WorkingCopy.PathOf("scenarios", scenario + ".yaml");
         ScenarioLoader loader = With<Unchanged>().Loader;
@@ -82,7 +96,7 @@ public sealed class OwnBidTests : CommandLineTest
         }
 
         RunCore own = CoreOf("own");
-        RunCore shipped = CoreOf(baseline == NoBidders ? "own" : null, baseline);
+        RunCore shipped = CoreOf(null, Plain);
 
         SequentialHost.Run(own).Digest.ShouldBe(SequentialHost.Run(shipped).Digest);
         own.Door.HasNeeded("bid").ShouldBeTrue();
@@ -98,6 +112,21 @@ public sealed class OwnBidTests : CommandLineTest
         HolderOfFirst(run).ShouldBe("fast");
         run.Ledger.Tasks.Count(task => run.AgentNames[task.Holder.Index] == "slow").ShouldBe(3);
         run.Violations.ShouldBeEmpty();
+    }
+
+    [Fact]
+    public void Requests_move_to_a_new_instance_unless_a_rule_refuses_them_or_has_changed_a_bid()
+    {
+        static int ServedByReserve(RunResult run)
+        {
+            run.Violations.ShouldBeEmpty();
+            run.Ledger.Done.ShouldBe(run.Ledger.Count);
+            return run.Ledger.Tasks.Count(task => run.AgentNames[task.Holder.Index] == "reserve");
+        }
+
+        ServedByReserve(Run<Unchanged>(Burst)).ShouldBePositive();
+        ServedByReserve(Run<Refusing>(Burst, "allocation.bidders=[reserve]")).ShouldBe(0);
+        ServedByReserve(Run<Reversed>(Burst, "allocation.bidders=[busy]")).ShouldBe(0);
     }
 
     [Fact]
