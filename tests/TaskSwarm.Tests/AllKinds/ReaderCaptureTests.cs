@@ -54,8 +54,8 @@ public sealed class ReaderCaptureTests
             allocation: { heartbeat: 10s }
             depots: { yard: [0, 0] }
             vehicles: [{ name: van, depot: yard, speed: 10m/s }]
-            requests: [{ name: post, delivery: { at: [1000, 0], window: [0s, 3min], service: 1h } }]
-            faults: [{ at: 50s, crash: van, repair: 100s }]
+            requests: [{ name: post, pickup: { at: [1000, 0], window: [0s, 3min] }, delivery: { at: [15km, 0] } }]
+            traffic: [{ during: [0s, 1h], factor: 0.3 }]
             """, ScenarioOverrides.None), bytes);
         Check("hill", Shipped.Loader.LoadText(
             "hill.yaml", Shipped.Kind("formation-flight").Template,

@@ -73,7 +73,7 @@ public sealed class FlightMeasureTests
     {
         var flown = FlownMission.Of(Pass, "drones.battery=6Wh", "pads=[{ swap: 5s }]", "mission.legs[0].hold=100s");
         double swapped = flown.Of<BatteryRenewed>().Single().Seconds;
-        double joules = flown.Samples.Last(sample => sample.Seconds < swapped).Event.Energy;
+        double joules = flown.Samples.Last(at => at.Seconds < swapped && at.Event.Position.Z > 0).Event.Energy;
 
         flown.Metric("battery.lowest.share").ShouldBe(1 - (joules / (6 * 3600)), 1e-4);
     }
