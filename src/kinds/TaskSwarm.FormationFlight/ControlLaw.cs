@@ -6,15 +6,16 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm.FormationFlight;
 
 /// <summary>
-/// Steers a drone in its slot, or in a flock if the scenario has no mission. Take-offs, joint changes of formation
-/// (<c>control.call: matched</c>), searches, landings and the lost-link procedure are flown without it.
+/// Steers a drone in its slot, or in a flock if the scenario has no mission. Take-offs, searches, landings and the
+/// lost-link procedure are flown without it.
 /// </summary>
 /// <remarks>Each drone has its own instance, whose fields are stored with the run and with the drone's checkpoints.
 /// </remarks>
 public abstract class ControlLaw
 {
     /// <summary>Whether the built-in avoidance keeps the drone from other drones and from obstacles while the law
-    /// steers. It always does while space is reserved for a silent drone, and at the fence. Read once.</summary>
+    /// steers. It plans no way round them. It always holds while space is reserved for a silent drone, and at the
+    /// fence. Read once.</summary>
     public virtual bool UsesAvoidance => true;
 
     /// <summary>Whether drones send their states along <c>control.graph</c> in each tick, for

@@ -111,13 +111,10 @@ internal sealed class Navigator(FlightPlan plan)
 
         Body aim = track.At(now);
         Terrain terrain = plan.Airspace.Terrain;
-        bool isTravelling = VectorMath.Horizontal(body.State.Velocity).Length > SlowestPace;
-        double lowestAtRest = terrain.HeightOf(aim.Position) < Grounded ? double.NegativeInfinity : Grounded / 2;
 
         // Courses are flown as written, even into a hill.
         bool avoidsGround = body.AvoidsGround || track is Lander;
-        double ground = terrain.IsStated && !avoidsGround ? terrain.Floor : terrain.LevelAt(position);
-        double floor = ground + (isTravelling ? Lowest : lowestAtRest);
+        double floor = FloorFor(body, aim, avoidsGround);
         if (terrain.IsStated && avoidsGround
             && _overGround.Detour(context.Now, body.Estimate, _way.FirstOrDefault(aim.Position)) is Vec3 above)
         {
@@ -145,12 +142,7 @@ internal sealed class Navigator(FlightPlan plan)
         double deceleration = DecelerationOn(plan, target - position);
         Vec3 approach = byLaw - aim.Velocity ?? plan.Model.Paced(SlotTracking.DesiredVelocity(
             position, target, Vec3.Zero, plan.Control.Gain.Value, deceleration).ClampLength(fastest));
-
-        // No step aside leads into reserved space, and a drone that waits in its own must not leave that.
-        ClosedSpace closed = body.Missing.Space;
-        bool waits = !closed.IsIntruded
-            && (track is ExitPilot { IsWaiting: true } || (closed.HasReservations && closed.IsReserved(target)));
-        double distance = waits ? 0 : position.DistanceTo(target);
+        double distance = Waits(body, track, target) ? 0 : position.DistanceTo(target);
         if (track is SlotKeeper && IsShutOut(context.Now, body, aim, distance))
         {
             return new Setpoint(approach.ClampLength(SideSpeed), Floor: floor, Presses: true);
@@ -159,6 +151,46 @@ internal sealed class Navigator(FlightPlan plan)
         return new Setpoint(
             aim.Velocity + StepAside(context, body, aim.Velocity, approach, distance),
             (track.At(now + tick).Velocity - aim.Velocity) / tick, floor);
+    }
+
+    /// <summary>What to fly at the velocity of a program's law, m/s, which no planned way replaces.</summary>
+    public Setpoint FollowOwnLaw(AgentContext context, DroneBody body, ITrack slot, Vec3 velocity)
+    {
+        Reset();
+        double tick = plan.Tick.Seconds;
+        Body aim = slot.At(context.Now.Seconds);
+        Vec3 acceleration = (slot.At(context.Now.Seconds + tick).Velocity - aim.Velocity) / tick;
+        if (body.Missing.Space.HasReservations)
+        {
+            // A law knows nothing of reserved space, and would find no way round it.
+            double distance = Waits(body, slot, aim.Position) ? 0 : body.Estimate.Position.DistanceTo(aim.Position);
+            velocity = aim.Velocity + StepAside(context, body, aim.Velocity, velocity - aim.Velocity, distance);
+        }
+        else if (!plan.Law!.UsesAvoidance)
+        {
+            return new Setpoint(velocity, acceleration) { IsUnguarded = true };
+        }
+
+        return new Setpoint(velocity, acceleration, FloorFor(body, aim, body.AvoidsGround));
+    }
+
+    /// <summary>No step aside leads into reserved space, and a drone that waits in its own must not leave that.
+    /// </summary>
+    private static bool Waits(DroneBody body, ITrack track, Vec3 target)
+    {
+        ClosedSpace closed = body.Missing.Space;
+        return !closed.IsIntruded
+            && (track is ExitPilot { IsWaiting: true } || (closed.HasReservations && closed.IsReserved(target)));
+    }
+
+    /// <summary>The height to stay above, m.</summary>
+    private double FloorFor(DroneBody body, Body aim, bool avoidsGround)
+    {
+        Terrain terrain = plan.Airspace.Terrain;
+        bool isTravelling = VectorMath.Horizontal(body.State.Velocity).Length > SlowestPace;
+        double lowestAtRest = terrain.HeightOf(aim.Position) < Grounded ? double.NegativeInfinity : Grounded / 2;
+        double ground = terrain.IsStated && !avoidsGround ? terrain.Floor : terrain.LevelAt(body.Estimate.Position);
+        return ground + (isTravelling ? Lowest : lowestAtRest);
     }
 
     /// <summary>Steps aside lead round a solid formation, but not to a slot inside. So a drone that gets no nearer

@@ -200,17 +200,31 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
         }
 
         bool isByLaw = HasSlot && transit >= 1 && _offset == Shape.Offsets[Slot];
-        Vec3? byLaw = isByLaw ? ByLaw(context, body, _offset!.Value) : null;
-
-        // A law knows nothing of reserved space, and would find no way round it.
-        if (byLaw is Vec3 velocity && plan.Law is { UsesAvoidance: false } && !body.Missing.Space.HasReservations)
+        if (HasSlot && plan.Control.Law == LawFamily.Own)
         {
-            navigator.Reset();
-            double tick = plan.Tick.Seconds;
-            return new Setpoint(velocity, (At(now + tick).Velocity - At(now).Velocity) / tick) { IsUnguarded = true };
+            return navigator.FollowOwnLaw(context, body, this, ByOwnLaw(context, body, isOnTheWay: !isByLaw));
         }
 
+        Vec3? byLaw = isByLaw ? ByLaw(context, body, _offset!.Value) : null;
         return _offset is null ? null : navigator.Follow(context, body, this, byLaw: byLaw);
+    }
+
+    private FormationSlot SlotIn(Reference frame) =>
+        new(Slot, frame.Origin, frame.ArmOf(Shape.Offsets[Slot]), frame.VelocityAt(Shape.Offsets[Slot]));
+
+    /// <summary>The velocity by a program's law, m/s. In a transit or an entry, its slot moves along the planned way.
+    /// The offset stays, so that it fits those of the neighbours.</summary>
+    private Vec3 ByOwnLaw(AgentContext context, DroneBody body, bool isOnTheWay)
+    {
+        Reference frame = FrameAt(context.Now.Seconds);
+        FormationSlot slot = SlotIn(frame);
+        if (isOnTheWay)
+        {
+            Body aim = At(context.Now.Seconds);
+            slot = new FormationSlot(Slot, aim.Position - slot.Offset, slot.Offset, aim.Velocity);
+        }
+
+        return _law.SteerInSlot(context, body, slot, Neighbours(context.Now, frame), knowsLeader: _lead.Term > 0);
     }
 
     /// <summary>From the ground, a transit begins where the take-off ends.</summary>
@@ -234,16 +248,11 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
         }
 
         Reference frame = FrameAt(context.Now.Seconds);
-        if (plan.Law is not null)
+        if (control.Law == LawFamily.Consensus)
         {
             ReadOnlySpan<GraphNeighbour> heard = Neighbours(context.Now, frame);
-            if (control.Law == LawFamily.Consensus)
-            {
-                NoteGuidance(context, isMissing: heard.IsEmpty && plan.Graph!.Neighbours(Slot).Any(IsHeld));
-            }
-
-            var slot = new FormationSlot(Slot, frame.Origin, frame.ArmOf(offset), frame.VelocityAt(offset));
-            return _law.SteerInSlot(context, body, slot, heard, knowsLeader: _lead.Term > 0);
+            NoteGuidance(context, isMissing: heard.IsEmpty && plan.Graph!.Neighbours(Slot).Any(IsHeld));
+            return _law.SteerInSlot(context, body, SlotIn(frame), heard, knowsLeader: _lead.Term > 0);
         }
 
         LeaderState? beacon = context.Now - _lead.Beacon?.At <= control.LeaderTimeout ? _lead.Beacon : null;

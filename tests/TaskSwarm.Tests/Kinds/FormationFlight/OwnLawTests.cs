@@ -67,6 +67,25 @@ public sealed class OwnLawTests
         flown.Of<DronesCollided>().Any().ShouldBe(!avoids);
     }
 
+    [Theory]
+    [InlineData("all")]
+    [InlineData("matched")]
+    public void No_detour_or_transit_moves_a_drone_whose_law_stands_still(string call)
+    {
+        const string BehindMast = """
+            drones: { count: 2, start: { at: [0, 0, 10], spacing: 12m } }
+            control: { law: own, tick: 100ms }
+            obstacles: [{ name: mast, cylinder: [40, 0, 0], radius: 10m, height: 40m }]
+            formations: { line: { shape: line, spacing: 8m } }
+            mission: { at: [80, 0, 10], legs: [{ formation: line, hold: 20s }] }
+            """;
+
+        var flown = FlownMission.Of(
+            Load(BehindMast, () => new Scripted(_ => Vec3.Zero, avoids: true), Short, $"control.call={call}"));
+
+        flown.Samples.Max(sample => sample.Event.Position.X).ShouldBeLessThan(20);
+    }
+
     [Fact]
     public void A_drone_without_a_link_lands_although_its_law_only_holds_its_slot()
     {
