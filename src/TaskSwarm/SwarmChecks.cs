@@ -1,5 +1,6 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
@@ -37,6 +38,33 @@ internal static class SwarmChecks
             {
                 RequireOptions(run, cell.Name, initiator);
             }
+        }
+    }
+
+    /// <summary>The settings of a squad that cannot have their effect.</summary>
+    public static IEnumerable<string> WarningsOf(SquadSpec squad) =>
+        WarningsOf($"squad {squad.Name}", squad.Policy)
+            .Concat(WarningsOf($"squad {squad.Name}, on escalation", squad.OnEscalation));
+
+    private static IEnumerable<string> WarningsOf(string owner, SupervisionPolicy policy)
+    {
+        if (policy.Directive != SupervisionDirective.Restart || policy.MaxRestarts == 0)
+        {
+            yield break;
+        }
+
+        if (policy.MaxBackoff < policy.Backoff)
+        {
+            yield return $"{owner}: MaxBackoff shortens the Backoff of {policy.Backoff} to {policy.MaxBackoff}";
+        }
+
+        // A long Backoff alone is a fixed time to repair.
+        bool countsRestarts =
+            policy.MaxBackoff > policy.Backoff || policy.MaxRestarts != SupervisionPolicy.Default.MaxRestarts;
+        if (countsRestarts && policy.DelayAfter(0) >= policy.Within)
+        {
+            yield return $"{owner}: a restart takes {policy.DelayAfter(0)}, and restarts are counted for "
+                + $"{policy.Within}, so the delay never grows and MaxRestarts is never reached; set a longer Within";
         }
     }
 

@@ -25,7 +25,8 @@ public sealed record SupervisionPolicy
     /// <summary>Growth of the delay with each further restart inside <see cref="Within"/>; at least 1.</summary>
     public double BackoffFactor { get; init; } = 2;
 
-    /// <summary>Maximum delay. The default of 30 s rises to a longer <see cref="Backoff"/>.</summary>
+    /// <summary>Maximum delay. The default of 30 s rises to a longer <see cref="Backoff"/>; any other value also
+    /// limits the first delay.</summary>
     public SimDuration MaxBackoff
     {
         get => field.Micros == DefaultMaxBackoffMicros && Backoff > field ? Backoff : field;
@@ -35,7 +36,9 @@ public sealed record SupervisionPolicy
     /// <summary>After this many restarts inside <see cref="Within"/> the agent is stopped.</summary>
     public int MaxRestarts { get; init; } = 3;
 
-    /// <summary>The span in which restarts are counted.</summary>
+    /// <summary>The span in which restarts are counted, from crash to crash; a minute by default. It includes the
+    /// delays: if it is shorter than they are, they do not grow, and <see cref="MaxRestarts"/> is never reached.
+    /// </summary>
     public SimDuration Within { get; init; } = SimDuration.FromMillis(60_000);
 
     /// <summary>The delay before restart number <paramref name="earlier"/> + 1.</summary>
