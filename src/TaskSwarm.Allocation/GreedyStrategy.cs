@@ -1,6 +1,7 @@
 using TaskSwarm.Allocation.Scheduling;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Allocation;
@@ -20,6 +21,27 @@ public abstract class CentralStrategy : IAllocator
 
     /// <inheritdoc/>
     public abstract Assignment Allocate(AllocationProblem problem, RandomStream random);
+
+    string? IAllocator.Objection(AllocationProblem problem) => Call(nameof(Objection), () => Objection(problem));
+
+    Assignment IAllocator.Allocate(AllocationProblem problem, RandomStream random) =>
+        Require(nameof(Allocate), () => Allocate(problem, random));
+
+    /// <summary>Calls a method of the user's class that must return something.</summary>
+    private protected T Require<T>(string method, Func<T?> call)
+        where T : class => Call(method, call) ?? throw new UserCodeException(GetType(), method, "returned null");
+
+    private T Call<T>(string method, Func<T> call)
+    {
+        try
+        {
+            return call();
+        }
+        catch (Exception e) when (e is not (OutOfMemoryException or UserCodeException))
+        {
+            throw new UserCodeException(GetType(), method, e);
+        }
+    }
 }
 
 /// <summary>An agent's bid for a task, given its earlier awards.</summary>
@@ -77,7 +99,7 @@ public abstract class GreedyStrategy : CentralStrategy
         List<TaskBid> bids = [.. Enumerable.Range(0, problem.Tasks.Count).SelectMany(BidsFor)];
         while (bids.Count > 0)
         {
-            TaskBid award = Choose(bids);
+            TaskBid award = Require(nameof(Choose), () => Choose(bids));
             builder.Timetable.Place(award.TaskIndex, award.AgentIndex, award.Start.Micros);
 
             // Only the winner's other bids have changed, and successors of the task may be open now.

@@ -169,6 +169,16 @@ internal sealed partial class RunArchive
 
     private static Mismatch? MismatchAtEnd(PersistedRun run, VerifyRecorder? recorder, RunResult result)
     {
+        // A failure that the stored run has had too is no difference.
+        bool endsEarly = recorder?.NextStored is not null || (run.HasEnded && result.Outcome == RunOutcome.Interrupted);
+        if (endsEarly && result.Failure is RunFailure failure)
+        {
+            long window = recorder?.NextStored ?? result.Windows;
+            return new Mismatch(
+                window, failure.Time, failure.Agent, "an error stops the repetition", $"window {window}",
+                failure.Message);
+        }
+
         if (recorder?.NextStored is long next)
         {
             return new Mismatch(

@@ -137,6 +137,9 @@ internal sealed class FormationControl : ILegControl
         }
     }
 
+    /// <inheritdoc cref="SlotBook.OnCallEnded"/>
+    public void OnCallEnded(TaskId task, Reason? putOffFor) => _slots.OnCallEnded(task, putOffFor);
+
     /// <summary>Starts the wait for arrivals again: there is a new holder, or the station was down.</summary>
     public void Excuse() => _arrivals.ResetStall();
 
@@ -328,8 +331,9 @@ internal sealed class FormationControl : ILegControl
                 context.Emit(new SlotMissed(Leg.Number, _slots.MemberOf(slot), Math.Round(metres.Value, 1)));
             }
 
-            _contracts.Abandon(
-                context, _slots.TaskOf(slot), metres is null ? "nobody took it" : "its drone did not arrive");
+            TaskId task = _slots.TaskOf(slot);
+            Reason reason = metres is null ? "nobody took it" : "its drone did not arrive";
+            _contracts.Abandon(context, task, _slots.RefusalOf(task) ?? reason);
         }
     }
 }

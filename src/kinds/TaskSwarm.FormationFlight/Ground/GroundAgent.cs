@@ -169,8 +169,11 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
     {
         _fleet.Assign(task.Id, winner.Bidder);
         _search.OnAwarded(task.Id, winner.Bidder);
+        _formation.OnCallEnded(task.Id, putOffFor: null);
         _formation.Excuse();
     }
+
+    public void OnPutOff(AgentContext context, TaskSpec task, Reason reason) => _formation.OnCallEnded(task.Id, reason);
 
     public TaskSpec Revise(AgentContext context, TaskSpec task, AgentId lastHolder, Reason reason)
     {

@@ -2,6 +2,7 @@ using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -18,6 +19,9 @@ internal sealed class SlotBook(FlightPlan plan, Fleet fleet, ContractNetInitiato
 
     /// <summary>The latest task of each slot that the leg has had.</summary>
     private readonly List<TaskId> _tasks = [];
+
+    /// <summary>Why tasks were put off, if a user's bid has refused their last call.</summary>
+    private readonly SortedDictionary<TaskId, Reason> _declined = [];
     private SimTime _vacantSince;
     private SimTime _nextCall;
 
@@ -53,6 +57,19 @@ internal sealed class SlotBook(FlightPlan plan, Fleet fleet, ContractNetInitiato
 
     public Vec3 PlaceOf(int slot, Reference frame) => frame.Place(Leg.Shape.With(Count).Offsets[slot]);
 
+    /// <summary>Why nobody took a task, if a user's bid has refused it; else null.</summary>
+    public Reason? RefusalOf(TaskId task) => _declined.TryGetValue(task, out Reason reason) ? reason : (Reason?)null;
+
+    /// <summary>Notes how a call has ended: why its task was put off, or null for an award.</summary>
+    public void OnCallEnded(TaskId task, Reason? putOffFor)
+    {
+        _declined.Remove(task);
+        if (putOffFor is { Detail: { } why } reason && why.Contains(OutsideRules.Declines, StringComparison.Ordinal))
+        {
+            _declined.Add(task, reason);
+        }
+    }
+
     /// <summary>Opens a slot for each free drone, as far as a leg has slots.</summary>
     /// <returns>The tasks to announce.</returns>
     public IReadOnlyList<TaskSpec> Begin(int leg, SimTime now)
@@ -60,6 +77,7 @@ internal sealed class SlotBook(FlightPlan plan, Fleet fleet, ContractNetInitiato
         LegNumber = leg;
         _vacantSince = SimTime.Never;
         _tasks.Clear();
+        _declined.Clear();
         Count = Math.Min(fleet.Free.Count(), Leg.Slots);
         Reference frame = Leg.Course.At(0);
         List<TaskSpec> tasks = [];
@@ -133,7 +151,7 @@ internal sealed class SlotBook(FlightPlan plan, Fleet fleet, ContractNetInitiato
             .Where(task => fleet.Links.KeptFor(task) is not AgentId former || fleet.IsFree(former)))
         {
             _nextCall = context.Now + CallAgainAfter;
-            contracts.Reannounce(context, task, "a drone is free for it");
+            contracts.Reannounce(context, task, RefusalOf(task) ?? "a drone is free for it");
         }
     }
 
