@@ -3,6 +3,7 @@ using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Metrics;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.FormationFlight.Piloting;
+using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Scenarios.Format;
 using static System.FormattableString;
 
@@ -21,6 +22,15 @@ internal static class ConditionCheck
         {
             scenario.Note("without control.pin, drones in consensus agree on a shape where they are: they fly neither "
                 + "to mission.at nor to its height, and get no pre-flight report; set control.pin, such as 0.5");
+        }
+
+        // A heartbeat confirms an award, and has to arrive within the lease.
+        ContractNetOptions options = scenario.Allocation.ContractNet;
+        if (plan.Legs.Count > 0 && !scenario.HasPeers
+            && (scenario.Link.Latency * 2) + options.Heartbeat > options.Lease)
+        {
+            scenario.Note($"with a latency of {scenario.Link.Latency}, awards expire before they are confirmed; "
+                + $"raise allocation.heartbeat to {scenario.Link.Latency * 2}");
         }
 
         if (plan.Ideal)

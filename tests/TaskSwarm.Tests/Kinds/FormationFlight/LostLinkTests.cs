@@ -109,6 +109,12 @@ public sealed class LostLinkTests
         TextRuns.Load(Flight("line", "fence: { ceiling: 17m }")).Briefing!()
             .ShouldNotContain(line => line.Contains("warning"));
 
+    /// <summary>The award and a heartbeat take 2.4 s, the wait for that up to 1 s, and the lease is 3 s.</summary>
+    [Fact]
+    public void A_link_that_is_too_slow_for_the_lease_gets_a_note() =>
+        SomeFlight.RemarksOn(Flight("line", "network: { latency: 1.2s }\nallocation: { replyWithin: 3s }"))
+            .ShouldContain(note => note.Contains("raise allocation.heartbeat to 2.4s"));
+
     [Fact]
     public void Two_drones_work_out_one_plane_and_stay_a_separation_apart_behind_it()
     {
