@@ -109,7 +109,8 @@ internal sealed class FleetRoll(FlightPlan plan)
     public LastPosition PositionOf(RollEntry entry, SimTime roll) =>
         PositionOf(entry.Other, roll, Math.Min((roll - entry.KnownAt).Seconds, Procedure.RollPeriod.Seconds));
 
-    private LastPosition PositionOf(in Contact drone, SimTime roll, double since)
+    /// <summary>The same for a state that is some seconds older than the roll.</summary>
+    public LastPosition PositionOf(in Contact drone, SimTime roll, double since)
     {
         Body body = drone.Body;
         Vec3 stop = SeparationGuard.StoppingPoint(body, plan.BrakingSeconds + since);

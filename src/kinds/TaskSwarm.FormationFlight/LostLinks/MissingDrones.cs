@@ -93,7 +93,10 @@ internal sealed class MissingDrones(FlightPlan plan)
                 && (drone.IsAirborne || entry.Other.IsAirborne || known is null))
             {
                 entry.Boundaries = known is not null && HasBoundary(context, entry) ? entry.Boundaries : [];
+                LastPosition own = entry.LostThisAt
+                    ?? _roll.PositionOf(self.Other with { Body = entry.Own }, Procedure.RollAt(entry.KnownAt), 0);
                 entry.Learn(drone, self.Own, lostAt, lostAt);
+                entry.LostThisAt = known is null ? null : own;
             }
 
             if (leavesFrom is { } from && at >= entry.KnownAt)
@@ -330,6 +333,11 @@ internal sealed class MissingDrones(FlightPlan plan)
         LastPosition drone = entry.LeavesFrom ?? roll.Drones.FirstOrDefault(IsAgreed, last);
         List<Reservation> earlier = Reservation.OfMissing(
             Procedure, roll with { Drones = roll.Drones.RemoveAll(other => other.Id == drone.Id) });
+        if (entry.LostThisAt is { } own)
+        {
+            earlier.Add(Reservation.For(Procedure, own, WayOut.From(Procedure, own.Id, own.Stop), earlier));
+        }
+
         var reservation = Reservation.For(Procedure, drone, WayOut.From(Procedure, drone.Id, drone.Stop), earlier);
 
         // Its boundary with this drone may hold it up on its way.

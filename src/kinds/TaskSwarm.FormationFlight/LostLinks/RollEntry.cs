@@ -49,6 +49,10 @@ internal sealed class RollEntry(Contact other)
     /// <summary>From where the other has said that it leaves; null if only its last state tells that.</summary>
     public LastPosition? LeavesFrom { get; private set; }
 
+    /// <summary>Where the other lost this drone, if that was before it lost the station. It then gives way to this one,
+    /// not knowing that this one's link is back.</summary>
+    public LastPosition? LostThisAt { get; set; }
+
     /// <summary>Null until it is needed.</summary>
     public Reservation? Reservation { get; set; }
 
@@ -74,6 +78,7 @@ internal sealed class RollEntry(Contact other)
         ReceivedAt = received;
         Avoidance = Avoidance.Boundary;
         Reservation = null;
+        LostThisAt = null;
         if (LeavesFrom is not null && received > _noticeUntil)
         {
             LeavesFrom = null;
