@@ -10,6 +10,7 @@ using TaskSwarm.Maps;
 using TaskSwarm.Policies;
 using TaskSwarm.Reports;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Tests.AllKinds.Protocols;
 using TaskSwarm.Tests.Kernel.Runs;
 using Xunit;
 
@@ -57,6 +58,10 @@ public sealed class ReaderCaptureTests
             requests: [{ name: post, pickup: { at: [1000, 0], window: [0s, 3min] }, delivery: { at: [15km, 0] } }]
             traffic: [{ during: [0s, 1h], factor: 0.3 }]
             """, ScenarioOverrides.None), bytes);
+        ScenarioLoader withStrategy = TaskSwarmApp.Create().AddStrategy<OwnBidTests.MostExpensive>().Catalog.Loader;
+        Check("traded", withStrategy.LoadText(
+            "town.yaml", Shipped.Kind("logistics").Template,
+            ScenarioOverrides.None with { Strategy = "most-expensive" }), bytes);
         Check("hill", Shipped.Loader.LoadText(
             "hill.yaml", Shipped.Kind("formation-flight").Template,
             ScenarioOverrides.None with { Set = ["mission.ground=[[100, 0, 2]]"] }), bytes);

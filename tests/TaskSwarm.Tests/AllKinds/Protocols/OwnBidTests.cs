@@ -278,7 +278,7 @@ public sealed class OwnBidTests : CommandLineTest
             : call.BuiltIn;
     }
 
-    private sealed class MostExpensive : GreedyStrategy
+    internal sealed class MostExpensive : GreedyStrategy
     {
         public override string Name => "most-expensive";
 
