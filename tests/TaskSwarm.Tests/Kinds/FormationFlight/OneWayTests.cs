@@ -39,6 +39,7 @@ public sealed class OneWayTests
 
         flown.LastPlaceOf(0).X.ShouldBe(landing, 1);
         flown.Troubles.Contains("1 emergency landing, up to 1600 m from home").ShouldBe(landing > 0);
-        flown.Troubles.Any(trouble => trouble.Contains("landed at the destination", StringComparison.Ordinal)).ShouldBe(landing > 0);
+        flown.Troubles.Any(trouble => trouble.Contains("landed at the destination", StringComparison.Ordinal))
+            .ShouldBe(landing > 0);
     }
 }

@@ -3,8 +3,10 @@ using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.LostLinks;
 using TaskSwarm.FormationFlight.Metrics;
 using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
+using TaskSwarm.Tests.Kernel.Runs;
 using Xunit;
 
 namespace TaskSwarm.Tests.Kinds.FormationFlight;
@@ -96,6 +98,24 @@ public sealed class ReservedSpaceTests
         Vec3[] ends = [.. Enumerable.Range(0, 3).Select(flown.LastPlaceOf)];
         flown.Of<DroneLanded>().Count().ShouldBe(3);
         ProximityPairs.SmallestDistance(ends).ShouldBeGreaterThan(2);
+    }
+
+    [Fact]
+    [Trait("Category", "Long")]
+    public void Ways_out_are_the_same_on_any_regions_and_processes_and_after_snapshots()
+    {
+        Simulation flight = SomeFlight.Of(
+            FlownMission.Text(Cube),
+            "duration=130s",
+            "network.loss=5%",
+            "faults[]={ at: 10s, cut: { between: [drone-02, drone-07] }, for: 50s }",
+            "faults[]={ at: 12s, cut: { between: [ground, drone-01], and: drone-05, oneWay: true }, for: 25s }",
+            "faults[]={ at: 28s, crash: drone-02, repair: 3s }",
+            "faults[]={ at: 66s, silence: '*', for: 40s }");
+        RunResult whole = SequentialHost.Run(flight);
+
+        SnapshotLaws.ShouldBeSame(Snapshots.Run(flight, every: 37, 1, 3, 2), whole);
+        SnapshotLaws.ShouldBeSame(Distributed.Run(flight, 3, 7, 11), whole);
     }
 
     [Fact]
