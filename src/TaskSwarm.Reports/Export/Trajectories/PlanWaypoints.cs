@@ -204,7 +204,8 @@ internal sealed class PlanWaypoints(List<TrajectoryPoint> points)
         if (cruising.Length > 0)
         {
             double cruise = cruising[cruising.Length / 2];
-            return IsSame(cruise, set, SecondsBetween(from, to) < LongLine ? SameSpeed : SameOnLongLine) ? set : cruise;
+            double factor = SecondsBetween(from, to) < LongLine ? SameSpeed : SameOnLongLine;
+            return IsSame(cruise, set, factor) ? set : cruise;
         }
 
         int earlier = points.FindLastIndex(from, point => point.Seconds < points[from].Seconds - LongestLull) + 1;

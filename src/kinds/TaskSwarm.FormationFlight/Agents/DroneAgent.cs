@@ -344,7 +344,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         CheckFitness(context);
         _link.IsDelayed |= _body.Missing.Review(context, _body, _link, _pilot.IsLanding);
         _link.Rejoin(context.Now, _body.Missing);
-        _body.AvoidsGround |= _link.IsDelayed || HasWithdrawn || _battery.IsAway;
+        _body.IsOffPlan |= _link.IsDelayed || HasWithdrawn || _battery.IsAway;
         _body.MustLand = _isEmergency;
         ChooseLanding();
         Setpoint? setpoint = _withdrawal == Withdrawal.Fall

@@ -18,6 +18,9 @@ internal readonly record struct Setpoint(
 {
     /// <summary>Whether it is up to the control law to avoid drones and obstacles.</summary>
     public bool IsUnguarded { get; init; }
+
+    /// <summary>Whether the guard keeps it off the known hillsides, as far as the floor is above the ground.</summary>
+    public bool AvoidsSlopes { get; init; }
 }
 
 /// <summary>
@@ -76,9 +79,8 @@ internal sealed class DroneBody(FlightPlan plan)
     /// <summary>Whether it cannot wait for reserved space any longer.</summary>
     public bool MustLand { get; set; }
 
-    /// <summary>Whether a fault has taken it off the planned ways, which are flown as they are. From then on it climbs
-    /// over the ground that it knows on every way, and not only on that to a landing.</summary>
-    public bool AvoidsGround { get; set; }
+    /// <summary>Whether a fault, its battery or a hill has ever taken it off the planned ways.</summary>
+    public bool IsOffPlan { get; set; }
 
     /// <summary>Why it has no thrust any more; null while it can fly.</summary>
     public string? FallCause { get; private set; }
@@ -269,6 +271,11 @@ internal sealed class DroneBody(FlightPlan plan)
         wanted = Model.WithinThrust(wanted);
         _guard.Begin(Reported);
         _guard.StayBetween(setpoint.Floor, plan.Airspace.Ceiling, Estimate.Position.Z);
+        if (setpoint.AvoidsSlopes && double.IsFinite(setpoint.Floor))
+        {
+            _guard.Avoid(Terrain, Estimate.Position, setpoint.Floor - Terrain.LevelAt(Estimate.Position));
+        }
+
         for (int i = 0; distances is not null && i < Around.Drones.Count; i++)
         {
             Contact other = Around.Drones[i];

@@ -86,6 +86,9 @@ internal sealed record FlightPlan
     /// <summary>What is wrong with a show before it is flown, one clause each.</summary>
     public IReadOnlyList<string> Findings { get; init; } = [];
 
+    /// <summary>Whether the pre-flight report warns that a planned way leads under the stated ground.</summary>
+    public bool LeadsIntoGround { get; init; }
+
     public SlotCall Call { get; init; }
 
     /// <summary>The drones, by ascending number.</summary>

@@ -138,6 +138,25 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds,
         Add(-VectorMath.Up, ceiling - stop);
     }
 
+    /// <summary>Keeps the braking path of a drone at a position above the ground by a height, m, and by more at
+    /// speed. The limits are tilted with the slope, so a drone that may not climb stops in front of a hill.
+    /// </summary>
+    public void Avoid(Terrain terrain, Vec3 position, double height)
+    {
+        const double MarginSeconds = 0.25;
+        double clearance = height + (MarginSeconds * VectorMath.Horizontal(_self.Velocity).Length);
+        Vec3 path = _self.Velocity * brakingSeconds;
+        int steps = 1 + (int)(VectorMath.Horizontal(path).Length / Terrain.SlopeReach);
+        for (int step = 1; step <= steps; step++)
+        {
+            // A place on the path moves by this share of what the stopping point moves.
+            double share = (double)step / steps;
+            Vec3 place = position + (path * share);
+            (double level, Vec3 gradient) = terrain.SlopeAt(place);
+            Add((VectorMath.Up - gradient) * share, place.Z - level - clearance);
+        }
+    }
+
     /// <summary>Keeps the product of a unit vector and the stopping point above an offset, m.</summary>
     public void StayBehind(Vec3 inward, double offset) =>
         Add(inward, inward.Dot(StoppingPoint(_self, brakingSeconds)) - offset);

@@ -208,7 +208,11 @@ internal sealed class MissingDrones(FlightPlan plan)
         List<RollEntry> open = _unheard.FindAll(static entry => entry.Avoidance == Avoidance.Boundary);
         if (open.Count == 0 || Exit is not null)
         {
-            open.ForEach(entry => entry.Avoidance = AvoidanceOnWayOut(entry, context.Now));
+            foreach (RollEntry entry in open)
+            {
+                entry.Avoidance = AvoidanceOnWayOut(entry, context.Now);
+            }
+
             return;
         }
 

@@ -34,10 +34,13 @@ internal sealed record WayOut(Vec3 Start, HeightBand Band, ImmutableArray<Vec3> 
 
         // The others do not know its charge.
         Vec3 goal = OneWayFlight.Of(plan)?.LandingFor(drone.Index, stop, plan.Model.Battery / 2) ?? pad;
-        WayOut? way = plan.Control.WithoutStation == WithoutStation.Land
-            ? null
-            : To(procedure, stop, plan.Airspace.LandingSpot(goal));
-        return way is null ? Down(plan, stop) : way with { Pad = goal == pad ? pad : null };
+        if (plan.Control.WithoutStation == WithoutStation.Land
+            || To(procedure, stop, plan.Airspace.LandingSpot(goal)) is not { } way)
+        {
+            return Down(plan, stop);
+        }
+
+        return way with { Pad = goal == pad ? pad : null };
     }
 
     /// <summary>The way to the ground below a place, or to the nearest spot that is free and not taken.</summary>

@@ -93,8 +93,9 @@ internal sealed class CornerPlanner(
     {
         foreach ((int i, CourseSegment segment) in segments.Index())
         {
-            double within = Math.Max(
-                segment.Kink.Length > 0 ? blends[i].Shift : 0, segment.Angle * turns.Reach != 0 ? blends[i].Yaw : 0);
+            double shift = segment.Kink.Length > 0 ? blends[i].Shift : 0;
+            double yaw = segment.Angle * turns.Reach != 0 ? blends[i].Yaw : 0;
+            double within = Math.Max(shift, yaw);
             roundings[i] = roundings[i] switch
             {
                 CornerRounding.Wide when conflicts.LacksRoom(segment.Start, within) => CornerRounding.Narrow,

@@ -20,6 +20,8 @@ internal readonly record struct GroundClearance(string Name, Vec3 At, double Met
         : Invariant($"the way {Name} leads {-Metres:0} m under the ground at {Place}; ")
             + "raise its ends, or add waypoints over the hill";
 
+    public bool IsUnderGround => Metres < 0;
+
     private string Place => Invariant($"[{(int)At.X}, {(int)At.Y}]");
 
     /// <summary>What to tell of the ways home that climb over a hill, which a real autopilot may not know.</summary>
@@ -33,6 +35,10 @@ internal readonly record struct GroundClearance(string Name, Vec3 At, double Met
                where summit.Z < way.To.Z
                select new GroundClearance(way.Name, summit, way.From.Z - summit.Z).DescribeClimb(way);
     }
+
+    /// <summary>Whether some line leads under the stated ground.</summary>
+    public static bool IsLost(FlightPlan plan) =>
+        plan.Airspace.Terrain.IsStated && plan.Legs.Count > 0 && Of(plan).Any(line => line.IsUnderGround);
 
     /// <summary>Those of all lines that are not vertical, for the outermost and lowest slots of a formation.</summary>
     public static IEnumerable<GroundClearance> Of(FlightPlan plan)

@@ -111,7 +111,7 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
         GroundClearance[] lines = [.. GroundClearance.Of(plan).OrderBy(line => line.Metres)];
         IEnumerable<string> least = lines.Take(1).Select(line => Invariant($"; least clearance {line.Metres:0} m"));
         Add("ground", $"interpolated between the points that the mission gives{string.Concat(least)}");
-        AddSome("warning", lines.Where(line => line.Metres < 0).DistinctBy(line => line.Name)
+        AddSome("warning", lines.Where(line => line.IsUnderGround).DistinctBy(line => line.Name)
             .Select(line => line.Warning));
         AddSome("warning", GroundClearance.ClimbsHome(plan).Distinct());
     }

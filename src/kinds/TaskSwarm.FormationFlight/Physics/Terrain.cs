@@ -17,6 +17,9 @@ internal sealed class Terrain(double floor, IReadOnlyList<Vec3> pads, Roofs roof
     /// <summary>A drone that meets the ground faster is not landing, m/s.</summary>
     public const double Touchdown = 2;
 
+    /// <summary>How far around a place <see cref="SlopeAt"/> looks, m.</summary>
+    public const double SlopeReach = 2;
+
     private const int CacheSize = 4096;
 
     /// <summary>All who hear a drone ask for the ground under it. Threads may race for an entry; each writes a complete
@@ -54,29 +57,37 @@ internal sealed class Terrain(double floor, IReadOnlyList<Vec3> pads, Roofs roof
     public double LevelAt(Vec3 place) => _isFlat ? 0 : Roofs.LevelAt(place) ?? CachedGroundAt(place);
 
     /// <summary>The place of a line that is lowest above the ground, or deepest in it, to about a metre.</summary>
-    public Vec3 LowestOn(Vec3 from, Vec3 to)
-    {
-        const int MaxSteps = 2000;
-        int steps = (int)Math.Clamp(VectorMath.Horizontal(to - from).Length, 1, MaxSteps);
-        return Enumerable.Range(0, steps + 1).Select(step => from + ((to - from) * step / steps)).MinBy(HeightOf);
-    }
+    public Vec3 LowestOn(Vec3 from, Vec3 to) => Sampled(from, to, step: 1, maxSteps: 2000).MinBy(HeightOf);
 
     /// <summary>Height of the highest ground under a line, m, from samples a few metres apart.</summary>
     public double HighestBetween(Vec3 from, Vec3 to) => Along(from, to).Max(LevelAt);
 
     /// <summary>Places of a line with both its ends: a few metres apart, where the ground is stated.</summary>
-    public IEnumerable<Vec3> Along(Vec3 from, Vec3 to)
+    public IEnumerable<Vec3> Along(Vec3 from, Vec3 to) => Sampled(from, to, step: 4, maxSteps: IsStated ? 400 : 1);
+
+    /// <summary>The highest ground next to a place, m, without roofs, and its rise for each level metre. It is taken
+    /// from a grid, which shows the edge of a plateau before a drone gets there, and lets the cache serve.</summary>
+    public (double Level, Vec3 Gradient) SlopeAt(Vec3 place)
     {
-        const int MaxSteps = 400;
-        const double Step = 4;
-        int steps = IsStated ? (int)Math.Clamp(VectorMath.Horizontal(to - from).Length / Step, 1, MaxSteps) : 1;
-        return Enumerable.Range(0, steps + 1).Select(step => from + ((to - from) * step / steps));
+        var middle = new Vec3(Math.Round(place.X), Math.Round(place.Y), 0);
+        double east = CachedGroundAt(middle + new Vec3(SlopeReach, 0, 0));
+        double west = CachedGroundAt(middle - new Vec3(SlopeReach, 0, 0));
+        double north = CachedGroundAt(middle + new Vec3(0, SlopeReach, 0));
+        double south = CachedGroundAt(middle - new Vec3(0, SlopeReach, 0));
+        double highest = Math.Max(Math.Max(east, west), Math.Max(north, south));
+        return (highest, new Vec3(east - west, north - south, 0) / (2 * SlopeReach));
     }
 
     /// <summary>Height of a place above the ground, m.</summary>
     public double HeightOf(Vec3 place) => place.Z - LevelAt(place);
 
     public Vec3 Below(Vec3 place) => place with { Z = LevelAt(place) };
+
+    private static IEnumerable<Vec3> Sampled(Vec3 from, Vec3 to, double step, int maxSteps)
+    {
+        int steps = (int)Math.Clamp(VectorMath.Horizontal(to - from).Length / step, 1, maxSteps);
+        return Enumerable.Range(0, steps + 1).Select(place => from + ((to - from) * place / steps));
+    }
 
     private double CachedGroundAt(Vec3 place)
     {

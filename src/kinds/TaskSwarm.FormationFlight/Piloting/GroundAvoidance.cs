@@ -1,4 +1,5 @@
 using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
@@ -12,6 +13,9 @@ internal sealed class GroundAvoidance(FlightPlan plan)
     /// <summary>A line may lose this share of the clearance at its ends.</summary>
     private const double Slack = 0.3;
 
+    /// <summary>A planned way may come so near to the ground, m.</summary>
+    private const double PlannedClearance = 1;
+
     private static readonly SimDuration LookEvery = SimDuration.FromMillis(500);
 
     private SimTime _nextLook;
@@ -22,20 +26,32 @@ internal sealed class GroundAvoidance(FlightPlan plan)
     /// <summary>The height for a level way from a position to above a spot, m: its own if that clears the ground.
     /// </summary>
     public static double HeightOver(FlightPlan plan, Vec3 position, Vec3 spot) =>
-        plan.Airspace.Terrain.IsStated && SummitBetween(plan, position, spot with { Z = position.Z }) is double summit
+        SummitBetween(plan, position, spot with { Z = position.Z }, Lander.SafeHeight) is double summit
             ? HeightAbove(plan, position, summit)
             : position.Z;
 
-    /// <summary>Where to fly instead of to a goal; null if the straight way is clear. Under a ceiling that is too low,
-    /// the drone stays where it is.</summary>
-    public Vec3? Detour(SimTime now, Body own, Vec3 goal)
+    /// <summary>Whether a drone avoids the ground now. The planned course is flown as it is written, and so is the way
+    /// to it if the pre-flight report warns of the ground: the run is to show what an autopilot would do.</summary>
+    public bool AppliesTo(DroneBody body, ITrack track, SimTime now)
     {
-        Vec3 position = own.Position;
+        if (!plan.Airspace.Terrain.IsStated)
+        {
+            return false;
+        }
+
+        return body.IsOffPlan || track.PlannedAt(now.Seconds) is not Vec3 planned
+            || (!plan.LeadsIntoGround && body.Estimate.Position.DistanceTo(planned) > plan.Control.Tolerance);
+    }
+
+    /// <summary>Where to fly instead of to a goal; null if the straight way is clear. A drone that keeps to the plan
+    /// leaves that way only to prevent an impact. Under a ceiling that is too low, it stays where it is.</summary>
+    public Vec3? Detour(SimTime now, Vec3 position, Vec3 goal, bool keepsToPlan)
+    {
         double safe = Lander.SafeHeight * plan.Scale;
         if (now >= _nextLook)
         {
             _nextLook = now + LookEvery;
-            _summit = SummitBetween(plan, position, goal);
+            _summit = SummitBetween(plan, position, goal, keepsToPlan ? PlannedClearance : Lander.SafeHeight);
         }
 
         if (_summit is not double summit)
@@ -51,13 +67,27 @@ internal sealed class GroundAvoidance(FlightPlan plan)
     private static double HeightAbove(FlightPlan plan, Vec3 position, double summit) =>
         Math.Min(plan.Airspace.Ceiling, Math.Max(position.Z, summit + (Lander.SafeHeight * plan.Scale)));
 
-    private static double? SummitBetween(FlightPlan plan, Vec3 from, Vec3 to)
+    /// <returns>Null if the line keeps about a clearance, m, or that of its ends.</returns>
+    private static double? SummitBetween(FlightPlan plan, Vec3 from, Vec3 to, double clearance)
     {
         Terrain terrain = plan.Airspace.Terrain;
+        if (!terrain.IsStated)
+        {
+            return null;
+        }
+
         double atEnds = Math.Min(terrain.HeightOf(from), terrain.HeightOf(to));
-        double wanted = Math.Min(Lander.SafeHeight * plan.Scale, atEnds);
+        double wanted = Math.Min(clearance * plan.Scale, atEnds);
         double least = wanted - (Slack * Math.Abs(wanted));
-        bool isClear = terrain.Along(from, to).All(place => terrain.HeightOf(place) >= least);
-        return isClear ? null : terrain.HighestBetween(from, to);
+        double summit = double.NegativeInfinity;
+        bool isClear = true;
+        foreach (Vec3 place in terrain.Along(from, to))
+        {
+            double level = terrain.LevelAt(place);
+            summit = Math.Max(summit, level);
+            isClear &= place.Z - level >= least;
+        }
+
+        return isClear ? null : summit;
     }
 }

@@ -9,13 +9,6 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Piloting;
 
-/// <summary>A point that a drone follows.</summary>
-internal interface ITrack
-{
-    /// <summary>Its position and velocity at a time since the start of the run, s, as far as known now.</summary>
-    Body At(double seconds);
-}
-
 /// <summary>
 /// Gets a drone to a moving point: directly, or on a planned way where hazards lie between them or ahead of the point.
 /// The guard only keeps distances, so a drone that it holds back steps aside, to the right and up, and if that does not
@@ -101,56 +94,8 @@ internal sealed class Navigator(FlightPlan plan)
         AgentContext context, DroneBody body, ITrack track, double fastest = double.PositiveInfinity,
         Vec3? byLaw = null)
     {
-        double now = context.Now.Seconds;
-        double tick = plan.Tick.Seconds;
-        Vec3 position = body.Estimate.Position;
-        if (plan.PlansWays && context.Now >= _nextLook)
-        {
-            Look(context.Now, position, track);
-        }
-
-        Body aim = track.At(now);
-        Terrain terrain = plan.Airspace.Terrain;
-
-        // Courses are flown as written, even into a hill.
-        bool avoidsGround = body.AvoidsGround || track is Lander;
-        double floor = FloorFor(body, aim, avoidsGround);
-        if (terrain.IsStated && avoidsGround
-            && _overGround.Detour(context.Now, body.Estimate, _way.FirstOrDefault(aim.Position)) is Vec3 above)
-        {
-            Vec3 over = plan.Model.Paced(SlotTracking.DesiredVelocity(
-                position, above, Vec3.Zero, 1, DecelerationOn(plan, above - position)).ClampLength(plan.CruiseSpeed));
-            return new Setpoint(StepAside(context, body, Vec3.Zero, over, position.DistanceTo(above)), Floor: floor);
-        }
-
-        if (track is Searcher && aim.Velocity == Vec3.Zero && GiveWay(context, body) is Vec3 away)
-        {
-            return new Setpoint(away, Floor: floor);
-        }
-
-        if (_way.Count > 0)
-        {
-            Vec3 next = _way[0] with { Z = Math.Max(_way[0].Z, terrain.Floor + Lowest) } - position;
-            double Braking(double metres) => BrakingCurve.Speed(metres, DecelerationOn(plan, next), 1);
-            double speed = Math.Min(
-                Math.Min(_pace, Braking(WayLeft(position))), CornerSpeed + Braking(next.Length));
-            return new Setpoint(
-                StepAside(context, body, Vec3.Zero, next.Normalized() * speed, next.Length), Floor: floor);
-        }
-
-        Vec3 target = AboveGround(position, aim.Position);
-        double deceleration = DecelerationOn(plan, target - position);
-        Vec3 approach = byLaw - aim.Velocity ?? plan.Model.Paced(SlotTracking.DesiredVelocity(
-            position, target, Vec3.Zero, plan.Control.Gain.Value, deceleration).ClampLength(fastest));
-        double distance = Waits(body, track, target) ? 0 : position.DistanceTo(target);
-        if (track is SlotKeeper && IsShutOut(context.Now, body, aim, distance))
-        {
-            return new Setpoint(approach.ClampLength(SideSpeed), Floor: floor, Presses: true);
-        }
-
-        return new Setpoint(
-            aim.Velocity + StepAside(context, body, aim.Velocity, approach, distance),
-            (track.At(now + tick).Velocity - aim.Velocity) / tick, floor);
+        bool avoidsGround = _overGround.AppliesTo(body, track, context.Now);
+        return Approach(context, body, track, fastest, byLaw, avoidsGround) with { AvoidsSlopes = avoidsGround };
     }
 
     /// <summary>What to fly at the velocity of a program's law, m/s, which no planned way replaces.</summary>
@@ -171,7 +116,8 @@ internal sealed class Navigator(FlightPlan plan)
             return new Setpoint(velocity, acceleration) { IsUnguarded = true };
         }
 
-        return new Setpoint(velocity, acceleration, FloorFor(body, aim, body.AvoidsGround));
+        bool avoidsGround = _overGround.AppliesTo(body, slot, context.Now);
+        return new Setpoint(velocity, acceleration, FloorFor(body, aim, avoidsGround)) { AvoidsSlopes = avoidsGround };
     }
 
     /// <summary>No step aside leads into reserved space, and a drone that waits in its own must not leave that.
@@ -179,8 +125,61 @@ internal sealed class Navigator(FlightPlan plan)
     private static bool Waits(DroneBody body, ITrack track, Vec3 target)
     {
         ClosedSpace closed = body.Missing.Space;
-        return !closed.IsIntruded
-            && (track is ExitPilot { IsWaiting: true } || (closed.HasReservations && closed.IsReserved(target)));
+        return !closed.IsIntruded && (track.IsWaiting || (closed.HasReservations && closed.IsReserved(target)));
+    }
+
+    private Setpoint Approach(
+        AgentContext context, DroneBody body, ITrack track, double fastest, Vec3? byLaw, bool avoidsGround)
+    {
+        double now = context.Now.Seconds;
+        double tick = plan.Tick.Seconds;
+        Vec3 position = body.Estimate.Position;
+        if (plan.PlansWays && context.Now >= _nextLook)
+        {
+            Look(context.Now, position, track);
+        }
+
+        Body aim = track.At(now);
+        Terrain terrain = plan.Airspace.Terrain;
+        double floor = FloorFor(body, aim, avoidsGround);
+        bool keepsToPlan = !body.IsOffPlan && track.PlannedAt(now) is not null;
+        if (avoidsGround && _overGround.Detour(
+            context.Now, position, _way.FirstOrDefault(aim.Position), keepsToPlan) is Vec3 above)
+        {
+            body.IsOffPlan |= keepsToPlan;
+            Vec3 over = plan.Model.Paced(SlotTracking.DesiredVelocity(
+                position, above, Vec3.Zero, 1, DecelerationOn(plan, above - position)).ClampLength(plan.CruiseSpeed));
+            return new Setpoint(StepAside(context, body, Vec3.Zero, over, position.DistanceTo(above)), Floor: floor);
+        }
+
+        if (track.MayBeContested && aim.Velocity == Vec3.Zero && GiveWay(context, body) is Vec3 away)
+        {
+            return new Setpoint(away, Floor: floor);
+        }
+
+        if (_way.Count > 0)
+        {
+            Vec3 next = _way[0] with { Z = Math.Max(_way[0].Z, terrain.Floor + Lowest) } - position;
+            double Braking(double metres) => BrakingCurve.Speed(metres, DecelerationOn(plan, next), 1);
+            double speed = Math.Min(
+                Math.Min(_pace, Braking(WayLeft(position))), CornerSpeed + Braking(next.Length));
+            return new Setpoint(
+                StepAside(context, body, Vec3.Zero, next.Normalized() * speed, next.Length), Floor: floor);
+        }
+
+        Vec3 target = AboveGround(position, aim.Position);
+        double deceleration = DecelerationOn(plan, target - position);
+        Vec3 approach = byLaw - aim.Velocity ?? plan.Model.Paced(SlotTracking.DesiredVelocity(
+            position, target, Vec3.Zero, plan.Control.Gain.Value, deceleration).ClampLength(fastest));
+        double distance = Waits(body, track, target) ? 0 : position.DistanceTo(target);
+        if (track.MayBeEnclosed && IsShutOut(context.Now, body, aim, distance))
+        {
+            return new Setpoint(approach.ClampLength(SideSpeed), Floor: floor, Presses: true);
+        }
+
+        return new Setpoint(
+            aim.Velocity + StepAside(context, body, aim.Velocity, approach, distance),
+            (track.At(now + tick).Velocity - aim.Velocity) / tick, floor);
     }
 
     /// <summary>The height to stay above, m.</summary>
@@ -213,10 +212,10 @@ internal sealed class Navigator(FlightPlan plan)
     private Vec3 AboveGround(Vec3 position, Vec3 aim)
     {
         const double Centred = 0.3;
-        const double Approach = 2;
+        const double Hover = 2;
         const double Sink = 0.2;
         double aside = VectorMath.Horizontal(aim - position).Length;
-        double above = Math.Min(Approach * plan.Scale, aside - (Centred * plan.Scale));
+        double above = Math.Min(Hover * plan.Scale, aside - (Centred * plan.Scale));
         double level = plan.Airspace.Terrain.LevelAt(aim);
         double height = aim.Z - level;
         if (height >= Grounded || plan.Ideal || (height < -Grounded && plan.Airspace.Terrain.IsStated))

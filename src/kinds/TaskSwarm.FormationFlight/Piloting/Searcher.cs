@@ -56,6 +56,8 @@ internal sealed class Searcher(FlightPlan plan) : ITrack
     /// <summary>What the station has last said of the next strip, where there are pads.</summary>
     public StripAdvice? Advice { get; set; }
 
+    bool ITrack.MayBeContested => true;
+
     private Vec3 Lift => VectorMath.Up * (OwnHeight - _from.Z ?? 0);
 
     private SearchLeg Leg => (SearchLeg)plan.LegOf(_task!.Value);
@@ -73,6 +75,8 @@ internal sealed class Searcher(FlightPlan plan) : ITrack
     public static SpeedProfile ProfileOf(FlightPlan plan, SearchSection search, Strip strip) => SpeedProfile.Of(
         strip.Length, EnergyBudget.SpeedAlong(plan, strip.Direction, search.Speed), 0.4 * plan.Model.Braking);
 
+    Vec3? ITrack.PlannedAt(double seconds) => At(seconds).Position;
+
     public Body At(double seconds)
     {
         (double distance, double speed) = _profile.At(seconds - _began.Seconds);
@@ -87,7 +91,8 @@ internal sealed class Searcher(FlightPlan plan) : ITrack
         _began = SimTime.Never;
         Outcome = null;
         Vec3 entry = IsOnRoute(task) ? task.Locations[0] : position;
-        (_from, _to) = EndsOf(task, Advice?.Task == task.Id ? Advice.Start : entry);
+        Vec3 start = Advice?.Task == task.Id ? Advice.Start : entry;
+        (_from, _to) = EndsOf(task, start);
         Advice = null;
         _lastStrip = IsOnStrip ? Leg.IndexOf(task.Id) : _lastStrip;
         _profile = ProfileOf(plan, Leg.Search, new Strip(_from, _to));

@@ -44,6 +44,8 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
     /// <summary>How the frame waits for a relief.</summary>
     public FrameHalt Halt { get; set; }
 
+    bool ITrack.MayBeEnclosed => true;
+
     private FormationLeg? Leg => plan.LegAt(_mission.Leg) as FormationLeg;
 
     private Formation Shape => Leg!.Shape.With(_mission.Slots);
@@ -70,6 +72,8 @@ internal sealed class SlotKeeper(FlightPlan plan) : ITrack
 
     /// <summary>Where its slot is at a time, s; null without a slot on the current leg.</summary>
     public Vec3? SlotPlace(double seconds) => HasSlot ? FrameAt(seconds).Place(Shape.Offsets[Slot]) : null;
+
+    Vec3? ITrack.PlannedAt(double seconds) => _offset is Vec3 offset ? FrameAt(seconds).Place(offset) : null;
 
     public void Take(int leg, int slot)
     {

@@ -81,6 +81,29 @@ public sealed class ReservedSpaceTests
             .Min(place => place.Z).ShouldBeGreaterThan(65);
     }
 
+    /// <summary>The line from the last pad to the formation is less than 30 m high where the ground has 60 m.
+    /// </summary>
+    [Fact]
+    public void A_drone_climbs_over_a_hill_between_its_own_pad_and_its_slot()
+    {
+        var flown = FlownMission.Of(
+            Hill, "drones.count=5", "drones.start.pads=[[0, 0], [-5, 0], [-10, 0], [-15, 0], [200, 0]]",
+            "mission.legs=[{ formation: line }]");
+
+        flown.Of<DroneFell>().ShouldBeEmpty();
+        flown.Result.EndReason.ShouldBe("the mission is flown");
+    }
+
+    [Fact]
+    public void A_drone_that_starts_late_follows_its_formation_well_above_the_hill()
+    {
+        var flown = FlownMission.Of(Hill, "faults=[{ at: 0s, cut: { between: drone-02, and: ground }, for: 55s }]");
+
+        flown.Of<DroneFell>().ShouldBeEmpty();
+        flown.Samples.Where(sample => sample.Drone == 1).Select(sample => sample.Event.Position)
+            .Where(place => Math.Abs(place.X - 100) < 2).Min(place => place.Z).ShouldBeGreaterThan(65);
+    }
+
     /// <summary>The third drone takes the second's slot, below which that one lands on a one-way flight.</summary>
     [Fact]
     public void A_drone_lands_beside_the_spot_of_a_lost_one_and_the_run_waits_for_both()
