@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.World;
 using static System.FormattableString;
 
@@ -6,11 +7,11 @@ namespace TaskSwarm.Tests.Kinds.FormationFlight;
 /// <summary>One leg of right angles, a zigzag, an arc or any corners, outdoors or at the size of a room.</summary>
 internal sealed class RandomCourse
 {
-    private readonly Random _random;
+    private readonly RandomStream _random;
 
     public RandomCourse(int seed)
     {
-        _random = new Random(seed);
+        _random = new RandomStream((ulong)seed, 0);
         double scale = Pick(1, 1, 1, 0.1);
         double length = scale * Pick(2, 8, 25, 60, 150);
         double slope = Pick(0, 0, 0.6);
@@ -65,5 +66,5 @@ internal sealed class RandomCourse
 
     public static string Written(Vec3 place) => Invariant($"[{place.X:0.###}, {place.Y:0.###}, {place.Z:0.###}]");
 
-    private T Pick<T>(params T[] choices) => choices[_random.Next(choices.Length)];
+    private T Pick<T>(params T[] choices) => choices[_random.NextInt(choices.Length)];
 }
