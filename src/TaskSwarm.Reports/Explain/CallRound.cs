@@ -1,5 +1,6 @@
 using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
@@ -121,6 +122,11 @@ internal sealed record Reply(double Cost, int Together, BidTerms? Terms, string?
             if (UnmetConstraint is { Obstacle: not Obstacle.Other } shortfall)
             {
                 return CallDiagnosis.CauseOf(shortfall.Obstacle);
+            }
+
+            if (Refusal?.StartsWith(OutsideRules.Declines, StringComparison.Ordinal) == true)
+            {
+                return Cause.Declined;
             }
 
             return IsOutbid ? Cause.Outbid : Cause.Other;

@@ -199,6 +199,9 @@ internal enum Cause
     Audit,
     Cancelled,
     RunEnded,
+
+    /// <summary>A user's bid function refused the task.</summary>
+    Declined,
     Other,
 }
 

@@ -27,6 +27,7 @@ internal static class ExplanationText
         Cause.Outbid => "another's bid was better",
         Cause.RunEnded => "the run ended",
         Cause.Plan => "decided together with others",
+        Cause.Declined => "declined by your own bid",
         _ => "other reasons",
     };
 

@@ -133,7 +133,7 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
         }
 
         Diagnosis diagnosis = _calls.Of(task, task.Rounds, reason ?? task.LastReason(SimTime.Never));
-        return diagnosis.Cause is Cause.NobodyCalled or Cause.Other && task.End is TaskExpired
+        return diagnosis.Cause is Cause.NobodyCalled or Cause.Declined or Cause.Other && task.End is TaskExpired
             ? new Diagnosis(Cause.TooLate, $"its deadline passed before anybody had it: {diagnosis.Clause}")
             : diagnosis;
     }
