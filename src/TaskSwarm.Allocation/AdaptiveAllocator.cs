@@ -51,9 +51,9 @@ internal sealed class AdaptiveAllocator : ILearningAllocator
             return $"adaptive chooses among central strategies, and '{_names[wrong]}' is none";
         }
 
-        if (Array.TrueForAll(_arms, a => a!.Objection(problem) is not null))
+        if (Array.TrueForAll(_arms, a => a!.CallObjection(problem) is not null))
         {
-            return $"adaptive has no arm that can answer: {_arms[0]!.Objection(problem)}";
+            return $"adaptive has no arm that can answer: {_arms[0]!.CallObjection(problem)}";
         }
 
         return null;
@@ -67,7 +67,7 @@ internal sealed class AdaptiveAllocator : ILearningAllocator
         for (int arm = 0; arm < _arms.Length; arm++)
         {
             double index = IndexOf(context, arm);
-            if (index > highest && _arms[arm]!.Objection(problem) is null)
+            if (index > highest && _arms[arm]!.CallObjection(problem) is null)
             {
                 best = arm;
                 highest = index;
@@ -76,7 +76,7 @@ internal sealed class AdaptiveAllocator : ILearningAllocator
 
         Choice = _names[best] + Joint + LoadContext.Names[context];
         _open[(context * _names.Length) + best]++;
-        return _arms[best]!.Allocate(problem, random);
+        return _arms[best]!.CallAllocate(problem, random);
     }
 
     public void Learn(string choice, double cost)

@@ -34,8 +34,13 @@ public sealed class TaskSwarmApp
 
     /// <summary>The kinds and strategies added so far, with a loader of scenario files.</summary>
     /// <exception cref="ArgumentException">Two kinds, or two strategies, have the same name.</exception>
-    public ScenarioCatalog Catalog =>
-        new(_kinds, new StrategyCatalog([.. ShippedStrategies.All, .. _strategies]) { Added = [.. _strategies] });
+    public ScenarioCatalog Catalog => new(_kinds, new StrategyCatalog([.. ShippedStrategies.All, .. _strategies])
+    {
+        Added = [.. _strategies],
+        HintFor = (kind, name) => kind == Flights.Name ? Flights.Laws.HintFor(name) : null,
+    });
+
+    private FormationFlight.FormationFlightKind Flights => _kinds.OfType<FormationFlight.FormationFlightKind>().First();
 
     /// <summary>Creates the program with the built-in kinds and strategies.</summary>
     /// <param name="args">The command-line arguments, such as <c>run depot.yaml --nodes 3</c>.</param>
@@ -81,6 +86,11 @@ public sealed class TaskSwarmApp
         if (kind.HasSamples && app._args is ["run", ..] && args.Any(SwarmArguments.IsForNodes))
         {
             Console.Error.WriteLine("A run on several nodes takes no samples, since no process has all agents.");
+        }
+
+        if (app._args is ["run" or "validate" or "compare" or "sweep" or "stress", ..])
+        {
+            kind.WriteWarnings(Console.Error);
         }
 
         app._kinds.Add(kind);
@@ -146,7 +156,7 @@ public sealed class TaskSwarmApp
         where TLaw : FormationFlight.ControlLaw, new()
     {
         ArgumentException.ThrowIfNullOrEmpty(name);
-        _kinds.OfType<FormationFlight.FormationFlightKind>().First().Laws.Add(name, static () => new TLaw());
+        Flights.Laws.Add(name, static () => new TLaw());
         return this;
     }
 

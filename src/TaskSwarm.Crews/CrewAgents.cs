@@ -226,7 +226,7 @@ public static class CrewAgents
 
     /// <summary>Why the plan's strategy cannot serve it, as a message to users; null if it can.</summary>
     internal static string? Objection(CrewPlan plan) => plan.Strategy.Family != StrategyFamily.ContractNet
-        ? plan.Strategies.CreateAllocator(plan.Strategy.Name, plan.Options).Objection(plan.Whole)
+        ? plan.Strategies.CreateAllocator(plan.Strategy.Name, plan.Options).CallObjection(plan.Whole)
         : null;
 }
 

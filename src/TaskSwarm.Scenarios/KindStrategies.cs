@@ -24,7 +24,11 @@ public static class KindStrategies
     internal static StrategyCatalog CatalogFrom(this IScenarioKind kind, StrategyCatalog strategies) =>
         kind.Strategies.Count == 0
             ? strategies
-            : new StrategyCatalog([.. strategies.All, .. kind.Strategies]) { Added = strategies.Added };
+            : new StrategyCatalog([.. strategies.All, .. kind.Strategies])
+            {
+                Added = strategies.Added,
+                HintFor = strategies.HintFor,
+            };
 
     /// <summary>The strategies that a learning strategy can select for a kind, in catalog order. If there are none, any
     /// of the kind's strategies may be named, without effect.</summary>

@@ -307,11 +307,7 @@ public sealed class Swarm
         using var door = new AnswerDoor(FunctionResponder.AllOf(simulation), new AnswerShelf());
         var run = new RunCore(simulation, regions: 1) { Door = door };
         SwarmChecks.Require(run);
-        foreach (string ineffective in simulation.Squads.SelectMany(SwarmChecks.WarningsOf))
-        {
-            Console.Error.WriteLine($"warning: {ineffective}");
-        }
-
+        SwarmChecks.WriteWarnings(simulation, Console.Error);
         var options = new ActorHostOptions
         {
             HasActors = HasActors,

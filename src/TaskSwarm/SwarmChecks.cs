@@ -41,19 +41,43 @@ internal static class SwarmChecks
         }
     }
 
+    public static void WriteWarnings(Simulation simulation, TextWriter writer)
+    {
+        foreach (string warning in simulation.Squads.SelectMany(WarningsOf))
+        {
+            writer.WriteLine($"warning: {warning}");
+        }
+
+        foreach (Fault.Crash crash in simulation.Faults.OfType<Fault.Crash>().Where(c => c.RepairAfter?.Micros < 0))
+        {
+            writer.WriteLine(
+                $"warning: crash at {crash.At}: RepairAfter is negative, so the restart is dated before the crash");
+        }
+    }
+
     /// <summary>The settings of a squad that cannot have their effect.</summary>
-    public static IEnumerable<string> WarningsOf(SquadSpec squad) =>
+    private static IEnumerable<string> WarningsOf(SquadSpec squad) =>
         WarningsOf($"squad {squad.Name}", squad.Policy)
             .Concat(WarningsOf($"squad {squad.Name}, on escalation", squad.OnEscalation));
 
     private static IEnumerable<string> WarningsOf(string owner, SupervisionPolicy policy)
     {
+        if (policy.CheckpointEvery < SimDuration.Zero)
+        {
+            yield return $"{owner}: CheckpointEvery is negative, and counts as zero";
+        }
+
         if (policy.Directive != SupervisionDirective.Restart || policy.MaxRestarts == 0)
         {
             yield break;
         }
 
-        if (policy.MaxBackoff < policy.Backoff)
+        foreach (string setting in OutOfRange(policy))
+        {
+            yield return $"{owner}: {setting}";
+        }
+
+        if (policy.MaxBackoff < policy.Backoff && policy.MaxBackoff >= SimDuration.Zero)
         {
             yield return $"{owner}: MaxBackoff shortens the Backoff of {policy.Backoff} to {policy.MaxBackoff}";
         }
@@ -61,10 +85,38 @@ internal static class SwarmChecks
         // A long Backoff alone is a fixed time to repair.
         bool countsRestarts =
             policy.MaxBackoff > policy.Backoff || policy.MaxRestarts != SupervisionPolicy.Default.MaxRestarts;
-        if (countsRestarts && policy.DelayAfter(0) >= policy.Within)
+        if (countsRestarts && policy.Within > SimDuration.Zero && policy.DelayAfter(0) >= policy.Within)
         {
             yield return $"{owner}: a restart takes {policy.DelayAfter(0)}, and restarts are counted for "
                 + $"{policy.Within}, so the delay never grows and MaxRestarts is never reached; set a longer Within";
+        }
+    }
+
+    private static IEnumerable<string> OutOfRange(SupervisionPolicy policy)
+    {
+        if (policy.Backoff < SimDuration.Zero)
+        {
+            yield return "Backoff is negative, so restarts have no delay";
+        }
+
+        if (policy.MaxBackoff < SimDuration.Zero)
+        {
+            yield return "MaxBackoff is negative, so restarts have no delay";
+        }
+
+        if (policy.BackoffFactor is < 1 or double.NaN)
+        {
+            yield return "BackoffFactor is not at least 1, so further restarts come sooner than the first";
+        }
+
+        if (policy.MaxRestarts < 0)
+        {
+            yield return "MaxRestarts is negative, so nothing is restarted; for no limit, use int.MaxValue";
+        }
+
+        if (policy.Within <= SimDuration.Zero)
+        {
+            yield return "Within is not above zero, so the delay never grows and MaxRestarts is never reached";
         }
     }
 

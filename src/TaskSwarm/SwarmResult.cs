@@ -117,6 +117,11 @@ public sealed class SwarmResult
             var lines = new List<string>();
             void Add(string name, FormattableString value) =>
                 lines.Add(name.PadRight(10) + FormattableString.Invariant(value));
+            if (AgentError.FirstSurvivedBy(Run) is { } error)
+            {
+                Add("error", $"{error.Message} (first error, in {NameOf(error.Agent)} at {error.Time})");
+            }
+
             foreach (AuditFinding finding in Run.Audit?.Findings.Take(MaxListed) ?? [])
             {
                 Add("audit", $"{finding.Subject} {finding.Text}");

@@ -176,7 +176,8 @@ internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? 
 
         if (report.Result.Failure is RunFailure failure)
         {
-            terminal.DrawError(console => WriteFailure(console, failure, logFile));
+            terminal.DrawError(
+                console => WriteFailure(console, failure, logFile, ExplanationClock.Of(report.Result.Simulation)));
 
             // Not wrapped, so that the command can be copied.
             terminal.Error.WriteLines(
@@ -213,12 +214,13 @@ internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? 
     /// <param name="console">The console.</param>
     /// <param name="failure">The failure.</param>
     /// <param name="logFile">The log with the details; null to write them to a separate file.</param>
-    public static void WriteFailure(IAnsiConsole console, RunFailure failure, string? logFile)
+    /// <param name="clock">The clock of the run's story, if it has one.</param>
+    public static void WriteFailure(IAnsiConsole console, RunFailure failure, string? logFile, RunClock? clock = null)
     {
         Grid grid = Terminal.NamedValues();
         void Add(string name, string value) => grid.AddRow(new Text(name), new Text(value));
         Add("agent", failure.Agent);
-        Add("at", $"{Readable.Time(failure.Time.Seconds)} of simulated time");
+        Add("at", clock?.TextOf(failure.Time) ?? $"{Readable.Time(failure.Time.Seconds)} of simulated time");
         Add("event", failure.Event);
         Add("error", failure.Message);
         Add("seed", failure.Seed.ToString(CultureInfo.InvariantCulture));

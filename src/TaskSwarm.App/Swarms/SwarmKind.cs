@@ -82,6 +82,8 @@ internal sealed class SwarmKind(Swarm swarm, SimDuration until) : IScenarioKind<
         }
     }
 
+    public void WriteWarnings(TextWriter writer) => SwarmChecks.WriteWarnings(swarm.Simulate(until), writer);
+
     public Simulation? Build(ScenarioReading<SwarmSections> scenario)
     {
         Simulation own = swarm.Simulate(scenario.End - SimTime.Zero);

@@ -64,7 +64,7 @@ internal sealed class CentralPlanner : AllocationInitiator
             return [.. PutOff(snapshot.Tasks, ReasonCode.NobodyUp)];
         }
 
-        if (_allocator.Objection(snapshot.Problem) is string objection)
+        if (_allocator.CallObjection(snapshot.Problem) is string objection)
         {
             throw new InvalidOperationException(
                 $"The strategy '{Plan.Strategy.Name}' does not support this scenario: {objection}");
@@ -103,7 +103,7 @@ internal sealed class CentralPlanner : AllocationInitiator
 
         return Plan.Strategy.PrefersCheaperAgents && Crew.Tasks.TieBreaks.DoAgentsDiffer
             ? new NeutralOrder(problem, keepsOrder: true).Allocate(_allocator, random)
-            : _allocator.Allocate(problem, random);
+            : _allocator.CallAllocate(problem, random);
     }
 
     private CrewSnapshot SnapshotAt(SimTime now)
@@ -221,7 +221,7 @@ internal sealed class PlanFeedback(CrewState crew, ILearningAllocator learning)
         if (open.IsApplied && open.Waiting == 0)
         {
             _plans.Remove(plan);
-            learning.Learn(open.Choice, open.Cost(crew.Plan.Whole.Objective));
+            learning.CallLearn(open.Choice, open.Cost(crew.Plan.Whole.Objective));
         }
     }
 

@@ -77,9 +77,9 @@ internal sealed class QueueImprovement(CrewPlan plan, QueueBoard board, RandomSt
 
     private void Consider(IAllocator allocator, AllocationProblem planned)
     {
-        if (allocator.Objection(planned) is null)
+        if (allocator.CallObjection(planned) is null)
         {
-            Assignment assignment = allocator.Allocate(planned, random);
+            Assignment assignment = allocator.CallAllocate(planned, random);
             var other = QueuePlan.Of(Problem, assignment);
             double price = board.Price(other);
             if (price < Price)

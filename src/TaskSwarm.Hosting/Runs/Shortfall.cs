@@ -1,6 +1,7 @@
 using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Hosting.Runs;
 
@@ -10,7 +11,7 @@ namespace TaskSwarm.Hosting.Runs;
 /// </summary>
 /// <param name="Tasks">Number of all tasks.</param>
 /// <param name="Undone">The tasks that are not done, the most frequent reason first.</param>
-/// <param name="Troubles">What the scenario's kind says of the whole run, such as a gridlock.</param>
+/// <param name="Troubles">What went wrong with the whole run, such as a gridlock.</param>
 internal sealed record Shortfall(int Tasks, IReadOnlyList<UndoneTasks> Undone, IReadOnlyList<string> Troubles)
 {
     /// <summary>The first findings of the audit, a sentence each.</summary>
@@ -43,11 +44,25 @@ internal sealed record Shortfall(int Tasks, IReadOnlyList<UndoneTasks> Undone, I
             .GroupBy(one => one.Reason, one => one.task, (reason, tasks) => new UndoneTasks(reason, [.. tasks]));
         return new Shortfall(
             result.Ledger.Count, [.. undone.OrderByDescending(same => same.Tasks.Count)],
-            isOver ? [.. result.Readers.OfType<ITroubleSource>().SelectMany(r => r.Troubles)] : [])
+            isOver ? TroublesOf(result) : [])
         {
             Findings = Sentences(result.Audit?.Findings, RunClock.Of(result.Simulation)),
             FindingCount = result.Audit?.Count ?? 0,
         };
+    }
+
+    /// <summary>What went wrong with the whole run. An exception comes first, since it may have caused the rest.
+    /// </summary>
+    public static string[] TroublesOf(RunResult result)
+    {
+        string[] troubles = [.. result.Readers.OfType<ITroubleSource>().SelectMany(r => r.Troubles)];
+        if (AgentError.FirstSurvivedBy(result) is not { } error)
+        {
+            return troubles;
+        }
+
+        string time = TextOf(error.Time, ExplanationClock.Of(result.Simulation));
+        return [$"{error.Message} (first error, in {result.AgentNames[error.Agent.Index]} at {time})", .. troubles];
     }
 
     /// <summary>Whether a run reached its end, but its kind calls it a failure.</summary>
@@ -58,8 +73,10 @@ internal sealed record Shortfall(int Tasks, IReadOnlyList<UndoneTasks> Undone, I
     public static string[] Sentences(IEnumerable<AuditFinding>? findings, RunClock? clock) =>
     [
         .. (findings ?? []).Select(finding => $"{finding.Subject} {finding.Text}"
-            + (finding.At is { } at ? $" (at {clock?.TextOf(at) ?? Readable.Time(at.Seconds)})" : "")),
+            + (finding.At is { } at ? $" (at {TextOf(at, clock)})" : "")),
     ];
+
+    private static string TextOf(SimTime time, RunClock? clock) => clock?.TextOf(time) ?? Readable.Time(time.Seconds);
 }
 
 /// <summary>Tasks that are not done for the same reason.</summary>

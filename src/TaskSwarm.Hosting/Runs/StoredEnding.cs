@@ -88,7 +88,7 @@ internal sealed record EndingData(
             result.Windows, result.Simulation.Network.Lookahead, [.. result.Metrics.Values], result.Violations,
             result.AgentNames, SquadSize.Of(result.Simulation), [.. result.Ledger.Tasks],
             result.Reader<IFileSource>()?.Files(result.AgentNames),
-            [.. result.Readers.OfType<ITroubleSource>().SelectMany(r => r.Troubles)],
+            Shortfall.TroublesOf(result),
             Shortfall.IsFailure(result), result.Audit, result.Simulation.Objective,
             result.Simulation.FailureNoticedWithin, result.Simulation.HasAccrualDetector, HasSettings: true,
             [.. result.Readers.OfType<IAdviceSource>().SelectMany(r => r.Advice)], result.Simulation.Squads);

@@ -53,7 +53,7 @@ public sealed class AllocatorBatchRule(IAllocator allocator) : IBatchRule
     public static string? Objection(IAllocator allocator, int agents, int tasks)
     {
         Bid[] bids = [.. Enumerable.Range(0, agents).Select(a => new Bid(new AgentId(a), 1 + a))];
-        return allocator.Objection(ProblemOf(
+        return allocator.CallObjection(ProblemOf(
             [.. Enumerable.Range(0, tasks).Select(t => new BatchCall(
                 new TaskSpec(new TaskId(t), string.Create(CultureInfo.InvariantCulture, $"task-{t}")), bids))],
             SimTime.Zero));
@@ -63,14 +63,14 @@ public sealed class AllocatorBatchRule(IAllocator allocator) : IBatchRule
     public IReadOnlyList<Bid?> Decide(IReadOnlyList<BatchCall> calls, SimTime now, RandomStream random)
     {
         AllocationProblem problem = ProblemOf(calls, now);
-        if (problem.Agents.Count == 0 || _allocator.Objection(problem) is not null)
+        if (problem.Agents.Count == 0 || _allocator.CallObjection(problem) is not null)
         {
             return new Bid?[calls.Count];
         }
 
         Assignment answer = NeedsNeutralOrder?.Invoke(problem) == true
             ? new NeutralOrder(problem).Allocate(_allocator, random)
-            : _allocator.Allocate(problem, random);
+            : _allocator.CallAllocate(problem, random);
         Bid?[] winners =
         [
             .. calls.Select((call, t) => answer.Placements[t].IsPlaced
@@ -79,7 +79,7 @@ public sealed class AllocatorBatchRule(IAllocator allocator) : IBatchRule
         ];
         if (_allocator is ILearningAllocator learner)
         {
-            learner.Learn(learner.Choice, Excess(calls, winners));
+            learner.CallLearn(learner.Choice, Excess(calls, winners));
         }
 
         return winners;

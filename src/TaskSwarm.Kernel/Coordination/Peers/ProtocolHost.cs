@@ -2,6 +2,7 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 
@@ -56,7 +57,7 @@ internal sealed class ProtocolHost : IStrategyPart
     }
 
     public void Receive(AgentContext context, AgentId sender, ContractNetMessage message) =>
-        _protocol.OnMessage(new Peer(context, _work, this), sender, message);
+        Deliver(new Peer(context, _work, this), sender, message);
 
     public void Send(AgentContext context, AgentId to, IMessage message)
     {
@@ -93,31 +94,35 @@ internal sealed class ProtocolHost : IStrategyPart
         if (_own.TryDequeue(out IMessage? own))
         {
             context.RecordOwn(own, isSent: false);
-            _protocol.OnMessage(peer, context.Self, own);
+            Deliver(peer, context.Self, own);
         }
         else if (_changesSeen != _work.Board.Changes || _nextOpening <= context.Now)
         {
             FollowBoard(context);
-            _protocol.OnTasks(peer);
+            Call(nameof(PeerProtocol.OnTasks), peer, static (protocol, self) => protocol.OnTasks(self));
         }
         else if (_received.Count > 0)
         {
-            _protocol.OnMessages(peer, _received);
+            Call(
+                nameof(PeerProtocol.OnMessage), (peer, messages: _received),
+                static (protocol, given) => protocol.OnMessages(given.peer, given.messages));
             _received.Clear();
         }
         else if (_work.Arrivals.TryDequeue(out TaskId task))
         {
-            _protocol.OnArrival(peer, task);
+            Call(
+                nameof(PeerProtocol.OnArrival), (peer, task),
+                static (protocol, given) => protocol.OnArrival(given.peer, given.task));
         }
         else if (_isHeartbeatDue)
         {
             _isHeartbeatDue = false;
-            _protocol.OnHeartbeat(peer);
+            Call(nameof(PeerProtocol.OnHeartbeat), peer, static (protocol, self) => protocol.OnHeartbeat(self));
         }
         else if (WakeAt <= context.Now)
         {
             WakeAt = SimTime.Never;
-            _protocol.OnTimer(peer);
+            Call(nameof(PeerProtocol.OnTimer), peer, static (protocol, self) => protocol.OnTimer(self));
         }
         else
         {
@@ -125,6 +130,24 @@ internal sealed class ProtocolHost : IStrategyPart
         }
 
         return true;
+    }
+
+    private void Deliver(Peer peer, AgentId sender, IMessage message) => Call(
+        nameof(PeerProtocol.OnMessage), (peer, sender, message),
+        static (protocol, given) => protocol.OnMessage(given.peer, given.sender, given.message));
+
+    /// <summary>Names the method if it fails. The arguments are passed along, so that no closure is allocated.
+    /// </summary>
+    private void Call<TArguments>(string method, TArguments arguments, Action<PeerProtocol, TArguments> call)
+    {
+        try
+        {
+            call(_protocol, arguments);
+        }
+        catch (Exception error) when (UserCodeException.ShouldWrap(_protocol, error))
+        {
+            throw new UserCodeException(_protocol.GetType(), method, error);
+        }
     }
 
     private void FollowBoard(AgentContext context)

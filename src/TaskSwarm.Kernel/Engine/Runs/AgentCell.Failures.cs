@@ -10,6 +10,9 @@ namespace TaskSwarm.Kernel.Runs;
 /// <content>Crashes, restarts and the other faults of a cell.</content>
 public sealed partial class AgentCell
 {
+    /// <summary>Begins the cause of a crash or stop that an exception has caused.</summary>
+    internal const string ErrorPrefix = "error: ";
+
     /// <summary>When the agent crashed, while it awaits its restart; else <see cref="SimTime.Never"/>.</summary>
     internal SimTime DownSince => Status == AgentStatus.Down ? Rare.CrashedAt : SimTime.Never;
 
@@ -121,7 +124,7 @@ public sealed partial class AgentCell
         bool isInBody = Status == AgentStatus.Down && MovingBody is not null;
         if (policy == ErrorPolicy.Restart && !isInBody)
         {
-            return CrashUnderPolicy(region, now, "error: " + message, isBug: true);
+            return CrashUnderPolicy(region, now, ErrorPrefix + message, isBug: true);
         }
 
         if (policy == ErrorPolicy.Escalate)
@@ -133,11 +136,11 @@ public sealed partial class AgentCell
         if (isInBody)
         {
             // Going down once more would run the same code again.
-            Leave(region, now, "error: " + message);
+            Leave(region, now, ErrorPrefix + message);
             return null;
         }
 
-        return GoDown(region, now, "error: " + message, SupervisionDirective.Stop, SimTime.Never);
+        return GoDown(region, now, ErrorPrefix + message, SupervisionDirective.Stop, SimTime.Never);
     }
 
     private AgentCrash? CrashByScenario(RegionCore region, SimTime now, KernelCommand.Crash crash) => crash switch

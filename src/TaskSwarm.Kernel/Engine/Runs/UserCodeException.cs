@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Answers;
+
 namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>
@@ -17,4 +19,10 @@ public sealed class UserCodeException : Exception
         : base($"{type.Name}.{method} {mistake}")
     {
     }
+
+    /// <summary>Whether an exception from a method of a strategy's part should be reported under that method's name.
+    /// The kernel's own parts, such as the proxy of a Python protocol, word their errors themselves.</summary>
+    internal static bool ShouldWrap(object part, Exception error) =>
+        error is not (OutOfMemoryException or OperationCanceledException or UnansweredException or UserCodeException)
+        && part.GetType().Assembly != typeof(UserCodeException).Assembly;
 }

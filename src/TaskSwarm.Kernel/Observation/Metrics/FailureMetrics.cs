@@ -27,8 +27,11 @@ internal sealed class FailureMetrics : IRunReader
     private long _interims;
     private SimDuration _lostWork;
 
+    public AgentError? FirstError { get; private set; }
+
     public void OnEvent(in EventRecord record)
     {
+        FirstError ??= AgentError.Of(record);
         _recoveries.OnEvent(record);
         switch (record.Event)
         {

@@ -43,7 +43,7 @@ internal sealed class NeutralOrder
     /// <summary>Lets a strategy plan the sorted problem. The answer has the indices of the original one.</summary>
     public Assignment Allocate(IAllocator allocator, RandomStream random)
     {
-        Assignment answer = allocator.Allocate(Sorted(), random);
+        Assignment answer = allocator.CallAllocate(Sorted(), random);
         var placements = new TaskPlacement[_tasks.Length];
         for (int at = 0; at < _tasks.Length; at++)
         {

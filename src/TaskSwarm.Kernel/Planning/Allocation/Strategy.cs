@@ -151,6 +151,10 @@ public sealed class StrategyCatalog
     /// <summary>The strategies that a program has added to the shipped ones.</summary>
     internal IReadOnlyList<Strategy> Added { get; init; } = [];
 
+    /// <summary>Given a kind and a name that no strategy has, says what else the name stands for, if anything.
+    /// </summary>
+    internal Func<string, string, string?>? HintFor { get; init; }
+
     /// <summary>Makes the centralised form of a strategy.</summary>
     /// <exception cref="ArgumentException">There is no such strategy.</exception>
     public IAllocator CreateAllocator(string name, StrategyOptions options) =>

@@ -77,7 +77,9 @@ internal sealed record AllocationSection(
         // An existing strategy that the kind does not support is rejected with the reason.
         Shape<string> Among(IEnumerable<Strategy> suitable, Func<Strategy, string?> objection) => ScalarShapes.Word(
             [.. suitable.Select(strategy => strategy.Name)],
-            word => Find(strategies, word) is { } known ? objection(known) : null,
+            word => Find(strategies, word) is { } known
+                ? objection(known)
+                : strategies.HintFor?.Invoke(kind.Name, word),
             isUnlisted: objection(PeerStrategies.Outside) is null ? PeerStrategies.IsOutside : null);
 
         IEnumerable<string> rules = strategies.All.SelectMany(strategy => strategy.Rules).Distinct();

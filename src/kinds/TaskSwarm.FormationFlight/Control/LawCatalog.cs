@@ -64,6 +64,10 @@ internal sealed class LawCatalog
         _own.Add(name, create);
     }
 
+    /// <summary>What to tell a user who gives a law as a strategy; null if no law has the name.</summary>
+    public string? HintFor(string name) =>
+        Names.Contains(name) ? $"{name} is a control law: use --set control.law={name}" : null;
+
     /// <summary>Null for the laws that only track a point, and if a problem was reported.</summary>
     public LawPlan? PlanFor(ScenarioReading<FormationFlightSections> scenario, Arena? arena)
     {

@@ -1,0 +1,24 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Kernel.Runs;
+
+/// <summary>An exception that has crashed or stopped an agent.</summary>
+internal sealed record AgentError(AgentId Agent, SimTime Time, string Message)
+{
+    /// <summary>The exception that an event tells of; null for any other event.</summary>
+    public static AgentError? Of(in EventRecord record)
+    {
+        string? cause = (record.Event as AgentCrashed)?.Cause ?? (record.Event as AgentStopped)?.Reason;
+        return cause?.StartsWith(AgentCell.ErrorPrefix, StringComparison.Ordinal) == true
+            ? new AgentError(record.Agent, record.Time, cause[AgentCell.ErrorPrefix.Length..])
+            : null;
+    }
+
+    /// <summary>The first exception after which the error policy let a run go on; null if there was none.</summary>
+    public static AgentError? FirstSurvivedBy(RunResult result) =>
+        result.Simulation.OnError == ErrorPolicy.Escalate ? null : result.Reader<FailureMetrics>()?.FirstError;
+}
