@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime;
 using System.Runtime.ExceptionServices;
 using TaskSwarm.Kernel.Runs;
 
@@ -167,7 +168,20 @@ internal sealed class WorkerTeam : IDisposable
 
     private void ExecuteRegion(RegionCore region)
     {
-        region.TakeTurns(_window, _caller);
+        if (_run.Exchange is ITimedExchange timed)
+        {
+            // Every node compiles the same code, which would pass for work that they share.
+            TimeSpan compiled = JitInfo.GetCompilationTime(currentThread: true);
+            long begun = Stopwatch.GetTimestamp();
+            region.TakeTurns(_window, _caller);
+            TimeSpan compiling = JitInfo.GetCompilationTime(currentThread: true) - compiled;
+            timed.NoteTurns(region.Number, Stopwatch.GetElapsedTime(begun) - compiling);
+        }
+        else
+        {
+            region.TakeTurns(_window, _caller);
+        }
+
         if (region.Crashed.Count == 0)
         {
             _run.Exchange?.Close(region);

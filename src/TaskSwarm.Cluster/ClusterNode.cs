@@ -106,7 +106,10 @@ public sealed class ClusterNode : IAsyncDisposable
         current.Links = new ReportLinks(
             system.Settings.Config.GetString(ClusterConfiguration.Transport + ".hostname"),
             system.Settings.Setup.Get<TlsSetup>().GetOrElse(null!)?.Credentials,
-            reports => current.Deliver(reports, isDirect: true), settings.ExchangePort);
+            reports => current.Deliver(reports, isDirect: true), settings.ExchangePort)
+        {
+            Log = settings.EndsWithClients ? null : text => log.Warning("{Problem:l}", text),
+        };
         system.RegisterOnTermination(current.Links.Dispose);
         IActorRef? node = null;
         void Send(string to, ClusterMessage message) => NodeActor.Send(system, to, message, node);

@@ -37,6 +37,12 @@ public sealed record ClusterProgress(
     /// <summary>How often the client of the run has seen another coordinator take it over.</summary>
     public int Takeovers { get; init; }
 
+    /// <summary>The number of nodes that carry nothing, because the run is faster on one.</summary>
+    internal int Standby { get; init; }
+
+    /// <summary>What the nodes have said of their connections in this division.</summary>
+    internal IReadOnlyList<string> Warnings { get; init; } = [];
+
     internal static ClusterProgress None { get; } = new(SimTime.Zero, 0, 0, 0, 0, 0, 0, []);
 }
 
@@ -143,11 +149,17 @@ public sealed record ClusterCost(int Nodes, int Divisions, long Windows, long By
     /// <summary>Mean wait of a node in a window, in milliseconds.</summary>
     public double WaitedMilliseconds => Windows == 0 ? 0 : WaitedSeconds * 1000 / Windows;
 
+    /// <summary>Whether the run ended on one node, because that was faster.</summary>
+    internal bool EndsAlone { get; init; }
+
     /// <summary>Bytes sent per agent message, including messages within a node.</summary>
     /// <param name="messages">Number of messages in the run.</param>
     public double BytesPerMessage(long messages) => messages == 0 ? 0 : (double)BytesSent / messages;
 
     internal ClusterCost And(ClusterCost other) => new(
         Math.Max(Nodes, other.Nodes), Divisions + other.Divisions, Windows + other.Windows,
-        BytesSent + other.BytesSent, WaitedSeconds + other.WaitedSeconds);
+        BytesSent + other.BytesSent, WaitedSeconds + other.WaitedSeconds)
+    {
+        EndsAlone = other.EndsAlone,
+    };
 }

@@ -92,6 +92,40 @@ public sealed class LinkTests(Certificates certificates) : IClassFixture<Certifi
         Should.Throw<IOException>(() => link.Read(77, 0));
     }
 
+    [Fact]
+    public void A_connection_that_stays_open_but_silent_is_given_up_and_the_coordinator_is_told()
+    {
+        using var mute = new TcpListener(IPAddress.Loopback, 0);
+        mute.Start();
+        using BlockingCollection<ClusterMessage> told = [];
+        using var links = new ReportLinks("127.0.0.1", null, _ => { }) { SilenceTimeout = TimeSpan.FromSeconds(0.2) };
+        links.Open(Part with { Me = 1 }, (_, message) => told.Add(message));
+
+        links.Take(new LinkOffer(77, 0, ((IPEndPoint)mute.LocalEndpoint).Port));
+
+        told.TryTake(out ClusterMessage? warning, WaitLimit).ShouldBeTrue();
+        warning.ShouldBeOfType<PartWarning>().Text.ShouldContain("was silent for 0.2 s; using the slower main port");
+        SpinWait.SpinUntil(() => !links.TrySend(0, new WindowReports(77, 1, 1, default)), WaitLimit).ShouldBeTrue();
+    }
+
+    [Fact]
+    public void An_idle_connection_carries_heartbeats_which_are_no_reports()
+    {
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+        using var client = new TcpClient();
+        client.Connect((IPEndPoint)listener.LocalEndpoint);
+        using TcpClient server = listener.AcceptTcpClient();
+        using var sender = new ReportLink(client.GetStream(), client.GetStream());
+        using var receiver = new ReportLink(server.GetStream(), server.GetStream());
+
+        sender.KeepAlive(TimeSpan.FromSeconds(0.1));
+        SpinWait.SpinUntil(() => server.Available > 0, WaitLimit).ShouldBeTrue();
+        sender.Send(new WindowReports(77, 0, 5, default));
+
+        receiver.Read(77, 0).Window.ShouldBe(5);
+    }
+
     /// <summary>Two nodes; a remoting message from one arrives at the other immediately.</summary>
     private sealed class Pair : IDisposable
     {
@@ -124,6 +158,12 @@ public sealed class LinkTests(Certificates certificates) : IClassFixture<Certifi
             }
         }
 
-        private void Remote(int to, ClusterMessage message) => Links[to].Take((LinkOffer)message);
+        private void Remote(int to, ClusterMessage message)
+        {
+            if (message is LinkOffer offer)
+            {
+                Links[to].Take(offer);
+            }
+        }
     }
 }

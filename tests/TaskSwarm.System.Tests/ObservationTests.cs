@@ -58,7 +58,8 @@ public sealed partial class ObservationTests
         using var one = TaskSwarmProcess.Start("node", "--port", $"{first}", "--health-port", $"{health}");
         using var other = TaskSwarmProcess.Start("node", "--port", $"{second}", "--seed-nodes", seed);
         using var run = TaskSwarmProcess.Start(
-            "run", Couriers, "--seed-nodes", seed, "--nodes", "2", "--store", "none");
+            "run", Couriers, "--seed-nodes", seed, "--nodes", "2", "--store", "none",
+            "--config", SharedClusterTests.AlwaysDivide);
         var metrics = new Uri($"http://localhost:{health}/metrics");
 
         string before = await Scrape(metrics, text => Sample(text, "taskswarm_windows_total") > 0);

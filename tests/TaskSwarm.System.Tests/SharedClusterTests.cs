@@ -7,6 +7,8 @@ namespace TaskSwarm.System.Tests;
 public sealed class SharedClusterTests(SharedClusterTests.Nodes nodes)
     : IClassFixture<SharedClusterTests.Nodes>, IDisposable
 {
+    internal const string AlwaysDivide = "tests/TaskSwarm.System.Tests/always-divide.conf";
+
     private readonly string _folder = Directory.CreateTempSubdirectory("taskswarm-cluster-").FullName;
 
     /// <summary>Each window costs an exchange, so these runs are short, and their first faults early.</summary>
@@ -55,6 +57,17 @@ public sealed class SharedClusterTests(SharedClusterTests.Nodes nodes)
         "scenarios/assignment/repairs.yaml", "--duration", TestExtent.Of("3min", "2h"), "--set", "network.loss=10%",
         "--set", "faults[]={ at: 5s, cut: { between: [dispatcher] } }");
 
+    [Fact]
+    public void A_run_of_a_few_drones_moves_to_one_node_and_stays_the_same()
+    {
+        string[] command = ["run", "v-formation", "--store", "none"];
+
+        TaskSwarmProcess.Ended run = InProcess.Run([.. command, "--nodes", "3", "--seed-nodes", nodes.Seed]);
+
+        run.Output.ShouldContain("3 nodes; moved to one");
+        run.Output.ShouldContain(InProcess.Run([.. command, "--format", "json"]).Digest);
+    }
+
     [Theory]
     [InlineData("mine.db")]
     [MoreData("store.conf")]
@@ -90,9 +103,11 @@ public sealed class SharedClusterTests(SharedClusterTests.Nodes nodes)
         string[] command = ["run", scenario, .. options, "--store", "none", "--format", "json"];
         TaskSwarmProcess.Ended oracle = InProcess.Run([.. command, "--host", "sequential"]);
 
-        TaskSwarmProcess.Ended run = InProcess.Run([.. command, "--nodes", "3", "--seed-nodes", nodes.Seed]);
+        TaskSwarmProcess.Ended run = InProcess.Run(
+            [.. command, "--nodes", "3", "--seed-nodes", nodes.Seed, "--config", AlwaysDivide]);
 
         run.Code.ShouldBe(0, run.Error);
+        run.Json["cluster"]!["endsOnOneNode"]!.GetValue<bool>().ShouldBeFalse();
         run.Digest.ShouldBe(oracle.Digest);
         run.Json["metrics"]!.ToJsonString().ShouldBe(oracle.Json["metrics"]!.ToJsonString());
     }

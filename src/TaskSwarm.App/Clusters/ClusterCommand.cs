@@ -86,6 +86,9 @@ internal sealed class ClusterCommand(Terminal terminal)
             .. carriers.Length > 0
                 ? carriers.Select(NodeStatusText.Part).Prepend(NodeStatusText.Throughput(carriers))
                 : progress.Nodes,
+            .. progress.Standby > 0
+                ? [$"{progress.Standby} on standby, since the run is faster on one node"]
+                : Array.Empty<string>(),
         ];
         terminal.Out.WriteLines(lines.Select(line => "  " + line));
         return ExitCode.Done;

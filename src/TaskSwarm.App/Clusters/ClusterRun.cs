@@ -29,6 +29,7 @@ internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings,
             MaxTokens = outside.MaxTokens,
             MaxUsd = outside.MaxUsd,
             OmitsReaders = true,
+            MayGather = settings.JoinsCluster && !ClusterConfiguration.AlwaysDivides(settings.Cluster),
         };
     }
 
@@ -123,6 +124,7 @@ internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings,
     /// <summary>Reports the nodes that execute a run, after each change.</summary>
     private sealed class NodeChanges(Terminal terminal, ClusterRunSettings settings, string run)
     {
+        private readonly HashSet<string> _warnings = [];
         private int _divisions;
         private int _takeovers;
         private string? _coordinator;
@@ -149,9 +151,23 @@ internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings,
                 }
             }
 
+            foreach (string warning in far.Warnings)
+            {
+                if (settings.JoinsCluster && _warnings.Add(warning))
+                {
+                    terminal.Error.WriteLine(warning);
+                }
+            }
+
             if (far.Divisions > _divisions && far.Nodes.Count > 0)
             {
-                if (_divisions > 0)
+                if (far.Standby > 0)
+                {
+                    terminal.Error.WriteLine($"{run} moves to one node, {far.Coordinator}, with {far.Standby} on "
+                        + "standby: the exchange between nodes cost more time than they saved. To keep it divided, "
+                        + "set taskswarm.always-divide = on in --config.");
+                }
+                else if (_divisions > 0)
                 {
                     terminal.Error.WriteLine($"{run} continues with {Readable.Of(far.Nodes.Count, "node")} "
                         + $"from {Readable.Time(far.Now.Seconds)}.");

@@ -97,6 +97,7 @@ internal static class RunJson
     {
         nodes = cost.Nodes,
         divisions = cost.Divisions,
+        endsOnOneNode = cost.EndsAlone,
         windows = cost.Windows,
         bytesSent = cost.BytesSent,
         bytesPerMessage = Math.Round(cost.BytesPerMessage(messages), 3),

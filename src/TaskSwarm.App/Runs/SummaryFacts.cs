@@ -269,8 +269,12 @@ internal static class SummaryFacts
         };
     }
 
-    private static string Nodes(ClusterCost cost) => Readable.Of(cost.Nodes, "node")
-        + (cost.Divisions > 1 ? $", divided {Readable.Of(cost.Divisions, "time")}" : "");
+    private static string Nodes(ClusterCost cost) => Readable.Of(cost.Nodes, "node") + cost switch
+    {
+        { EndsAlone: true } => "; moved to one, since dividing cost more than it saved",
+        { Divisions: > 1 } => $", divided {Readable.Of(cost.Divisions, "time")}",
+        _ => "",
+    };
 
     private static string Exchange(ClusterCost cost, long messages) =>
         $"; reports of {Readable.Short(cost.BytesSent)} bytes, {Readable.Digits(cost.BytesPerMessage(messages))} "

@@ -12,7 +12,8 @@ namespace TaskSwarm.Cluster.Members;
 /// </summary>
 /// <remarks>
 /// While the node carries a part, it repeatedly asks the coordinator about the run, so that a new coordinator learns
-/// which run to resume. A coordinator that leaves ends all parts, so then the node asks until the run has ended.
+/// which run to resume. A node on standby has no part, and a coordinator that leaves ends all parts. The node then asks
+/// until the run has ended.
 /// </remarks>
 internal sealed class NodeActor : ClusterActor
 {
@@ -85,6 +86,12 @@ internal sealed class NodeActor : ClusterActor
                 break;
             case LinkOffer offer:
                 _current.Links.Take(offer);
+                break;
+            case PartWarning warning:
+                _current.Find(warning.Division)?.Warnings.Enqueue(warning.Text);
+                break;
+            case StandBy standBy:
+                _handedOver = standBy.Order;
                 break;
             case TakePart part:
                 _trials.Release();

@@ -127,3 +127,9 @@ internal sealed record ReportsMissing(long Division, int From, long Window, int 
 
 /// <summary>A node to another with a higher index: the port of its direct connections for reports.</summary>
 internal sealed record LinkOffer(long Division, int From, int Port) : ClusterMessage;
+
+/// <summary>A node to the coordinator's node: something that the run's client should be told.</summary>
+internal sealed record PartWarning(long Division, string Text) : ClusterMessage;
+
+/// <summary>The coordinator to a node without a part: if I am lost, tell my successor of this run.</summary>
+internal sealed record StandBy(RunOrder Order) : ClusterMessage;

@@ -63,6 +63,9 @@ public sealed record RunOrder(
     /// readers too, for a plot or a plan; those of a large flight hold every track.</summary>
     internal bool OmitsReaders { get; init; }
 
+    /// <summary>Whether the run may move to one node while dividing it does not pay.</summary>
+    internal bool MayGather { get; init; }
+
     /// <summary>Who has submitted the run; null for a detached one, whose job says so.</summary>
     internal Submission? Submission { get; init; }
 

@@ -12,8 +12,12 @@ namespace TaskSwarm.Cluster.Runs;
 /// and divides the run again between two windows when nodes that join or leave have moved shards. The loss of a node
 /// ends it with a <see cref="WindowExchangeException"/>.
 /// </summary>
+/// <remarks>While the <see cref="DivisionChoice"/> keeps all regions on the coordinator's node, their shards stay where
+/// they are, so that neither change waits for Akka's sharding.</remarks>
 internal sealed class DividedRun : IDisposable
 {
+    private const int MaxWarnings = 20;
+
     private static readonly TimeSpan PollTime = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan ResendTime = TimeSpan.FromSeconds(2);
 
@@ -31,6 +35,8 @@ internal sealed class DividedRun : IDisposable
     private readonly Timer _stopping;
     private volatile IReadOnlyList<NodeRegions> _division = [];
     private volatile IReadOnlyList<TakePart> _untaken = [];
+    private volatile DivisionChoice? _choice;
+    private volatile int _standby;
     private NodeExchange? _exchange;
     private bool _stopped;
 
@@ -57,15 +63,26 @@ internal sealed class DividedRun : IDisposable
     /// <summary>The regions of each node, one line per node.</summary>
     public IReadOnlyList<string> Lines => [.. _division.Select(s => $"{s.Node} carries {s.Regions.Length} regions")];
 
+    /// <summary>The number of nodes that carry nothing, because the run is faster on one.</summary>
+    public int Standby => _standby;
+
+    public IReadOnlyList<string> Warnings =>
+        Volatile.Read(ref _exchange)?.Warnings.TakeLast(MaxWarnings).ToArray() ?? [];
+
+    /// <summary>Whether the regions are being collected on one node, only because that is faster.</summary>
+    public bool IsGathering => _choice?.IsAlone == true && _division.Count > 1;
+
     /// <summary>Executes a run to its end.</summary>
     /// <param name="run">The complete run, at its start or restored.</param>
+    /// <param name="mayGather">Whether it may move to one node.</param>
     /// <param name="cancellation">Stops the run after a window, or drops one that takes long.</param>
     /// <exception cref="ActorRuntimeException">The runtime failed; an inner <see cref="WindowExchangeException"/> means
     /// that a node was lost.</exception>
-    public RunResult Carry(RunCore run, CancellationToken cancellation)
+    public RunResult Carry(RunCore run, bool mayGather, CancellationToken cancellation)
     {
         using CancellationTokenRegistration stop = cancellation.Register(Stop);
         _placement.Want(_order.Role, run.Regions.Count);
+        _choice = mayGather ? new DivisionChoice(run.Simulation.Agents.Count) : null;
         for (bool hasState = run.Window.Number > 0 || _order.IsForked; ; hasState = true)
         {
             TakePart part = Divide(run, Located(cancellation), hasState);
@@ -150,8 +167,9 @@ internal sealed class DividedRun : IDisposable
         }
     }
 
-    private TakePart Divide(RunCore run, IReadOnlyList<NodeRegions> division, bool hasState)
+    private TakePart Divide(RunCore run, IReadOnlyList<NodeRegions> placed, bool hasState)
     {
+        IReadOnlyList<NodeRegions> division = Chosen(placed);
         long number = RunOrder.UniqueNumber();
         RunOrder order = _order with { HasBegun = true, Trace = _current.Observation.Begin(_order, number) };
         var part = new TakePart(number, order, 0, division, run.Regions.Count, hasState);
@@ -161,6 +179,9 @@ internal sealed class DividedRun : IDisposable
             Direct = _current.Links.TrySend,
             Borders = new Borders(part, new LoadBalance(division).Plan),
             WantsState = () => run.Recorder?.WantsState == true,
+            Measured = _choice is { } choice && IsCoordinatorCarrier(division)
+                ? (nodes, seconds) => Weigh(choice, run, nodes, seconds)
+                : null,
         };
         if (hasState)
         {
@@ -176,6 +197,7 @@ internal sealed class DividedRun : IDisposable
         lock (_lock)
         {
             _division = division;
+            _standby = placed.Count - division.Count;
             Divisions++;
             _untaken = [.. Enumerable.Range(1, division.Count - 1).Select(i => part with { Me = i })];
             _exchange = exchange;
@@ -187,8 +209,55 @@ internal sealed class DividedRun : IDisposable
 
         _started(run.Progress);
         SendParts();
+        foreach (NodeRegions other in order.Store is null ? [] : placed.Skip(division.Count))
+        {
+            _send(other.Node, new StandBy(order));
+        }
+
         OnChange();
         return part;
+    }
+
+    /// <summary>A coordinator that is leaving, or lacks the run's role, needs the exchange in any case.</summary>
+    private static bool IsCoordinatorCarrier(IReadOnlyList<NodeRegions> division) => division[0].Regions.Length > 0;
+
+    /// <summary>Whether this process has room for the shares of so many nodes, and for a copy while they move.
+    /// </summary>
+    private static bool HasMemoryFor(int nodes)
+    {
+        GCMemoryInfo memory = GC.GetGCMemoryInfo();
+        return 2 * nodes * (memory.HeapSizeBytes - memory.FragmentedBytes) < memory.TotalAvailableMemoryBytes;
+    }
+
+    /// <summary>The division to use, given that of the shards.</summary>
+    private IReadOnlyList<NodeRegions> Chosen(IReadOnlyList<NodeRegions> placed) =>
+        _choice?.IsAlone == true && IsCoordinatorCarrier(placed)
+            ? [placed[0] with { Regions = [.. placed.SelectMany(static node => node.Regions)] }]
+            : placed;
+
+    private void Weigh(DivisionChoice choice, RunCore run, TurnTime[] nodes, double exchangeSeconds)
+    {
+        bool wasAlone = choice.IsAlone;
+        bool isChanging = wasAlone != (nodes.Length == 1);
+        bool hasSpawned = run.Cells.Count > run.Simulation.Agents.Count;
+        if (isChanging || hasSpawned)
+        {
+            return;
+        }
+
+        if (wasAlone)
+        {
+            choice.AddAlone(nodes[0], 1 + _standby);
+        }
+        else if (HasMemoryFor(nodes.Length))
+        {
+            choice.AddDivided(nodes, exchangeSeconds);
+        }
+
+        if (choice.IsAlone != wasAlone)
+        {
+            OnChange();
+        }
     }
 
     private void SendParts()
@@ -213,7 +282,7 @@ internal sealed class DividedRun : IDisposable
     {
         lock (_lock)
         {
-            Cost = Cost.And(_exchange!.Cost);
+            Cost = Cost.And(_exchange!.Cost with { EndsAlone = _standby > 0 });
             _exchange = null;
             _untaken = [];
         }
@@ -225,7 +294,7 @@ internal sealed class DividedRun : IDisposable
         }
     }
 
-    /// <summary>Ends the division if a node was lost; pauses it for a new division if shards have moved.</summary>
+    /// <summary>Ends the division if a node was lost; pauses it if another division is wanted.</summary>
     private void OnChange()
     {
         NodeExchange? exchange;
@@ -247,8 +316,12 @@ internal sealed class DividedRun : IDisposable
             return;
         }
 
-        if (_placement.Misplaced.Count == 0
-            && !_placement.ByRegion.SequenceEqual(RegionPlacement.NodesByRegion(division)))
+        IReadOnlyList<NodeRegions> placed = _placement.Division;
+        if (RegionPlacement.NodesByRegion(Chosen(placed)).SequenceEqual(RegionPlacement.NodesByRegion(division)))
+        {
+            _standby = placed.Count - division.Count;
+        }
+        else if (_placement.Misplaced.Count == 0)
         {
             exchange.Pause();
         }

@@ -20,7 +20,7 @@ internal sealed class LoadBalance(IReadOnlyList<NodeRegions> nodes)
     private const double LongestSeconds = 30;
 
     /// <summary>About what it takes to move an agent, with its actor. Idle agents do not repay that.</summary>
-    private const double SecondsPerMove = 100e-6;
+    public const double SecondsPerMove = 100e-6;
 
     private readonly int[] _carriers = [.. Enumerable.Range(0, nodes.Count).Where(i => nodes[i].Regions.Length > 0)];
     private readonly double[] _shares = [.. nodes.Select(static node => (double)node.Regions.Length)];

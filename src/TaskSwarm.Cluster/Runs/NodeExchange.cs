@@ -1,5 +1,8 @@
 using System.Buffers;
+using System.Collections.Concurrent;
+using System.Diagnostics;
 using System.Diagnostics.CodeAnalysis;
+using TaskSwarm.Actors;
 using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
@@ -19,7 +22,8 @@ namespace TaskSwarm.Cluster.Runs;
 /// </remarks>
 [SuppressMessage("Design", "CA1001", Justification = "A source without a timer or wait handle holds nothing.")]
 internal sealed partial class NodeExchange(
-    TakePart part, long firstWindow, Action<int, ClusterMessage> send, int pieceBytes = 1 << 20) : IMovingExchange
+    TakePart part, long firstWindow, Action<int, ClusterMessage> send, int pieceBytes = 1 << 20)
+    : IMovingExchange, ITimedExchange
 {
     private const int Coordinator = 0;
 
@@ -30,6 +34,10 @@ internal sealed partial class NodeExchange(
         [.. part.Nodes.Select(_ => Array.ConvertAll(part.MyRegions, _ => NewWriter(pieceBytes)))];
     private readonly bool[][] _hasNews = [.. part.Nodes.Select(_ => new bool[part.MyRegions.Length])];
     private readonly NodeCost[] _costs = new NodeCost[part.Nodes.Count];
+
+    /// <summary>The seconds of each region's turns in this window, by its number.</summary>
+    private readonly double[] _turns = new double[part.Regions];
+    private long _turnsEnded;
     private long _windows;
     private volatile bool _stopAsked;
     private volatile bool _pauseAsked;
@@ -54,6 +62,13 @@ internal sealed partial class NodeExchange(
     /// <summary>Stores a region's part of a snapshot and returns its reference; null sends it to the coordinator.
     /// </summary>
     public Func<ReadOnlySequence<byte>, byte[]?>? StorePart { get; set; }
+
+    /// <summary>Called after each window on the coordinator's node, with the turns of each node and the seconds of the
+    /// exchange.</summary>
+    public Action<TurnTime[], double>? Measured { get; init; }
+
+    /// <summary>What the nodes want the run's client to be told.</summary>
+    public ConcurrentQueue<string> Warnings { get; } = new();
 
     /// <summary>The synchronisation cost of all nodes, as they reported it. Read on the coordinator, after the end.
     /// </summary>
@@ -82,6 +97,8 @@ internal sealed partial class NodeExchange(
     /// <summary>Pauses the run after a window whose reports include the state of all regions.</summary>
     public void Pause() => _pauseAsked = true;
 
+    public void NoteTurns(int region, TimeSpan time) => _turns[region] = time.TotalSeconds;
+
     public void Close(RegionCore region)
     {
         int place = Array.IndexOf(part.MyRegions, region.Number);
@@ -98,9 +115,11 @@ internal sealed partial class NodeExchange(
 
     public void Send(RunCore run, Action arrived)
     {
+        _turnsEnded = Stopwatch.GetTimestamp();
+        var turns = new TurnTime(_turns.Sum(), _turns.Max(), part.Order.WorkersHere);
         int[] neighbours = [.. _others.Where(to => !Leads && to != Coordinator && _hasNews[to].Contains(true))];
         _note = new NodeNote(
-            run.NextEventHere, neighbours, Borders?.Note(run, () => FetchBodies(run)) ?? default, OwnCost);
+            run.NextEventHere, neighbours, Borders?.Note(run, () => FetchBodies(run)) ?? default, OwnCost, turns);
         if (Leads)
         {
             _deciding = Decide(run);
@@ -278,6 +297,9 @@ internal sealed partial class NodeExchange(
         {
             run.World.Table.Halo = null;
         }
+
+        Measured?.Invoke(
+            Array.ConvertAll(notes, static note => note.Turns), Stopwatch.GetElapsedTime(_turnsEnded).TotalSeconds);
     }
 
     private void AcceptAnswer(RunCore run, Reduction reduction, StateReader reports)
@@ -318,7 +340,9 @@ internal sealed partial class NodeExchange(
     /// <param name="Receivers">The other nodes to which it reports in this window.</param>
     /// <param name="Border">Its load and its halo.</param>
     /// <param name="Cost">Its cost so far.</param>
-    private readonly record struct NodeNote(SimTime NextEvent, int[] Receivers, BorderNote Border, NodeCost Cost);
+    /// <param name="Turns">The time of its agents in this window.</param>
+    private readonly record struct NodeNote(
+        SimTime NextEvent, int[] Receivers, BorderNote Border, NodeCost Cost, TurnTime Turns);
 
     /// <summary>How the run goes on after a window.</summary>
     /// <param name="Verdict">Whether there is another window.</param>

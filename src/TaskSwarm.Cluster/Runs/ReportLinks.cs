@@ -1,9 +1,7 @@
-using System.Buffers.Binary;
 using System.Net;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using Akka.Actor;
-using TaskSwarm.Cluster.Members;
 using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Cluster.Tls;
 
@@ -31,7 +29,7 @@ internal sealed class ReportLinks : IDisposable
     private TakePart? _part;
     private Action<int, ClusterMessage> _send = static (_, _) => { };
     private ReportLink?[] _links = [];
-    private bool[] _connecting = [];
+    private LinkHealth[] _health = [];
     private int _unknown;
 
     /// <summary>Listens for links.</summary>
@@ -60,6 +58,12 @@ internal sealed class ReportLinks : IDisposable
         }
     }
 
+    /// <summary>A connection on which nothing arrives for so long is closed.</summary>
+    public TimeSpan SilenceTimeout { get; init; } = TimeSpan.FromSeconds(4);
+
+    /// <summary>Receives what users are told of connections, on any thread. The coordinator is told too.</summary>
+    public Action<string>? Log { get; init; }
+
     /// <summary>Accepts links of this division only from now on. Offers are sent by remoting, to an index.</summary>
     public void Open(TakePart part, Action<int, ClusterMessage> send)
     {
@@ -69,7 +73,7 @@ internal sealed class ReportLinks : IDisposable
             _part = part;
             _send = send;
             _links = new ReportLink?[part.Nodes.Count];
-            _connecting = new bool[part.Nodes.Count];
+            _health = [.. part.Nodes.Select((_, node) => new LinkHealth(part, node, text => Warn(part, text)))];
         }
 
         Offer();
@@ -125,19 +129,23 @@ internal sealed class ReportLinks : IDisposable
         {
             if (_listener is null || _part is null || offer.Division != _part.Division
                 || offer.From < 0 || offer.From >= _part.Me
-                || _links[offer.From] is not null || _connecting[offer.From])
+                || _links[offer.From] is not null || !_health[offer.From].TryBeginAttempt())
             {
                 return;
             }
 
-            _connecting[offer.From] = true;
             string host = Address.Parse(_part.Nodes[offer.From].Node).Host;
             int me = _part.Me;
-            bool[] connecting = _connecting;
+            LinkHealth health = _health[offer.From];
             Begin("link", () =>
             {
-                Read(stop => Connect(offer, host, me, stop));
-                Volatile.Write(ref connecting[offer.From], false);
+                bool wasOpen = Read(stop => Connect(offer, host, me, stop));
+                if (!wasOpen)
+                {
+                    health.NoteDown(FormattableString.Invariant($"cannot be opened on port {offer.Port}"));
+                }
+
+                health.EndAttempt(wasOpen);
             });
         }
     }
@@ -226,15 +234,24 @@ internal sealed class ReportLinks : IDisposable
     }
 
     /// <summary>Opens a link, and reads from it until it breaks.</summary>
-    private void Read(Func<CancellationToken, (ReportLink Link, long Division, int From)> open)
+    /// <returns>Whether it was opened.</returns>
+    private bool Read(Func<CancellationToken, (ReportLink Link, long Division, int From)> open)
     {
         ReportLink? link = null;
+        LinkHealth? health = null;
         try
         {
             using var limit = new CancellationTokenSource(ConnectTimeout);
             (link, long division, int from) = open(limit.Token);
-            bool isWanted = Keep(division, from, link);
-            while (isWanted)
+            health = Keep(division, from, link);
+            if (health is null)
+            {
+                return true;
+            }
+
+            link.KeepAlive(SilenceTimeout);
+            health.NoteOpen();
+            while (true)
             {
                 _deliver(link.Read(division, from));
             }
@@ -242,7 +259,13 @@ internal sealed class ReportLinks : IDisposable
         catch (Exception e) when (e is IOException or SocketException or ObjectDisposedException
             or AuthenticationException or OperationCanceledException)
         {
-            // A firewall allows only remoting, or the link broke: lost reports are requested by remoting.
+            // Lost reports are requested by remoting. A link that the other node has closed is no fault.
+            if (e.GetBaseException() is SocketException { SocketErrorCode: SocketError.TimedOut })
+            {
+                health?.NoteDown(FormattableString.Invariant($"was silent for {SilenceTimeout.TotalSeconds} s"));
+            }
+
+            return link is not null;
         }
         finally
         {
@@ -253,20 +276,38 @@ internal sealed class ReportLinks : IDisposable
         }
     }
 
-    private bool Keep(long division, int from, ReportLink link)
+    /// <returns>Null if the link is not wanted.</returns>
+    private LinkHealth? Keep(long division, int from, ReportLink link)
     {
         lock (_lock)
         {
             // The division's id is random and known only to its nodes, so it keeps strangers out.
-            bool wanted = _part?.Division == division && (uint)from < (uint)_links.Length && from != _part.Me
-                && _links[from] is null;
-            if (wanted)
+            if (_part?.Division != division || (uint)from >= (uint)_links.Length || from == _part.Me
+                || _links[from] is not null)
             {
-                _links[from] = link;
+                return null;
             }
 
-            return wanted;
+            _links[from] = link;
+            return _health[from];
         }
+    }
+
+    private void Warn(TakePart part, string text)
+    {
+        Action<int, ClusterMessage> send;
+        lock (_lock)
+        {
+            if (_part?.Division != part.Division)
+            {
+                return;
+            }
+
+            send = _send;
+        }
+
+        Log?.Invoke(text);
+        send(0, new PartWarning(part.Division, text));
     }
 
     private void Forget(ReportLink link)
@@ -281,114 +322,4 @@ internal sealed class ReportLinks : IDisposable
 
     private static void Begin(string name, ThreadStart work) =>
         new Thread(work) { IsBackground = true, Name = $"taskswarm-{name}" }.Start();
-}
-
-/// <summary>One connection between two nodes in one division, for reports of windows only.</summary>
-/// <remarks>The connecting node first sends the division (8) and its index (4). Then each frame is its length (4), the
-/// window (8), the piece (4), the number of pieces (4) and the bytes. Numbers are little endian.</remarks>
-internal sealed class ReportLink : IDisposable
-{
-    private const int HelloBytes = 12;
-    private const int HeadBytes = 20;
-    private const int BufferBytes = 1 << 16;
-
-    /// <summary>Maximum frame size: far above that of a piece.</summary>
-    private const int MaxBytes = 1 << 26;
-
-    private readonly NetworkStream _connection;
-    private readonly Stream _stream;
-    private readonly BufferedStream _reader;
-    private readonly Lock _sending = new();
-    private readonly byte[] _frame = new byte[BufferBytes];
-
-    /// <summary>Reads and writes <paramref name="stream"/>: the open connection itself, or TLS over it.</summary>
-    public ReportLink(NetworkStream connection, Stream stream)
-    {
-        _connection = connection;
-        _stream = stream;
-        _connection.Socket.NoDelay = true;
-        _connection.WriteTimeout = 5000;
-        _reader = new BufferedStream(stream, BufferBytes);
-    }
-
-    public void Greet(long division, int me)
-    {
-        Span<byte> hello = stackalloc byte[HelloBytes];
-        BinaryPrimitives.WriteInt64LittleEndian(hello, division);
-        BinaryPrimitives.WriteInt32LittleEndian(hello[8..], me);
-        Send(hello);
-    }
-
-    public (long Division, int From) ReadGreeting()
-    {
-        Span<byte> hello = stackalloc byte[HelloBytes];
-        _connection.ReadTimeout = 5000;
-        Fill(hello);
-        _connection.ReadTimeout = Timeout.Infinite;
-        return (BinaryPrimitives.ReadInt64LittleEndian(hello), BinaryPrimitives.ReadInt32LittleEndian(hello[8..]));
-    }
-
-    /// <summary>Sends a piece of the reports of a window. Thread-safe.</summary>
-    /// <exception cref="IOException">The peer is gone, or has not read for too long.</exception>
-    public void Send(WindowReports piece)
-    {
-        ReadOnlySpan<byte> reports = piece.Reports.Span;
-        lock (_sending)
-        {
-            BinaryPrimitives.WriteInt32LittleEndian(_frame, reports.Length);
-            BinaryPrimitives.WriteInt64LittleEndian(_frame.AsSpan(4), piece.Window);
-            BinaryPrimitives.WriteInt32LittleEndian(_frame.AsSpan(12), piece.Piece);
-            BinaryPrimitives.WriteInt32LittleEndian(_frame.AsSpan(16), piece.Pieces);
-            int first = Math.Min(reports.Length, _frame.Length - HeadBytes);
-            reports[..first].CopyTo(_frame.AsSpan(HeadBytes));
-            Send(_frame.AsSpan(0, HeadBytes + first));
-            if (first < reports.Length)
-            {
-                Send(reports[first..]);
-            }
-        }
-    }
-
-    /// <summary>Reads the next frame, which a node of a division has sent; blocks until it is complete.</summary>
-    /// <exception cref="IOException">The peer is gone.</exception>
-    public WindowReports Read(long division, int from)
-    {
-        Span<byte> head = stackalloc byte[HeadBytes];
-        Fill(head);
-        int length = BinaryPrimitives.ReadInt32LittleEndian(head);
-        if (length is < 0 or > MaxBytes)
-        {
-            throw new IOException($"Received a frame of {length} bytes.");
-        }
-
-        byte[] reports = GC.AllocateUninitializedArray<byte>(length);
-        Fill(reports);
-        Traffic.CountReceived(HeadBytes + length);
-        return new WindowReports(
-            division, from, BinaryPrimitives.ReadInt64LittleEndian(head[4..]), reports,
-            BinaryPrimitives.ReadInt32LittleEndian(head[12..]), BinaryPrimitives.ReadInt32LittleEndian(head[16..]));
-    }
-
-    public void Dispose() => _connection.Dispose();
-
-    /// <summary>Reads until a buffer is full.</summary>
-    /// <exception cref="IOException">Either side has closed the connection.</exception>
-    private void Fill(Span<byte> buffer)
-    {
-        try
-        {
-            _reader.ReadExactly(buffer);
-        }
-        catch (NotSupportedException e)
-        {
-            // BufferedStream throws this if the stream below it is closed between two reads.
-            throw new IOException("The connection was closed.", e);
-        }
-    }
-
-    private void Send(ReadOnlySpan<byte> bytes)
-    {
-        Traffic.CountSent(bytes.Length);
-        _stream.Write(bytes);
-    }
 }

@@ -40,6 +40,8 @@ internal sealed class RunDriver(
                 progress.Failures, stage.Divisions, stage.Divided?.Lines ?? [])
             {
                 WaitsFor = WaitsFor,
+                Standby = stage.Divided?.Standby ?? 0,
+                Warnings = stage.Divided?.Warnings ?? [],
             })
             {
                 Submission = order.Submission,
@@ -271,7 +273,7 @@ internal sealed class RunDriver(
         _stage = new Stage(before, divided);
         try
         {
-            return divided.Carry(run, stop);
+            return divided.Carry(run, order.MayGather, stop);
         }
         finally
         {

@@ -19,7 +19,7 @@ internal sealed record NodeUse(double[] Seconds, long[] Megabytes, string Digest
     {
         string[] ports = Ports(count);
         string settings = Path.GetTempFileName();
-        File.WriteAllText(settings, BenchmarkNode.Configuration);
+        File.WriteAllText(settings, BenchmarkNode.Configuration + "\ntaskswarm.always-divide = on");
         string[] cluster = ["--seed-nodes", $"127.0.0.1:{ports[0]}", "--config", settings];
         string Run(string file) => (string?)MeasuredRun.OfCommand(
             LimitSeconds,

@@ -1,0 +1,59 @@
+using Akka.Actor;
+using TaskSwarm.Cluster.Messages;
+
+namespace TaskSwarm.Cluster.Runs;
+
+/// <summary>What has gone wrong with the direct connection to one node of a division. Tells users of each change, and
+/// spaces the attempts to connect. Thread-safe.</summary>
+internal sealed class LinkHealth(TakePart part, int other, Action<string> warn)
+{
+    private const long FirstPauseMillis = 250;
+    private const long LongestPauseMillis = 300_000;
+    private const int PauseFactor = 4;
+
+    private bool _isDown;
+    private bool _isConnecting;
+    private long _pauseMillis = FirstPauseMillis;
+    private long _retryAt;
+
+    /// <summary>The same words at both ends, so that the run's client shows them once.</summary>
+    private string Name =>
+        $"The exchange connection between {NameOf(Math.Min(part.Me, other))} and {NameOf(Math.Max(part.Me, other))}";
+
+    /// <returns>False during another attempt, and during the pause after one.</returns>
+    public bool TryBeginAttempt() =>
+        Environment.TickCount64 >= Volatile.Read(ref _retryAt) && !Interlocked.Exchange(ref _isConnecting, true);
+
+    /// <summary>Each connection that opens and then falls silent stalls the run, so the pauses after those grow.
+    /// </summary>
+    public void EndAttempt(bool wasOpen)
+    {
+        if (wasOpen)
+        {
+            Volatile.Write(ref _retryAt, Environment.TickCount64 + _pauseMillis);
+            _pauseMillis = Math.Min(LongestPauseMillis, PauseFactor * _pauseMillis);
+        }
+
+        Volatile.Write(ref _isConnecting, false);
+    }
+
+    public void NoteOpen()
+    {
+        if (Interlocked.Exchange(ref _isDown, false))
+        {
+            warn($"{Name} works again.");
+        }
+    }
+
+    /// <param name="what">Continues the connection's name.</param>
+    public void NoteDown(string what)
+    {
+        if (!Interlocked.Exchange(ref _isDown, true))
+        {
+            warn($"{Name} {what}; using the slower main port meanwhile. If both nodes are up, "
+                + "check that firewalls let --exchange-port through.");
+        }
+    }
+
+    private string NameOf(int node) => ClusterMember.At(Address.Parse(part.Nodes[node].Node));
+}
