@@ -30,8 +30,7 @@ internal static class StormsWorkload
             (int Seed, StormGroup Group)[] found =
             [
                 .. Partitioner.Create(seeds, loadBalance: true).AsParallel().AsOrdered().SelectMany(
-                    seed => StormScenarios.SearchOf(new StormScenarios(family, seed).Draw())
-                        .Run(1, StormsPerScenario, CancellationToken.None).Groups.Select(group => (seed, group))),
+                    seed => Search(family, seed).Select(group => (seed, group))),
             ];
             Print(family, seeds.Length * StormsPerScenario, StormGroup.Merge(found.Select(each => each.Group)));
 
@@ -43,6 +42,17 @@ internal static class StormsWorkload
         }
 
         return hasBreach ? 1 : 0;
+    }
+
+    /// <summary>Names each scenario and its breaches at once, since a family can take half an hour.</summary>
+    private static StormGroup[] Search(string family, int seed)
+    {
+        StormSearch search = StormScenarios.SearchOf(new StormScenarios(family, seed).Draw());
+        StormGroup[] groups = [.. search.Run(1, StormsPerScenario, CancellationToken.None).Groups];
+        IEnumerable<string> breaches = groups.Select(group => group.Example).Where(storm => storm.Finding.IsBreach)
+            .Select(storm => Invariant($"; storm {storm.Number}: {storm.Finding.Text}"));
+        Console.Error.WriteLine(Invariant($"{family} {seed}{string.Concat(breaches)}"));
+        return groups;
     }
 
     private static void Print(string family, int storms, StormGroup[] groups)

@@ -152,7 +152,7 @@ internal sealed class FleetRoll(FlightPlan plan)
             {
                 drones.Add(PositionOf(entry.Other with { Body = _repeated[0][entry.Other.Id.Index] }, _current, 0));
             }
-            else if (entry.KnownAt + PatienceWith(entry) >= _current)
+            else if (entry.KnownAt + Procedure.Patience(entry.IsRelayed) >= _current)
             {
                 drones.Add(PositionOf(entry, _current));
             }
@@ -164,14 +164,6 @@ internal sealed class FleetRoll(FlightPlan plan)
 
         _rolls.Add(new Roll(_current, drones.DrainToImmutable()));
     }
-
-    /// <summary>For how long an unheard drone still counts as present. On a lossy network, some link of a large fleet
-    /// is always in a long gap, so the station's relay gets its time too. A lost drone would otherwise wait for one
-    /// that nobody else misses, and still be there when its reservation ends.</summary>
-    private SimDuration PatienceWith(RollEntry entry) =>
-        entry.IsRelayed || Procedure.Doubt > SimDuration.Zero
-            ? Procedure.Doubt + SilenceDetector.SilentAfter(plan)
-            : SimDuration.Zero;
 
     private void NoteRepeated(AgentContext context)
     {

@@ -84,6 +84,11 @@ internal sealed class LostLinkPlan
     /// <summary>How much later the last one leaves, s.</summary>
     public double LongestTurn => TurnSeconds * Math.Sqrt(Math.Min(Flight.Drones.Count, MaxFullRoll));
 
+    /// <summary>For how long an unheard drone still counts as present. On a lossy network, some link of a large fleet
+    /// is always in a long gap, so the station's relay gets its time too.</summary>
+    public SimDuration Patience(bool isRelayed) =>
+        isRelayed || Doubt > SimDuration.Zero ? Doubt + SilenceDetector.SilentAfter(Flight) : SimDuration.Zero;
+
     /// <summary>The start of the roll call that is under way at an instant.</summary>
     public SimTime RollAt(SimTime now) => new(now.Micros - (now.Micros % RollPeriod.Micros));
 }

@@ -286,7 +286,7 @@ internal sealed class MissingDrones(FlightPlan plan)
         }
         else if (entry.Avoidance == Avoidance.Reservation)
         {
-            entry.Reservation ??= ReservationFor(entry);
+            entry.Reservation ??= ReservationFor(context, entry);
             Space.Add(entry.Reservation, context.Now, body.Reported.Position);
         }
 
@@ -329,14 +329,13 @@ internal sealed class MissingDrones(FlightPlan plan)
             Seen(entry.Own), Seen(entry.Other.Body), self < entry.Other.Id, Procedure.Guard, plan.BrakingSeconds);
     }
 
-    private Reservation ReservationFor(RollEntry entry)
+    private Reservation ReservationFor(AgentContext context, RollEntry entry)
     {
         Roll roll = _roll.LastRollWith(entry);
         LastPosition last = _roll.PositionOf(entry, Procedure.RollAt(entry.KnownAt));
         bool IsAgreed(LastPosition listed) => !entry.IsRelayed && listed.Id == last.Id && listed.At == last.At;
         LastPosition drone = entry.LeavesFrom ?? roll.Drones.FirstOrDefault(IsAgreed, last);
-        List<Reservation> earlier = Reservation.OfMissing(
-            Procedure, roll with { Drones = roll.Drones.RemoveAll(other => other.Id == drone.Id) });
+        List<Reservation> earlier = Reservation.OfMissing(Procedure, new HeardList(Procedure, context, drone).Apply(roll));
         if (entry.LostThisAt is { } own)
         {
             earlier.Add(Reservation.For(Procedure, own, WayOut.From(Procedure, own.Id, own.Stop), earlier));

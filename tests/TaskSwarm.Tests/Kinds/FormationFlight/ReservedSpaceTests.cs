@@ -104,6 +104,25 @@ public sealed class ReservedSpaceTests
             .Where(place => Math.Abs(place.X - 100) < 2).Min(place => place.Z).ShouldBeGreaterThan(65);
     }
 
+    /// <summary>The third drone waits for the first one's way out, which that never flies.</summary>
+    [Theory]
+    [InlineData("0%")]
+    [InlineData("5%")]
+    public void The_place_of_a_lost_drone_stays_reserved_while_it_waits_for_one_that_only_it_misses(string loss)
+    {
+        var flown = FlownMission.Of("""
+            drones: { count: 3 }
+            control: { tick: 100ms }
+            formations: { stack: { shape: custom, offsets: [[0, 0, 0], [0, 0, 8], [0, 0, 16]] } }
+            mission: { at: [30, 0, 20], legs: [{ formation: stack, hold: 2min }, { land: home }] }
+            faults:
+              - { at: 29.85s, cut: { between: drone-01, and: [drone-03, ground] }, for: 6s }
+              - { at: 34s, cut: { between: drone-03 } }
+            """, $"network.loss={loss}");
+
+        flown.SmallestDistance().ShouldBeGreaterThan(2.85);
+    }
+
     /// <summary>The third drone takes the second's slot, below which that one lands on a one-way flight.</summary>
     [Fact]
     public void A_drone_lands_beside_the_spot_of_a_lost_one_and_the_run_waits_for_both()
