@@ -5,35 +5,40 @@ namespace TaskSwarm.FormationFlight.LostLinks;
 
 /// <summary>
 /// The part of a drone's broadcast that says when it last knew of each other drone. A lost drone gives way to all that
-/// it missed, even if they are back by now, so those who reserve its space must go by its list and not by their own.
+/// it missed, even if they are back by now, so those who reserve its space must go by its list, beside their own.
 /// </summary>
 /// <remarks>No message is made of a broadcast. As with positions, a listener works out what it said.</remarks>
 internal sealed class HeardList(LostLinkPlan procedure, AgentContext context, LastPosition sender)
 {
-    /// <summary>An older contact counts as this old, which only makes a reservation longer.</summary>
-    private static readonly SimDuration Oldest = SimDuration.FromMillis(120_000);
+    /// <summary>A last contact is sought in steps of so many ticks, and then tick by tick among so many steps.
+    /// </summary>
+    private const int Stride = 10, FineStrides = 5;
 
-    /// <summary>A listener's roll without the sender, in which those whom the sender missed are missing too.</summary>
+    /// <summary>A listener's roll with the sender's times of last contact. The positions stay the listener's.</summary>
     public Roll Apply(Roll roll) => roll with
     {
-        Drones =
-        [
-            .. roll.Drones.Where(other => other.Id != sender.Id)
-                .Select(other => other.At < roll.At ? other : AsListed(other)),
-        ],
+        Drones = [.. roll.Drones.Select(other => other with { At = MissedSince(other.Id) ?? roll.At })],
     };
 
-    private LastPosition AsListed(LastPosition other)
+    /// <returns>Null if the sender counted the other drone as present.</returns>
+    private SimTime? MissedSince(AgentId other)
     {
-        SimDuration tick = procedure.Flight.Tick;
-        SimTime at = sender.At;
-        while (at.Micros >= tick.Micros && sender.At - at < Oldest && !Knew(other.Id, at))
+        long tick = procedure.Flight.Tick.Micros;
+        SimTime coarse = LastContact(other, sender.At, Stride * tick);
+        var from = SimTime.Min(sender.At, new SimTime(coarse.Micros + (FineStrides * Stride * tick)));
+        SimTime last = LastContact(other, from, tick);
+        return last + procedure.Patience(isRelayed: false) < sender.At ? procedure.RollAt(last) : null;
+    }
+
+    private SimTime LastContact(AgentId other, SimTime from, long stepMicros)
+    {
+        SimTime at = from;
+        while (at.Micros >= stepMicros && !Knew(other, at))
         {
-            at = new SimTime(at.Micros - tick.Micros);
+            at = new SimTime(at.Micros - stepMicros);
         }
 
-        bool isMissed = at + procedure.Patience(isRelayed: false) < sender.At;
-        return isMissed ? other with { At = procedure.RollAt(at) } : other;
+        return at;
     }
 
     private bool Knew(AgentId other, SimTime at)

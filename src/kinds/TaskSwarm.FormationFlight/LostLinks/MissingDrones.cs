@@ -335,10 +335,17 @@ internal sealed class MissingDrones(FlightPlan plan)
         LastPosition last = _roll.PositionOf(entry, Procedure.RollAt(entry.KnownAt));
         bool IsAgreed(LastPosition listed) => !entry.IsRelayed && listed.Id == last.Id && listed.At == last.At;
         LastPosition drone = entry.LeavesFrom ?? roll.Drones.FirstOrDefault(IsAgreed, last);
-        List<Reservation> earlier = Reservation.OfMissing(Procedure, new HeardList(Procedure, context, drone).Apply(roll));
+        Roll others = roll with { Drones = roll.Drones.RemoveAll(other => other.Id == drone.Id) };
+        List<Reservation> earlier = Reservation.OfMissing(Procedure, others);
         if (entry.LostThisAt is { } own)
         {
             earlier.Add(Reservation.For(Procedure, own, WayOut.From(Procedure, own.Id, own.Stop), earlier));
+        }
+
+        Roll heard = new HeardList(Procedure, context, drone).Apply(others);
+        if (!heard.Drones.SequenceEqual(others.Drones))
+        {
+            earlier.AddRange(Reservation.OfMissing(Procedure, heard));
         }
 
         var reservation = Reservation.For(Procedure, drone, WayOut.From(Procedure, drone.Id, drone.Stop), earlier);
