@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using Akka.Actor;
 using TaskSwarm.Cluster.Commands;
+using TaskSwarm.Cluster.Connections;
 using TaskSwarm.Cluster.Jobs;
 using TaskSwarm.Cluster.Members;
 using TaskSwarm.Cluster.Messages;
@@ -15,6 +16,10 @@ public sealed class ClusterClient : IAsyncDisposable
     private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan AskTime = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan PollTime = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan LongSilence = TimeSpan.FromSeconds(10);
+
+    /// <summary>Nodes that a command has started for itself need time to come up.</summary>
+    private static readonly TimeSpan LongLocalSilence = TimeSpan.FromSeconds(20);
 
     private readonly ClusterSettings _settings;
     private readonly ActorSystem _system;
@@ -29,8 +34,8 @@ public sealed class ClusterClient : IAsyncDisposable
         Func<IEnumerable<string>> seeds;
         if (HasSeeds)
         {
-            string[] given = [.. ClusterSystem.SeedsOfCommand(system, settings)];
-            seeds = () => given;
+            Address[] given = [.. ClusterSystem.SeedsOfCommand(system, settings)];
+            seeds = () => given.Select(seed => Peers.NameOf(seed).ToString());
         }
         else
         {
@@ -43,11 +48,16 @@ public sealed class ClusterClient : IAsyncDisposable
 
     private bool HasSeeds => _settings.SeedNodes.Count > 0;
 
+    private PeerDirectory Peers => PeerDirectory.Of(_system);
+
     private Akka.Cluster.Cluster Cluster => Akka.Cluster.Cluster.Get(_system);
 
     /// <summary>The address of this process: <c>HOST:PORT</c>. Nodes join there if it has started the cluster.
     /// </summary>
     public string Seed => ClusterMember.At(Cluster.SelfAddress);
+
+    /// <summary>Whether a node of the cluster has answered in the last few seconds.</summary>
+    internal bool IsInContact => _contact.Last is not null && _contact.Age < AnswerTimeout;
 
     /// <inheritdoc cref="MemberList.LostStore"/>
     internal string? LostStore => _contact.Last?.LostStore;
@@ -55,8 +65,27 @@ public sealed class ClusterClient : IAsyncDisposable
     /// <summary>Starts a client.</summary>
     /// <param name="settings">Cluster settings; without seed nodes the process starts a new cluster.</param>
     /// <exception cref="ClusterSetupException">The process cannot join or start a cluster with them.</exception>
-    public static ClusterClient Start(ClusterSettings settings) =>
-        ClusterSystem.Start(settings, isNode: false, static _ => { }, system => new ClusterClient(settings, system));
+    public static ClusterClient Start(ClusterSettings settings) => Start(settings, static _ => { });
+
+    /// <summary>Starts a client that reports refused and replaced connections, on any thread.</summary>
+    internal static ClusterClient Start(ClusterSettings settings, Action<string> warn) =>
+        ClusterSystem.Start(settings, isNode: false, warn, system => new ClusterClient(settings, system));
+
+    /// <summary>Sentences for users on why the cluster does not answer.</summary>
+    internal string ExplainSilence()
+    {
+        if (IsInContact)
+        {
+            return $"A node answers, but the coordinator on {_contact.Last!.Oldest()?.Shown.Address} does not.";
+        }
+
+        if (HasSeeds)
+        {
+            return Peers.Explain(_settings.SeedNodes);
+        }
+
+        return _contact.Last is null ? "No node has joined." : "No node answers any more.";
+    }
 
     /// <summary>Submits a run and waits for its end. Gives up after <see cref="RunOrder.JoinTimeout"/> without an
     /// answer.</summary>
@@ -69,9 +98,7 @@ public sealed class ClusterClient : IAsyncDisposable
         RunOrder order, Action<ClusterProgress> progress, Action<TimeSpan> silence, CancellationToken stop)
     {
         order = order with { Trace = order.Trace ?? Activity.Current?.Id, Submission = Submission.Now() };
-        string asked = HasSeeds
-            ? $"no node is up at {string.Join(" or ", _settings.SeedNodes)}, or its TLS settings differ"
-            : "no node has joined";
+        var notice = new SilenceNotice(HasSeeds ? LongSilence : LongLocalSilence, silence, ExplainSilence);
         var changes = new CoordinatorChanges();
         var ended = new TaskCompletionSource<ClusterMessage>(TaskCreationOptions.RunContinuationsAsynchronously);
         Action<RunStatus> tell = status =>
@@ -82,7 +109,7 @@ public sealed class ClusterClient : IAsyncDisposable
         Func<string?> objection = () => VersionObjection() ?? StoreReach.Objection(
             order, _settings, _contact.Last?.Nodes().Select(static node => node.Shown.Address) ?? []);
         IActorRef client = _system.ActorOf(Props.Create(
-            () => new ClientActor(_contact, asked, order, objection, tell, ended, silence, stop)));
+            () => new ClientActor(_contact, order, objection, tell, ended, notice, stop)));
         if (await Task.WhenAny(ended.Task, _system.WhenTerminated) != ended.Task)
         {
             return new ClusterRunOutcome(default, "Lost the connection to the nodes.", order.FailureOnceLost);

@@ -2,9 +2,9 @@ using Akka.Cluster.Sharding;
 using Akka.Cluster.Tools.Singleton;
 using Akka.Configuration;
 using Akka.DistributedData;
+using TaskSwarm.Cluster.Connections;
 using TaskSwarm.Cluster.Members;
 using TaskSwarm.Cluster.Messages;
-using TaskSwarm.Cluster.Tls;
 using Values = System.Collections.Generic.Dictionary<string, object>;
 
 namespace TaskSwarm.Cluster;
@@ -51,14 +51,8 @@ internal static class ClusterConfiguration
           # Akka's own messages have their own serializers; no type is resolved by name.
           actor.serialization-bindings { "System.Object" = taskswarm-fragment }
           remote.dot-netty.tcp {
-            # .NET takes it for SO_REUSEPORT: two nodes would share one port, and make two clusters.
-            tcp-reuse-addr = off
+            transport-class = "{{NameOf(typeof(SocketTransport))}}"
             maximum-frame-size = 400000b
-            send-buffer-size = 2m
-            receive-buffer-size = 2m
-            server-socket-worker-pool { pool-size-min = 1, pool-size-max = 1 }
-            client-socket-worker-pool { pool-size-min = 1, pool-size-max = 1 }
-            batching.enabled = false
           }
           # Lets nodes answer a client that they cannot connect to; see RestartPause for the price.
           remote.use-passive-connections = on
@@ -133,23 +127,19 @@ internal static class ClusterConfiguration
             own = ConfigurationFactory.ParseString($"{SeedNodes} = []").WithFallback(own);
         }
 
-        bool isEncrypted = own.GetBoolean(Transport + ".enable-ssl", false);
         return Under("akka.cluster", new() { ["app-version"] = settings.Version.Announcement })
             .WithFallback(own)
-            .WithFallback(Under(Transport, new()
-            {
-                ["hostname"] = host,
-                ["port"] = settings.Port,
-                ["transport-class"] = isEncrypted
-                    ? NameOf(typeof(TlsTransport))
-                    : "Akka.Remote.Transport.DotNetty.TcpTransport, Akka.Remote",
-            }))
+            .WithFallback(Under(Transport, new() { ["hostname"] = host, ["port"] = settings.Port }))
             .WithFallback(Under("akka.cluster", new() { ["roles"] = Roles(settings, isNode) }))
             .WithFallback(ConfigurationFactory.ParseString(Defaults))
             .WithFallback(ClusterSharding.DefaultConfig())
             .WithFallback(DistributedData.DefaultConfig())
             .WithFallback(ClusterSingleton.DefaultConfig());
     }
+
+    /// <summary>The settings with which remoting and the exchange listen on the same address.</summary>
+    public static Config Of(HostBinding binding) =>
+        Under(Transport, new() { ["hostname"] = binding.Address, ["public-hostname"] = binding.Name });
 
     /// <summary>Whether the user states that nodes at other addresses see this process's files.</summary>
     /// <exception cref="ClusterSetupException">The settings are invalid.</exception>

@@ -17,17 +17,24 @@ public sealed record ClusterMember(string Address, string Roles, string State)
 /// <summary>A member's host and port. An IPv6 address is written in brackets.</summary>
 internal readonly record struct MemberAddress(string Host, int Port)
 {
+    /// <summary>Time allowed for each address of a host. TCP itself would retry at ever longer intervals.</summary>
+    private static readonly TimeSpan ConnectTime = TimeSpan.FromSeconds(3);
+
+    public static MemberAddress Of(Akka.Actor.Address address) => new(Normal(address.Host ?? ""), address.Port ?? 0);
+
     /// <summary>Reads <c>HOST:PORT</c>.</summary>
     /// <exception cref="ClusterSetupException">The text has another format.</exception>
-    public static MemberAddress Parse(string text)
+    public static MemberAddress Parse(string text) => ParseOrNull(text) ?? throw new ClusterSetupException(
+        $"member \"{text}\": expected HOST:PORT, such as 10.0.0.1:4053 or [::1]:4053");
+
+    public static MemberAddress? ParseOrNull(string text)
     {
         int colon = text.LastIndexOf(':');
         string host = text[..Math.Max(colon, 0)];
         return ushort.TryParse(text.AsSpan(colon + 1), NumberStyles.None, CultureInfo.InvariantCulture, out ushort port)
             && port > 0 && IsHost(host) && (host[0] == '[' || !host.Contains(':', StringComparison.Ordinal))
                 ? new MemberAddress(Normal(host), port)
-                : throw new ClusterSetupException(
-                    $"member \"{text}\": expected HOST:PORT, such as 10.0.0.1:4053 or [::1]:4053");
+                : null;
     }
 
     /// <summary>Whether a text is the name or address of a single machine.</summary>
@@ -43,13 +50,37 @@ internal readonly record struct MemberAddress(string Host, int Port)
     {
         IPAddress address = IPAddress.TryParse(Host, out IPAddress? ip) ? ip : Dns.GetHostAddresses(Host)[0];
         var listener = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
+        if (address.Equals(IPAddress.IPv6Any))
+        {
+            listener.DualMode = true;
+        }
+
         listener.Bind(new IPEndPoint(address, Port));
         listener.Listen();
         return listener;
     }
 
-    public Task<NetworkStream> ConnectAsync(CancellationToken stop) =>
-        OpenAsync((socket, host, port) => socket.ConnectAsync(host, port, stop));
+    /// <summary>Tries the host's addresses in turn, IPv4 first, and throws the first failure if none works.</summary>
+    public async Task<NetworkStream> ConnectAsync(CancellationToken stop)
+    {
+        Exception? first = null;
+        IPAddress[] addresses = await Dns.GetHostAddressesAsync(Host.Trim('[', ']'), stop);
+        foreach (IPAddress address in addresses.OrderBy(static a => a.AddressFamily != AddressFamily.InterNetwork))
+        {
+            using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
+            limit.CancelAfter(ConnectTime);
+            try
+            {
+                return await OpenAsync((socket, _, port) => socket.ConnectAsync(address, port, limit.Token));
+            }
+            catch (Exception e) when (e is SocketException or OperationCanceledException)
+            {
+                first ??= e;
+            }
+        }
+
+        throw first ?? new SocketException((int)SocketError.NoData);
+    }
 
     /// <summary>For blocking reads: after one asynchronous call, .NET would pass each through another thread.</summary>
     public NetworkStream Connect(CancellationToken stop) => OpenAsync((socket, host, port) =>
@@ -79,7 +110,7 @@ internal readonly record struct MemberAddress(string Host, int Port)
     /// <summary>Normalises an address: Akka compares them as text and drops messages for other spellings.</summary>
     public static string Normal(string host)
     {
-        if (host == "localhost")
+        if (host.Equals("localhost", StringComparison.OrdinalIgnoreCase))
         {
             return "127.0.0.1";
         }
@@ -89,6 +120,6 @@ internal readonly record struct MemberAddress(string Host, int Port)
             return $"[{ip}]";
         }
 
-        return host;
+        return host.ToLowerInvariant();
     }
 }

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using TaskSwarm.Cluster.Connections;
 using TaskSwarm.Cluster.Members;
 
 namespace TaskSwarm.Cluster;
@@ -48,6 +49,9 @@ public sealed record ClusterSettings
 
     /// <summary>The port of a node's direct connections; 0 for any free port.</summary>
     internal int ExchangePort { get; init; }
+
+    /// <summary>Receives what the process learns of other members, for a caller that reports it.</summary>
+    internal PeerDirectory? Peers { get; init; }
 
     /// <summary>The version that the process announces; tests pretend to be others.</summary>
     internal ProgramVersion Version { get; init; } = ProgramVersion.Own;

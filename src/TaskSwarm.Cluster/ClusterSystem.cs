@@ -1,7 +1,4 @@
-using System.Net;
-using System.Net.Security;
 using System.Net.Sockets;
-using System.Security.Authentication;
 using Akka.Actor;
 using Akka.Actor.Setup;
 using Akka.Cluster.Sharding;
@@ -9,6 +6,7 @@ using Akka.Cluster.Tools.Singleton;
 using Akka.Configuration;
 using Akka.DistributedData;
 using Akka.Remote;
+using TaskSwarm.Cluster.Connections;
 using TaskSwarm.Cluster.Tls;
 
 namespace TaskSwarm.Cluster;
@@ -16,13 +14,10 @@ namespace TaskSwarm.Cluster;
 /// <summary>Starts the actor system of a cluster member.</summary>
 internal static class ClusterSystem
 {
-    private static readonly TimeSpan ConnectTime = TimeSpan.FromSeconds(3);
-    private static readonly TimeSpan HandshakeTime = TimeSpan.FromSeconds(10);
-
     /// <summary>Starts the actor system and a member in it, which is in no cluster until <see cref="Join"/>.</summary>
     /// <param name="settings">Cluster settings.</param>
     /// <param name="isNode">Whether it carries regions.</param>
-    /// <param name="warn">Receives refused connections, and names that are waited for.</param>
+    /// <param name="warn">Receives refused and replaced connections, and names that are waited for.</param>
     /// <param name="member">Starts the member.</param>
     /// <exception cref="ClusterSetupException">The process cannot join or start a cluster with them.</exception>
     public static T Start<T>(ClusterSettings settings, bool isNode, Action<string> warn, Func<ActorSystem, T> member)
@@ -33,21 +28,22 @@ internal static class ClusterSystem
             MemberAddress[] seeds = [.. settings.SeedNodes.Select(MemberAddress.Parse)];
             Config configuration = ClusterConfiguration.Of(settings, isNode);
             Config transport = configuration.GetConfig(ClusterConfiguration.Transport);
-            CheckHost(transport);
-            var setup = ActorSystemSetup.Create(BootstrapSetup.Create().WithConfig(configuration));
-            var credentials = TlsCredentials.Of(transport);
-            if (credentials is not null)
-            {
-                setup = setup.And(new TlsSetup(credentials, warn));
-            }
-
+            var connector = new Connector(transport, settings.Peers ?? new PeerDirectory());
             bool mayBeRestarted = isNode && seeds.Length > 0 && transport.GetString("port") != "0";
             var pause = Task.Delay(mayBeRestarted ? ClusterConfiguration.RestartPause : TimeSpan.Zero);
-            NameWait.Usual.Wait(
-                transport.GetString("hostname"), [.. seeds.Select(s => s.Host)], settings.NameTimeout, warn);
-            CheckSeedsAsync(seeds, credentials).GetAwaiter().GetResult();
+            HostBinding binding = Bind(transport, [.. seeds.Select(s => s.Host)], settings.NameTimeout, isNode, warn);
+            CheckSeedsAsync(seeds, connector).GetAwaiter().GetResult();
+            bool isCommand = !isNode && seeds.Length > 0;
+            var setup = ActorSystemSetup.Create(
+                BootstrapSetup.Create().WithConfig(ClusterConfiguration.Of(binding).WithFallback(configuration)),
+                new TransportSetup(connector, warn) { IsCommand = isCommand, Loopback = binding.Loopback });
+            if (connector.Credentials is not null)
+            {
+                setup = setup.And(new TlsSetup(connector.Credentials));
+            }
+
             pause.GetAwaiter().GetResult();
-            system = Create(NameOf(isCommand: !isNode && seeds.Length > 0), setup, transport);
+            system = Create(NameOf(isCommand), setup, transport);
             ReadSettings(system, ofNodes: isNode || seeds.Length == 0);
             return member(system);
         }
@@ -86,9 +82,9 @@ internal static class ClusterSystem
 
     /// <summary>The addresses at which a command looks for its cluster, also those of the user's Akka settings.
     /// </summary>
-    public static IEnumerable<string> SeedsOfCommand(ActorSystem system, ClusterSettings settings) =>
-        SeedsOf(Akka.Cluster.Cluster.Get(system).SelfAddress, settings).Select(static seed => seed.ToString())
-            .Union(ClusterConfiguration.OwnSeeds(settings));
+    public static IEnumerable<Address> SeedsOfCommand(ActorSystem system, ClusterSettings settings) =>
+        SeedsOf(Akka.Cluster.Cluster.Get(system).SelfAddress, settings)
+            .Union(ClusterConfiguration.OwnSeeds(settings).Select(Address.Parse));
 
     private static Address[] SeedsOf(Address me, ClusterSettings settings) =>
     [
@@ -141,11 +137,33 @@ internal static class ClusterSystem
         }
     }
 
-    private static void CheckHost(Config transport)
+    /// <summary>Waits for the names to resolve, and chooses the address to listen on.</summary>
+    private static HostBinding Bind(
+        Config transport, string[] seeds, TimeSpan timeout, bool isNode, Action<string> warn)
     {
-        string host = transport.GetString("public-hostname", "") is { Length: > 0 } known
-            ? known
-            : transport.GetString("hostname", "");
+        string host = MemberAddress.Normal(transport.GetString("hostname", ""));
+        string name = transport.GetString("public-hostname", "") is { Length: > 0 } known ? known : host;
+        if (!MemberAddress.IsAny(name))
+        {
+            CheckHost(name);
+        }
+
+        NameWait.Usual.Wait(host, seeds, timeout, warn);
+        AddressFamily family =
+            transport.GetBoolean("dns-use-ipv6", false) ? AddressFamily.InterNetworkV6 : AddressFamily.InterNetwork;
+        var binder = new HostBinder(LocalNetwork.OfThisMachine(), isNode ? seeds : [], family);
+        HostBinding binding = binder.Choose(host, name);
+        CheckHost(binding.Name);
+        if (binding.Warning is string warning)
+        {
+            warn(warning);
+        }
+
+        return binding;
+    }
+
+    private static void CheckHost(string host)
+    {
         if (!MemberAddress.IsHost(host))
         {
             throw new ClusterSetupException(
@@ -182,45 +200,23 @@ internal static class ClusterSystem
 
     /// <summary>Throws if no seed node can ever be joined. A seed node that does not answer may still start
     /// later.</summary>
-    private static async Task CheckSeedsAsync(MemberAddress[] seeds, TlsCredentials? credentials)
+    private static async Task CheckSeedsAsync(MemberAddress[] seeds, Connector connector)
     {
-        string?[] obstacles = await Task.WhenAll(seeds.Select(s => ObstacleAsync(s, credentials)));
-        if (seeds.Length > 0 && Array.TrueForAll(obstacles, static o => o is not null))
+        Task<ConnectFault?>[] probes = [.. seeds.Select(connector.ProbeAsync)];
+        await foreach (Task<ConnectFault?> probe in Task.WhenEach(probes))
         {
-            throw new ClusterSetupException("cannot join " + string.Join("; ", obstacles));
-        }
-    }
-
-    private static async Task<string?> ObstacleAsync(MemberAddress seed, TlsCredentials? credentials)
-    {
-        try
-        {
-            await Dns.GetHostAddressesAsync(seed.Host);
-            if (credentials is null)
+            if (await probe is not { IsMisconfiguration: true })
             {
-                return null;
+                return;
             }
         }
-        catch (SocketException e)
-        {
-            return $"{seed}: the name does not resolve ({e.Message})";
-        }
 
-        try
+        if (seeds.Length > 0)
         {
-            using var limit = new CancellationTokenSource(ConnectTime);
-            await using NetworkStream connection = await seed.ConnectAsync(limit.Token);
-            limit.CancelAfter(HandshakeTime);
-            await using SslStream stream = await credentials.ConnectAsync(connection, seed.Host, limit.Token);
-            return null;
-        }
-        catch (AuthenticationException e)
-        {
-            return $"{seed}: {e.Message}";
-        }
-        catch (Exception e) when (e is SocketException or OperationCanceledException)
-        {
-            return null;
+            IEnumerable<string> causes = seeds.Zip(await Task.WhenAll(probes))
+                .GroupBy(static probe => probe.Second!.Text, static probe => probe.First)
+                .Select(static alike => $"{string.Join(", ", alike)}: {alike.Key}");
+            throw new ClusterSetupException("cannot join " + string.Join("; ", causes));
         }
     }
 }

@@ -58,7 +58,8 @@ internal sealed class ClusterOptions(string seeds)
         catch (TimeoutException)
         {
             throw new ClusterException(
-                $"No cluster answered at {string.Join(", ", settings.SeedNodes)} within {WaitLimit.TotalSeconds} s.");
+                $"No cluster answered at {string.Join(", ", settings.SeedNodes)} within {WaitLimit.TotalSeconds} s. "
+                + client.ExplainSilence());
         }
     }
 

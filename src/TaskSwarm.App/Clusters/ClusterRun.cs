@@ -78,7 +78,7 @@ internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings,
     private async Task<ClusterRunOutcome> RunAsync(
         RunOrder order, Simulation simulation, Action<RunProgress> started, CancellationToken interrupts)
     {
-        await using var client = ClusterClient.Start(settings.Cluster);
+        await using var client = ClusterClient.Start(settings.Cluster, terminal.Error.WriteLine);
         if (DivisionAdvice.For(simulation, settings) is string advice)
         {
             terminal.Error.WriteLine(advice);
@@ -101,8 +101,7 @@ internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings,
                         nodes?.Begin();
                     }
                 },
-                time => terminal.Error.WriteLine(
-                    $"The cluster has not answered for {time.TotalSeconds} s; still trying."),
+                time => changes.ReportSilence(time, client.ExplainSilence()),
                 interrupts).WaitAsync(nodes?.AllGone ?? default);
         }
         catch (OperationCanceledException)
@@ -129,9 +128,22 @@ internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings,
         private int _takeovers;
         private string? _coordinator;
         private string? _waitsFor;
+        private bool _isSilent;
+
+        public void ReportSilence(TimeSpan time, string cause)
+        {
+            _isSilent = true;
+            terminal.Error.WriteLine($"The cluster has not answered for {time.TotalSeconds} s; still trying. {cause}");
+        }
 
         public void Report(ClusterProgress far)
         {
+            if (_isSilent)
+            {
+                _isSilent = false;
+                terminal.Error.WriteLine("The cluster answers now.");
+            }
+
             if (far.Takeovers > _takeovers)
             {
                 terminal.Error.WriteLine(

@@ -21,11 +21,14 @@ internal sealed class JobClient : IDisposable
     private readonly LocalNodes? _local;
     private readonly HashSet<string> _saidNotes = [];
 
+    /// <summary>The job that this command has submitted or follows; null before the cluster can know of one.</summary>
+    private string? _job;
+
     public JobClient(Terminal terminal, ClusterRunSettings settings)
     {
         _terminal = terminal;
         _settings = settings;
-        _client = ClusterClient.Start(settings.Cluster);
+        _client = ClusterClient.Start(settings.Cluster, terminal.Error.WriteLine);
         _local = settings.StartNodes(_client);
     }
 
@@ -70,16 +73,15 @@ internal sealed class JobClient : IDisposable
     public JobNews Ask(ClusterMessage request, CancellationToken stop = default)
     {
         using var over = CancellationTokenSource.CreateLinkedTokenSource(stop, _local?.AllGone ?? default);
-        bool isSaid = _local is not null;
+        bool isSaid = false;
         void Wait(TimeSpan silence)
         {
-            if (silence > LongSilence && !isSaid)
+            if (silence > LongSilence && !isSaid && _local is null)
             {
                 isSaid = true;
-                string cause = _client.Nodes().Count > 0
-                    ? "The cluster's queue does not answer; its store may be down, or its node lost."
-                    : $"No node answers at {Seeds}.";
-                _terminal.Error.WriteLine($"{cause} Still trying.");
+                _terminal.Error.WriteLine(_client.IsInContact
+                    ? "The cluster's queue does not answer; its store may be down, or its node lost. Still trying."
+                    : $"No node answers at {Seeds}. Still trying. {_client.ExplainSilence()}");
             }
         }
 
@@ -88,6 +90,11 @@ internal sealed class JobClient : IDisposable
         stop.ThrowIfCancellationRequested();
         if (news is not null)
         {
+            if (isSaid)
+            {
+                _terminal.Error.WriteLine("The cluster answers now.");
+            }
+
             return news.Objection is string objection ? throw ClusterException.Usage(objection) : news;
         }
 
@@ -106,11 +113,15 @@ internal sealed class JobClient : IDisposable
         }
         else
         {
-            why = $"No node is up at {Seeds}, or its TLS settings differ.";
+            why = $"No node answers at {Seeds}. {_client.ExplainSilence()}";
         }
 
-        throw new ClusterException(why);
+        throw new ClusterException([why, .. HowToAttach()]);
     }
+
+    private string[] HowToAttach() => _job is null || _local is not null
+        ? []
+        : [$"Job {_job} may go on or have ended. Get its result with:", "  " + CommandOf("attach", _job)];
 
     /// <summary>As <see cref="Ask"/>, for a request that a queue without the cluster's store would answer wrongly.
     /// </summary>
@@ -134,6 +145,7 @@ internal sealed class JobClient : IDisposable
                 $"--store: a detached run is kept in the cluster's store, {kept}; expected that or no --store");
         }
 
+        _job = job.Row.Job;
         Ask(new SubmitJob(job.ToBytes()));
         _terminal.Out.WriteLine(json ? RunJson.Text(new { job = job.Row.Job }) : job.Row.Job);
         SayHowToFollow(job.Row.Job);
@@ -160,6 +172,7 @@ internal sealed class JobClient : IDisposable
         for (bool isFirst = true; ; isFirst = false)
         {
             JobNews news = Ask(new AskJobs(row.Job, results.Count, input is null), stop);
+            _job = row.Job;
             if (news.Change.IsEmpty)
             {
                 if (job.Job is null)
@@ -266,7 +279,7 @@ internal sealed class JobClient : IDisposable
         }
         catch (Exception e) when (e is OperationCanceledException or ClusterException)
         {
-            _terminal.Error.WriteLine($"The cluster does not answer; job {id} may go on, or have more results.");
+            _terminal.Error.WriteLines(["The cluster does not answer.", .. HowToAttach()]);
         }
     }
 

@@ -6,6 +6,7 @@ using TaskSwarm.App.Comparisons;
 using TaskSwarm.App.Output;
 using TaskSwarm.App.Runs;
 using TaskSwarm.Cluster;
+using TaskSwarm.Cluster.Connections;
 using TaskSwarm.Cluster.Jobs;
 using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Hosting.Telemetry;
@@ -97,6 +98,7 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
             Roles = ClusterOptions.Words(parsed.GetValue(_roles)),
             EndsWithClients = parsed.GetValue(_once),
             NameTimeout = parsed.GetValue(_joinTimeout) ?? RunOrder.UsualJoinTimeout,
+            Peers = new PeerDirectory(),
         };
         using Logger log = RunLog.Open(_log.Read(parsed, keepsOutputFree: settings.EndsWithClients), terminal.Error);
         try
@@ -199,18 +201,18 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
     {
         Task joined = Task.WhenAny(node.Up, node.Ended);
         string seeds = string.Join(" or ", settings.SeedNodes);
+        string Cause() => settings.Peers!.Explain(settings.SeedNodes, node.Seed);
         if (timeout > WarnAfter && !settings.EndsWithClients && !await IsDoneAsync(joined, WarnAfter))
         {
             timeout -= WarnAfter;
             terminal.Error.WriteLine(
-                $"Not yet joined to a cluster at {seeds}; trying for another {timeout.TotalSeconds} s.");
+                $"Not yet joined to a cluster at {seeds}; trying for another {timeout.TotalSeconds} s. {Cause()}");
         }
 
         if (!await IsDoneAsync(joined, timeout))
         {
             throw new ClusterException(
-                $"Cannot join a cluster at {seeds}: no member is up there, or its TLS settings differ. "
-                + "Use --join-timeout to wait longer.");
+                $"Cannot join a cluster at {seeds}. {Cause()} Use --join-timeout to wait longer.");
         }
     }
 

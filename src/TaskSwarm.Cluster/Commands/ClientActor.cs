@@ -5,16 +5,21 @@ using TaskSwarm.Cluster.Messages;
 
 namespace TaskSwarm.Cluster.Commands;
 
+/// <summary>How a command reports that its cluster does not answer.</summary>
+/// <param name="After">The length of a silence that is reported.</param>
+/// <param name="Tell">Receives that length, once for each silence.</param>
+/// <param name="Explain">Gives the cause, in sentences.</param>
+internal sealed record SilenceNotice(TimeSpan After, Action<TimeSpan> Tell, Func<string> Explain);
+
 /// <summary>Requests one run from the coordinator until the run has ended, even if the coordinator changes. It
 /// orders only once the nodes are known, and <c>objection</c> has nothing against them.</summary>
 internal sealed class ClientActor(
-    ContactNode contact, string expected, RunOrder order, Func<string?> objection, Action<RunStatus> progress,
-    TaskCompletionSource<ClusterMessage> ended, Action<TimeSpan> silent, CancellationToken stop) : ClusterActor
+    ContactNode contact, RunOrder order, Func<string?> objection, Action<RunStatus> progress,
+    TaskCompletionSource<ClusterMessage> ended, SilenceNotice notice, CancellationToken stop) : ClusterActor
 {
     private static readonly TimeSpan AskTime = TimeSpan.FromMilliseconds(300);
     private static readonly TimeSpan StopTime = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan LongSilence = TimeSpan.FromSeconds(20);
 
     /// <summary>One object, so that its files are sent once however often it is repeated.</summary>
     private SubmitRun _submit = new(order);
@@ -86,15 +91,12 @@ internal sealed class ClientActor(
         Request();
         if (Silence > Order.WaitLimit)
         {
-            string why = Order.HasBegun ? "it has gone down, or this process no longer reaches it" : expected;
-            Fail(string.Create(
-                CultureInfo.InvariantCulture,
-                $"The cluster has not answered for {Order.WaitLimit.TotalSeconds} s: {why}."), Order.FailureOnceLost);
+            GiveUp();
         }
-        else if (!_told && Silence > LongSilence)
+        else if (!_told && Silence > notice.After)
         {
             _told = true;
-            silent(LongSilence);
+            notice.Tell(notice.After);
         }
 
         if (stop.IsCancellationRequested && Silence > StopTimeout)
@@ -102,6 +104,21 @@ internal sealed class ClientActor(
             // A stop request must not wait for an unreachable cluster.
             Fail("The coordinator does not answer; the run may not have stopped.", Order.FailureOnceLost);
         }
+    }
+
+    private void GiveUp()
+    {
+        string reason = string.Create(
+            CultureInfo.InvariantCulture,
+            $"The cluster has not answered for {Order.WaitLimit.TotalSeconds} s. {notice.Explain()}");
+        if (Order.HasBegun)
+        {
+            reason += Order.Store is null
+                ? " A run without a store cannot be resumed; repeat the command once the cluster answers."
+                : " If the nodes are still up, the run may go on or have ended.";
+        }
+
+        Fail(reason, Order.FailureOnceLost);
     }
 
     private void Request()

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Akka.Actor;
 using Akka.Cluster;
+using TaskSwarm.Cluster.Connections;
 using TaskSwarm.Cluster.Messages;
 
 namespace TaskSwarm.Cluster.Members;
@@ -28,8 +29,9 @@ internal sealed class SeedActor(IReadOnlyList<Address> seeds, Action<IReadOnlyLi
     private static readonly TimeSpan SeedSilence = TimeSpan.FromSeconds(10);
 
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
-    private readonly string[] _seeds = [.. seeds.Select(ClusterMember.At)];
+    private readonly PeerDirectory _peers = PeerDirectory.Of(Context.System);
     private readonly Dictionary<string, long> _waiting = [];
+    private Address[] _seeds = [.. seeds];
     private long _heardOfCluster = Stopwatch.GetTimestamp();
     private bool _hasJoined;
 
@@ -54,7 +56,7 @@ internal sealed class SeedActor(IReadOnlyList<Address> seeds, Action<IReadOnlyLi
             Answer(new SeedReport(Me, nodes, IsQuestion: false));
         }
 
-        if (_seeds.Contains(report.Node))
+        if (_seeds.Select(ClusterMember.At).Contains(report.Node))
         {
             Note(report);
         }
@@ -82,13 +84,27 @@ internal sealed class SeedActor(IReadOnlyList<Address> seeds, Action<IReadOnlyLi
 
     private void Ask()
     {
+        LearnNames();
         string[] nodes = Nodes();
-        foreach (Address seed in seeds.Where(s => s != _cluster.SelfAddress && !nodes.Contains(ClusterMember.At(s))))
+        foreach (Address seed in _seeds.Where(s => s != _cluster.SelfAddress && !nodes.Contains(ClusterMember.At(s))))
         {
             Send(Context.ActorSelection($"{seed}/user/{Name}"), new SeedReport(Me, nodes, IsQuestion: true));
         }
 
         FormIfDue();
+    }
+
+    /// <summary>Replaces the user's spellings by the names with which the seed nodes answer. One of them may turn
+    /// out to be this node.</summary>
+    private void LearnNames()
+    {
+        Address[] named = [.. seeds.Select(_peers.NameOf).Distinct()];
+        if (!named.SequenceEqual(_seeds) && !_hasJoined)
+        {
+            _cluster.JoinSeedNodes(named.Where(seed => seed != _cluster.SelfAddress));
+        }
+
+        _seeds = named;
     }
 
     private void FormIfDue()
@@ -98,7 +114,7 @@ internal sealed class SeedActor(IReadOnlyList<Address> seeds, Action<IReadOnlyLi
             _waiting.TryGetValue(seed, out long heard) && Stopwatch.GetElapsedTime(heard) < AnswerLife;
         TimeSpan quiet = Stopwatch.GetElapsedTime(_heardOfCluster);
         bool isOverdue = quiet > SeedSilence && quiet > _cluster.Settings.SeedNodeTimeout;
-        if (!_hasJoined && SeedRules.Forms(Me, _seeds, IsWaiting, isOverdue))
+        if (!_hasJoined && SeedRules.Forms(Me, [.. _seeds.Select(ClusterMember.At)], IsWaiting, isOverdue))
         {
             _hasJoined = true;
             _cluster.Join(_cluster.SelfAddress);

@@ -80,11 +80,13 @@ internal sealed class TlsCredentials
                 throw;
             }
 
+            if (objection is null && !isAccepted)
+            {
+                throw new TlsHandshakeException($"the TLS handshake failed ({Innermost(e)})", e);
+            }
+
             throw new AuthenticationException(
-                objection ?? (isAccepted
-                    ? $"it refuses this process's certificate {Name(_own.TargetCertificate)}"
-                    : $"the TLS handshake failed ({Innermost(e)})"),
-                e);
+                objection ?? $"it refuses this process's certificate {Name(_own.TargetCertificate)}", e);
         }
     }
 
@@ -213,3 +215,6 @@ internal sealed class TlsCredentials
 
     private static string Innermost(Exception e) => e.GetBaseException().Message.ReplaceLineEndings(" ").TrimEnd('.');
 }
+
+/// <summary>A TLS handshake has failed for another reason than a rejected certificate.</summary>
+internal sealed class TlsHandshakeException(string message, Exception cause) : AuthenticationException(message, cause);

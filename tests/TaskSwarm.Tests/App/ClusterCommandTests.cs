@@ -53,7 +53,7 @@ public sealed class ClusterCommandTests : IDisposable
             "json");
 
         code.ShouldBe(ExitCode.Failed);
-        JsonNode.Parse(output)!["errors"]![0]!.GetValue<string>().ShouldContain("no node is up at 127.0.0.1:1");
+        JsonNode.Parse(output)!["errors"]![0]!.GetValue<string>().ShouldContain("127.0.0.1:1: connection refused");
     }
 
     [Fact]

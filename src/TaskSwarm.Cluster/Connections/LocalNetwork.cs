@@ -1,0 +1,47 @@
+using System.Net;
+using System.Net.Sockets;
+
+namespace TaskSwarm.Cluster.Connections;
+
+/// <summary>The network as a machine sees it.</summary>
+/// <param name="HostName">The machine's own name.</param>
+/// <param name="Resolve">The addresses of a name or address; empty if it has none.</param>
+/// <param name="SourceFor">The machine's address from which it reaches another; null without a route.</param>
+internal sealed record LocalNetwork(
+    string HostName, Func<string, IPAddress[]> Resolve, Func<IPAddress, IPAddress?> SourceFor)
+{
+    private const int DiscardPort = 9;
+
+    public static LocalNetwork OfThisMachine() => new(Dns.GetHostName(), AddressesOf, RouteTo);
+
+    /// <summary>Whether a name is the machine's, in its short or full form.</summary>
+    public bool IsOwnName(string name) =>
+        string.Equals(name.Split('.')[0], HostName.Split('.')[0], StringComparison.OrdinalIgnoreCase);
+
+    private static IPAddress[] AddressesOf(string host)
+    {
+        try
+        {
+            return IPAddress.TryParse(host, out IPAddress? address) ? [address] : Dns.GetHostAddresses(host);
+        }
+        catch (SocketException)
+        {
+            return [];
+        }
+    }
+
+    /// <summary>Connecting a UDP socket looks up the route, and sends nothing.</summary>
+    private static IPAddress? RouteTo(IPAddress target)
+    {
+        try
+        {
+            using var socket = new Socket(target.AddressFamily, SocketType.Dgram, ProtocolType.Udp);
+            socket.Connect(target, DiscardPort);
+            return ((IPEndPoint)socket.LocalEndPoint!).Address;
+        }
+        catch (SocketException)
+        {
+            return null;
+        }
+    }
+}
