@@ -143,14 +143,15 @@ internal static class ClusterConfiguration
 
     /// <summary>Whether the user states that nodes at other addresses see this process's files.</summary>
     /// <exception cref="ClusterSetupException">The settings are invalid.</exception>
-    public static bool NodesShareFiles(ClusterSettings settings) => IsOn(settings, "taskswarm.nodes-share-files");
+    public static bool NodesShareFiles(ClusterSettings settings) =>
+        IsOn(Read(settings).GetString("taskswarm.nodes-share-files", ""));
 
     /// <summary>Whether the user wants runs to stay divided even where one node is faster.</summary>
     /// <exception cref="ClusterSetupException">The settings are invalid.</exception>
-    public static bool AlwaysDivides(ClusterSettings settings) => IsOn(settings, "taskswarm.always-divide");
+    public static bool AlwaysDivides(ClusterSettings settings) =>
+        IsOn(Read(settings).GetString("taskswarm.always-divide", ""));
 
-    private static bool IsOn(ClusterSettings settings, string key) =>
-        Read(settings).GetString(key, "") is "on" or "true" or "yes";
+    private static bool IsOn(string value) => value is "on" or "true" or "yes";
 
     /// <summary>The Akka addresses of the seed nodes in the user's settings.</summary>
     public static IEnumerable<string> OwnSeeds(ClusterSettings settings) => Read(settings).GetStringList(SeedNodes, []);
