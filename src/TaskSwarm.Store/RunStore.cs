@@ -21,6 +21,8 @@ public sealed class RunStore : IAsyncDisposable
 
     private readonly CancellationTokenSource _closing = new();
     private ImmutableList<Task> _work = [];
+    private string? _id;
+    private bool _isMigrated;
 
     private RunStore(Database database) => Database = database;
 
@@ -42,9 +44,12 @@ public sealed class RunStore : IAsyncDisposable
     /// changed.</exception>
     /// <exception cref="StoreUnavailableException">The database cannot be reached.</exception>
     public static async Task<RunStore> OpenAsync(
-        StoreAddress address, StoreOptions? options = null, CancellationToken cancellation = default)
+        StoreAddress address, StoreOptions? options = null, CancellationToken cancellation = default) =>
+        await OpenDatabaseAsync(Database.For(address, options ?? new StoreOptions()), cancellation);
+
+    /// <summary>Opens the store in a database, and disposes of that with it.</summary>
+    internal static async Task<RunStore> OpenDatabaseAsync(Database database, CancellationToken cancellation)
     {
-        var database = Database.For(address, options ?? new StoreOptions());
         var store = new RunStore(database);
         try
         {
@@ -304,22 +309,32 @@ public sealed class RunStore : IAsyncDisposable
         }
     }
 
-    /// <summary>Gives another actor system a journal in this store, for persistence ids that no run can have.</summary>
+    /// <summary>Gives another actor system a journal in this store, for events that are bytes, under persistence ids
+    /// with a colon, which no run can have. Only the first call needs the database.</summary>
     /// <returns>The id of the plugin.</returns>
-    internal Task<string> AddJournalAsync(ActorSystem system, CancellationToken cancellation = default) =>
-        Database.RetryAsync("while it was opened", async session =>
-        {
-            await Database.MigrateAsync(session);
-            return PersistenceSystem.AddJournal(system, Database);
-        }, cancellation);
-
-    /// <summary>A random text that the store keeps from the first call on, whatever address it is opened by.</summary>
-    internal Task<string> IdentifyAsync() => Database.RetryAsync("while it was opened", async session =>
+    internal async Task<string> AddJournalAsync(ActorSystem system, CancellationToken cancellation = default)
     {
-        const string Name = "id";
-        await ClusterValues.TrySwapAsync(session, Name, found: null, Guid.NewGuid().ToByteArray());
-        return Convert.ToHexStringLower((await ClusterValues.FindAsync(session, Name))!);
-    }, _closing.Token);
+        if (!_isMigrated)
+        {
+            _isMigrated = await Database.RetryAsync("while it was opened", async session =>
+            {
+                await Database.MigrateAsync(session);
+                return true;
+            }, cancellation);
+        }
+
+        return (await Database.StartAsync()).ShareJournal(system);
+    }
+
+    /// <summary>A random text that the store keeps from the first call on, whatever address it is opened by. Only the
+    /// first call needs the database, so a node can join its cluster again without it.</summary>
+    internal async Task<string> IdentifyAsync() =>
+        _id ??= await Database.RetryAsync("while it was opened", async session =>
+        {
+            const string Name = "id";
+            await ClusterValues.TrySwapAsync(session, Name, found: null, Guid.NewGuid().ToByteArray());
+            return Convert.ToHexStringLower((await ClusterValues.FindAsync(session, Name))!);
+        }, _closing.Token);
 
     /// <summary>A value of the cluster that keeps its jobs here; null if there is none.</summary>
     internal Task<byte[]?> FindClusterValueAsync(string name) =>

@@ -24,6 +24,9 @@ public sealed class StoreUnavailableException(string message, Exception? cause =
     /// <summary>The last epoch known to be committed; 0 if none.</summary>
     public long LastCommittedEpoch { get; init; }
 
+    /// <summary>Whether the cause may pass by itself, unlike a wrong password.</summary>
+    internal bool IsTransient { get; init; }
+
     /// <inheritdoc/>
     public override bool LeavesRunResumable => true;
 }

@@ -1,3 +1,4 @@
+using System.Text;
 using Akka.Actor;
 using Akka.Persistence;
 using Shouldly;
@@ -86,7 +87,7 @@ public sealed class JournalTests(PostgresFixture postgres) : IClassFixture<Postg
 
         await system.ActorOf(props).Ask("a");
 
-        (await system.ActorOf(props).Ask("b")).ShouldBe("ab");
+        (await system.ActorOf(props).Ask("b", TimeSpan.FromMinutes(1))).ShouldBe("ab");
     }
 
     private static Task<long?> NumberAsync(RunStore store, string sql) =>
@@ -101,8 +102,8 @@ public sealed class JournalTests(PostgresFixture postgres) : IClassFixture<Postg
         {
             JournalPluginId = journal;
             string all = "";
-            Recover<string>(word => all += word);
-            Command<string>(word => Persist(word, _ => Sender.Tell(all += word)));
+            Recover<byte[]>(word => all += Encoding.UTF8.GetString(word));
+            Command<string>(word => Persist(Encoding.UTF8.GetBytes(word), _ => Sender.Tell(all += word)));
         }
 
         public override string PersistenceId => "test:words";

@@ -29,8 +29,10 @@ internal sealed class RunCopy(RunStore source, string runId, StoreAddress target
             RequireOtherStore(schema: null);
         }
 
-        return await source.Database.ReadAsync(During, () => source.Database.UseAsync(async from =>
+        return await source.Database.ReadAsync(During, () => source.Database.UseAsync(async session =>
         {
+            // Each store's transaction waits while the other store works.
+            Session from = session with { MayIdle = true };
             await using DbTransaction reading = BeginReading(from);
 
             // Before the target is opened, so that a damaged run does not even create it.
@@ -82,7 +84,7 @@ internal sealed class RunCopy(RunStore source, string runId, StoreAddress target
         if (plan.Exists(static run => run.IsWritten))
         {
             await to.Database.MigrateAsync(to);
-            plan = await WriteAsync(lineage, to);
+            plan = await WriteAsync(lineage, to with { MayIdle = true });
         }
         else
         {

@@ -18,13 +18,19 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
     private object? _starting;
     private int _closings;
     private int _overdue;
+    private int _retrying;
     private bool _isReported;
+    private volatile bool _hasReadFailed;
 
     public StoreAddress Address => address;
 
     public StoreOptions Options => options;
 
-    public abstract string ConnectionString { get; }
+    /// <summary>Whether a request is overdue or being repeated, or the last read has failed.</summary>
+    public bool IsAwaited => Volatile.Read(ref _overdue) > 0 || Volatile.Read(ref _retrying) > 0 || _hasReadFailed;
+
+    /// <summary>The limits of a server, known once it is prepared; null for SQLite.</summary>
+    public SilenceLimits? Limits { get; protected set; }
 
     /// <summary>The LINQ to DB provider, for the plugin's configuration.</summary>
     public abstract string ProviderName { get; }
@@ -54,6 +60,12 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
     /// were stored without it.</summary>
     /// <exception cref="StoreException">A trigger is missing, and the user may not restore it.</exception>
     public virtual Task RepairAsync(Session session) => Task.CompletedTask;
+
+    /// <summary>Ends the transaction of a run's former writer, if that has stopped within a statement.</summary>
+    public virtual Task EvictWriterAsync(Session session, string run) => Task.CompletedTask;
+
+    /// <summary>Counts a write that begins to be repeated (1), or ends (-1).</summary>
+    public void CountRetrying(int change) => Interlocked.Add(ref _retrying, change);
 
     public virtual Task SetUpAsync(DbConnection opened, CancellationToken cancellation) => Task.CompletedTask;
 
@@ -89,6 +101,7 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
         }
         catch (Exception e) when (DatabaseError.IsFailure(e))
         {
+            _hasReadFailed = true;
             ForgetFailedHosts();
             throw Translate(e, during);
         }
@@ -127,6 +140,7 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
                 }
             });
             answer = await request();
+            _hasReadFailed = false;
         }
         finally
         {
@@ -182,7 +196,10 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
         DatabaseError error = Explain(exception);
         return error.Kind == DatabaseErrorKind.Corrupt
             ? new StoreCorruptException($"The store {Address} is damaged ({during}): {error.Words}.", exception)
-            : new StoreUnavailableException($"The store {Address} failed ({during}): {error.Words}.", exception);
+            : new StoreUnavailableException($"The store {Address} failed ({during}): {error.Words}.", exception)
+            {
+                IsTransient = error.Kind == DatabaseErrorKind.Transient,
+            };
     }
 
     /// <summary>The exception for a run whose row was deleted while a writer owns it.</summary>

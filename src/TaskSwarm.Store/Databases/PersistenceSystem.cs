@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Data.Common;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Persistence;
@@ -20,21 +21,26 @@ namespace TaskSwarm.Store.Databases;
 /// the next.</remarks>
 internal sealed class PersistenceSystem : IEntityServiceInterceptor
 {
+    /// <summary>Akka's serializer of byte arrays.</summary>
+    private const int BytesSerializer = 4;
+
     private static readonly ConcurrentDictionary<(string Provider, string? Schema), ConcurrentStack<PersistenceSystem>>
         Idle = [];
 
     private readonly Lazy<SqlReadJournal> _queries;
     private volatile Database? _database;
+    private volatile bool _isShared;
     private int _unanswered;
 
     private PersistenceSystem(string provider, string? schema)
     {
-        Config plugin = Plugin(provider, schema, "set by code");
+        Config plugin = Plugin(provider, schema);
         Config config = Settings()
             .WithFallback(At(SqlPersistence.JournalConfigPath, plugin))
             .WithFallback(At(SqlPersistence.SnapshotStoreConfigPath, plugin))
             .WithFallback(At(SqlPersistence.QueryConfigPath, plugin));
         DataOptions options = new DataOptions().UseProvider(provider).UseInterceptor(this)
+            .UseInterceptor(new LimitsInterceptor(this))
             .UseDataProvider(LinqToDB.Data.DataConnection.GetDataProvider(provider, "")!)
             .UseConnectionFactory(_ => Database.Connect())
             .UseAfterConnectionOpened(_ => { }, (opened, stop) => Database.SetUpAsync(opened, stop));
@@ -63,11 +69,13 @@ internal sealed class PersistenceSystem : IEntityServiceInterceptor
     }
 
     /// <inheritdoc cref="RunStore.AddJournalAsync"/>
-    public static string AddJournal(ActorSystem system, Database database)
+    public string ShareJournal(ActorSystem system)
     {
+        _isShared = true;
         string id = $"taskswarm-journal-{Guid.NewGuid():N}";
-        Config plugin = Plugin(database.ProviderName, database.SchemaName, database.ConnectionString);
-        system.Settings.InjectTopLevelFallback(At(id, plugin.WithFallback(SqlPersistence.DefaultJournalConfiguration)));
+        Config proxy = $"class = {Quote(typeof(JournalProxy).AssemblyQualifiedName!)}";
+        system.Settings.InjectTopLevelFallback(At(id, proxy.WithFallback(Settings().GetConfig("plugin"))));
+        Persistence.Instance.Apply(system).JournalFor(id).Tell(Journal);
         return id;
     }
 
@@ -77,7 +85,7 @@ internal sealed class PersistenceSystem : IEntityServiceInterceptor
         _database = null;
 
         // A request that failed or was given up may still be queued, and must not reach another database.
-        if (Volatile.Read(ref _unanswered) > 0)
+        if (_isShared || Volatile.Read(ref _unanswered) > 0)
         {
             _ = Actors.Terminate();
             return;
@@ -107,6 +115,12 @@ internal sealed class PersistenceSystem : IEntityServiceInterceptor
     /// a date.</summary>
     public object EntityCreated(EntityCreatedEventData eventData, object entity)
     {
+        if (_isShared && entity is JournalRow { Identifier: BytesSerializer } plain
+            && plain.PersistenceId.Contains(':', StringComparison.Ordinal))
+        {
+            return entity;
+        }
+
         // Akka's own serializer would create any type that a row names, so a store could run code.
         if (entity is JournalRow { Identifier: not StoreSerializer.Id }
             or LongSnapshotRow { SerializerId: not StoreSerializer.Id })
@@ -130,13 +144,27 @@ internal sealed class PersistenceSystem : IEntityServiceInterceptor
     private static Config At(string path, Config config) =>
         Enumerable.Reverse(path.Split('.')).Aggregate(config, (inner, key) => inner.Root.AtKey(key));
 
-    private static Config Plugin(string provider, string? schema, string connection) =>
+    private static Config Plugin(string provider, string? schema) =>
         Settings().GetConfig("plugin").WithFallback($"""
             provider-name = "{provider}"
-            connection-string = {Quote(connection)}
+            connection-string = "set by code"
             default.schema-name = {(schema is null ? "null" : Quote(schema))}
             """);
 
     private static string Quote(string text) =>
         $"\"{string.Concat(text.Select(c => c is '"' or '\\' ? $"\\{c}" : $"{c}"))}\"";
+
+    /// <summary>Adds the server's limits to the plugin's statements, all of which are in transactions.</summary>
+    private sealed class LimitsInterceptor(PersistenceSystem system) : CommandInterceptor
+    {
+        public override DbCommand CommandInitialized(CommandEventData eventData, DbCommand command)
+        {
+            if (system._database?.Limits is SilenceLimits limits)
+            {
+                command.CommandText = limits.Commands + command.CommandText;
+            }
+
+            return command;
+        }
+    }
 }

@@ -19,6 +19,8 @@ internal sealed partial class PostgresDatabase : Database
     /// </summary>
     private const string NoSuitableHost = "No suitable host was found.";
 
+    private const string IdleInTransactionTimeout = "25P03";
+
     /// <summary>After a restart, each request that still holds an old connection fails once and marks the host as down
     /// again. Beside a read, these are the two first queries of the read journal and the probe for a hang.</summary>
     private const int MaxReadAttempts = 5;
@@ -27,6 +29,10 @@ internal sealed partial class PostgresDatabase : Database
         FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
         WHERE n.nspname = @schema AND c.relname LIKE 'taskswarm\_%'
         """;
+
+    /// <summary>Servers before version 12 refuse the setting, and those on other systems log each use.</summary>
+    private const string HasUserTimeout =
+        "SELECT current_setting('tcp_user_timeout', true) IS NOT NULL AND version() LIKE '%linux%'";
 
     private const string Grants = "docs/reference/store.md lists the grants";
 
@@ -41,7 +47,7 @@ internal sealed partial class PostgresDatabase : Database
         {
             IncludeErrorDetail = false,
         };
-        ConnectionString = builder.ConnectionString;
+        SilenceLimits.AddKeepalive(builder);
         try
         {
             _source = NpgsqlDataSource.Create(builder);
@@ -57,8 +63,6 @@ internal sealed partial class PostgresDatabase : Database
         }
     }
 
-    public override string ConnectionString { get; }
-
     public override string ProviderName => LinqToDB.ProviderName.PostgreSQL95;
 
     protected override bool AllowsOthers => true;
@@ -69,6 +73,7 @@ internal sealed partial class PostgresDatabase : Database
 
     public override Task PrepareAsync(CancellationToken cancellation) => UseAsync(async session =>
     {
+        Limits ??= new SilenceLimits(Options.Lease, await session.Sql(HasUserTimeout).NumberAsync() == 1);
         SchemaName ??= (await SearchPath.ReadAsync(session)).Choose(this);
         if (SchemaName is null || !await InspectAsync(session))
         {
@@ -114,6 +119,24 @@ internal sealed partial class PostgresDatabase : Database
             {
                 throw Unrepaired(e);
             }
+        }
+    }
+
+    /// <summary>No limit of the server applies if the writer's process is frozen, or if a pooler keeps its connection
+    /// alive. Its lock has blocked its own renewals, so it has waited for most of the expired lease.</summary>
+    public override async Task EvictWriterAsync(Session session, string run)
+    {
+        long? holder = await session.Sql(
+            """
+            SELECT a.pid FROM taskswarm_runs r JOIN pg_stat_activity a ON a.backend_xid = r.xmax
+            WHERE r.id = @run AND r.owner IS NOT NULL AND a.usename = current_user
+              AND a.state = 'active' AND a.wait_event_type = 'Client'
+              AND a.state_change < now() - @millis * interval '1 millisecond'
+            """,
+            ("run", run), ("millis", Limits!.Millis / 2)).NumberAsync();
+        if (holder is long process)
+        {
+            await session.Sql("SELECT pg_terminate_backend(@process)", ("process", (int)process)).RunAsync();
         }
     }
 
@@ -242,6 +265,7 @@ internal sealed partial class PostgresDatabase : Database
     /// can succeed at once. A timeout would only be waited for again.</summary>
     private static bool MayBeStale(Exception exception) =>
         DatabaseError.Find<NpgsqlException>(exception) is { IsTransient: true } or { Message: NoSuitableHost }
+            or { SqlState: IdleInTransactionTimeout }
         && DatabaseError.Find<TimeoutException>(exception) is null;
 
     private DatabaseError Explain(PostgresException answer)

@@ -36,6 +36,8 @@ internal static class RetryPolicy
         string? reported = null;
         for (int failures = 0; ; failures++)
         {
+            int retrying = Math.Min(failures, 1);
+            database.CountRetrying(retrying);
             try
             {
                 T answer = await attempt(failures > 0);
@@ -64,6 +66,10 @@ internal static class RetryPolicy
                 }
 
                 await Task.Delay(pause, clock, stop);
+            }
+            finally
+            {
+                database.CountRetrying(-retrying);
             }
         }
     }

@@ -12,6 +12,9 @@ namespace TaskSwarm.Store.Databases;
 internal sealed record Session(
     Database Database, string During, DbConnection? Connection, CancellationToken Cancellation)
 {
+    /// <summary>Whether a transaction may wait for its next statement for longer than the lease.</summary>
+    public bool MayIdle { get; init; }
+
     /// <summary>Prepares a statement. It is part of the connection's transaction, if there is one.</summary>
     public Statement Sql(string sql, params (string Name, object? Value)[] parameters) => new(this, sql, parameters);
 
@@ -45,12 +48,20 @@ internal sealed record Statement(Session Session, string Text, (string Name, obj
 {
     public bool IsUnlimited { get; init; }
 
+    /// <summary>The query that is sent ahead of the statement; null for none. <c>VACUUM</c> must be sent alone.
+    /// </summary>
+    private string? LimitsQuery => Session.Database.Limits switch
+    {
+        SilenceLimits limits when !IsUnlimited => Session.MayIdle ? limits.QueryAllowingIdle : limits.Query,
+        _ => null,
+    };
+
     /// <returns>The number of changed rows.</returns>
     public Task<int> RunAsync() => ExecuteAsync(command => command.ExecuteNonQueryAsync(Session.Cancellation));
 
     /// <summary>The number in the first column of the first row; null if there is none.</summary>
     public async Task<long?> NumberAsync() =>
-        await ExecuteAsync(c => c.ExecuteScalarAsync(Session.Cancellation)) is not (null or DBNull) and var value
+        await RowsAsync(static r => r.GetValue(0)) is [not DBNull and var value, ..]
             ? Convert.ToInt64(value, CultureInfo.InvariantCulture)
             : null;
 
@@ -64,11 +75,18 @@ internal sealed record Statement(Session Session, string Text, (string Name, obj
     {
         var rows = new List<T>();
         await using DbDataReader reader = await command.ExecuteReaderAsync(Session.Cancellation);
+        if (LimitsQuery is not null)
+        {
+            await reader.NextResultAsync(Session.Cancellation);
+        }
+
         while (await reader.ReadAsync(Session.Cancellation))
         {
             rows.Add(read(reader));
         }
 
+        // Disposal would swallow a connection that breaks before the commit is confirmed.
+        await reader.CloseAsync();
         return rows;
     });
 
@@ -82,7 +100,7 @@ internal sealed record Statement(Session Session, string Text, (string Name, obj
         }
 
         using DbCommand command = connection.CreateCommand();
-        command.CommandText = database.Qualify(Text);
+        command.CommandText = LimitsQuery + database.Qualify(Text);
         command.CommandTimeout = IsUnlimited ? 0 : command.CommandTimeout;
         foreach ((string name, object? value) in Parameters)
         {

@@ -20,9 +20,6 @@ internal sealed class SqliteDatabase(StoreAddress address, StoreOptions options)
     /// <summary>Why the file is read-only, worded as the end of a sentence; null if it is writable.</summary>
     private string? _obstacle;
 
-    public override string ConnectionString =>
-        new SqliteConnectionStringBuilder { DataSource = _path, Mode = SqliteOpenMode.ReadWrite }.ToString();
-
     public override string ProviderName => LinqToDB.ProviderName.SQLiteMS;
 
     protected override bool AllowsOthers => false;

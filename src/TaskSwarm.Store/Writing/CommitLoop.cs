@@ -105,7 +105,11 @@ internal sealed class CommitLoop
     {
         long epoch = Committed;
         string message = $"{failure.Message} The run is stored up to epoch {epoch} and can be resumed from there.";
-        return new StoreUnavailableException(message, failure.InnerException) { LastCommittedEpoch = epoch };
+        return new StoreUnavailableException(message, failure.InnerException)
+        {
+            LastCommittedEpoch = epoch,
+            IsTransient = failure.IsTransient,
+        };
     }
 
     private async Task EnqueueAsync(Func<CancellationToken, Task> write, CancellationToken cancellation)

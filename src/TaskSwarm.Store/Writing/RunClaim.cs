@@ -83,6 +83,7 @@ internal sealed class RunClaim(Owner owner)
 
             // Check before any change: a damaged run stays as it is.
             await EpochChain.CheckTailAsync(session, row, row.Record.Epochs);
+            await session.Database.EvictWriterAsync(session, id);
             await session.Database.MigrateAsync(session);
             // If another writer has taken the run meanwhile, the former owner does not match and no row changes.
             if (!await RunTable.TakeOverAsync(session, id, former, owner))

@@ -1,0 +1,78 @@
+using Npgsql;
+
+namespace TaskSwarm.Store.Databases;
+
+/// <summary>Settings by which PostgreSQL and its client notice that the other has vanished, and close the connection.
+/// </summary>
+/// <remarks>The server's settings are sent with each statement, and last for its transaction. A pooler such as
+/// PgBouncer refuses them as options of a connection, and would pass those of a session on to other clients.</remarks>
+internal sealed class SilenceLimits
+{
+    /// <summary>Seconds without a packet before the first keepalive probe.</summary>
+    private const int KeepaliveIdle = 5;
+
+    /// <summary>Seconds between probes. Operating systems give up after eight to ten.</summary>
+    private const int KeepaliveInterval = 1;
+
+    private const int ShortestMillis = 1000;
+    private const int LongestMillis = 15_000;
+
+    /// <param name="lease">The lease of the store's writers.</param>
+    /// <param name="hasUserTimeout">Whether the server can limit the wait for an acknowledgement, during which no
+    /// keepalive probes are sent.</param>
+    public SilenceLimits(TimeSpan lease, bool hasUserTimeout)
+    {
+        Millis = (int)Math.Clamp(lease.TotalMilliseconds, ShortestMillis, LongestMillis);
+
+        // Only TCP tells a lost host from a slow one in the middle of a statement.
+        List<Setting> ofHost =
+            [new("tcp_keepalives_idle", KeepaliveIdle), new("tcp_keepalives_interval", KeepaliveInterval)];
+        if (hasUserTimeout)
+        {
+            ofHost.Add(new Setting("tcp_user_timeout", LongestMillis));
+        }
+
+        Setting[] all = [.. ofHost, new("idle_in_transaction_session_timeout", Millis)];
+        Query = QueryOf(all);
+        QueryAllowingIdle = QueryOf(ofHost);
+        Commands = string.Concat(all.Select(static setting => setting.Command));
+    }
+
+    /// <summary>How long a transaction may wait for its next statement, in milliseconds.</summary>
+    public int Millis { get; }
+
+    /// <summary>Sets the limits for the statements that are sent with it, and returns one row.</summary>
+    public string Query { get; }
+
+    /// <summary>The same for a transaction that may wait for as long as its client's host is alive.</summary>
+    public string QueryAllowingIdle { get; }
+
+    /// <summary>Sets the limits without returning a row, but only after <c>BEGIN</c>.</summary>
+    public string Commands { get; }
+
+    /// <summary>Turns on the client's keepalive, unless the address has settings for it.</summary>
+    public static void AddKeepalive(NpgsqlConnectionStringBuilder settings)
+    {
+        bool isChosen = settings.TcpKeepAliveTime > 0 || settings.TcpKeepAliveInterval > 0
+            || (settings.ShouldSerialize("TCP Keepalive") && !settings.TcpKeepAlive);
+
+        // Npgsql would set TCP's options on a Unix socket too, and fail.
+        if (isChosen || settings.Host!.Split(',').Any(static host => Path.IsPathRooted(host) || host[0] == '@'))
+        {
+            return;
+        }
+
+        settings.TcpKeepAliveTime = KeepaliveIdle;
+        settings.TcpKeepAliveInterval = KeepaliveInterval;
+    }
+
+    private static string QueryOf(IEnumerable<Setting> settings) =>
+        $"SELECT {string.Join(", ", settings.Select(static setting => setting.Call))};";
+
+    private sealed record Setting(string Name, int Value)
+    {
+        public string Call => FormattableString.Invariant($"set_config('{Name}', '{Value}', true)");
+
+        public string Command => FormattableString.Invariant($"SET LOCAL {Name} = {Value};");
+    }
+}
