@@ -67,7 +67,12 @@ public sealed class ClusterNode : IAsyncDisposable
 
     /// <summary>The nodes, <c>HOST:PORT</c>, of a second cluster that was found by seed nodes and takes precedence: the
     /// node leaves its own, and should be started again with these as its seed nodes. Empty if there is none.</summary>
+    /// <remarks>A node that leaves so that one which reaches the store takes over names the rest of its own cluster.
+    /// </remarks>
     public IReadOnlyList<string> OtherCluster => _fate.OtherCluster;
+
+    /// <inheritdoc cref="NodeFate.StepsDown"/>
+    internal bool StepsDown => _fate.StepsDown;
 
     /// <summary>Starts a node.</summary>
     /// <param name="settings">Cluster settings.</param>
@@ -113,9 +118,15 @@ public sealed class ClusterNode : IAsyncDisposable
         system.RegisterOnTermination(current.Links.Dispose);
         IActorRef? node = null;
         void Send(string to, ClusterMessage message) => NodeActor.Send(system, to, message, node);
-        Func<RunOrder, RunDriver> drive = order => new RunDriver(
-            order, nodes, load, loader, log,
-            started => new DividedRun(order, nodes, placement, current, Send, started));
+        var runs = new RunStoreUser();
+        Func<RunOrder, RunDriver> drive = order =>
+        {
+            var driver = new RunDriver(
+                order, nodes, load, loader, log,
+                started => new DividedRun(order, nodes, placement, current, Send, started));
+            runs.Access = driver.StoreAccess;
+            return driver;
+        };
         IActorRef shards = ShardsOf(system, placement);
         StartSingleton(
             system, CoordinatorName, Role,
@@ -134,6 +145,7 @@ public sealed class ClusterNode : IAsyncDisposable
         if (!settings.EndsWithClients)
         {
             system.ActorOf(Props.Create(() => new PeerLog(warn)));
+            WatchStores(system, settings, runs, nodes, node, fate, warn);
         }
 
         // Before the node counts as ended, so that the exporter still receives its last spans.
@@ -178,6 +190,38 @@ public sealed class ClusterNode : IAsyncDisposable
         IActorRef stored = ProxyOf(system, JobQueue.Name, MemberRoles.WithStore);
         IActorRef unstored = ProxyOf(system, JobQueue.Name, MemberRoles.WithoutStore);
         return () => nodes.HaveStore ? stored : unstored;
+    }
+
+    /// <summary>Akka keeps singletons on the oldest node. So one that alone has lost their store leaves, and joins
+    /// again as the youngest.</summary>
+    private static void WatchStores(
+        ActorSystem system, ClusterSettings settings, RunStoreUser runs, AvailableNodes nodes, IActorRef node,
+        NodeFate fate, Action<string> warn)
+    {
+        var cluster = Akka.Cluster.Cluster.Get(system);
+        void Watch(string work, IStoreUser user, Action leave)
+        {
+            Action stepDown = () =>
+            {
+                warn($"This node cannot reach the store, but another can. It hands over the {work}, and joins the "
+                    + "cluster again.");
+                fate.StepsDown = true;
+                fate.OtherCluster =
+                [
+                    .. cluster.State.Members.Where(member => member.Address != cluster.SelfAddress)
+                        .Select(static member => ClusterMember.At(member.Address)),
+                ];
+                leave();
+            };
+            system.ActorOf(Props.Create(() => new StoreWatch(user, nodes, stepDown)), $"store-of-{work}");
+        }
+
+        // A run that waits for its store cannot hand over regions first.
+        Watch("run", runs, () => cluster.Leave(cluster.SelfAddress));
+        if (settings.Store is Store.RunStore store)
+        {
+            Watch("jobs", new JobStoreUser(store, cluster), () => MessageFragment.Send(node, new LeaveCluster(), null));
+        }
     }
 
     private static void StartSingleton(ActorSystem system, string name, string role, Props props) => system.ActorOf(

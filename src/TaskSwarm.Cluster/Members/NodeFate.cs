@@ -16,6 +16,9 @@ internal sealed class NodeFate
 
     /// <summary>The nodes of the cluster for which the node leaves its own; empty if it does not.</summary>
     internal volatile IReadOnlyList<string> OtherCluster = [];
+
+    /// <summary>Whether it leaves only to pass its singletons on, so that the other cluster is its own.</summary>
+    internal volatile bool StepsDown;
 }
 
 /// <summary>Records why the cluster removes this node, and keeps all nodes at the version and the store of the

@@ -71,6 +71,11 @@ internal sealed record Depart(string Node) : ClusterMessage;
 /// <param name="IsQuestion">Whether the receiver should answer with its own.</param>
 internal sealed record SeedReport(string Node, IReadOnlyList<string> Nodes, bool IsQuestion) : ClusterMessage;
 
+/// <summary>A node that waits for a store to the others: do you reach it? Only those that do answer.</summary>
+internal sealed record ProbeStore(string Store) : ClusterMessage;
+
+internal sealed record StoreReached(string Store) : ClusterMessage;
+
 internal sealed record AskNode : ClusterMessage;
 
 /// <summary>A node's answer, with its address, its index in the division (the coordinator's node is the first), and

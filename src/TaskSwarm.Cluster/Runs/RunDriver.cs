@@ -29,6 +29,8 @@ internal sealed class RunDriver(
     private ClusterCost _cost = ClusterCost.None;
     private volatile bool _otherWriter;
 
+    public StoreAccess StoreAccess { get; } = new(order, log);
+
     public RunStatus Status
     {
         get
@@ -64,6 +66,11 @@ internal sealed class RunDriver(
     {
         get
         {
+            if (StoreAccess.IsAwaited)
+            {
+                return "the store";
+            }
+
             if (_otherWriter)
             {
                 return "another process that is writing it";
@@ -99,9 +106,13 @@ internal sealed class RunDriver(
                 throw Lost("the coordinator's node is gone", null);
             }
 
-            return order.Store is null
-                ? Ended(Bare(load(order)))
-                : StoredAsync(order.Load(loader), order.Store).GetAwaiter().GetResult();
+            if (order.Store is null)
+            {
+                return Ended(Bare(load(order)));
+            }
+
+            ScenarioResult loaded = order.Load(loader);
+            return StoreAccess.UseAsync(store => StoredAsync(loaded, store), _stop.Token).GetAwaiter().GetResult();
         }
         catch (Exception e) when (KindOf(e) is RunFailureKind kind)
         {
@@ -162,14 +173,8 @@ internal sealed class RunDriver(
         }
     }
 
-    private async Task<ClusterMessage> StoredAsync(ScenarioResult loaded, string address)
+    private async Task<ClusterMessage> StoredAsync(ScenarioResult loaded, RunStore store)
     {
-        // A coordinator that takes over on another machine must not begin the run again in a file of its own.
-        await using RunStore store = await RunStore.OpenAsync(StoreAddress.Parse(address), new StoreOptions
-        {
-            CreateIfMissing = !order.HasBegun,
-            OnTrouble = text => log.Warning("{Trouble}", text),
-        });
         var archive = new RunArchive(store, loader, new RunService(log));
         while (true)
         {
@@ -200,6 +205,7 @@ internal sealed class RunDriver(
                 return made.Trouble switch
                 {
                     RunOwnedException owned => throw owned,
+                    StoreUnavailableException { IsTransient: true } outage => throw outage,
                     StoreException trouble => new RunFailed(
                         order.RunId, trouble.Message,
                         trouble.LeavesRunResumable ? RunFailureKind.Resumable : RunFailureKind.Failed),
@@ -218,7 +224,8 @@ internal sealed class RunDriver(
                 _otherWriter = true;
             }
 
-            await Task.Delay(Pause);
+            // A coordinator that has stepped down must not wait for the run of its successor.
+            await Task.Delay(Pause, _otherWriter ? _stop.Token : CancellationToken.None);
         }
     }
 

@@ -1,0 +1,46 @@
+using TaskSwarm.Cluster.Runs;
+using TaskSwarm.Store;
+using TaskSwarm.Store.Databases;
+
+namespace TaskSwarm.Cluster.Members;
+
+/// <summary>A singleton that needs a store, as the <see cref="StoreWatch"/> of each node sees it.</summary>
+internal interface IStoreUser
+{
+    /// <summary>The address of the store, if the singleton is on this node and waits for it; else null.</summary>
+    string? AwaitedStore { get; }
+
+    /// <summary>Whether the singleton would reach that store from this node.</summary>
+    Task<bool> ReachesAsync(string store);
+
+    void NoteReachedByPeer();
+}
+
+/// <summary>The coordinator, whose store is that of its run. Nodes without a part do not know it otherwise.</summary>
+internal sealed class RunStoreUser : IStoreUser
+{
+    /// <summary>That of the run which this node has coordinated last.</summary>
+    internal volatile StoreAccess? Access;
+
+    public string? AwaitedStore => Access is { IsAwaited: true } access ? access.Address : null;
+
+    public Task<bool> ReachesAsync(string store) => StoreProbe.ReachesAsync(StoreAddress.Parse(store));
+
+    public void NoteReachedByPeer() => Access?.NoteReachedByPeer();
+}
+
+/// <summary>The queue of jobs, for whose store each node has its own address and password.</summary>
+internal sealed class JobStoreUser(RunStore own, Akka.Cluster.Cluster cluster) : IStoreUser
+{
+    public string? AwaitedStore => own.Database.IsAwaited && HasQueue ? own.Address.ToString() : null;
+
+    private bool HasQueue =>
+        MemberRoles.OldestWith(MemberRoles.WithStore, cluster.State)?.UniqueAddress == cluster.SelfUniqueAddress;
+
+    public Task<bool> ReachesAsync(string store) => StoreProbe.ReachesAsync(own.Address);
+
+    public void NoteReachedByPeer()
+    {
+        // The queue waits for its store in any case.
+    }
+}
