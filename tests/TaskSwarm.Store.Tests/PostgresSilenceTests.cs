@@ -146,12 +146,13 @@ public sealed class PostgresSilenceTests(PostgresFixture postgres) : IClassFixtu
 
     private static void Block(Task task) => task.GetAwaiter().GetResult();
 
+    /// <summary>Polls the server, which gives no signal.</summary>
     private static async Task UntilAsync(StoreAddress address, string condition)
     {
         using var limit = new CancellationTokenSource(Limit);
         while (await PostgresFixture.TextAsync(address, condition) != "true")
         {
-            await Task.Delay(100, limit.Token);
+            limit.Token.ThrowIfCancellationRequested();
         }
     }
 }

@@ -19,6 +19,9 @@ internal sealed partial class PostgresDatabase : Database
     /// </summary>
     private const string NoSuitableHost = "No suitable host was found.";
 
+    /// <summary>Npgsql's message, given at once, for a pooled connection whose keepalive probes have failed.</summary>
+    private const string EndedByKeepalive = "Timeout during writing attempt";
+
     private const string IdleInTransactionTimeout = "25P03";
 
     /// <summary>After a restart, each request that still holds an old connection fails once and marks the host as down
@@ -266,7 +269,7 @@ internal sealed partial class PostgresDatabase : Database
     private static bool MayBeStale(Exception exception) =>
         DatabaseError.Find<NpgsqlException>(exception) is { IsTransient: true } or { Message: NoSuitableHost }
             or { SqlState: IdleInTransactionTimeout }
-        && DatabaseError.Find<TimeoutException>(exception) is null;
+        && DatabaseError.Find<TimeoutException>(exception) is null or { Message: EndedByKeepalive };
 
     private DatabaseError Explain(PostgresException answer)
     {
