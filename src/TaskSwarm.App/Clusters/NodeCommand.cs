@@ -179,9 +179,12 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
                 return node.IsAskedToLeave ? ExitCode.Done : throw Unasked(node, settings);
             }
 
-            terminal.Error.WriteLine(
-                $"There is a second cluster, of {string.Join(" and ", node.OtherCluster)}; this node has left its own "
-                + "to join it.");
+            if (!node.StepsDown)
+            {
+                terminal.Error.WriteLine($"There is a second cluster, of {string.Join(" and ", node.OtherCluster)}; "
+                    + "this node has left its own to join it.");
+            }
+
             await serving.MoveAsync();
         }
     }

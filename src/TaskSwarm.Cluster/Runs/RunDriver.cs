@@ -28,6 +28,7 @@ internal sealed class RunDriver(
     private volatile RunProgress _progress = new();
     private ClusterCost _cost = ClusterCost.None;
     private volatile bool _otherWriter;
+    private bool _mayGather = order.MayGather;
 
     public StoreAccess StoreAccess { get; } = new(order, log);
 
@@ -155,6 +156,7 @@ internal sealed class RunDriver(
         while (true)
         {
             WaitForNodes();
+            bool couldGather = _mayGather;
             try
             {
                 RunResult result = new RunService(log).Run(simulation, request).Result;
@@ -162,7 +164,8 @@ internal sealed class RunDriver(
             }
             catch (ActorRuntimeException e) when (IsNodeLost(e))
             {
-                if (!order.Restarts)
+                bool hasFailedToGather = couldGather && !_mayGather;
+                if (!order.Restarts && !hasFailedToGather)
                 {
                     throw Lost(e.InnerException!.Message, e);
                 }
@@ -280,7 +283,14 @@ internal sealed class RunDriver(
         _stage = new Stage(before, divided);
         try
         {
-            return divided.Carry(run, order.MayGather, stop);
+            return divided.Carry(run, _mayGather, stop);
+        }
+        catch (Exception e) when (divided.IsGathering && !IsNodeLost(e) && !stop.IsCancellationRequested)
+        {
+            // Agents of a program may hold what cannot be moved. That must not cost a run that works when divided.
+            _mayGather = false;
+            throw new ActorRuntimeException(
+                e.Message, new WindowExchangeException($"The run cannot move to one node ({e.Message})"));
         }
         finally
         {
@@ -318,7 +328,7 @@ internal sealed class RunDriver(
         }
     }
 
-    private static bool IsNodeLost(ActorRuntimeException e) => e.InnerException is WindowExchangeException;
+    private static bool IsNodeLost(Exception e) => e.InnerException is WindowExchangeException;
 
     /// <summary>The current division of the run, if any.</summary>
     private sealed record Stage(int DivisionsBefore, DividedRun? Divided)
