@@ -90,7 +90,8 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
         for (; _known < agents; _known++)
         {
             var id = new AgentId(_known);
-            if (_run.IsLocal(id) && _actors[_known].Address is null && _run.CellAt(id).Status != AgentStatus.Stopped)
+            if (_run.Agents.IsLocal(id) && _actors[_known].Address is null
+                && _run.CellAt(id).Status != AgentStatus.Stopped)
             {
                 StartActor(_run.CellAt(id), RegionOf(id, agents));
             }
@@ -102,7 +103,7 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
     {
         for (int agent = 0; agent < _known; agent++)
         {
-            if (!_run.IsLocal(new AgentId(agent)))
+            if (!_run.Agents.IsLocal(new AgentId(agent)))
             {
                 _actors[agent].Address?.Tell(PoisonPill.Instance, ActorRefs.NoSender);
             }

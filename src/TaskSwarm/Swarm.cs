@@ -319,7 +319,7 @@ public sealed class Swarm
             Pace = Pace,
         };
         RunResult result = ActorHost.Run(run, options, cancellation);
-        if (run.Unanswered is string unanswered)
+        if (run.Questions.Unanswered is string unanswered)
         {
             throw new InvalidOperationException($"The run has stopped at {result.SimulatedTime}: {unanswered}");
         }

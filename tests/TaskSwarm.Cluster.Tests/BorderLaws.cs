@@ -405,7 +405,7 @@ public sealed class BorderLaws
         public async Task<RunResult> RunAsync(Func<RunCore, double[], int[]?>? plan)
         {
             var whole = new RunCore(simulation, 2 * count) { Observer = this, Recorder = Recorder };
-            whole.Trail = whole.ReadsWorld ? null : new TrailingReaders(whole) { ManyRecords = 1 };
+            whole.Readers.Trail = whole.Readers.ReadsWorld ? null : new TrailingReaders(whole) { ManyRecords = 1 };
             int regions = whole.Regions.Count;
             IReadOnlyList<NodeRegions> shares =
                 RegionPlacement.Divide([.. Enumerable.Range(0, count).Select(i => $"n{i}")], "n0", regions);
@@ -459,7 +459,7 @@ public sealed class BorderLaws
             if (run.CanCapture)
             {
                 var state = new StateWriter();
-                run.CaptureDivided(state);
+                run.Snapshots.CaptureDivided(state);
                 Should.Throw<InvalidOperationException>(() => DividedState.Join(new StateReader(state.ToArray())));
                 run.StoredParts.ToList().ForEach(part => state.WriteRaw(part));
                 Snapshots.Add(DividedState.Join(new StateReader(state.ToArray())));

@@ -44,7 +44,7 @@ internal sealed class Borders(TakePart part, Func<RunCore, double[], int[]?>? pl
         int[]? placement = plan?.Invoke(run, _used);
         if (part.Nodes.Count > 1 && run.Simulation.World is { WrapX: <= 0, WrapY: <= 0 })
         {
-            Halo ??= new Halo(run.IsLocal, fetch);
+            Halo ??= new Halo(run.Agents.IsLocal, fetch);
         }
 
         var note = new BorderNote(

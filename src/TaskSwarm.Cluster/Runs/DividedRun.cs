@@ -190,7 +190,7 @@ internal sealed class DividedRun : IDisposable
 
         run.Distribute(division[0].Regions, commitsEvents: true, exchange);
         run.Stopping = exchange.Broken;
-        run.Trail = division.Count > 1 && !run.ReadsWorld ? new TrailingReaders(run) : null;
+        run.Readers.Trail = division.Count > 1 && !run.Readers.ReadsWorld ? new TrailingReaders(run) : null;
         _current.Observation.Watch(run, part, exchange);
         _current.Take(part);
         _current.Open(part, exchange, Send);

@@ -44,14 +44,14 @@ internal sealed partial class NodeExchange
     {
         // Small pieces are passed on instead of copied, and do not wait for a full collection.
         StateWriter[] to = [.. part.Nodes.Select(_ => new StateWriter { PieceBytes = pieceBytes })];
-        run.HandOver(placement, _others.Select(node => (part.Nodes[node].Regions, to[node])));
+        run.Distribution.HandOver(placement, _others.Select(node => (part.Nodes[node].Regions, to[node])));
         _isHandover = true;
         Post(node => to[node].Content);
         RunLoop.Await(Expect);
         ThrowIfBroken();
         foreach (int from in _others)
         {
-            run.TakeOver(MessageOf(from));
+            run.Distribution.TakeOver(MessageOf(from));
         }
 
         EndRound();
@@ -113,7 +113,7 @@ internal sealed partial class NodeExchange
     private StateWriter OwnBodies(RunCore run)
     {
         StateWriter writer = NewWriter(pieceBytes);
-        run.WriteOwnBodies(writer);
+        run.Distribution.WriteOwnBodies(writer);
         return writer;
     }
 }

@@ -107,7 +107,7 @@ internal sealed partial class NodeExchange(
             StateWriter writer = _reports[to][place];
             writer.Clear();
             bool commits = to == Coordinator;
-            _hasNews[to][place] = region.WriteReport(
+            _hasNews[to][place] = region.Reporter.Write(
                 writer, part.Nodes[to].Regions, commits, commits && _decided.State != StateWish.None,
                 HaloOf(to, region.Window), _decided.State == StateWish.Stored ? StorePart : null);
         }
@@ -119,7 +119,8 @@ internal sealed partial class NodeExchange(
         var turns = new TurnTime(_turns.Sum(), _turns.Max(), part.Order.WorkersHere);
         int[] neighbours = [.. _others.Where(to => !Leads && to != Coordinator && _hasNews[to].Contains(true))];
         _note = new NodeNote(
-            run.NextEventHere, neighbours, Borders?.Note(run, () => FetchBodies(run)) ?? default, OwnCost, turns);
+            run.Distribution.NextEventHere, neighbours, Borders?.Note(run, () => FetchBodies(run)) ?? default,
+            OwnCost, turns);
         if (Leads)
         {
             _deciding = Decide(run);
@@ -217,7 +218,7 @@ internal sealed partial class NodeExchange(
         writer.Write(catchesUp);
         if (catchesUp)
         {
-            run.WriteOwnBodies(writer);
+            run.Distribution.WriteOwnBodies(writer);
         }
 
         return WithReports(writer, Coordinator);
@@ -247,11 +248,12 @@ internal sealed partial class NodeExchange(
         {
             return _decided.State == StateWish.Sent
                 ? new Decision(ExchangeVerdict.Pause, StateWish.None, SimTime.Never)
-                : new Decision(ExchangeVerdict.Continue, StateWish.Sent, run.BodiesDue);
+                : new Decision(ExchangeVerdict.Continue, StateWish.Sent, run.Distribution.BodiesDue);
         }
 
         bool stores = _decided.State == StateWish.None && WantsState();
-        return new Decision(ExchangeVerdict.Continue, stores ? StateWish.Stored : StateWish.None, run.BodiesDue);
+        return new Decision(
+            ExchangeVerdict.Continue, stores ? StateWish.Stored : StateWish.None, run.Distribution.BodiesDue);
     }
 
     /// <summary>Answers all other nodes, given the notes by index.</summary>
@@ -319,7 +321,7 @@ internal sealed partial class NodeExchange(
             }
             else
             {
-                run.AcceptSilence(part.Nodes[from].Regions, reduction.NextEvent);
+                run.Distribution.AcceptSilence(part.Nodes[from].Regions, reduction.NextEvent);
             }
         }
     }

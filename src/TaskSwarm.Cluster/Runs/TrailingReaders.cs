@@ -29,7 +29,7 @@ internal sealed class TrailingReaders(RunCore run) : IReaderTrail
 
         if (!TryPostpone(sums, events, messages))
         {
-            run.Read(sums, events, messages);
+            run.Readers.Read(sums, events, messages);
         }
     }
 
@@ -64,7 +64,7 @@ internal sealed class TrailingReaders(RunCore run) : IReaderTrail
     {
         while (TakeNext() is UnreadWindow window)
         {
-            run.Read(window.Sums, window.Events, window.Messages);
+            run.Readers.Read(window.Sums, window.Events, window.Messages);
         }
     }
 

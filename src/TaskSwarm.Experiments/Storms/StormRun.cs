@@ -44,7 +44,9 @@ internal sealed record StormRun(RunCore Core, RunResult Ended, StormLog Log)
         core.Door = door ?? core.Door;
         RunResult result = SequentialHost.Run(core, cancellation);
         cancellation.ThrowIfCancellationRequested();
-        return core.Unanswered is null ? new StormRun(core, result, log) : throw new OperationCanceledException();
+        return core.Questions.Unanswered is null
+            ? new StormRun(core, result, log)
+            : throw new OperationCanceledException();
     }
 
     /// <summary>The agent at whose place an initiator keeps its journal.</summary>

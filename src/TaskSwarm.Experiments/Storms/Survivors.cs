@@ -61,7 +61,8 @@ internal sealed class Survivors
         RunCore core = _run.Core;
         NetworkModel network = _run.Simulation.Network;
         var crossing = new NetworkModel.Crossing(
-            from, core.NetworkGroupOf(from), to, core.NetworkGroupOf(to), SizeBytes: 0, _run.Simulation.End);
+            from, core.Agents.NetworkGroupOf(from), to, core.Agents.NetworkGroupOf(to), SizeBytes: 0,
+            _run.Simulation.End);
         return !_run.Log.Lost.Contains(from) && !_silent.Contains(from) && network.LinkOf(crossing).Loss < 1
             && network.IsInRange(crossing, core.World) && !Array.Exists(_cuts, cut => cut.Stops(from, to, crossing.At));
     }

@@ -69,7 +69,7 @@ internal sealed class StoredState
         writer.Write(version);
         writer.Write(layout);
         writer.Write(part);
-        Action<StateWriter> capture = isDivided ? run.CaptureDivided : run.Capture;
+        Action<StateWriter> capture = isDivided ? run.Snapshots.CaptureDivided : run.Capture;
         capture(writer);
         return writer.Content;
     }

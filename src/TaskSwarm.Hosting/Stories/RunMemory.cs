@@ -32,7 +32,7 @@ internal sealed class RunMemory
             _open[task.Id] = new Holding { Holder = task.Holder == AgentId.None ? null : task.Holder };
         }
 
-        foreach (AgentId agent in run.AgentIds)
+        foreach (AgentId agent in run.Agents.Ids)
         {
             if (run.World.HasLeft(agent) || run.World.DownSince(agent) < SimTime.Never)
             {

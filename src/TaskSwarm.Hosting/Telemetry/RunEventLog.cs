@@ -41,11 +41,11 @@ internal sealed class RunEventLog : IRunLog
         _run = run;
         _events = events;
         _agents = agents;
-        _writer = new SentenceWriter(run.Simulation, agent => _run.NameOf(agent), static _ => null);
+        _writer = new SentenceWriter(run.Simulation, agent => _run.Agents.NameOf(agent), static _ => null);
         EventImportance least =
             events.IsEnabled(LogEventLevel.Debug) ? EventImportance.Negotiation : EventImportance.Recovery;
         _narrator = new RunNarrator(_writer, least, run.Now);
-        TaskLedger ledger = run.Readers.OfType<TaskLedger>().First();
+        TaskLedger ledger = run.Readers.All.OfType<TaskLedger>().First();
         _narrator.Memory.Restore(run, ledger);
         foreach (TaskRecord task in ledger.Tasks)
         {
@@ -89,7 +89,7 @@ internal sealed class RunEventLog : IRunLog
     {
         object? Named(object? value) => value switch
         {
-            AgentId other => run.NameOf(other),
+            AgentId other => run.Agents.NameOf(other),
             TaskId task => _writer.NameOf(task),
             TaskSpec task => task.Name,
             _ => value,
@@ -97,7 +97,7 @@ internal sealed class RunEventLog : IRunLog
 
         try
         {
-            At(_agents, now, run.NameOf(agent)).Information(template, Array.ConvertAll(values.ToArray(), Named));
+            At(_agents, now, run.Agents.NameOf(agent)).Information(template, Array.ConvertAll(values.ToArray(), Named));
         }
         catch (Exception e)
         {

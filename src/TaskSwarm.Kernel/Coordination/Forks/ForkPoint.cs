@@ -27,13 +27,13 @@ public sealed class ForkPoint
     public ForkPolicy ParentPolicy => Parent.Simulation.Forks!;
 
     /// <summary>The run's readers.</summary>
-    public IReadOnlyList<IRunReader> ParentReaders => Parent.Readers;
+    public IReadOnlyList<IRunReader> ParentReaders => Parent.Readers.All;
 
     /// <summary>The tasks that have ended without being done.</summary>
     internal IEnumerable<TaskId> Undone =>
         Ledger.Tasks.Where(static task => task.IsFinal && task.State != TaskState.Done).Select(static task => task.Id);
 
-    private TaskLedger Ledger => (TaskLedger)Parent.Readers[0];
+    private TaskLedger Ledger => (TaskLedger)Parent.Readers.All[0];
 
     /// <summary>The agents of one type in a run, in their order; of peers, those that do their work.</summary>
     public static T[] AgentsOf<T>(RunCore run)

@@ -49,7 +49,7 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
                 $"the state of the agents does not fit the changed scenario ({e.Message.ReplaceLineEndings(" ")})", e);
         }
 
-        Policy?.TakeOver(fork, branch.Readers);
+        Policy?.TakeOver(fork, branch.Readers.All);
         if (IsOtherStrategy || revision is not null)
         {
             branch.RemovePending(static e => e.Payload is IStrategyPart);
@@ -72,7 +72,7 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
             new FaultRevision(Before.Faults, After.Faults, at, now).Apply(branch, parent.Cells.Count);
         }
 
-        foreach (IRunReader reader in branch.Readers)
+        foreach (IRunReader reader in branch.Readers.All)
         {
             reader.OnScenarioChanged(now);
         }
@@ -85,7 +85,7 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
     /// <summary>Electors begin to watch if the fork brings the first elections.</summary>
     private void ReviseElectors(SimTime now)
     {
-        branch.SeatCompanions();
+        branch.Agents.SeatCompanions();
         branch.RemovePending(e => e.Payload is ElectionMessage message && After.ElectionOf(message.Leader) is null);
         if (parent.Simulation.Elections.Any())
         {
@@ -174,7 +174,7 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
             return;
         }
 
-        foreach (TaskRecord task in ((TaskLedger)parent.Readers[0]).Tasks)
+        foreach (TaskRecord task in ((TaskLedger)parent.Readers.All[0]).Tasks)
         {
             string? name = After.Facts.NameOf(task.Id);
             if (name != task.Name && Before.Facts.NameOf(task.Id) == task.Name)
@@ -190,7 +190,7 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
     /// another one. After a revision, what agents derive from the scenario may differ.</summary>
     private void Transfer(bool isRevised)
     {
-        (IRunReader Old, IRunReader New)[] readers = [.. CommonReaders(parent.Readers, branch.Readers)];
+        (IRunReader Old, IRunReader New)[] readers = [.. CommonReaders(parent.Readers.All, branch.Readers.All)];
         IRunReader[] changed = [.. readers.Select(static r => r.New)];
         (byte[] before, bool isRead) = Copy([.. readers.Select(static r => r.Old)], changed);
         if (!isRead || !(isRevised || HashOf(StateOf(branch, changed)).AsSpan().SequenceEqual(before)))
@@ -217,7 +217,7 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
         var reader = StateReader.Of(state);
         reader.LeavesOutStrategy = IsOtherStrategy;
         reader.AddsAgents = AddsAgents;
-        branch.RestoreFrom(reader, changed);
+        branch.Snapshots.RestoreFrom(reader, changed);
         return (HashOf(state), reader.AtEnd);
     }
 
@@ -229,7 +229,7 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
             AddsAgents = AddsAgents,
             PieceBytes = StateWriter.UsualPieceBytes,
         };
-        run.CaptureWith(readers, writer);
+        run.Snapshots.CaptureWith(readers, writer);
         return writer.Content;
     }
 

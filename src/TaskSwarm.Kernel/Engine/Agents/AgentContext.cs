@@ -50,7 +50,7 @@ public sealed class AgentContext
     public RandomStream Stream(string purpose) => Acting.Reacting.Stream(purpose, _region.Seed);
 
     /// <summary>The name of any agent.</summary>
-    public string NameOf(AgentId agent) => Reading.Run.NameOf(agent);
+    public string NameOf(AgentId agent) => Reading.Run.Agents.NameOf(agent);
 
     /// <summary>Sends a message through the network.</summary>
     /// <exception cref="ArgumentOutOfRangeException">There is no such agent.</exception>
@@ -167,10 +167,10 @@ public sealed class AgentContext
     public bool HasOutsideAwards => Reading.Run.Simulation.HasOutsideAwards;
 
     /// <summary>The answer to a question, within the reaction.</summary>
-    internal string Consult(Question question) => Acting.Run.AwaitAnswer(question).Text;
+    internal string Consult(Question question) => Acting.Run.Questions.AwaitAnswer(question).Text;
 
     /// <inheritdoc cref="AnswerDoor.Converse"/>
-    internal void Converse(Dialogue dialogue) => Acting.Run.Converse(dialogue);
+    internal void Converse(Dialogue dialogue) => Acting.Run.Questions.Converse(dialogue);
 
     /// <inheritdoc cref="Simulation.ForkKey"/>
     internal ulong ForkKey => Reading.Run.Simulation.ForkKey;
@@ -211,7 +211,7 @@ public sealed class AgentContext
         foreach (AgentId receiver in to)
         {
             var crossing = new NetworkModel.Crossing(
-                Self, region.Reacting.NetworkGroup, receiver, region.Run.NetworkGroupOf(receiver), bytes, Now);
+                Self, region.Reacting.NetworkGroup, receiver, region.Run.Agents.NetworkGroupOf(receiver), bytes, Now);
             time += NetworkModel.IsOfEnvironment(crossing) ? default : network.LinkOf(crossing).AirtimeOf(bytes);
         }
 
@@ -224,12 +224,12 @@ public sealed class AgentContext
     {
         RegionCore region = Reading;
         return region.Run.Simulation.Network.DelaysBetween(
-            region.Reacting.NetworkGroup, region.Run.NetworkGroupOf(other));
+            region.Reacting.NetworkGroup, region.Run.Agents.NetworkGroupOf(other));
     }
 
     /// <summary>The link between two agents that have radios, as the scenario states it.</summary>
     internal LinkSpec LinkBetween(AgentId from, AgentId to) => Reading.Run.Simulation.Network.LinkOf(
-        new(from, Reading.Run.NetworkGroupOf(from), to, Reading.Run.NetworkGroupOf(to), 0, Now));
+        new(from, Reading.Run.Agents.NetworkGroupOf(from), to, Reading.Run.Agents.NetworkGroupOf(to), 0, Now));
 
     /// <summary>Records for readers a message that the agent has passed to itself without the network.</summary>
     internal void RecordOwn(IMessage message, bool isSent) =>
@@ -237,7 +237,7 @@ public sealed class AgentContext
 
     /// <summary>Whether another agent is within the range of the link to it.</summary>
     internal bool IsInRange(AgentId other) => Reading.Run.Simulation.Network.IsInRange(
-        new(Self, Reading.Reacting.NetworkGroup, other, Reading.Run.NetworkGroupOf(other), 0, Now), World);
+        new(Self, Reading.Reacting.NetworkGroup, other, Reading.Run.Agents.NetworkGroupOf(other), 0, Now), World);
 
     /// <summary>Decides which of the broadcasts that are no messages an agent hears.</summary>
     public Broadcasts Broadcasts => Reading.Run.Broadcasts;
@@ -264,7 +264,7 @@ public sealed class AgentContext
     public void LeaveLoad(int load, Vec3 here) => Acting.MoveLoad(load, here, isTaken: false);
 
     /// <summary>Whether an agent is of a type; its state is not for other agents to read.</summary>
-    internal bool IsA<TAgent>(AgentId agent) => Reading.Run.TypeOf(agent).IsAssignableTo(typeof(TAgent));
+    internal bool IsA<TAgent>(AgentId agent) => Reading.Run.Agents.TypeOf(agent).IsAssignableTo(typeof(TAgent));
 
     /// <summary>The region, while this context's reaction lasts.</summary>
     private RegionCore Reading => _region.OpenContext == _number ? _region : ThrowExpired();

@@ -28,7 +28,7 @@ internal sealed class LayoutBuilder(Assembly root, Predicate<Type>? isAbsent = n
     public static IEnumerable<TypeShape> OfState(Assembly assembly)
     {
         var builder = new LayoutBuilder(assembly);
-        builder.Add(RunCore.CapturedTypes);
+        builder.Add(RunSnapshots.CapturedTypes);
         builder.Add(builder.SubtypesOf(typeof(DomainEvent)));
         builder.Add(builder.SubtypesOf(typeof(IMessage)));
         builder.AddState(typeof(AgentCell));

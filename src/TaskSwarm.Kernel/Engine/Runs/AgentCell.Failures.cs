@@ -152,7 +152,7 @@ public sealed partial class AgentCell
 
     private AgentCrash? CrashByRate(RegionCore region, SimTime now)
     {
-        SimTime upAt = now + DrawExponential(region.Run.CrashRateOf(Id)!.MeanTimeToRepair, region.Seed);
+        SimTime upAt = now + DrawExponential(region.Run.Agents.CrashRateOf(Id)!.MeanTimeToRepair, region.Seed);
         return Strike(region, now, "random failure", SupervisionDirective.Restart, upAt);
     }
 
@@ -285,7 +285,7 @@ public sealed partial class AgentCell
 
     private void DrawNextCrash(RegionCore region, SimTime now)
     {
-        if (Holder == Id && region.Run.CrashRateOf(Id) is Fault.RandomCrashes rate)
+        if (Holder == Id && region.Run.Agents.CrashRateOf(Id) is Fault.RandomCrashes rate)
         {
             region.Route(NextRandomCrash(rate, now, region.Seed));
         }

@@ -384,7 +384,7 @@ public sealed partial class AgentCell
             return;
         }
 
-        Response got = region.Run.AwaitAnswer(due.Question);
+        Response got = region.Run.Questions.AwaitAnswer(due.Question);
         var answer = new Answer(due.Question, got.Text, got.IsRefusal, got.InputTokens, got.OutputTokens);
         context.Emit(new InputReceived(timer.Sequence, answer));
         Agent.OnMessage(context, AgentId.Outside, answer);

@@ -9,7 +9,7 @@ namespace TaskSwarm.Kernel.Runs;
 /// A region's events of one window, by receiver, and the turn of the agent that handles its events. Only the events'
 /// indices are sorted, since an event holds a reference, which is slow to move.
 /// </summary>
-internal sealed class DueEvents(RunCore run)
+internal sealed class DueEvents(RunAgents runAgents)
 {
     private const int Few = 16;
 
@@ -100,9 +100,9 @@ internal sealed class DueEvents(RunCore run)
         }
 
         Span<int> receivers = _receivers.AsSpan(0, _count);
-        if (_marks.Length <= run.CellCount >> 6)
+        if (_marks.Length <= runAgents.Count >> 6)
         {
-            _marks = new ulong[(run.CellCount >> 5) + 1];
+            _marks = new ulong[(runAgents.Count >> 5) + 1];
         }
 
         int lowest = int.MaxValue;
@@ -110,7 +110,7 @@ internal sealed class DueEvents(RunCore run)
         for (int i = 0; i < receivers.Length; i++)
         {
             int receiver = receivers[i] = _events[i].Receiver.Index;
-            run.DueOf(new AgentId(receiver))++;
+            runAgents.DueOf(new AgentId(receiver))++;
             _marks[receiver >> 6] |= 1UL << receiver;
             lowest = Math.Min(lowest, receiver);
             highest = Math.Max(highest, receiver);
@@ -122,7 +122,7 @@ internal sealed class DueEvents(RunCore run)
         Span<int> byReceiver = _byReceiver;
         for (int i = 0; i < receivers.Length; i++)
         {
-            byReceiver[run.DueOf(new AgentId(receivers[i]))++] = i;
+            byReceiver[runAgents.DueOf(new AgentId(receivers[i]))++] = i;
         }
     }
 
@@ -134,7 +134,7 @@ internal sealed class DueEvents(RunCore run)
             throw new InvalidOperationException("It is not the turn of agent " + agent.Index + ".");
         }
 
-        run.DueOf(agent) = 0;
+        runAgents.DueOf(agent) = 0;
         int first = _firsts[_nextAgent];
         int end = _firsts[_nextAgent + 1];
         _nextAgent++;
@@ -230,7 +230,7 @@ internal sealed class DueEvents(RunCore run)
                 }
 
                 int agent = (word << 6) + BitOperations.TrailingZeroCount(bits);
-                ref int due = ref run.DueOf(new AgentId(agent));
+                ref int due = ref runAgents.DueOf(new AgentId(agent));
                 _agents[_agentCount] = agent;
                 _firsts[_agentCount++] = events;
                 (due, events) = (events, events + due);

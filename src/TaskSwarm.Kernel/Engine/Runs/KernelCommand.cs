@@ -187,7 +187,7 @@ internal sealed class FaultRevision(
         {
             if (after.Contains(cell.Id) && !before.Contains(cell.Id) && cell.Status == AgentStatus.Up)
             {
-                run.Push(cell.NextRandomCrash(run.CrashRateOf(cell.Id)!, now, run.Simulation.Seed));
+                run.Push(cell.NextRandomCrash(run.Agents.CrashRateOf(cell.Id)!, now, run.Simulation.Seed));
             }
         }
     }

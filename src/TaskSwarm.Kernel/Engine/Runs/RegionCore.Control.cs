@@ -28,8 +28,8 @@ public sealed partial class RegionCore
     /// </summary>
     internal SimDuration? Cross(AgentCell cell, AgentId from, AgentId to, int bytes, SimTime at)
     {
-        int group = _run.NetworkGroupOf(from);
-        var crossing = new NetworkModel.Crossing(from, group, to, _run.NetworkGroupOf(to), bytes, at)
+        int group = _agents.NetworkGroupOf(from);
+        var crossing = new NetworkModel.Crossing(from, group, to, _agents.NetworkGroupOf(to), bytes, at)
         {
             Seed = Seed,
         };

@@ -82,8 +82,8 @@ public sealed partial class RegionCore
     private NetworkModel.Crossing CrossingTo(AgentCell cell, AgentId machine, int size)
     {
         AgentId from = cell.Holder;
-        int group = from == cell.Id ? cell.NetworkGroup : _run.NetworkGroupOf(from);
-        return new(from, group, machine, _run.NetworkGroupOf(machine), size, _now) { Seed = Seed };
+        int group = from == cell.Id ? cell.NetworkGroup : _agents.NetworkGroupOf(from);
+        return new(from, group, machine, _agents.NetworkGroupOf(machine), size, _now) { Seed = Seed };
     }
 
     private void CommitOverLink(AgentCell cell, in Outgoing message, in NetworkModel.Crossing crossing, string stream)
@@ -167,7 +167,7 @@ public sealed partial class RegionCore
 
     private void Deliver(SimTime at, AgentId to, AgentId sender, long sequence, IMessage payload)
     {
-        int region = _run.RegionOf(to);
+        int region = _agents.RegionOf(to);
         if (region == Number)
         {
             _queue.Push(at, to, sender, sequence, payload);

@@ -86,7 +86,7 @@ public sealed partial class RegionCore
 
     /// <summary>Whether an agent is in this region; an agent that does not exist may be anywhere.</summary>
     private bool IsHere(AgentId agent) =>
-        (uint)agent.Index >= (uint)_run.CellCount || _run.RegionOf(agent) == Number;
+        (uint)agent.Index >= (uint)_agents.Count || _agents.RegionOf(agent) == Number;
 
     internal void Send(AgentId to, IMessage message)
     {
@@ -99,7 +99,7 @@ public sealed partial class RegionCore
 
     private void Enqueue(AgentId to, IMessage message)
     {
-        if ((uint)to.Index >= (uint)_run.CellCount && to != AgentId.Outside)
+        if ((uint)to.Index >= (uint)_agents.Count && to != AgentId.Outside)
         {
             throw NoReceiver(to, message);
         }
@@ -164,7 +164,7 @@ public sealed partial class RegionCore
 
     internal void Spawn(AgentBlueprint blueprint)
     {
-        _run.RequireSquad(blueprint, blueprint.Name);
+        _run.Squads.NumberOf(blueprint, blueprint.Name);
         _spawned.Add(blueprint);
     }
 

@@ -1,6 +1,7 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 
@@ -10,7 +11,7 @@ namespace TaskSwarm.Kernel.Runs;
 /// One region of a partitioned run: its cells, their pending events, and their output in the window. Cells of one
 /// region take their turns one after another; regions run in parallel. The partition affects speed only.
 /// </summary>
-/// <remarks>Its other files hold reactions, messages, loads, control and reports. Every event passes through the
+/// <remarks>Its other files hold reactions, messages, loads and control. Every event passes through the
 /// buffers that they share, so they stay fields of one object, which one thread owns.</remarks>
 public sealed partial class RegionCore
 {
@@ -25,6 +26,7 @@ public sealed partial class RegionCore
     private const int CachedCells = 400;
 
     private readonly RunCore _run;
+    private readonly RunAgents _agents;
 
     /// <summary>The delay of every message; 0 if the network determines it.</summary>
     private readonly SimDuration _fixedDelay;
@@ -40,12 +42,13 @@ public sealed partial class RegionCore
     internal RegionCore(RunCore run, int number)
     {
         _run = run;
+        _agents = run.Agents;
         _fixedDelay = run.Simulation.Network.FixedDelay ?? SimDuration.Zero;
         _sensedWorld = run.Simulation.SensedWorld ?? AgentId.None;
-        _recordsMessages = run.ReadsMessages;
+        _recordsMessages = run.Readers.ReadsMessages;
         Number = number;
         _queue = new EventQueue(run.Simulation.Network.Lookahead);
-        Due = new DueEvents(run);
+        Due = new DueEvents(_agents);
         World = run.World.ForRegion();
         _outbox = _outboxes[0];
         for (int i = 0; i < Contexts; i++)
@@ -74,7 +77,18 @@ public sealed partial class RegionCore
     /// <summary>The run.</summary>
     public RunCore Run => _run;
 
-    internal SimTime Earliest => IsRemote ? _remoteEarliest : SimTime.Min(_queue.Earliest, _outbox.Earliest);
+    /// <summary>Whether another process executes this region; its windows arrive as reports.</summary>
+    public bool IsRemote => Remote is not null;
+
+    /// <summary>Null if this process executes the region.</summary>
+    internal RemoteRegion? Remote { get; private set; }
+
+    internal RegionReporter Reporter => field ??= new RegionReporter(this);
+
+    /// <summary>The cells of a local region.</summary>
+    internal IEnumerable<AgentCell> Cells => _agents.Cells.Own.Where(cell => _agents.RegionOf(cell.Id) == Number);
+
+    internal SimTime Earliest => Remote?.Earliest ?? SimTime.Min(_queue.Earliest, _outbox.Earliest);
 
     internal Outbox Outbox => _outbox;
 
@@ -97,7 +111,7 @@ public sealed partial class RegionCore
         _crashed.Clear();
         _committedBodies = 0;
         ReadOnlySpan<int> agents = Due.Agents;
-        ReadOnlySpan<AgentCell> cells = _run.AllCells;
+        ReadOnlySpan<AgentCell> cells = _agents.Cells.Span;
         RegionCore? outer = EnterThread();
         bool readsAhead = cells.Length > CachedCells;
         for (int turn = 0; turn < agents.Length; turn++)
@@ -118,6 +132,49 @@ public sealed partial class RegionCore
         }
 
         LeaveThread(outer);
+    }
+
+    /// <summary>Writes the report of a window that the region has closed.</summary>
+    /// <param name="writer">The output.</param>
+    /// <param name="to">The regions of the receiving process, ascending: the report contains the messages in transit to
+    /// them.</param>
+    /// <param name="commitsEvents">Whether the receiver also commits events and messages.</param>
+    /// <param name="withState">Whether the report includes the region's whole state; only if the receiver commits
+    /// events.</param>
+    /// <exception cref="InvalidOperationException">An agent was spawned: only its parent's process can create
+    /// it.</exception>
+    public void WriteReport(StateWriter writer, int[] to, bool commitsEvents, bool withState) =>
+        Reporter.Write(writer, to, commitsEvents, withState, halo: null, store: null);
+
+    /// <summary>Marks this region as executed by another process.</summary>
+    internal void Detach()
+    {
+        Remote ??= new RemoteRegion(this, Earliest);
+        _queue.RemoveAll(static _ => true);
+    }
+
+    /// <summary>A sum over the agents that reacted, independent of their order.</summary>
+    internal ulong ChainSum()
+    {
+        if (Remote is not null)
+        {
+            return Remote.ChainSum;
+        }
+
+        ulong sum = 0;
+        foreach (int agent in Due.Agents)
+        {
+            sum += StableHash.Combine((ulong)agent, _agents.Cells[agent].Digest);
+        }
+
+        return sum;
+    }
+
+    /// <summary>Empties the outbox for a window. Other regions still read that of the window before.</summary>
+    internal void BeginOutbox(in Window window)
+    {
+        _outbox = _outboxes[window.Number & 1];
+        _outbox.Clear();
     }
 
     /// <summary>Number of events of the window; events of its last lookahead that come later may be counted too.
@@ -153,8 +210,7 @@ public sealed partial class RegionCore
     /// <summary>Receives events from other regions and takes those of the window.</summary>
     private void Open(in Window window)
     {
-        _outbox = _outboxes[window.Number & 1];
-        _outbox.Clear();
+        BeginOutbox(window);
         _windowEnd = window.End;
         Due.Clear();
         _run.Import(this, window, _queue);
@@ -163,9 +219,24 @@ public sealed partial class RegionCore
     }
 
     /// <summary>All events that this region has yet to deliver or has sent to others.</summary>
-    internal IEnumerable<Envelope> Pending => IsRemote
-        ? RemotePending.Concat(_pushedHere)
-        : _queue.Pending.Concat(_outbox.OnTheWay);
+    internal IEnumerable<Envelope> Pending => Remote?.Pending ?? _queue.Pending.Concat(_outbox.OnTheWay);
+
+    /// <summary>Queues what this region has sent to the local ones in the last window.</summary>
+    internal void Settle(RegionCore[] here)
+    {
+        if (Remote is not null)
+        {
+            Remote.ForgetState();
+            foreach (RegionCore to in here)
+            {
+                Remote.Import(to.Number, Window, to._queue);
+            }
+        }
+        else
+        {
+            EndWindow(Window.Start);
+        }
+    }
 
     /// <summary>Delivers the messages that this region has sent to others, between two windows, and ends what is left
     /// of its last window: it may execute none for some time.</summary>
@@ -174,10 +245,10 @@ public sealed partial class RegionCore
     {
         foreach (Envelope envelope in _outbox.OnTheWay)
         {
-            RegionCore to = _run.Regions[_run.RegionOf(envelope.Receiver)];
-            if (to.IsRemote)
+            RegionCore to = _run.Regions[_agents.RegionOf(envelope.Receiver)];
+            if (to.Remote is { } remote)
             {
-                to.ExpectRemotely(envelope.Time);
+                remote.Expect(envelope.Time);
             }
             else
             {
@@ -208,7 +279,7 @@ public sealed partial class RegionCore
 
         return moving;
 
-        bool LivesElsewhere(Envelope envelope) => _run.RegionOf(envelope.Receiver) != Number;
+        bool LivesElsewhere(Envelope envelope) => _agents.RegionOf(envelope.Receiver) != Number;
     }
 
     /// <summary>Removes pending events; the region must have none in transit to others.</summary>
@@ -218,9 +289,9 @@ public sealed partial class RegionCore
 
     internal void Push(in Envelope envelope)
     {
-        if (IsRemote)
+        if (Remote is not null)
         {
-            PushRemote(envelope);
+            Remote.Push(envelope);
         }
         else
         {

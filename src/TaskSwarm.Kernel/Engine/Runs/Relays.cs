@@ -80,21 +80,22 @@ internal sealed class Relays(RunCore run, WorldView world)
             return _near.Select(static near => near.Id);
         }
 
-        return Enumerable.Range(0, run.CellCount).Select(static number => new AgentId(number))
+        return Enumerable.Range(0, run.Agents.Count).Select(static number => new AgentId(number))
             .Where(agent => !hasPlace || world.HasBody(agent));
     }
 
     private bool CanRelay(AgentId agent, SimTime now) =>
-        run.NetworkGroupOf(agent) >= 0 && run.Succession.IsUp(agent) && !run.Succession.IsSilent(agent, now, now);
+        run.Agents.NetworkGroupOf(agent) >= 0 && run.Succession.IsUp(agent)
+        && !run.Succession.IsSilent(agent, now, now);
 
     private SimDuration? Cross(in NetworkModel.Crossing direct, ulong draw, AgentId from, AgentId to)
     {
         NetworkModel.Crossing hop = direct with
         {
             Sender = from,
-            SenderGroup = run.NetworkGroupOf(from),
+            SenderGroup = run.Agents.NetworkGroupOf(from),
             Receiver = to,
-            ReceiverGroup = run.NetworkGroupOf(to),
+            ReceiverGroup = run.Agents.NetworkGroupOf(to),
         };
         var luck = new RandomStream(draw, StableHash.Combine((ulong)from.Index, (ulong)to.Index));
         return run.Simulation.Network.Propagate(hop, luck, world);

@@ -1,7 +1,6 @@
-using System.Collections.Immutable;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 
@@ -11,24 +10,14 @@ namespace TaskSwarm.Kernel.Runs;
 /// The run as the kernel drives it, whatever the host: it opens windows and, when every region has closed one, commits
 /// the regions' output in key order. Hosts only choose the threads on which regions run.
 /// </summary>
-/// <remarks>Its other files hold the cells, the commit, the readers, snapshots, distribution over processes, moves, and
-/// answers from outside. They read or write all of the run's state, so separate classes would have to share every
-/// field.</remarks>
-public sealed partial class RunCore
+public sealed class RunCore
 {
     private readonly List<byte[]> _spacers = [];
-    private readonly Dictionary<string, int> _squadNumbers;
-    private readonly Dictionary<AgentId, Fault.RandomCrashes> _crashRates = [];
-
-    /// <summary>The agents that faults of the scenario make crash.</summary>
-    private readonly HashSet<AgentId> _fragile;
-    private readonly bool _hasGroups;
     private RegionCore[] _regions;
-    private int[] _regionOf = [];
-    private int[] _groupOf = [];
-    private int[] _due = [];
     private Window _window;
     private Window _previous;
+    private bool _isOpen;
+    private volatile bool _isWindowDropped;
     private long _inputs;
 
     /// <summary>Creates a run in which the agents' starts and the scenario's faults are pending.</summary>
@@ -39,40 +28,34 @@ public sealed partial class RunCore
 
     /// <summary>Creates a run without pending events, into which a snapshot is restored.</summary>
     /// <remarks>A share is the regions of a process that commits no events.</remarks>
-    internal RunCore(int regions, Simulation simulation, IReadOnlyList<int>? share = null, bool awaitsDivision = false)
+    private RunCore(int regions, Simulation simulation, IReadOnlyList<int>? share = null, bool awaitsDivision = false)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(regions, 1);
-        _awaitsDivision = awaitsDivision;
-        _cells = new CellTable(StandInFor);
         Simulation = simulation;
         World = new WorldView(simulation.World);
         Succession = new Succession(simulation, World);
         Broadcasts = new Broadcasts(this);
         Transfers = new Transfers(simulation);
         RoleHeartbeat = simulation.RoleProtocols.FirstOrDefault()?.Heartbeat ?? SimDuration.Zero;
-        _readers = RunResults.ReadersOf(simulation);
-        _ledger = (IRunLedger)_readers[0];
-        _messageReaders = [.. _readers.OfType<IMessageReader>()];
-        _regionReaders = [.. _readers.OfType<IRegionReader>()];
-        _inspectors = [.. _readers.OfType<IAgentInspector>()];
+        Readers = new RunReaders(this, RunResults.ReadersOf(simulation));
+        Squads = new RunSquads(this);
+        Commits = new RunCommits(this);
+        Termination = new RunTermination(this);
+        Questions = new RunQuestions(this);
+        Snapshots = new RunSnapshots(this);
+        Distribution = new RunDistribution(this);
+        Agents = new RunAgents(this);
         _regions = CreateRegions(regions, []);
-        _squadNumbers = simulation.Squads.Index().ToDictionary(s => s.Item.Name, s => s.Index, StringComparer.Ordinal);
-        _squadRestarts = new List<SimTime>[simulation.Squads.Count];
-        foreach (Fault.RandomCrashes rate in simulation.Faults.OfType<Fault.RandomCrashes>())
-        {
-            _crashRates[rate.Agent] = rate;
-        }
-
-        _fragile =
-            [.. simulation.Faults.OfType<Fault.Crash>().Select(static crash => crash.Agent), .. _crashRates.Keys];
-        _hasGroups = simulation.Network.Groups > 1
-            || (simulation.Network.FixedDelay is null && simulation.Agents.Any(static agent => agent.IsEnvironment));
         if (share is not null)
         {
-            Detach(share, commitsEvents: false);
+            Distribution.Detach(share, commitsEvents: false);
         }
 
-        Populate();
+        Agents.Populate();
+        if (!awaitsDivision)
+        {
+            Agents.CreateAwaited();
+        }
     }
 
     /// <summary>The simulation.</summary>
@@ -84,20 +67,12 @@ public sealed partial class RunCore
     /// <summary>Progress of the run; may be read from any thread at any time.</summary>
     public RunProgress Progress { get; } = new();
 
-    internal Succession Succession { get; }
+    /// <summary>The regions.</summary>
+    public IReadOnlyList<RegionCore> Regions => _regions;
 
-    internal Broadcasts Broadcasts { get; }
-
-    internal Transfers Transfers { get; }
-
-    /// <summary>The heartbeat of all roles' protocols; zero without any.</summary>
-    internal SimDuration RoleHeartbeat { get; }
-
-    /// <summary>One more than the index of the agent's last event among its region's <see cref="DueEvents"/>; 0: it has
-    /// none. All agents' together are compact, because every event is added before its receiver's turn.</summary>
-    internal ref int DueOf(AgentId agent) => ref _due[agent.Index];
-
-    internal int NetworkGroupOf(AgentId agent) => _hasGroups ? _groupOf[agent.Index] : 0;
+    /// <summary>All cells, by agent number; grows when agents spawn. That of an agent of another process is made when
+    /// it is asked for, and has only its name, its squad and whether it has stopped.</summary>
+    public IReadOnlyList<AgentCell> Cells => Agents.Cells;
 
     /// <summary>The last opened window.</summary>
     public Window Window => _window;
@@ -121,16 +96,180 @@ public sealed partial class RunCore
     }
 
     /// <summary>Whether no window will be opened any more.</summary>
-    public bool IsOver => _ended || NextEvent > Simulation.End;
+    public bool IsOver => Termination.HasEnded || NextEvent > Simulation.End;
+
+    /// <summary>Records committed windows; null: none. Set before the first window.</summary>
+    public IRunRecorder? Recorder { get; set; }
+
+    /// <summary>Observes the run; null: none. Set before the next window.</summary>
+    public IRunObserver? Observer { get; set; }
+
+    /// <summary>Receives what agents send to <see cref="AgentId.Outside"/>, with the agent, on the threads that execute
+    /// regions; null: nobody listens. The run does not depend on it.</summary>
+    public Action<AgentId, IMessage>? Outlet { get; set; }
+
+    /// <summary>Synchronises windows with other processes; null: all regions are local.</summary>
+    public IWindowExchange? Exchange => Distribution.Exchange;
+
+    /// <summary>Whether every region is executed by this process.</summary>
+    public bool IsWhole => Exchange is null;
+
+    /// <summary>Whether the run's readers receive events in this process; they do in exactly one.</summary>
+    public bool CommitsEvents => Distribution.CommitsEvents;
+
+    /// <summary>
+    /// Whether <see cref="Capture"/> may be called now: between windows, before the end of the run, and only without
+    /// spawned agents. Only its parent can create a spawned agent, so a run that has spawned is repeated from its
+    /// start. For regions of other processes, the state must have arrived with the reports of the last window.
+    /// </summary>
+    public bool CanCapture => Snapshots.CanCapture;
+
+    internal RunAgents Agents { get; }
+
+    internal RunSquads Squads { get; }
+
+    internal RunReaders Readers { get; }
+
+    internal RunCommits Commits { get; }
+
+    internal RunTermination Termination { get; }
+
+    internal RunQuestions Questions { get; }
+
+    internal RunSnapshots Snapshots { get; }
+
+    internal RunDistribution Distribution { get; }
+
+    internal Succession Succession { get; }
+
+    internal Broadcasts Broadcasts { get; }
+
+    internal Transfers Transfers { get; }
+
+    /// <summary>Where the loads are; agents sense them only at their own places.</summary>
+    internal LoadTable Loads { get; } = new();
+
+    /// <summary>The heartbeat of all roles' protocols; zero without any.</summary>
+    internal SimDuration RoleHeartbeat { get; }
+
+    /// <summary>Where answers come from; by default nobody answers. Set before the first window.</summary>
+    internal AnswerDoor Door { get => field ??= AnswerDoor.Offline(new AnswerShelf()); set; }
+
+    internal IMessageTap? Tap { get; set; }
+
+    /// <summary>Null while logging is off.</summary>
+    internal IRunLog? Log { get; set; }
+
+    /// <summary>Cancelled when long computations of agents should end; see <see cref="Interruption"/>.</summary>
+    internal CancellationToken Stopping { get; set; }
+
+    /// <summary>Whether a reaction of the open window was cut short. The run can then only be finished.</summary>
+    internal bool IsWindowDropped => _isWindowDropped;
+
+    /// <summary>The <see cref="Regions"/>, for loops in every window, which must not allocate.</summary>
+    internal RegionCore[] AllRegions => _regions;
+
+    /// <summary>The number of the next message of <see cref="AgentId.Environment"/>.</summary>
+    internal long EnvironmentSequence { get; private set; }
+
+    internal IEnumerable<Envelope> Pending => _regions.SelectMany(r => r.Pending);
+
+    /// <inheritdoc cref="RunDistribution.StoredParts"/>
+    internal IReadOnlyList<byte[]> StoredParts => Distribution.StoredParts;
+
+    /// <summary>Continues a run from a snapshot.</summary>
+    /// <param name="simulation">The simulation of the captured run.</param>
+    /// <param name="regions">Number of regions, at least 1; may differ from the captured run.</param>
+    /// <param name="state">A snapshot by <see cref="Capture"/>.</param>
+    /// <exception cref="InvalidOperationException">The snapshot is of another simulation.</exception>
+    public static RunCore Restore(Simulation simulation, int regions, StateReader state)
+    {
+        var run = new RunCore(regions, simulation);
+        run.Snapshots.RestoreFrom(state, run.Readers.All);
+        return state.AtEnd
+            ? run
+            : throw new InvalidOperationException("the state holds more than the scenario's agents and readers");
+    }
+
+    /// <summary>The result of a run up to a snapshot. Of a snapshot by another version, the agents' digests are missing
+    /// if this one cannot read them.</summary>
+    /// <param name="simulation">The simulation of the captured run.</param>
+    /// <param name="state">A snapshot by <see cref="Capture"/>.</param>
+    /// <exception cref="InvalidOperationException">The snapshot is of another simulation, or its tasks cannot be read.
+    /// </exception>
+    public static RunResult ResultAt(Simulation simulation, StateReader state)
+    {
+        ArgumentNullException.ThrowIfNull(state);
+        var run = new RunCore(1, simulation);
+        run.Agents.LacksTallies = state.Former is not null;
+        try
+        {
+            run.Snapshots.RestoreFrom(state, run.Readers.All);
+        }
+        catch (InvalidOperationException)
+            when (state.Former is { HasReadersLast: false } && run.Readers.Ledger.Count > 0)
+        {
+            // The readers come first, and they are all that a result needs.
+        }
+
+        return run.Finish(interrupted: true);
+    }
+
+    /// <summary>Creates the share of a process that commits no events and never creates the agents of other regions. It
+    /// has to be given its exchange by <see cref="Distribute"/>.</summary>
+    /// <param name="simulation">The simulation.</param>
+    /// <param name="regions">Number of regions of the whole run, the same in every process.</param>
+    /// <param name="here">The numbers of the regions that the process executes, ascending.</param>
+    /// <param name="state">What <see cref="CaptureShare"/> wrote for these regions; null for the start of the
+    /// run.</param>
+    /// <exception cref="InvalidOperationException">The state is of another simulation or of other regions.</exception>
+    public static RunCore ShareOf(Simulation simulation, int regions, IReadOnlyList<int> here, StateReader? state)
+    {
+        var run = new RunCore(regions, simulation, here, awaitsDivision: state is not null);
+        if (state is null)
+        {
+            run.PlanStart();
+        }
+        else
+        {
+            run.Snapshots.RestoreShare(state);
+        }
+
+        return run;
+    }
+
+    /// <summary>
+    /// Creates a run that shares this run's history and continues under a changed scenario. Agents keep their states
+    /// and use the changed values from now on; pending faults are replaced by those of the changed scenario, and an
+    /// ongoing fault is changed or ended now. Agents learn of added tasks and of another strategy by
+    /// <see cref="Agent.OnScenarioChanged"/>. History is not undone: earlier crashes and awards remain.
+    /// </summary>
+    /// <param name="changed">The changed scenario, with the same seed, in which agents keep their numbers.</param>
+    /// <param name="regions">Number of regions, at least 1.</param>
+    /// <param name="at">When the change takes effect; faults between then and this window's end are applied at that
+    /// end.</param>
+    /// <exception cref="InvalidOperationException">The state cannot continue under the changed scenario; the message
+    /// gives the reason.</exception>
+    public RunCore Branch(Simulation changed, int regions, SimTime at)
+    {
+        if (changed.Seed != Simulation.Seed)
+        {
+            throw new InvalidOperationException("it changes the seed, which would change the past too");
+        }
+
+        var branch = new RunCore(regions, changed.After(Simulation, at));
+        branch.Questions.Lineage = Questions.Lineage;
+        return new StateTransfer(this, branch).TakeOver(at);
+    }
 
     /// <summary>Opens the next window, unless the run is over.</summary>
     /// <returns>False when the run is over.</returns>
     public bool TryOpenWindow(out Window window)
     {
-        CreateAwaitedAgents();
+        Agents.CreateAwaited();
         SimTime start = NextEvent;
         window = default;
-        if (_ended || _isWindowDropped || start > Simulation.End || !Inspect(start, isEnd: false))
+        if (Termination.HasEnded || _isWindowDropped || start > Simulation.End || !Readers.Inspect(start, isEnd: false))
         {
             return false;
         }
@@ -156,32 +295,46 @@ public sealed partial class RunCore
         return events;
     }
 
-    /// <summary>The regions.</summary>
-    public IReadOnlyList<RegionCore> Regions => _regions;
+    /// <summary>Commits a window that every region has closed, unless an interruption has cut it short.</summary>
+    public void CommitWindow() => Commits.CommitWindow();
+
+    /// <summary>The digest so far; see <see cref="AgentDigest"/>.</summary>
+    public string Digest() => AgentDigest.Combine(
+        Agents.Cells.Select(static cell => new AgentDigest(cell.Name, cell.Digest, cell.Emitted, cell.Status)));
+
+    /// <summary>Ends the run and returns its result.</summary>
+    /// <param name="interrupted">Whether the user stopped it before its end.</param>
+    public RunResult Finish(bool interrupted) => RunResults.Of(this, Termination.Stop(interrupted));
 
     /// <summary>The number of the region in which an agent lives.</summary>
-    public int RegionOf(AgentId agent) => _regions.Length == 1 ? 0 : _regionOf[agent.Index];
-
-    /// <summary>Creates the regions that there are not yet. Each is followed by some unused memory: processors slow
-    /// each other down if they write to the same cache lines.</summary>
-    private RegionCore[] CreateRegions(int count, RegionCore[] existing)
-    {
-        var regions = new RegionCore[Math.Clamp(count, 1, Math.Max(1, Simulation.Agents.Count))];
-        for (int i = 0; i < regions.Length; i++)
-        {
-            regions[i] = i < existing.Length ? existing[i] : new RegionCore(this, i);
-            _spacers.Add(new byte[256]);
-        }
-
-        return regions;
-    }
+    public int RegionOf(AgentId agent) => Agents.RegionOf(agent);
 
     /// <summary>The region in which an agent begins if all are of one squad and have no places.</summary>
     public static int RegionFor(int agent, int agents, int regions) => (int)((long)agent * regions / agents);
 
-    /// <summary>Receives what agents send to <see cref="AgentId.Outside"/>, with the agent, on the threads that execute
-    /// regions; null: nobody listens. The run does not depend on it.</summary>
-    public Action<AgentId, IMessage>? Outlet { get; set; }
+    /// <summary>Changes the number of regions between two windows. The result of the run stays the same.</summary>
+    /// <param name="regions">Number of regions, at least 1; at most one for each agent is used.</param>
+    /// <exception cref="InvalidOperationException">Other processes carry some of the regions.</exception>
+    public void Repartition(int regions)
+    {
+        if (!IsWhole)
+        {
+            throw new InvalidOperationException("The regions of a distributed run are the same in every process.");
+        }
+
+        RegionCore[] before = _regions;
+        _regions = CreateRegions(regions, before);
+        Agents.PlaceEvenly();
+        foreach (RegionCore region in before)
+        {
+            region.EndWindow(_window.Start);
+        }
+
+        foreach (RegionCore region in before)
+        {
+            region.MoveEvents();
+        }
+    }
 
     /// <summary>Delivers a message from outside, between two windows. It becomes an event of the run:
     /// <see cref="InputReceived"/>.</summary>
@@ -215,13 +368,82 @@ public sealed partial class RunCore
         }
     }
 
+    /// <summary>Writes a snapshot: everything that the run's future depends on, and the readers' data. The partition
+    /// into regions is not part of it. Beyond 2 GB the writer needs <see cref="StateWriter.PieceBytes"/>.</summary>
+    /// <exception cref="InvalidOperationException"><see cref="CanCapture"/> is false.</exception>
+    public void Capture(StateWriter writer) => Snapshots.Capture(writer);
+
+    /// <summary>Writes the state of some regions, and of the others only what every process knows: bodies, outages,
+    /// stopped agents and the time of the next event.</summary>
+    /// <param name="regions">The numbers of the regions.</param>
+    /// <param name="writer">The output.</param>
+    /// <exception cref="InvalidOperationException">The run is distributed, or cannot be captured.</exception>
+    public void CaptureShare(IReadOnlyList<int> regions, StateWriter writer) => Snapshots.CaptureShare(regions, writer);
+
+    /// <summary>Assigns some regions to other processes. Called before the next window, with the same partition in
+    /// every process. Their agents are released.</summary>
+    /// <param name="here">The numbers of the regions that this process executes, ascending.</param>
+    /// <param name="commitsEvents">Whether the readers receive events in this process.</param>
+    /// <param name="exchange">Synchronises windows with the other processes.</param>
+    public void Distribute(IReadOnlyList<int> here, bool commitsEvents, IWindowExchange exchange) =>
+        Distribution.Distribute(here, commitsEvents, exchange);
+
+    /// <summary>Makes a whole run of a distributed one, whose last window's reports included the states of all regions.
+    /// This run releases its agents and cannot continue.</summary>
+    /// <exception cref="InvalidOperationException"><see cref="CanCapture"/> is false.</exception>
+    public RunCore Gather() => Distribution.Gather();
+
+    /// <summary>Applies the report of a region that another process wrote for this one.</summary>
+    /// <exception cref="InvalidOperationException">The report is not of a remote region, or not of the open
+    /// window.</exception>
+    public void Accept(StateReader report) => Distribution.Accept(report);
+
+    /// <summary>Writes the final states of the local agents, for the digest of the whole run.</summary>
+    public void WriteEnd(StateWriter writer) => Distribution.WriteEnd(writer);
+
+    /// <summary>Applies what <see cref="WriteEnd"/> of another process wrote.</summary>
+    public void AcceptEnd(StateReader reader) => Distribution.AcceptEnd(reader);
+
+    /// <summary>Creates a run at its start, without the agents if it is to be divided: <see cref="Distribute"/> then
+    /// creates those that stay in this process. A first window or a capture before that creates all.</summary>
+    internal static RunCore AtStart(Simulation simulation, int regions, bool awaitsDivision)
+    {
+        var run = new RunCore(regions, simulation, share: null, awaitsDivision);
+        run.PlanStart();
+        return run;
+    }
+
+    internal AgentCell CellAt(AgentId agent) => Agents.Cells[agent.Index];
+
+    /// <summary>Keeps the open window from being committed. Thread-safe.</summary>
+    internal void DropWindow() => _isWindowDropped = true;
+
+    /// <summary>Lets the open window count, also if the run is interrupted.</summary>
+    internal void CloseWindow() => _isOpen = false;
+
+    /// <summary>Goes back to the last committed window.</summary>
+    internal void ForgetOpenWindow()
+    {
+        if (_isOpen)
+        {
+            _window = _previous;
+        }
+    }
+
+    /// <summary>Takes the last window of a snapshot.</summary>
+    internal void ContinueAfter(Window window, long environmentSequence)
+    {
+        _window = window;
+        EnvironmentSequence = environmentSequence;
+    }
+
     internal void Import(RegionCore to, in Window window, EventQueue queue)
     {
         foreach (RegionCore from in _regions)
         {
-            if (from.IsRemote)
+            if (from.Remote is { } remote)
             {
-                from.Import(to.Number, _previous, queue);
+                remote.Import(to.Number, _previous, queue);
             }
             else if (from != to)
             {
@@ -230,113 +452,30 @@ public sealed partial class RunCore
         }
     }
 
-    /// <summary>The digest so far; see <see cref="AgentDigest"/>.</summary>
-    public string Digest() => AgentDigest.Combine(
-        _cells.Select(static cell => new AgentDigest(cell.Name, cell.Digest, cell.Emitted, cell.Status)));
-
-    /// <summary>Ends the run and returns its result.</summary>
-    /// <param name="interrupted">Whether the user stopped it before its end.</param>
-    public RunResult Finish(bool interrupted) => RunResults.Of(this, Stop(interrupted));
-
-    private RunStop Stop(bool interrupted)
+    internal void Plan(in PlannedCommand planned)
     {
-        Trail?.CatchUp();
-        bool isFailureResumable = _failure is not null && _isWindowDropped;
-        interrupted |= Unanswered is not null || isFailureResumable;
-        if (interrupted && _isOpen)
+        if (planned.At <= Simulation.End)
         {
-            _window = _previous;
+            Tell(planned.Agent, planned.At, planned.Command);
         }
-
-        bool early = interrupted || _ended || NextEvent == SimTime.Never;
-        SimTime end = early ? SimTime.Min(_window.End, Simulation.End) : Simulation.End;
-        if (!interrupted)
-        {
-            Inspect(end + new SimDuration(1), isEnd: true);
-        }
-
-        string reason = interrupted && !isFailureResumable ? Unanswered ?? "interrupted" : WhyEnded(end);
-        return new RunStop(end, interrupted, reason, _failure, _events, _traffic)
-        {
-            IsFailureResumable = isFailureResumable,
-        };
     }
 
-    private string WhyEnded(SimTime end)
+    internal void Tell(AgentId agent, SimTime at, IMessage message) =>
+        Push(new Envelope(at, agent, AgentId.Environment, EnvironmentSequence++, message));
+
+    internal void Push(in Envelope envelope) => _regions[RegionOf(envelope.Receiver)].Push(envelope);
+
+    internal void RemovePending(Predicate<Envelope> match)
     {
-        if (_ended)
-        {
-            return _endReason;
-        }
-
-        return (end < Simulation.End ? "no events left" : "end of the simulated time") + LostLeader();
-    }
-
-    /// <summary>Shows the agents to the inspectors, unless other processes have some of them.</summary>
-    /// <returns>False if an inspector has ended the run.</returns>
-    private bool Inspect(SimTime next, bool isEnd)
-    {
-        foreach (IAgentInspector inspector in _inspectors)
-        {
-            if (IsWhole && inspector.Inspect(this, next, isEnd) is RunFailure failure)
-            {
-                Fail(failure);
-                return false;
-            }
-        }
-
-        return true;
-    }
-
-    /// <summary>Says why a run has had to wait for its end, if it was left without a leader.</summary>
-    private string LostLeader()
-    {
-        foreach ((int number, AgentBlueprint agent) in Simulation.Agents.Index().Where(static a => a.Item.IsLeader))
-        {
-            var leader = new AgentId(number);
-            if (World.HasLeft(leader))
-            {
-                return $"; {agent.Name} was lost, and nobody took over";
-            }
-
-            if (Simulation.ProtocolOf(leader) is not null && World.DownSince(leader) < SimTime.Never)
-            {
-                return $"; the role of {agent.Name} was vacant, since nobody could reach its journal";
-            }
-        }
-
-        return "";
-    }
-
-    /// <summary>Observes the run; null: none. Set before the next window.</summary>
-    public IRunObserver? Observer { get; set; }
-
-    internal IMessageTap? Tap { get; set; }
-
-    /// <summary>Null while logging is off.</summary>
-    internal IRunLog? Log { get; set; }
-
-    /// <summary>Counts of this process's regions in the window, before they are added to the totals.</summary>
-    private WindowTally TallyHere()
-    {
-        long handled = 0;
-        long delivered = 0;
         foreach (RegionCore region in _regions)
         {
-            if (!region.IsRemote)
-            {
-                handled += region.Events;
-                TrafficCounts traffic = region.Outbox.Traffic;
-                delivered += traffic.Sent - traffic.Lost - traffic.Dropped;
-            }
+            region.RemovePending(match);
         }
-
-        return new WindowTally(_window, _committed, handled, delivered);
     }
 
     private void PlanStart()
     {
-        foreach (AgentId agent in AgentIds)
+        foreach (AgentId agent in Agents.Ids)
         {
             Tell(agent, SimTime.Zero, KernelCommand.Start.Instance);
         }
@@ -350,17 +489,23 @@ public sealed partial class RunCore
         }
     }
 
-    /// <summary>The rate of an agent's random crashes; null: none.</summary>
-    internal Fault.RandomCrashes? CrashRateOf(AgentId agent) => _crashRates.GetValueOrDefault(agent);
-
-    internal void Plan(in PlannedCommand planned)
+    /// <summary>Creates the regions that there are not yet. Each is followed by some unused memory: processors slow
+    /// each other down if they write to the same cache lines.</summary>
+    private RegionCore[] CreateRegions(int count, RegionCore[] existing)
     {
-        if (planned.At <= Simulation.End)
+        var regions = new RegionCore[Math.Clamp(count, 1, Math.Max(1, Simulation.Agents.Count))];
+        for (int i = 0; i < regions.Length; i++)
         {
-            Tell(planned.Agent, planned.At, planned.Command);
+            regions[i] = i < existing.Length ? existing[i] : new RegionCore(this, i);
+            _spacers.Add(new byte[256]);
         }
+
+        return regions;
     }
 
-    internal void Tell(AgentId agent, SimTime at, IMessage message) =>
-        Push(new Envelope(at, agent, AgentId.Environment, _environmentSequence++, message));
+    /// <summary>The state of a run between two windows, except agents, bodies, pending events and readers.</summary>
+    /// <remarks>Stored layouts know it by this full name.</remarks>
+    internal readonly record struct RunState(
+        int Agents, Window Window, long EnvironmentSequence, long SupervisorSequence, ulong Chain, long Events,
+        TrafficCounts Traffic, IReadOnlyList<List<SimTime>> SquadRestarts, IReadOnlyList<LoadPlace>? Loads);
 }

@@ -57,7 +57,7 @@ internal static class Strips
         // A change of the axis moves most agents, so a round swarm must not waver between the two.
         Vec3 axis = all.Height > 2 * all.Width ? new(0, 1, 0) : new(1, 0, 0);
         (int, double, int)[] line =
-            [.. agents.Select((a, i) => (isSensed ? 0 : run.RequireSquad(a, a.Name), PlaceOf(i).Dot(axis), i))];
+            [.. agents.Select((a, i) => (isSensed ? 0 : run.Squads.NumberOf(a, a.Name), PlaceOf(i).Dot(axis), i))];
         if (all.Width + all.Height > 0 || run.Simulation.Squads.Count > 1)
         {
             Array.Sort(line);

@@ -41,7 +41,7 @@ public sealed class Broadcasts(RunCore run)
     /// <param name="metres">The true distance between the two.</param>
     public SimDuration? DelayOf(AgentId sender, AgentId receiver, SimTime at, double metres)
     {
-        LinkSpec link = _network.Link(run.NetworkGroupOf(sender), run.NetworkGroupOf(receiver));
+        LinkSpec link = _network.Link(run.Agents.NetworkGroupOf(sender), run.Agents.NetworkGroupOf(receiver));
         double loss = ChanceOfLoss(link, metres);
         if (loss > 0 && Draw(sender, receiver, at) < loss)
         {

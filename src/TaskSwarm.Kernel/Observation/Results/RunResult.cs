@@ -94,7 +94,7 @@ public sealed record RunResult
             throw new InvalidOperationException($"the result has {count} readers, the scenario has {readers.Length}");
         }
 
-        RunCore.RestoreReaders(reader, readers);
+        RunSnapshots.RestoreReaders(reader, readers);
         result = result with
         {
             Simulation = simulation,

@@ -26,7 +26,7 @@ internal static class RunResults
     {
         if (!stop.IsInterrupted)
         {
-            Close((TaskLedger)run.Readers[0], run.Simulation, stop);
+            Close((TaskLedger)run.Readers.All[0], run.Simulation, stop);
         }
 
         return new RunResult
@@ -41,8 +41,8 @@ internal static class RunResults
             Events = stop.Events,
             Messages = stop.Traffic.Sent,
             Windows = run.Window.Number,
-            Readers = run.Readers,
-            AgentNames = [.. run.AgentIds.Select(run.NameOf)],
+            Readers = run.Readers.All,
+            AgentNames = [.. run.Agents.Ids.Select(run.Agents.NameOf)],
         }.Audited();
     }
 
@@ -64,13 +64,13 @@ internal static class RunResults
     private static MetricSet MetricsOf(RunCore run, RunStop stop)
     {
         var metrics = new MetricSet { At = stop.At };
-        foreach (IRunReader reader in run.Readers)
+        foreach (IRunReader reader in run.Readers.All)
         {
             reader.Report(metrics);
         }
 
         ReportTraffic(run, stop.Traffic, metrics);
-        ReportTallies(run.Tallies, metrics);
+        ReportTallies(run.Agents.Tallies, metrics);
         metrics.Set(CommonMetrics.KernelLookaheadSeconds, run.Simulation.Network.Lookahead.Seconds);
         metrics.Set(
             CommonMetrics.KernelEventsPerWindow, run.Window.Number == 0 ? 0 : (double)stop.Events / run.Window.Number);
@@ -83,7 +83,8 @@ internal static class RunResults
         metrics.Set(CommonMetrics.NetworkBytes, traffic.Bytes);
         metrics.Set(CommonMetrics.NetworkLost, traffic.Lost);
         metrics.Set(CommonMetrics.NetworkUndelivered, traffic.Dropped);
-        double agents = Math.Max(1, run.CellCount - run.Simulation.Agents.Count(static agent => agent.IsEnvironment));
+        double agents =
+            Math.Max(1, run.Agents.Count - run.Simulation.Agents.Count(static agent => agent.IsEnvironment));
         metrics.Set(CommonMetrics.NetworkPerAgentMessages, traffic.Sent / agents);
         metrics.Set(CommonMetrics.NetworkPerAgentBytes, traffic.Bytes / agents);
         metrics.Set(CommonMetrics.NetworkWaitingSecondsMean, traffic.Waited / 1e6 / Math.Max(1, traffic.Sent));

@@ -50,7 +50,7 @@ public sealed class DistributionLaws
         var share = RunCore.ShareOf(simulation, regions: 3, here: [1], state: null);
 
         created.ShouldBe([2, 3]);
-        share.AllCells.ToArray().OfType<AgentCell>().Select(cell => cell.Id.Index).ShouldBe([2, 3]);
+        share.Agents.Cells.Span.ToArray().OfType<AgentCell>().Select(cell => cell.Id.Index).ShouldBe([2, 3]);
         share.Cells.Select(cell => cell.Name).ShouldBe(simulation.Agents.Select(agent => agent.Name));
     }
 

@@ -1,34 +1,35 @@
 using System.Reflection;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Runs;
 
-/// <content>The readers of a run, which get what was committed and cannot change it.</content>
-public sealed partial class RunCore
+/// <summary>The readers of a run, which get what was committed and cannot change it.</summary>
+internal sealed class RunReaders(RunCore run, IRunReader[] all)
 {
-    private readonly IRunReader[] _readers;
-    private readonly IMessageReader[] _messageReaders;
-    private readonly IRegionReader[] _regionReaders;
-    private readonly IAgentInspector[] _inspectors;
-    private readonly IRunLedger _ledger;
+    private readonly IMessageReader[] _messageReaders = [.. all.OfType<IMessageReader>()];
+    private readonly IRegionReader[] _regionReaders = [.. all.OfType<IRegionReader>()];
+    private readonly IAgentInspector[] _inspectors = [.. all.OfType<IAgentInspector>()];
     private bool? _readsWorld;
 
     /// <summary>The ledger first.</summary>
-    internal IRunReader[] Readers => _readers;
+    public IRunReader[] All { get; } = all;
+
+    public IRunLedger Ledger { get; } = (IRunLedger)all[0];
 
     /// <summary>Lets the readers fall behind the windows; null: they read in the commit. Only for a distributed run
     /// that does not <see cref="ReadsWorld"/>.</summary>
-    internal IReaderTrail? Trail { get; set; }
+    public IReaderTrail? Trail { get; set; }
 
-    internal bool ReadsMessages => _messageReaders.Length > 0;
+    public bool ReadsMessages => _messageReaders.Length > 0;
 
     /// <summary>Whether a reader has an <see cref="IRunReader.OnWindow"/> of its own, and so may look at any body after
     /// any window.</summary>
-    internal bool ReadsWorld => _readsWorld ??= Array.Exists(_readers, HasOwnOnWindow);
+    public bool ReadsWorld => _readsWorld ??= Array.Exists(All, HasOwnOnWindow);
 
     /// <summary>The readers' sums of one region's events in a window.</summary>
-    internal List<ReaderSum> SumUp(IReadOnlyList<EventRecord> events)
+    public List<ReaderSum> SumUp(IReadOnlyList<EventRecord> events)
     {
         List<ReaderSum> sums = [];
         for (int reader = 0; reader < _regionReaders.Length && events.Count > 0; reader++)
@@ -44,7 +45,7 @@ public sealed partial class RunCore
 
     /// <summary>Gives the readers the regions' sums of a window, then its events, and then its messages, all in commit
     /// order.</summary>
-    internal void Read(
+    public void Read(
         ReadOnlySpan<ReaderSum> sums, ReadOnlySpan<EventRecord> events, ReadOnlySpan<MessageRecord> messages)
     {
         foreach ((int reader, RegionSum sum) in sums)
@@ -54,17 +55,17 @@ public sealed partial class RunCore
 
         foreach (EventRecord said in events)
         {
-            if (_ledger.Reconcile(said) is not EventRecord record)
+            if (Ledger.Reconcile(said) is not EventRecord record)
             {
                 continue;
             }
 
             if (record.Event is AgentCrashed)
             {
-                Progress.CountFailure();
+                run.Progress.CountFailure();
             }
 
-            foreach (IRunReader reader in _readers)
+            foreach (IRunReader reader in All)
             {
                 reader.OnEvent(record);
             }
@@ -78,7 +79,23 @@ public sealed partial class RunCore
             }
         }
 
-        Progress.SetTasks(_ledger.Count, _ledger.Done);
+        run.Progress.SetTasks(Ledger.Count, Ledger.Done);
+    }
+
+    /// <summary>Shows the agents to the inspectors, unless other processes have some of them.</summary>
+    /// <returns>False if an inspector has ended the run.</returns>
+    public bool Inspect(SimTime next, bool isEnd)
+    {
+        foreach (IAgentInspector inspector in _inspectors)
+        {
+            if (run.IsWhole && inspector.Inspect(run, next, isEnd) is RunFailure failure)
+            {
+                run.Termination.Fail(failure);
+                return false;
+            }
+        }
+
+        return true;
     }
 
     private static bool HasOwnOnWindow(IRunReader reader)
@@ -91,7 +108,7 @@ public sealed partial class RunCore
     }
 }
 
-/// <summary>Calls <see cref="RunCore.Read"/> for one window after another, possibly later and on another thread.
+/// <summary>Calls <see cref="RunReaders.Read"/> for one window after another, possibly later and on another thread.
 /// </summary>
 internal interface IReaderTrail
 {

@@ -2,36 +2,33 @@ using TaskSwarm.Kernel.Answers;
 
 namespace TaskSwarm.Kernel.Runs;
 
-/// <content>Questions that agents put to somebody outside the run.</content>
-public sealed partial class RunCore
+/// <summary>The questions that the agents of a run put to somebody outside it.</summary>
+internal sealed class RunQuestions(RunCore run)
 {
-    /// <summary>Where answers come from; by default nobody answers. Set before the first window.</summary>
-    internal AnswerDoor Door { get => field ??= AnswerDoor.Offline(new AnswerShelf()); set; }
-
     /// <summary>Why the run has stopped for want of an answer; null if it has not.</summary>
-    internal string? Unanswered { get; private set; }
+    public string? Unanswered { get; private set; }
 
     /// <summary>One object for a run and the forks that go on from it in this process.</summary>
-    internal object Lineage { get; private init; } = new();
+    public object Lineage { get; set; } = new();
 
-    internal Response AwaitAnswer(Question question)
+    public Response AwaitAnswer(Question question)
     {
         Response? answer = null;
-        Await(() => answer = Door.Await(question, Stopping));
+        Await(() => answer = run.Door.Await(question, run.Stopping));
         return answer!;
     }
 
-    internal void Converse(Dialogue dialogue) => Await(() => Door.Converse(Lineage, dialogue));
+    public void Converse(Dialogue dialogue) => Await(() => run.Door.Converse(Lineage, dialogue));
 
     /// <summary>Waits for an answer. Without one the window is dropped, so that a resumed run repeats it.</summary>
     private void Await(Action asking)
     {
-        if (!IsWhole)
+        if (!run.IsWhole)
         {
             throw new InvalidOperationException("A run that is divided among nodes asks no questions.");
         }
 
-        if (IsWindowDropped)
+        if (run.IsWindowDropped)
         {
             throw new OperationCanceledException("the run has stopped");
         }
@@ -42,8 +39,8 @@ public sealed partial class RunCore
         }
         catch (Exception e) when (e is UnansweredException or OperationCanceledException)
         {
-            Unanswered ??= Stopping.IsCancellationRequested ? null : e.Message;
-            DropWindow();
+            Unanswered ??= run.Stopping.IsCancellationRequested ? null : e.Message;
+            run.DropWindow();
             throw;
         }
     }

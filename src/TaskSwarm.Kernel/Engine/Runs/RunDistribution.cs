@@ -1,0 +1,183 @@
+using System.Buffers;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.Kernel.Runs;
+
+/// <summary>Which regions of a run this process executes, and what it exchanges with the other processes: reports,
+/// agents that move, and their final states.</summary>
+internal sealed class RunDistribution(RunCore run)
+{
+    private int[] _here = [];
+
+    /// <inheritdoc cref="RunCore.Exchange"/>
+    public IWindowExchange? Exchange { get; private set; }
+
+    /// <inheritdoc cref="RunCore.CommitsEvents"/>
+    public bool CommitsEvents { get; private set; } = true;
+
+    /// <summary>The instant of the next event that a region of this process has or has sent.</summary>
+    public SimTime NextEventHere =>
+        _here.Aggregate(SimTime.Never, (next, i) => SimTime.Min(next, run.AllRegions[i].Earliest));
+
+    /// <summary>Readers or the recorder look at all bodies after the first later window that reaches this instant.
+    /// </summary>
+    public SimTime BodiesDue => run.Recorder switch
+    {
+        _ when run.Readers.ReadsWorld => SimTime.Zero,
+        IBodySampler sampler => sampler.NextSample(run.Now),
+        null => SimTime.Never,
+        _ => SimTime.Zero,
+    };
+
+    /// <summary>References to the parts of the last window's snapshot that other processes have stored.</summary>
+    public IReadOnlyList<byte[]> StoredParts => [.. Remotes.Select(static r => r.StoredPart).OfType<byte[]>()];
+
+    public IEnumerable<RemoteRegion> Remotes => run.Regions.Select(static r => r.Remote).OfType<RemoteRegion>();
+
+    private RunAgents Agents => run.Agents;
+
+    /// <inheritdoc cref="RunCore.Distribute"/>
+    public void Distribute(IReadOnlyList<int> here, bool commitsEvents, IWindowExchange exchange)
+    {
+        Detach(here, commitsEvents);
+        Exchange = exchange;
+        foreach (AgentId agent in Agents.Ids.Where(agent => !Agents.IsLocal(agent)))
+        {
+            Agents.Cells.Drop(agent);
+        }
+
+        Agents.CreateAwaited();
+    }
+
+    /// <summary>Leaves all regions but some to other processes.</summary>
+    public void Detach(IReadOnlyList<int> here, bool commitsEvents)
+    {
+        _here = [.. here];
+        CommitsEvents = commitsEvents;
+        foreach (RegionCore region in run.AllRegions.Where(r => !here.Contains(r.Number)))
+        {
+            region.Detach();
+        }
+    }
+
+    /// <inheritdoc cref="RunCore.Gather"/>
+    public RunCore Gather()
+    {
+        var state = new StateWriter { PieceBytes = StateWriter.UsualPieceBytes };
+        run.Capture(state);
+        run.Termination.End("nothing left to do");
+        foreach (AgentId agent in Agents.Ids)
+        {
+            Agents.Cells.Drop(agent);
+        }
+
+        foreach (RemoteRegion region in Remotes)
+        {
+            region.ForgetState();
+        }
+
+        var whole = RunCore.Restore(run.Simulation, run.AllRegions.Length, StateReader.Of(state.Content));
+        whole.Recorder = run.Recorder;
+        whole.Log = run.Log;
+        return whole;
+    }
+
+    /// <inheritdoc cref="RunCore.Accept"/>
+    public void Accept(StateReader report)
+    {
+        int number = report.ReadInt32();
+        long window = report.ReadInt64();
+        if (run.AllRegions.ElementAtOrDefault(number)?.Remote is not { } region || window != run.Window.Number)
+        {
+            throw new InvalidOperationException(
+                $"Unexpected report from region {number} for window [{window}] in window [{run.Window.Number}].");
+        }
+
+        region.Accept(report, run.Window, _here);
+    }
+
+    /// <summary>Closes the window of remote regions that have nothing to report to this process.</summary>
+    /// <param name="regions">Their numbers.</param>
+    /// <param name="next">The instant of the next event in any region of the run.</param>
+    public void AcceptSilence(int[] regions, SimTime next)
+    {
+        foreach (int region in regions)
+        {
+            run.AllRegions[region].Remote!.BeginReport(run.Window, next);
+        }
+    }
+
+    /// <summary>Writes the published bodies of the local agents, for <see cref="BodyTable.Read"/>.</summary>
+    public void WriteOwnBodies(StateWriter writer) =>
+        run.World.Table.Write(writer, Agents.Cells.Own.Select(static cell => cell.Id.Index));
+
+    /// <summary>Gives agents to other processes, and tells these where all local bodies are. Every process calls it
+    /// after the same window, and then <see cref="TakeOver"/> with what each other has written for it.</summary>
+    /// <param name="placement">The region of each agent from now on; null if all stay.</param>
+    /// <param name="others">The regions of each other process, and its output.</param>
+    public void HandOver(int[]? placement, IEnumerable<(int[] Regions, StateWriter Writer)> others)
+    {
+        RegionCore[] here = [.. _here.Select(region => run.AllRegions[region])];
+        foreach (RegionCore region in run.AllRegions)
+        {
+            region.Settle(here);
+        }
+
+        if (placement is not null)
+        {
+            Agents.Place(placement);
+        }
+
+        Envelope[] moved = [.. here.SelectMany(static region => region.MoveEvents())];
+        AgentCell[] leaving = [.. Agents.Cells.Own.Where(cell => !Agents.IsLocal(cell.Id))];
+        foreach ((int[] regions, StateWriter writer) in others)
+        {
+            WriteOwnBodies(writer);
+            DividedState.WritePart(
+                writer, leaving.Where(cell => regions.Contains(Agents.RegionOf(cell.Id))),
+                moved.Where(envelope => regions.Contains(Agents.RegionOf(envelope.Receiver))));
+        }
+
+        foreach (AgentCell cell in leaving)
+        {
+            Agents.Cells.Drop(cell.Id);
+        }
+    }
+
+    public void TakeOver(StateReader reader)
+    {
+        run.World.Table.Read(reader);
+        foreach ((int agent, ReadOnlySequence<byte> cell) in DividedState.CellsIn(reader.ReadSequence()))
+        {
+            AgentCell arrived = Agents.Cells.Keep(Agents.NewCell(new AgentId(agent)));
+            arrived.Restore(StateReader.Of(cell), run.Simulation.Seed);
+        }
+
+        foreach (Envelope envelope in StateReader.Of(reader.ReadSequence()).Read<IReadOnlyList<Envelope>>())
+        {
+            run.Push(envelope);
+        }
+    }
+
+    /// <inheritdoc cref="RunCore.WriteEnd"/>
+    public void WriteEnd(StateWriter writer) => FieldCodec<IReadOnlyList<AgentEnd>>.Write(
+        writer,
+        [.. Agents.Cells.Own.Select(c => new AgentEnd(c.Id, c.Digest, c.Emitted, c.Status, c.TallyAt(run.Now)))]);
+
+    /// <inheritdoc cref="RunCore.AcceptEnd"/>
+    public void AcceptEnd(StateReader reader)
+    {
+        foreach ((AgentId agent, ulong digest, long emitted, AgentStatus status, AgentTally tally) in
+            FieldCodec<IReadOnlyList<AgentEnd>>.Read(reader))
+        {
+            Agents.Cells.Keep(Agents.NewCell(agent)).EndRemotely(digest, emitted, status, tally);
+        }
+    }
+
+    private readonly record struct AgentEnd(
+        AgentId Agent, ulong Digest, long Emitted, AgentStatus Status, AgentTally Tally);
+}

@@ -1,0 +1,75 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Kernel.Runs;
+
+/// <summary>Whether a run has been ended before its time, and why it stops.</summary>
+internal sealed class RunTermination(RunCore run)
+{
+    private string? _reason;
+    private RunFailure? _failure;
+
+    public bool HasEnded => _reason is not null;
+
+    public void End(string reason) => _reason = reason;
+
+    public void Fail(RunFailure failure)
+    {
+        // All failures of a run lie in its last window; the earliest is reported.
+        if (_failure is null || failure.Time < _failure.Time)
+        {
+            _failure = failure;
+        }
+
+        End("an error has stopped the run");
+    }
+
+    public RunStop Stop(bool interrupted)
+    {
+        run.Readers.Trail?.CatchUp();
+        string? unanswered = run.Questions.Unanswered;
+        bool isFailureResumable = _failure is not null && run.IsWindowDropped;
+        interrupted |= unanswered is not null || isFailureResumable;
+        if (interrupted)
+        {
+            run.ForgetOpenWindow();
+        }
+
+        bool early = interrupted || HasEnded || run.NextEvent == SimTime.Never;
+        SimTime end = early ? SimTime.Min(run.Window.End, run.Simulation.End) : run.Simulation.End;
+        if (!interrupted)
+        {
+            run.Readers.Inspect(end + new SimDuration(1), isEnd: true);
+        }
+
+        string reason = interrupted && !isFailureResumable ? unanswered ?? "interrupted" : WhyEnded(end);
+        return new RunStop(end, interrupted, reason, _failure, run.Commits.Events, run.Commits.Traffic)
+        {
+            IsFailureResumable = isFailureResumable,
+        };
+    }
+
+    private string WhyEnded(SimTime end) =>
+        _reason ?? ((end < run.Simulation.End ? "no events left" : "end of the simulated time") + LostLeader());
+
+    /// <summary>Says why a run has had to wait for its end, if it was left without a leader.</summary>
+    private string LostLeader()
+    {
+        foreach ((int number, AgentBlueprint agent) in
+            run.Simulation.Agents.Index().Where(static a => a.Item.IsLeader))
+        {
+            var leader = new AgentId(number);
+            if (run.World.HasLeft(leader))
+            {
+                return $"; {agent.Name} was lost, and nobody took over";
+            }
+
+            if (run.Simulation.ProtocolOf(leader) is not null && run.World.DownSince(leader) < SimTime.Never)
+            {
+                return $"; the role of {agent.Name} was vacant, since nobody could reach its journal";
+            }
+        }
+
+        return "";
+    }
+}
