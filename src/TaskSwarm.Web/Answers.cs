@@ -41,6 +41,9 @@ internal sealed record StoryLine(double At, string Kind, string? Agent, string T
 /// <summary>How two runs differ.</summary>
 internal sealed record Difference(FirstDifference? Event, IEnumerable<MetricPair> Metrics)
 {
+    /// <summary>Null unless two versions have made the runs.</summary>
+    public VersionNote? VersionWarning { get; init; }
+
     public static Difference Of(RunDifference difference)
     {
         static double? Finite(double? value) => value is double number && double.IsFinite(number) ? number : null;
@@ -55,6 +58,19 @@ internal sealed record Difference(FirstDifference? Event, IEnumerable<MetricPair
             difference.AllMetrics.Select(m => new MetricPair(
                 m.Name, LabelOf(m.Name).Title, LabelOf(m.Name).Unit, Finite(m.First), Finite(m.Second),
                 goals.Better(m.Name))));
+    }
+}
+
+/// <summary>A <see cref="VersionWarning"/>, with the command that repeats the earlier run.</summary>
+internal sealed record VersionNote(string Message, string Command)
+{
+    public static VersionNote? Of(PersistedRun one, PersistedRun other, RunDifference difference)
+    {
+        (PersistedRun old, PersistedRun later) =
+            one.Record.StartedAt <= other.Record.StartedAt ? (one, other) : (other, one);
+        return VersionWarning.Between(one, other, difference) is { } warning
+            ? new(warning.Message, $"taskswarm fork {old.Record.Id} --at {VersionWarning.RepeatAt(old, later)}")
+            : null;
     }
 }
 

@@ -129,7 +129,8 @@ internal sealed class WatchedRuns(RunArchive archive, ScenarioCatalog catalog, B
             ? SimTime.Never
             : SimTime.Min(first.Facts.SimulatedTime, second.Facts.SimulatedTime);
         (SimTime, SimTime) part = (EqualUntil(one, other), until);
-        return Difference.Of(RunDifference.Between(first with { Part = part }, second with { Part = part }));
+        var difference = RunDifference.Between(first with { Part = part }, second with { Part = part });
+        return Difference.Of(difference) with { VersionWarning = VersionNote.Of(one, other, difference) };
     }
 
     /// <summary>A run's scenario, as it is at its end, and the strategies that its kind can use.</summary>
@@ -166,13 +167,8 @@ internal sealed class WatchedRuns(RunArchive archive, ScenarioCatalog catalog, B
     /// <summary>Until when two runs are equal because a fork shares the past of its parent.</summary>
     private static SimTime EqualUntil(PersistedRun one, PersistedRun other)
     {
-        IReadOnlyList<ScenarioSegment> first = one.Description.Scenarios;
-        IReadOnlyList<ScenarioSegment> second = other.Description.Scenarios;
-        int shared = first.Zip(second).TakeWhile(
-            pair => pair.First.From == pair.Second.From && pair.First.Document == pair.Second.Document).Count();
-        return shared == 0 || one.Record.Version != other.Record.Version
-            ? SimTime.Zero
-            : first.Skip(shared).Concat(second.Skip(shared)).Select(s => s.From).DefaultIfEmpty(SimTime.Zero).Min();
+        SimTime shared = one.Description.SharedUntil(other.Description);
+        return shared == SimTime.Never || one.Record.Version != other.Record.Version ? SimTime.Zero : shared;
     }
 
     /// <summary>Whether a file is the one that the page has.</summary>

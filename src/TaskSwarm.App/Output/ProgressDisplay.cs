@@ -45,6 +45,9 @@ internal sealed class ProgressDisplay : IDisposable
             return make(signals.Token, progress =>
             {
                 var meter = new RunProgressLine(simulation.Name, simulation.End, simulation.Vocabulary.TaskNoun);
+
+                // A run of another version may be started a second time.
+                display?.Dispose();
                 display = new ProgressDisplay(
                     terminal, line ?? ((elapsed, width) => meter.Of(progress, elapsed, width)));
             });

@@ -35,9 +35,17 @@ internal sealed class DiffCommand(Terminal terminal, ScenarioCatalog catalog)
         PersistedRun second = archive.FindAsync(parsed.GetRequiredValue(_second)).GetAwaiter().GetResult();
         var difference = RunDifference.Between(new StoredHistory(archive, first), new StoredHistory(archive, second));
         var plan = PlanDifference.Between(archive, first, second, LinkOrders);
+        VersionAdvice? advice = AdviceFor(first, second, difference, parsed.GetValue(_store));
         if (parsed.GetValue(_format) == "json")
         {
-            var json = new { RunReport.Version, Identical = difference.AreEqual, plan, difference.Metrics };
+            var json = new
+            {
+                RunReport.Version,
+                VersionWarning = advice?.Json,
+                Identical = difference.AreEqual,
+                plan,
+                difference.Metrics,
+            };
             terminal.Out.WriteLine(RunJson.Text(JsonSerializer.SerializeToElement(json, JsonSerializerOptions.Web)));
             return ExitCode.Done;
         }
@@ -45,6 +53,7 @@ internal sealed class DiffCommand(Terminal terminal, ScenarioCatalog catalog)
         Simulation one = first.Simulation;
         Simulation other = second.Simulation;
         RunClock? clock = (one.Calendar, one.Midnight) == (other.Calendar, other.Midnight) ? RunClock.Of(one) : null;
+        terminal.Out.WriteLines(advice?.Lines(terminal) ?? []);
         if (!difference.AreEqual)
         {
             terminal.Out.WriteLines(Lead(difference, plan).Append(""));
@@ -52,6 +61,21 @@ internal sealed class DiffCommand(Terminal terminal, ScenarioCatalog catalog)
 
         terminal.Out.WriteLine(difference.ToText(clock).TrimEnd());
         return ExitCode.Done;
+    }
+
+    /// <summary>If this version has made neither run, the advised <c>diff</c> gives the step for the second.</summary>
+    private static VersionAdvice? AdviceFor(
+        PersistedRun first, PersistedRun second, RunDifference difference, string? store)
+    {
+        if (VersionWarning.Between(first, second, difference) is not { } warning)
+        {
+            return null;
+        }
+
+        (PersistedRun old, PersistedRun other) =
+            first.Record.Version == RunReport.Version ? (second, first) : (first, second);
+        return VersionAdvice.ToCompare(
+            warning, old.Record.Id, VersionWarning.RepeatAt(old, other), (first.Record.Id, second.Record.Id), store);
     }
 
     private static Dictionary<string, string> LinkOrders(

@@ -9,6 +9,7 @@ using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports;
+using TaskSwarm.Reports.Differences;
 using TaskSwarm.Reports.Stories;
 using TaskSwarm.Scenarios;
 
@@ -164,14 +165,38 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
 
     private int Verify(RunArchive archive, PersistedRun run, ParseResult parsed)
     {
+        if (run.Record.Version == RunReport.Version || !catalog.Loader.Knows(run.Record.Kind))
+        {
+            return Verify(archive, run, parsed, otherBuild: null);
+        }
+
+        var warning = new VersionWarning(
+            $"Run {run.Record.Id} was stored by version {run.Record.Version}; version {RunReport.Version} simulates "
+            + "it differently.", PastDiffers: true);
+        var advice = VersionAdvice.ToUseBuild(
+            warning, run, "verify", ["replay", run.Record.Id, "--verify"], parsed.GetValue(_store));
+        try
+        {
+            return Verify(archive, run, parsed, advice);
+        }
+        catch (RunArchiveException e)
+        {
+            throw new UsageException([e.Message, .. advice.Steps(terminal)]);
+        }
+    }
+
+    private int Verify(RunArchive archive, PersistedRun run, ParseResult parsed, VersionAdvice? otherBuild)
+    {
         HostSettings host = HostOptions.For(_host.Read(parsed), run.Timeline.Last);
         SimTime from = WrittenInstant.Between(parsed.GetValue(_from), null, run).From;
         (Verification made, bool interrupted) = ProgressDisplay.During(
             terminal, run.Timeline.Last, (interrupts, started) => (
-                archive.VerifyAsync(run, from, host, started, interrupts).GetAwaiter().GetResult(),
+                archive.VerifyAsync(run, from, host, started, interrupts, allowsOtherWindows: otherBuild is not null)
+                    .GetAwaiter().GetResult(),
                 interrupts.IsCancellationRequested));
-        terminal.Out.WriteLines(
-            parsed.GetValue(_format) == "json" ? [Json(run, made, interrupted)] : Lines(run, made, interrupted));
+        terminal.Out.WriteLines(parsed.GetValue(_format) == "json"
+            ? [Json(run, made, interrupted, otherBuild)]
+            : Lines(run, made, interrupted, otherBuild));
         if (made.Mismatch is not null)
         {
             return ExitCode.Differs;
@@ -180,7 +205,7 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
         return interrupted ? ExitCode.Interrupted : ExitCode.Done;
     }
 
-    private static string[] Lines(PersistedRun run, Verification made, bool interrupted)
+    private string[] Lines(PersistedRun run, Verification made, bool interrupted, VersionAdvice? otherBuild)
     {
         string id = run.Record.Id;
         string span = $"{Readable.Of(made.Windows, "window")} from {Readable.Time(made.From.Seconds)} "
@@ -188,10 +213,7 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
         if (made.Mismatch is Mismatch mismatch)
         {
             return [
-                run.Record.Version == RunReport.Version
-                    ? $"Run {id} differs from its repetition. First difference:"
-                    : $"Run {id} was stored by version {run.Record.Version}; version {RunReport.Version} simulates "
-                        + "it differently. First difference:",
+                (otherBuild?.Warning.Message ?? $"Run {id} differs from its repetition.") + " First difference:",
                 $"  window  {mismatch.Window}",
                 $"  at      {mismatch.At}",
                 .. mismatch.Agent is null ? Array.Empty<string>() : [$"  agent   {mismatch.Agent}"],
@@ -201,6 +223,7 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
                     : Array.Empty<string>(),
                 $"  stored  {mismatch.Stored}",
                 $"  made    {mismatch.Made}",
+                .. otherBuild?.Steps(terminal) ?? [],
             ];
         }
 
@@ -210,12 +233,15 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
         }
 
         return [
-            $"Run {id} is genuine: {span} match the stored run.",
+            made.HasOtherWindows
+                ? $"Run {id} is genuine: {span} have the same events as the stored run, which version "
+                    + $"{VersionWarning.Short(run.Record.Version)} divided into other windows."
+                : $"Run {id} is genuine: {span} match the stored run.",
             .. run.HasEnded ? [$"  digest  {run.Record.Digest}"] : Array.Empty<string>(),
         ];
     }
 
-    private static string Json(PersistedRun run, Verification made, bool interrupted)
+    private static string Json(PersistedRun run, Verification made, bool interrupted, VersionAdvice? otherBuild)
     {
         string unrefuted = interrupted ? "interrupted" : "genuine";
         var json = new Dictionary<string, object?>
@@ -225,6 +251,7 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
             ["verifiedWith"] = RunReport.Version,
             ["outcome"] = made.Mismatch is not null ? "differs" : unrefuted,
             ["windows"] = made.Windows,
+            ["otherWindows"] = made.HasOtherWindows,
             ["fromSeconds"] = made.From.Seconds,
             ["untilSeconds"] = made.Until.Seconds,
             ["digest"] = made.Result.Digest,
@@ -241,6 +268,11 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
                 made = mismatch.Made,
                 field = mismatch.Field is var (name, before, now) ? new { name, stored = before, made = now } : null,
             };
+        }
+
+        if (made.Mismatch is not null && otherBuild is not null)
+        {
+            json[VersionAdvice.Field] = otherBuild.Json;
         }
 
         return RunJson.Text(json);

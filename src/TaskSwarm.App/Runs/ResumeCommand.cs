@@ -182,6 +182,12 @@ internal sealed class ContinuationOptions(Terminal terminal, ScenarioCatalog cat
         {
             Outside = _outside.Read(parsed, terminal, hasNodes: nodes is not null) with { MayAskModels = mayAsk },
         };
+        VersionCheck? versions = run.Record.Version == spec.Version ? null : new(terminal, from, store);
+        if (fork is not null && versions?.BeforeFork(fork, id) == false)
+        {
+            return ExitCode.Interrupted;
+        }
+
         RunOutput output = Output(from);
         RunReport OnNodes(ClusterRun cluster)
         {
@@ -197,7 +203,7 @@ internal sealed class ContinuationOptions(Terminal terminal, ScenarioCatalog cat
                 terminal.Error.WriteLine($"The changes had no effect on any agent of run {run.Record.Id}.");
             }
 
-            return output.Show(report);
+            return output.Show((fork is null ? versions?.AfterResume(report) : versions?.AfterFork(report)) ?? report);
         }
 
         int Make() =>

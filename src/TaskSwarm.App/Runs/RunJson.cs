@@ -67,6 +67,11 @@ internal static class RunJson
             json["planning"] = planning;
         }
 
+        if (report.VersionAdvice is { } advice)
+        {
+            json[VersionAdvice.Field] = advice.Json;
+        }
+
         if (report.Trouble is StoreException trouble)
         {
             json["storeError"] = trouble.Message;

@@ -44,6 +44,9 @@ internal sealed record RunReport(string Run, StoredEnding Ending)
     /// <summary>The version that made the run: for a stored run it need not be this program's.</summary>
     public string MadeBy { get; init; } = Version;
 
+    /// <summary>Null unless it continues the run of another version, from which it may differ.</summary>
+    public VersionAdvice? VersionAdvice { get; init; }
+
     /// <summary>The run's outcome as one word.</summary>
     public string Outcome => RunVerdict.Of(Result).Outcome;
 

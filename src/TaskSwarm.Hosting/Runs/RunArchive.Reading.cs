@@ -108,28 +108,20 @@ internal sealed partial class RunArchive
     }
 
     /// <summary>Verifies the stored data of a run, repeats it on any host, and compares the results. It begins at the
-    /// latest snapshot before <paramref name="from"/>; for zero, at the start.</summary>
+    /// latest snapshot before <paramref name="from"/>; for zero, at the start. Other windows are allowed for the run of
+    /// another version: of the same version, they show that it does not repeat exactly.</summary>
     /// <exception cref="StoreException">The stored data are damaged or cannot be read.</exception>
     /// <exception cref="RunArchiveException">The digests differ, perhaps only by the events' layout.</exception>
     public async Task<Verification> VerifyAsync(
         PersistedRun run, SimTime from, HostSettings host, Action<RunProgress> started, CancellationToken cancellation,
-        IMessageTap? tap = null)
+        IMessageTap? tap = null, bool allowsOtherWindows = false)
     {
-        await store.CheckAsync(run.Record.Id, cancellation);
-        StoredState? snapshot = from == SimTime.Zero
-            ? null
-            : await StateBeforeAsync(run, run.Record.Id, from.Micros, skipCorrupt: false, cancellation);
-        if (snapshot?.SuitsAgents != true)
-        {
-            snapshot = null;
-        }
-
-        RunPast past = await PastAsync(run, run.Record.Id, snapshot, long.MaxValue, cancellation);
+        RunPast past = await CheckedPastAsync(run, from, cancellation);
         using var door = AnswerDoor.Offline(await AnswersOfAsync(run, cancellation));
         await past.LeaveStack();
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         await using IAsyncEnumerator<EpochBlock> epochs = store
-            .ReadEpochsAsync(run.Record.Id, (snapshot?.Epoch ?? 0) + 1, CancellationToken.None)
+            .ReadEpochsAsync(run.Record.Id, (past.Snapshot?.Epoch ?? 0) + 1, CancellationToken.None)
             .GetAsyncEnumerator(CancellationToken.None);
         VerifyRecorder? recorder =
             run.Record.Keep == RunKeep.Summary ? null : new VerifyRecorder(epochs, run, past.From, stop.Cancel);
@@ -148,19 +140,80 @@ internal sealed partial class RunArchive
         if (door.Trouble is string trouble && recorder?.Mismatch is null
             && (run.HasEnded || recorder?.NextStored is not null))
         {
-            throw new RunArchiveException($"Run {run.Record.Id} cannot be verified beyond {core.Now}: {trouble}.");
+            throw Unanswered(run, core.Now, trouble);
         }
 
         Mismatch? mismatch =
             recorder?.Mismatch ?? (cancellation.IsCancellationRequested ? null : MismatchAtEnd(run, recorder, result));
-        if (mismatch is not null && !run.HasEvents && !MayAppend(run))
+        var made = new Verification(mismatch, recorder?.Windows ?? result.Windows, past.From, core.Now, result);
+        if (allowsOtherWindows && mismatch is { IsInContent: false } && (run.HasEvents || run.HasEnded))
+        {
+            Verification content = await CompareContentAsync(run, from, SimTime.Never, started, cancellation);
+            made = content.Mismatch switch
+            {
+                null => content with { HasOtherWindows = true },
+                { IsInContent: true } => content,
+                _ => made,
+            };
+        }
+
+        if (made.Mismatch is not null && !run.HasEvents && !MayAppend(run))
         {
             throw new RunArchiveException(
                 $"Run {run.Record.Id} cannot be verified: version {run.Record.Version} stored digests without events, "
                 + "and its events have other fields than this version's. Verify it with that version.");
         }
 
+        return made;
+    }
+
+    /// <summary>Repeats a run up to an instant, and compares all that does not depend on its windows: its events,
+    /// messages and positions, and its digest. One without events must have ended, and is repeated to its end.
+    /// </summary>
+    /// <exception cref="StoreException">The stored data are damaged or cannot be read.</exception>
+    /// <exception cref="RunArchiveException">This version cannot repeat the run.</exception>
+    public async Task<Verification> CompareContentAsync(
+        PersistedRun run, SimTime from, SimTime until, Action<RunProgress> started, CancellationToken cancellation)
+    {
+        RunPast past = await CheckedPastAsync(run, from, cancellation);
+        using var door = AnswerDoor.Offline(await AnswersOfAsync(run, cancellation));
+        await past.LeaveStack();
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        using IEnumerator<WindowRecord>? windows = run.HasEvents ? WindowsAfter(run, past.From) : null;
+        ContentRecorder? recorder = windows is null ? null : new ContentRecorder(windows, run, until, stop.Cancel);
+        RunCore core = run.Timeline.Open(past, regions: 1, _ => recorder ?? new BackgroundRecorder(), door, stop.Token);
+        started(core.Progress);
+        RunResult result = SequentialHost.Run(core, stop.Token);
+        Mismatch? mismatch = recorder?.Mismatch;
+        if (!stop.IsCancellationRequested)
+        {
+            if (door.Trouble is string trouble)
+            {
+                throw Unanswered(run, core.Now, trouble);
+            }
+
+            recorder?.OnEnd(core);
+            mismatch = recorder?.Mismatch ?? MismatchAtEnd(run, recorder: null, result);
+        }
+
         return new Verification(mismatch, recorder?.Windows ?? result.Windows, past.From, core.Now, result);
+    }
+
+    private IEnumerator<WindowRecord> WindowsAfter(PersistedRun run, SimTime from) =>
+        WindowsAsync(run, from, SimTime.Never).ToBlockingEnumerable().GetEnumerator();
+
+    private static RunArchiveException Unanswered(PersistedRun run, SimTime at, string trouble) =>
+        new($"Run {run.Record.Id} cannot be verified beyond {at}: {trouble}.");
+
+    /// <summary>Checks the stored data of a run, and reads what is needed to repeat it from an instant.</summary>
+    private async Task<RunPast> CheckedPastAsync(PersistedRun run, SimTime from, CancellationToken cancellation)
+    {
+        await store.CheckAsync(run.Record.Id, cancellation);
+        StoredState? snapshot = from == SimTime.Zero
+            ? null
+            : await StateBeforeAsync(run, run.Record.Id, from.Micros, skipCorrupt: false, cancellation);
+        return await PastAsync(
+            run, run.Record.Id, snapshot is { SuitsAgents: true } ? snapshot : null, long.MaxValue, cancellation);
     }
 
     private IAsyncEnumerable<EpochBlock> EpochsAsync(PersistedRun run, CancellationToken cancellation) => run.HasEvents

@@ -114,7 +114,6 @@ internal sealed partial class RunArchive(
                 + $"({string.Join(", ", later.Changes)}); to keep that, fork later or set it again");
         }
 
-        await WarnOfCorrectedDurationsAsync(parent, request);
         var next = new ScenarioSegment(at.Micros, changed.Document, changed.Companions, changes.Set);
         RunDescription description = parent.Description with { Scenarios = [.. PastOf(parent, at), next] };
         var fork = new NewRun(description, RunTimeline.Of(description, loader), changed.Hash, parent.Record.Id);
@@ -126,32 +125,6 @@ internal sealed partial class RunArchive(
         request.Notice($"Run {parent.Record.Id} was stored by version {parent.Record.Version}, which this version "
             + "cannot continue: simulating the fork from the start.");
         return (await StartAsync(fork, await InputsAsync(parent, request.Cancellation), request), changed);
-    }
-
-    /// <summary>A fork checks only the epochs that it shares. The rest of its parent may rest on durations that were
-    /// read as clock times, and the difference would then pass for an effect of the fork's changes.</summary>
-    private async Task WarnOfCorrectedDurationsAsync(PersistedRun parent, RunRequest request)
-    {
-        if (parent.Record.Version == request.Spec.Version || !parent.Timeline.HasClockDurations || !MayAppend(parent))
-        {
-            return;
-        }
-
-        string cause = $"version {parent.Record.Version} may have read durations such as 0:30 as clock times";
-        try
-        {
-            Verification made = await VerifyAsync(parent, SimTime.Zero, request.Host, _ => { }, request.Cancellation);
-            if (made.Mismatch is { } mismatch)
-            {
-                request.Notice($"warning: even without changes, the fork differs from run {parent.Record.Id} from "
-                    + $"{mismatch.At} on: {cause}");
-            }
-        }
-        catch (RunArchiveException e)
-        {
-            // The fork may ask for the answers that verification lacks.
-            request.Notice($"warning: {cause}. {e.Message}");
-        }
     }
 
     /// <summary>Executes a fork that shares its parent's epochs; null if this version produces other ones.</summary>

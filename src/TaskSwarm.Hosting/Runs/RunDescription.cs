@@ -29,6 +29,15 @@ internal sealed record RunDescription(
     [JsonIgnore]
     public Sampling Sampling => new(new SimDuration(SampleMicros));
 
+    /// <summary>Until when two runs have the same scenario: zero if they begin with different ones, and
+    /// <see cref="SimTime.Never"/> if no fork parts them.</summary>
+    public SimTime SharedUntil(RunDescription other)
+    {
+        int shared = Scenarios.Zip(other.Scenarios).TakeWhile(pair => pair.First.IsSameAs(pair.Second)).Count();
+        return Scenarios.Skip(shared).Concat(other.Scenarios.Skip(shared)).Select(segment => segment.From)
+            .DefaultIfEmpty(SimTime.Never).Min();
+    }
+
     /// <summary>Serializes the description as JSON in UTF-8.</summary>
     public byte[] ToBytes() => JsonSerializer.SerializeToUtf8Bytes(this, DescriptionJson.Default.RunDescription);
 
@@ -64,6 +73,9 @@ internal sealed record ScenarioSegment(
 {
     [JsonIgnore]
     public SimTime From => new(FromMicros);
+
+    public bool IsSameAs(ScenarioSegment other) => FromMicros == other.FromMicros && Document == other.Document
+        && Companions.All(file => other.Companions.GetValueOrDefault(file.Key) == file.Value);
 }
 
 /// <summary>Sampling of positions: in the first window that reaches each multiple of a period above 0.</summary>

@@ -43,6 +43,14 @@ internal sealed class RunRecording(RunService service, StorageSettings settings,
                     return recorder;
                 },
                 outside.DoorFor(timeline.Last), stop.Token, isDivided: request.Host.Carrier is not null);
+
+            // A fork has repeated all that it shares by now. If that differs, no host or node need start.
+            bool isAtFork = !past.IsResumed && !stop.IsCancellationRequested && !run.IsWindowDropped;
+            if (DifferingWindow(recorder, past, isAtFork ? run.Window.Number : null) is long early)
+            {
+                throw Differs(await creating, early);
+            }
+
             result = service.Carry(run, request, stop.Token);
             if (past.Snapshot is null && result.Outcome == RunOutcome.Completed)
             {
@@ -68,16 +76,24 @@ internal sealed class RunRecording(RunService service, StorageSettings settings,
         }
 
         await using RunWriter writer = created;
-        if (recorder.Mismatch is long window)
+        if (DifferingWindow(recorder, past, result.Outcome == RunOutcome.Interrupted ? null : result.Windows)
+            is long window)
         {
-            throw new RunDiffersException(
-                $"Run {writer.RunId} cannot be continued: by window {window} the simulation differs from what version "
-                + $"{writer.Run.Version} stored. 'replay {writer.RunId} --verify' shows the first difference.");
+            throw Differs(writer, window);
         }
 
         StoredEnding ending = request.EndingOf(result, begun);
         return new RecordedRun(writer.RunId, ending, recorder.Failure ?? await CompleteAsync(writer, ending));
     }
+
+    /// <summary>The window by which a run differs from its stored epochs; null if it does not. A run that has passed
+    /// their time also differs if it has fewer <paramref name="windows"/>.</summary>
+    private static long? DifferingWindow(StoreRecorder recorder, RunPast past, long? windows) =>
+        recorder.Mismatch ?? (past.Epochs is [.., var last] && windows < last.LastWindow ? last.LastWindow : null);
+
+    private static RunDiffersException Differs(RunWriter writer, long window) => new(
+        $"Run {writer.RunId} cannot be continued: by window {window} the simulation differs from what version "
+        + $"{writer.Run.Version} stored. 'replay {writer.RunId} --verify' shows the first difference.");
 
     /// <returns>The store's failure; null if the run is stored completely.</returns>
     private async Task<StoreException?> CompleteAsync(RunWriter writer, StoredEnding ending)

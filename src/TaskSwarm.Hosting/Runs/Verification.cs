@@ -7,7 +7,11 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.Hosting.Runs;
 
 /// <summary>The part of a stored run that was repeated and compared, and the first difference, if any.</summary>
-internal sealed record Verification(Mismatch? Mismatch, long Windows, SimTime From, SimTime Until, RunResult Result);
+internal sealed record Verification(Mismatch? Mismatch, long Windows, SimTime From, SimTime Until, RunResult Result)
+{
+    /// <summary>Whether the same content lies in other windows than the stored ones.</summary>
+    public bool HasOtherWindows { get; init; }
+}
 
 /// <summary>The first difference between a repeated (made) run and the stored one, such as in an event or a message.
 /// The agent is null if it does not belong to a single one.</summary>
@@ -15,6 +19,9 @@ internal sealed record Mismatch(long Window, SimTime At, string? Agent, string W
 {
     /// <summary>Where two events, messages or positions of one type differ; null for any other difference.</summary>
     public FieldMismatch? Field { get; init; }
+
+    /// <summary>Whether it is in an event, a message or a position, and not only in windows or hashes.</summary>
+    public bool IsInContent => Agent is not null;
 
     /// <summary>The first difference between a stored window and its repetition, whose bytes differ. With the same
     /// layout, other bytes mean another content.</summary>

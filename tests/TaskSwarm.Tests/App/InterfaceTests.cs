@@ -99,6 +99,7 @@ public sealed partial class InterfaceTests : CommandLineTest
     [Trait("Category", "Long")]
     public void Json_output_has_the_fields_that_are_listed()
     {
+        string old = CopyReleasedRun();
         string run = Json("run", Drill, Scenario("work"))["run"]!.GetValue<string>();
         string other = Json("run", Drill, Scenario("improvise"))["run"]!.GetValue<string>();
         string fork = Json("fork", Drill, run, "--at", "1s", "--set", "does=fail")["run"]!.GetValue<string>();
@@ -112,6 +113,7 @@ public sealed partial class InterfaceTests : CommandLineTest
                 .. Fields("runs list", JsonNode.Parse(RunListText.Json(
                     new RunListing([], [new DamagedRun("k7f2", "checksum")])))),
                 .. Fields("replay --verify", Json("replay", Drill, other, "--verify")),
+                .. Fields("replay --verify", Json("replay", Shipped.Catalog, old, "--verify")),
                 .. Fields("runs copy", Json("runs copy", Drill, fork, "--to", Path.Combine(_folder, "copy.db"))),
                 .. Fields("cluster status", JsonNode.Parse(ClusterCommand.Json(
                     new ClusterStatus([new ClusterMember("a:1", "up", "worker")], run, default!, []),
@@ -172,8 +174,10 @@ public sealed partial class InterfaceTests : CommandLineTest
         File.WriteAllText(file, Shipped.Kind("logistics").Template);
         string Without(string van) =>
             $"{Json("run", Shipped.Catalog, file, "--set", "retired=[drone]", "--drop-vehicle", van)["run"]}";
+        IEnumerable<string> Of(string one, string other) => Fields("diff", Json("diff", Shipped.Catalog, one, other));
+        string old = CopyReleasedRun();
 
-        ShouldBeListed(Fields("diff", Json("diff", Shipped.Catalog, Without("van-1"), Without("van-2"))));
+        ShouldBeListed([.. Of(Without("van-1"), Without("van-2")), .. Of(old, "last")]);
     }
 
     [Fact]
@@ -320,7 +324,15 @@ public sealed partial class InterfaceTests : CommandLineTest
         {
             Trouble = new StoreException("the disk is full"),
             Cluster = new ClusterCost(3, 1, 10, 1000, 0.5),
+            VersionAdvice = VersionAdvice.ToCompare(new("it differs", true), "a", SimTime.Zero, ("a", "b"), null),
         };
+    }
+
+    /// <summary>Begins with a released store, and returns a run of it that this version makes differently.</summary>
+    private string CopyReleasedRun()
+    {
+        File.Copy(WorkingCopy.PathOf("tests", "Released", "832ee5a0", "runs.db"), Store);
+        return "pq1mjb";
     }
 
     private string Scenario(string does)

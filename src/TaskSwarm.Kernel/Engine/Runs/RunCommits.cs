@@ -1,7 +1,6 @@
 using System.Runtime.InteropServices;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;

@@ -88,12 +88,13 @@ export class DifferencePanel implements Panel {
     const isOpen = (part: string) => this.element.querySelector(`.${part} details[open]`) !== null;
     this.element.replaceChildren(
       create(
-        'div', { class: 'parting' }, ...this.describeChanges(), ...this.describeEvent(difference, isOpen('parting'))),
+        'div', { class: 'parting' }, ...describeVersions(difference), ...this.describeChanges(difference),
+        ...this.describeEvent(difference, isOpen('parting'))),
       this.listMetrics(difference.metrics, isOpen('metrics')));
   }
 
   /** Of a run and its fork only the fork is told; of two forks each. */
-  private describeChanges(): Node[] {
+  private describeChanges({ versionWarning }: Difference): Node[] {
     const runs = this.session.runs.map(({ header }) => header.run);
     return runs.flatMap(({ id, fork }, run) => {
       const other = runs[1 - run]!;
@@ -109,7 +110,8 @@ export class DifferencePanel implements Panel {
           ...linkedText(this.session, run, tellForkChange(change))))),
         create(
           'p', { class: 'faint' }, fork.changes.length === 0 ? 'Nothing. ' : '', 'Until ',
-          timeLink(this.session, fork.at), ` it is the same as ${parent}.`),
+          timeLink(this.session, fork.at),
+          ` it ${versionWarning ? 'has the same scenario' : 'is the same'} as ${parent}.`),
       ];
     });
   }
@@ -174,6 +176,15 @@ export class DifferencePanel implements Panel {
         : [create('table', {}, head, create('tbody', {}, ...differing.map(metricRow)))]),
       ...(equal.length === 0 ? [] : [details]));
   }
+}
+
+function describeVersions({ versionWarning }: Difference): Node[] {
+  return !versionWarning ? [] : [
+    create('h3', {}, 'Made by two versions'), create('p', { class: 'warning' }, versionWarning.message),
+    create(
+      'p', {}, 'For a fair comparison, repeat the earlier run, and compare with that: ',
+      create('code', {}, versionWarning.command), '. Add --store if the runs are not in your default store.'),
+  ];
 }
 
 /** The change of a metric in relation to its first value; Infinity if that is 0 or missing. */

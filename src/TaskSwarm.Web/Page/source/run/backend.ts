@@ -25,6 +25,8 @@ export interface Story {
 
 /** How two runs differ, as `taskswarm diff` tells it. */
 export interface Difference {
+  /** Set if two versions of the program have made the runs; `command` repeats the earlier one. */
+  versionWarning?: { message: string; command: string } | null;
   /** The first event that differs; null if none does. */
   event: { at: number; agent: string; first: string | null; second: string | null } | null;
   /** `better` says which direction is an improvement, if the program knows it. */
