@@ -1,4 +1,5 @@
 using System.Globalization;
+using TaskSwarm.Chaos.Hosts;
 using TaskSwarm.Chaos.Networks;
 
 namespace TaskSwarm.Chaos;
@@ -17,6 +18,10 @@ internal sealed class ChaosOptions(string[] args)
           --commands                                              commands with other settings, and on bad links
           --window-cost [--nodes 2,4,8]                           the time of a window with 1 ms between nodes
           --digests [--nodes 1,2,3,5] [--scenario FILE,...]       every shipped scenario on so many nodes
+          --hosts [--runs N] [--seed S]                           runs and jobs on five hosts, while packets are dropped
+            [--fault NAME,...] [--work NAME]                      only these faults, or only this work
+          --latency [--scenario FILE,...] [--runs N]              one node against three, with 5 ms between those hosts
+            [--divided]                                           also the time of a run that stays divided
         """;
 
     /// <summary>Maximum number of runs.</summary>
@@ -61,6 +66,27 @@ internal sealed class ChaosOptions(string[] args)
 
     /// <summary>Whether to measure the time of a window.</summary>
     public bool MeasuresWindows => args.Contains("--window-cost");
+
+    /// <summary>Whether to drop packets between separate hosts.</summary>
+    public bool TriesHosts => args.Contains("--hosts");
+
+    /// <summary>Names of the faults between hosts; empty for all.</summary>
+    public string[] HostFaults => Text("--fault", "").Split(',', StringSplitOptions.RemoveEmptyEntries);
+
+    /// <summary>Name of the work under those faults; "" for any.</summary>
+    public string Work => Text("--work", "");
+
+    /// <summary>Whether to measure what the latency between hosts costs.</summary>
+    public bool MeasuresLatency => args.Contains("--latency");
+
+    /// <summary>The scenarios of that measurement.</summary>
+    public string[] LatencyScenarios => Text("--scenario", string.Join(',', LatencyCheck.SmallScenarios)).Split(',');
+
+    /// <summary>Number of its timed runs on each cluster.</summary>
+    public int TimedRuns => Math.Max(1, (int)Number("--runs", 3));
+
+    /// <summary>Whether it also times a run that stays divided.</summary>
+    public bool TimesDivided => args.Contains("--divided");
 
     /// <summary>The faults of each run.</summary>
     public Faults Faults => args.Contains("--cut-coordinator") ? Faults.CutCoordinator

@@ -22,9 +22,12 @@ internal sealed class CommandFaults(Launcher launcher, INetwork network) : IDisp
     private readonly List<Node> _nodes = [];
     private readonly List<Process> _commands = [];
 
+    private string Settings => Path.Combine(_folder, "command.conf");
+
     /// <returns>Whether all checks have passed.</returns>
     public async Task<bool> TryAsync(CancellationToken stop)
     {
+        File.WriteAllText(Settings, Launcher.AlwaysDivide);
         string patient = Path.Combine(_folder, "patient.conf");
         File.WriteAllText(patient, "akka.cluster.failure-detector.acceptable-heartbeat-pause = 60s");
         Node[] pair = await StartClusterAsync(2, "--config", patient);
@@ -169,7 +172,8 @@ internal sealed class CommandFaults(Launcher launcher, INetwork network) : IDisp
     private Process Start(Place place, Node[] nodes, params string[] options)
     {
         string seeds = string.Join(',', nodes.Select(static node => node.Place.Address));
-        Process run = launcher.Start(place, ["run", .. options, "--store", "none", "--seed-nodes", seeds]);
+        Process run = launcher.Start(
+            place, ["run", .. options, "--store", "none", "--seed-nodes", seeds, "--config", Settings]);
         lock (_commands)
         {
             _commands.Add(run);

@@ -59,7 +59,7 @@ internal sealed class Digests(Launcher launcher, Func<Random, INetwork> network)
                 starter,
                 [
                     .. Arguments(scenario, "--nodes", size.ToString(CultureInfo.InvariantCulture)),
-                    "--seed-nodes", nodes.Seeds, .. Launcher.AddressOf(starter, folder),
+                    "--seed-nodes", nodes.Seeds, .. Launcher.SettingsOf(starter, folder),
                 ],
                 interrupt);
             bool isSame = found == digest;

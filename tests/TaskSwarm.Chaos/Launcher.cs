@@ -7,15 +7,15 @@ namespace TaskSwarm.Chaos;
 /// <param name="program">Path of the program's assembly.</param>
 internal sealed class Launcher(string program)
 {
+    /// <summary>The setting without which a small run moves to one node.</summary>
+    public const string AlwaysDivide = "taskswarm.always-divide = on";
+
     /// <summary>Starts a process.</summary>
     /// <param name="place">Its network address; null for this process's own.</param>
     /// <param name="args">Its command line.</param>
     public Process Start(Place? place, params IEnumerable<string> args)
     {
-        // The program replaces the command that enters the namespace, so its process id is known.
-        string[] command = place?.Namespace is string name
-            ? ["nsenter", $"--net=/run/netns/{name}", "dotnet", program, .. args]
-            : ["dotnet", program, .. args];
+        string[] command = [.. place?.Prefix ?? [], "dotnet", program, .. args];
         return Process.Start(new ProcessStartInfo(command[0], command[1..])
         {
             RedirectStandardOutput = true,
@@ -33,20 +33,16 @@ internal sealed class Launcher(string program)
         return output + (process.ExitCode == 0 ? "" : error.GetAwaiter().GetResult());
     }
 
-    /// <summary>Options that set the address of a process that starts runs.</summary>
+    /// <summary>Options for a process that submits runs: its address, and that its runs stay divided.</summary>
     /// <param name="place">Its network address.</param>
     /// <param name="folder">Folder for its settings file.</param>
-    public static IReadOnlyList<string> AddressOf(Place place, string folder)
+    public static IReadOnlyList<string> SettingsOf(Place place, string folder)
     {
-        if (place.Namespace is null)
-        {
-            return [];
-        }
-
         string file = Path.Combine(folder, FormattableString.Invariant($"starter-{place.Number}.conf"));
-        File.WriteAllText(file, $"""
+        File.WriteAllText(file, place.Namespace is null ? AlwaysDivide : $"""
             akka.remote.dot-netty.tcp.hostname = "{place.Host}"
             taskswarm.nodes-share-files = on
+            {AlwaysDivide}
             """);
         return ["--config", file];
     }

@@ -40,7 +40,12 @@ internal sealed class Node : IDisposable
     public string LastError => string.Join(' ', _errors.TakeLast(5));
 
     /// <summary>Starts a node.</summary>
-    public static Node Start(Launcher launcher, Place place, IEnumerable<Place> seeds, params string[] options)
+    public static Node Start(Launcher launcher, Place place, IEnumerable<Place> seeds, params string[] options) =>
+        Start(launcher, place, seeds, options, Storm.Tell);
+
+    /// <summary>Starts a node whose output goes to a log.</summary>
+    public static Node Start(
+        Launcher launcher, Place place, IEnumerable<Place> seeds, string[] options, Action<string> log)
     {
         string members = string.Join(',', seeds.Select(s => s.Address));
         Process process = launcher.Start(
@@ -54,7 +59,7 @@ internal sealed class Node : IDisposable
         {
             if (line.Data is null || line.Data.EndsWith("is up", StringComparison.Ordinal))
             {
-                Storm.Tell($"{place.Address}: {line.Data ?? "ends"}");
+                log($"{place.Address}: {line.Data ?? "ends"}");
                 node._up.TrySetResult();
             }
         };
@@ -63,7 +68,7 @@ internal sealed class Node : IDisposable
             if (line.Data is not null)
             {
                 node._errors.Enqueue(line.Data);
-                Storm.Tell($"{place.Address}: {line.Data}");
+                log($"{place.Address}: {line.Data}");
             }
         };
         process.BeginOutputReadLine();
@@ -83,7 +88,7 @@ internal sealed class Node : IDisposable
     {
         if (IsAlive)
         {
-            _process.Kill();
+            _process.Kill(entireProcessTree: true);
             _process.WaitForExit();
         }
 

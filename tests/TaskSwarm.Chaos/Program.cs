@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
 using TaskSwarm.Chaos;
+using TaskSwarm.Chaos.Hosts;
 using TaskSwarm.Chaos.Networks;
 
 var options = new ChaosOptions(args);
@@ -22,11 +23,6 @@ if (!OperatingSystem.IsLinux())
     return 0;
 }
 
-if (options.Network() is not { } network)
-{
-    return 0;
-}
-
 // An interrupt only cancels: the objects that created processes and namespaces remove them.
 using var interrupt = new CancellationTokenSource();
 Console.CancelKeyPress += (_, e) =>
@@ -42,6 +38,16 @@ using var end = PosixSignalRegistration.Create(PosixSignal.SIGTERM, context =>
 var launcher = new Launcher(options.Program);
 try
 {
+    if (options.TriesHosts || options.MeasuresLatency)
+    {
+        return await OnHostsAsync();
+    }
+
+    if (options.Network() is not { } network)
+    {
+        return 0;
+    }
+
     if (options.MeasuresWindows)
     {
         await WindowCost.MeasureAsync(launcher, network, options.Nodes);
@@ -57,7 +63,7 @@ try
 
     return options.ComparesDigests
         ? await new Digests(launcher, network).CompareAsync(options.Scenarios, options.Nodes, interrupt.Token)
-        : await StormAsync();
+        : await StormAsync(network);
 }
 catch (OperationCanceledException)
 {
@@ -65,7 +71,46 @@ catch (OperationCanceledException)
     return 130;
 }
 
-async Task<int> StormAsync()
+async Task<int> OnHostsAsync()
+{
+    if (HostFault.Choose(options.HostFaults, options.Work) is not { } faults)
+    {
+        Console.Error.WriteLine("There is no such fault, or not with this work. These are possible:");
+        foreach (HostFault fault in HostFault.All)
+        {
+            string works = string.Join('|', fault.Works.Select(static work => work.Name).Distinct());
+            Console.Error.WriteLine($"  --fault {fault.Name} --work {works}");
+        }
+
+        return 2;
+    }
+
+    if ((NamespaceNetwork.Obstacle() ?? DatabaseHost.Obstacle()) is string obstacle)
+    {
+        Console.WriteLine($"skipped: {obstacle}");
+        return 0;
+    }
+
+    try
+    {
+        using var hosts = new IsolatedHosts();
+        hosts.Build();
+        using var database = new DatabaseHost(hosts);
+        using var cluster = new HostCluster(launcher, hosts, database, interrupt.Token);
+        bool hasPassed = options.TriesHosts
+            ? await new FaultSeries(cluster, faults, options.Seed).RunAsync(options.Runs)
+            : await new LatencyCheck(cluster, options).RunAsync();
+        return hasPassed ? 0 : 1;
+    }
+    catch (Exception e) when (e is not OperationCanceledException)
+    {
+        // An unhandled exception would skip the disposal, and leave the nodes and PostgreSQL running.
+        Console.WriteLine($"FAILED  {e}");
+        return 1;
+    }
+}
+
+async Task<int> StormAsync(Func<Random, INetwork> network)
 {
     DateTime until = DateTime.UtcNow + options.Time;
     (string Digest, long Events) right = RunReport.Read(launcher.Say(

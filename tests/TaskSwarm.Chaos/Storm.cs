@@ -56,7 +56,7 @@ internal sealed class Storm : IDisposable
             starter,
             [
                 "run", .. _scenario, "--store", Store, "--format", "json", "--nodes", "2", "--seed-nodes",
-                _strikes.Seeds, .. Launcher.AddressOf(starter, _folder),
+                _strikes.Seeds, .. Launcher.SettingsOf(starter, _folder),
             ]);
         Task<string> output = run.StandardOutput.ReadToEndAsync(CancellationToken.None);
         Task<string> error = run.StandardError.ReadToEndAsync(CancellationToken.None);

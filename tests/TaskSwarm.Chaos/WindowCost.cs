@@ -17,13 +17,15 @@ internal static class WindowCost
     {
         Console.WriteLine("| nodes | ms a window without delay | with 1 ms |");
         Console.WriteLine("|---:|---:|---:|");
+        string folder = Directory.CreateTempSubdirectory("taskswarm-windows-").FullName;
         foreach (int size in sizes)
         {
             using INetwork between = network(new Random(size));
             using var nodes = new Strikes(launcher, between, new Random(size));
             await nodes.BeginAsync(size);
             Place command = between.Add();
-            string[] cluster = ["--nodes", Invariant($"{size}"), "--seed-nodes", nodes.Seeds];
+            string[] cluster =
+                ["--nodes", Invariant($"{size}"), "--seed-nodes", nodes.Seeds, .. Launcher.SettingsOf(command, folder)];
 
             // The first run compiles the code.
             await MillisecondsAsync(launcher, command, cluster);
@@ -32,6 +34,8 @@ internal static class WindowCost
             double far = await MillisecondsAsync(launcher, command, cluster);
             Console.WriteLine(Invariant($"| {size} | {near:0.0} | {far:0.0} |"));
         }
+
+        Directory.Delete(folder, recursive: true);
     }
 
     /// <summary>The time of the whole run, as its coordinator has measured it, for each window.</summary>

@@ -11,6 +11,9 @@ namespace TaskSwarm.Chaos.Networks;
 /// </remarks>
 internal sealed class NamespaceNetwork : INetwork
 {
+    /// <summary>The first three bytes of every address; the last is the number of its place.</summary>
+    public const string Subnet = "10.77.0";
+
     private const int Port = 4053;
     private const string DeviceFile = "/dev/net/tun";
     private static int _networks;
@@ -63,18 +66,19 @@ internal sealed class NamespaceNetwork : INetwork
             int number = _namespaces.Count + 1;
             string name = FormattableString.Invariant($"taskswarm-{Environment.ProcessId}-{_network}-{number}");
             string device = FormattableString.Invariant($"ts{Environment.ProcessId % 100_000}x{number}");
-            string host = FormattableString.Invariant($"10.77.0.{number}");
+            string host = FormattableString.Invariant($"{Subnet}.{number}");
             _namespaces.Add(name);
-            Ip(null, "netns", "add", name);
+            SystemTool.Run(["ip", "netns", "add", name]);
             var tap = Tap.Open(device, number);
             _wire.Add(tap);
-            Ip(null, "link", "set", device, "netns", name);
-            Ip(
+            SystemTool.Run(["ip", "link", "set", device, "netns", name]);
+            SystemTool.Run(
+                ["ip", "-n", name, "-batch", "-"],
                 $"""
                 addr add {host}/24 dev {device}
                 link set lo up
                 link set {device} mtu {Wire.LargestPacket} txqueuelen 10000 up
-                """, "-n", name, "-batch", "-");
+                """);
             _wire.Listen(tap);
             return new Place(number, host, Port, name);
         }
@@ -103,25 +107,4 @@ internal sealed class NamespaceNetwork : INetwork
     }
 
     private void OnExit(object? sender, EventArgs e) => Dispose();
-
-    private static void Ip(string? lines, params string[] args)
-    {
-        using Process ip = Process.Start(new ProcessStartInfo("ip", args)
-        {
-            RedirectStandardInput = true,
-            RedirectStandardError = true,
-        })!;
-        if (lines is not null)
-        {
-            ip.StandardInput.WriteLine(lines);
-        }
-
-        ip.StandardInput.Close();
-        string error = ip.StandardError.ReadToEnd();
-        ip.WaitForExit();
-        if (ip.ExitCode != 0)
-        {
-            throw new InvalidOperationException($"ip {string.Join(' ', args)}: {error.Trim()}");
-        }
-    }
 }

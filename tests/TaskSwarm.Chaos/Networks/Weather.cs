@@ -33,6 +33,9 @@ internal sealed record Weather
     /// <summary>The bits per second that places can send; the others have no limit.</summary>
     public IReadOnlyDictionary<int, double> Uplinks { get; init; } = new Dictionary<int, double>();
 
+    /// <summary>Chooses further packets to drop; null for none. Several threads call it at once.</summary>
+    public Predicate<PacketHeader>? Drops { get; init; }
+
     /// <summary>Whether the partition or a broken link blocks a packet.</summary>
     public bool Stops(int from, int to) => Broken.Contains((from, to)) || Broken.Contains((to, from))
         || (Cut.Contains(from) != Cut.Contains(to) && (!OnlyInwards || Cut.Contains(to)));

@@ -96,7 +96,8 @@ internal sealed class Wire(Random random) : IDisposable
     {
         Interlocked.Add(ref _sent[from], packet.Length);
         Weather weather = Weather;
-        if (weather.Stops(from, to.Number))
+        if (weather.Stops(from, to.Number)
+            || weather.Drops?.Invoke(PacketHeader.Read(from, to.Number, packet)) == true)
         {
             Interlocked.Increment(ref _stopped);
             return;
