@@ -26,7 +26,7 @@ jobs:
         stage: >-
           ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request')
             && '["quick", "long", "others"]'
-            || '["bare-quick", "bare-long", "units", "laws", "parts", "system", "platforms", "others", "chaos"]') }}
+            || '["bare-quick", "bare-long", "units", "laws", "parts", "system", "platforms", "others", "chaos", "hosts"]') }}
     steps:
       - name: Install what the actions and .NET need
         run: apt-get update && apt-get install -y bzip2 ca-certificates curl git libicu72 procps python3
