@@ -47,7 +47,10 @@ internal sealed class HostCluster(
         if (_nodes.Count == 0)
         {
             database.Clear();
-            _nodes.AddRange(Places.Select(StartNode));
+            foreach (Place place in Places)
+            {
+                _nodes.Add(StartNode(place));
+            }
         }
 
         var clock = Stopwatch.StartNew();

@@ -15,13 +15,13 @@ internal sealed record HostWork(string Name, Func<int, string[]> CommandOf)
         name: flock
         duration: 300s
         network: { latency: 50ms }
-        drones: { count: 12, start: { at: [0, 0, 50], spacing: 8m, scatter: 400m } }
+        drones: { count: 12, start: { at: [0, 0, 50], spacing: 8m, scatter: 1000m } }
         control: { law: flocking, tick: 200ms, sample: 1s, separation: 0m }
-        flock: { arena: 600m, height: 50m }
+        flock: { arena: 1200m, height: 50m }
         """;
 
     /// <summary>A run that mostly waits for its exchange, and so takes little processor time.</summary>
-    public static readonly HostWork Divided = new("divided-run", static size => Flight(12, 200 * size))
+    public static readonly HostWork Divided = new("divided-run", static size => Flight(12, 150 * size))
     {
         StaysDivided = true,
     };
