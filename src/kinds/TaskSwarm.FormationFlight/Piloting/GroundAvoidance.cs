@@ -1,5 +1,4 @@
 using TaskSwarm.FormationFlight.Agents;
-using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
