@@ -42,8 +42,10 @@ internal sealed class DatabaseHost : IDisposable
         CREATE SCHEMA public AUTHORIZATION me
         """);
 
-    /// <summary>The rows of the journal. A run or a job that advances adds about one a second.</summary>
-    public long Commits() => (long)Query("SELECT count(*) FROM taskswarm_journal")!;
+    /// <summary>Number of epochs and changes of jobs; work that advances adds about one a second. Marks do not count,
+    /// since a coordinator writes one when it takes over.</summary>
+    public long Commits() => (long)Query(
+        "SELECT count(*) FROM taskswarm_journal WHERE manifest = 'epoch-1' OR persistence_id = 'taskswarm:jobs'")!;
 
     /// <summary>Makes writes to the journal wait, until the result is disposed.</summary>
     public IDisposable BlockWrites()

@@ -83,8 +83,8 @@ internal sealed class FaultTrial(HostCluster cluster, HostWork work, PlannedFaul
         await WatchUntilAsync(command, static () => false);
         Dropped = cluster.Hosts.Wire.Stopped - droppedBefore;
 
-        // The last commit only marks the end.
-        return Dropped > 0 && cluster.Database.Commits() > struckAt + 1;
+        // A job's last commit only marks its end.
+        return Dropped > 0 && cluster.Database.Commits() > struckAt + (work.IsRun ? 0 : 1);
     }
 
     private async Task EndOutageAsync()
