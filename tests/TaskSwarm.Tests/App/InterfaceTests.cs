@@ -360,6 +360,6 @@ public sealed partial class InterfaceTests : CommandLineTest
     [GeneratedRegex("\"([A-Z]{2,}(?:_[A-Z]+)*)\"")]
     private static partial Regex Variable();
 
-    [GeneratedRegex(@"(?:\.Get(?:String|Boolean|Int|TimeSpan|Section)\((?:[\w.]+ \+ )?|key != )""\.?([A-Za-z.-]+)""")]
+    [GeneratedRegex(@"(?:\.Get(?:String|Boolean|Int|TimeSpan|Section)\((?:[\w.]+ \+ )?|key != )""\.?([A-Za-z\d.-]+)""")]
     private static partial Regex Setting();
 }

@@ -119,8 +119,8 @@ public sealed class RunCore
 
     /// <summary>
     /// Whether <see cref="Capture"/> may be called now: between windows, before the end of the run, and only without
-    /// spawned agents. Only its parent can create a spawned agent, so a run that has spawned is repeated from its
-    /// start. For regions of other processes, the state must have arrived with the reports of the last window.
+    /// spawned agents. Only its parent can create a spawned agent, so a run is resumed from before the first spawn.
+    /// For regions of other processes, the state must have arrived with the reports of the last window.
     /// </summary>
     public bool CanCapture => Snapshots.CanCapture;
 

@@ -87,7 +87,7 @@ public sealed class ReservedSpaceTests
     public void A_drone_climbs_over_a_hill_between_its_own_pad_and_its_slot()
     {
         var flown = FlownMission.Of(
-            Hill, "drones.count=5", "drones.start.pads=[[0, 0], [-5, 0], [-10, 0], [-15, 0], [200, 0]]",
+            Hill, "drones.count=5", "drones.start.pads=[[0, 0, 0], [-5, 0, 0], [-10, 0, 0], [-15, 0, 0], [200, 0, 0]]",
             "mission.legs=[{ formation: line }]");
 
         flown.Of<DroneFell>().ShouldBeEmpty();
