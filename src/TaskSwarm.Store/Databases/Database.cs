@@ -241,6 +241,16 @@ internal sealed record DatabaseError(DatabaseErrorKind Kind, string Words)
             _ => null,
         };
 
+    /// <summary>The innermost cause of a failure, in plain words where those of the system mislead.</summary>
+    public static string CauseOf(Exception exception) => Find<SocketException>(exception)?.SocketErrorCode switch
+    {
+        SocketError.HostNotFound or SocketError.TryAgain or SocketError.NoData => "its name does not resolve",
+
+        // This is how .NET reports that the file of a socket is missing.
+        SocketError.AddressNotAvailable => "there is no such socket or address",
+        _ => exception.GetBaseException().Message,
+    };
+
     /// <summary>Classifies errors without a database error code, such as timeouts and open circuit breakers.</summary>
     public static DatabaseError General(Exception exception) => exception switch
     {

@@ -22,6 +22,9 @@ internal sealed partial class PostgresDatabase : Database
     /// <summary>Npgsql's message, given at once, for a pooled connection whose keepalive probes have failed.</summary>
     private const string EndedByKeepalive = "Timeout during writing attempt";
 
+    /// <summary>How Npgsql's message begins when the server asks for a password, and there is none.</summary>
+    private const string NoPassword = "No password has been provided";
+
     private const string IdleInTransactionTimeout = "25P03";
 
     /// <summary>After a restart, each request that still holds an old connection fails once and marks the host as down
@@ -203,16 +206,18 @@ internal sealed partial class PostgresDatabase : Database
 
         if (DatabaseError.Find<SocketException>(exception) is SocketException socket)
         {
-            // This is how .NET reports that the file of a socket is missing.
-            string why = socket.SocketErrorCode == SocketError.AddressNotAvailable
-                ? "there is no such socket or address"
-                : socket.Message;
-            return new(DatabaseErrorKind.Transient, $"the server cannot be reached ({why})");
+            return new(DatabaseErrorKind.Transient, $"the server cannot be reached ({DatabaseError.CauseOf(socket)})");
         }
 
         if (DatabaseError.Find<TimeoutException>(exception) is TimeoutException timeout)
         {
             return DatabaseError.General(timeout);
+        }
+
+        if (exception.GetBaseException().Message.Contains(NoPassword, StringComparison.Ordinal))
+        {
+            return new(DatabaseErrorKind.Permanent, "the server needs a password; set PGPASSWORD, add it to "
+                + "~/.pgpass, or write it after the user and a colon in the address");
         }
 
         Exception? tls = DatabaseError.Find<AuthenticationException>(exception)
