@@ -206,6 +206,7 @@ internal sealed class ContinuationOptions(Terminal terminal, ScenarioCatalog cat
             return output.Show((fork is null ? versions?.AfterResume(report) : versions?.AfterFork(report)) ?? report);
         }
 
+        request = request with { HasWarnedOfVersion = versions?.HasWarned == true };
         int Make() =>
             Show(nodes is null ? output.Follow(request, simulation, make) : OnNodes(new(terminal, nodes, store)));
         if (!parsed.GetValue(_view))

@@ -14,6 +14,12 @@ internal sealed record VersionAdvice(VersionWarning Warning, string? Purpose, IR
     /// <summary>The name of its field in JSON output.</summary>
     public const string Field = "versionWarning";
 
+    private const string Migrated =
+        "That build cannot open a store that a later one has migrated by writing to it; use an earlier copy then.";
+
+    /// <summary>The sentences after the commands.</summary>
+    private IReadOnlyList<string> Caveats { get; init; } = [];
+
     public object Json => new { message = Warning.Message, pastDiffers = Warning.PastDiffers, commands = Commands };
 
     /// <summary>How to repeat a run with this version, as a fork without changes, and compare that with another run.
@@ -38,7 +44,7 @@ internal sealed record VersionAdvice(VersionWarning Warning, string? Purpose, IR
         string purpose = $"To {verb} {run.Record.Id} with the build that made it";
         if (VersionWarning.CommitOf(run.Record.Version) is not string commit)
         {
-            return new(warning, $"{purpose}, install version {run.Record.Version}.", []);
+            return new(warning, $"{purpose}, install version {run.Record.Version}.", []) { Caveats = [Migrated] };
         }
 
         // The commands run in another folder.
@@ -50,12 +56,15 @@ internal sealed record VersionAdvice(VersionWarning Warning, string? Purpose, IR
             [
                 $"git worktree add --detach {folder} {commit}",
                 $"dotnet run -c Release --project {folder}/src/TaskSwarm.Cli -- {words}",
-            ]);
+            ])
+        {
+            Caveats = [Migrated],
+        };
     }
 
     public IEnumerable<string> Lines(Terminal terminal) => [$"warning: {Warning.Message}", .. Steps(terminal), ""];
 
     public IEnumerable<string> Steps(Terminal terminal) => Purpose is null
         ? []
-        : [Purpose, .. Commands.Select(command => "  " + ShellCommand.AsStarted(terminal, command))];
+        : [Purpose, .. Commands.Select(command => "  " + ShellCommand.AsStarted(terminal, command)), .. Caveats];
 }

@@ -13,6 +13,8 @@ internal sealed class VersionCheck(Terminal terminal, Continuation from, string?
 {
     private VersionAdvice? _advice;
 
+    public bool HasWarned => _advice is not null;
+
     private PersistedRun Run => from.Run;
 
     private string Versions =>
@@ -56,8 +58,12 @@ internal sealed class VersionCheck(Terminal terminal, Continuation from, string?
         var warning = new VersionWarning(
             $"run {id} is a repetition from the start, whose past may differ from that of run {old}: {Cause}",
             PastDiffers: false);
-        Warn(VersionAdvice.ToUseBuild(warning, Run, "resume", ["resume", old], store));
-        return report with { Run = id, VersionAdvice = _advice };
+        var advice = VersionAdvice.ToUseBuild(warning, Run, "resume", ["resume", old], store);
+
+        // A repetition in this process has named both versions at its start.
+        VersionWarning brief = warning with { Message = $"the past of run {id} may differ from that of run {old}." };
+        Warn(from.Nodes is null && !Run.Timeline.HasClockDurations ? advice with { Warning = brief } : advice);
+        return report with { Run = id, VersionAdvice = advice };
     }
 
     /// <summary>Nodes report under the id that was ordered, also if they have stored a new run.</summary>

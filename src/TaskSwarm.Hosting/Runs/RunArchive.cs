@@ -122,8 +122,10 @@ internal sealed partial class RunArchive(
             return (made, changed);
         }
 
-        request.Notice($"Run {parent.Record.Id} was stored by version {parent.Record.Version}, which this version "
-            + "cannot continue: simulating the fork from the start.");
+        request.Notice(request.HasWarnedOfVersion
+            ? "Simulating the fork from the start."
+            : $"Run {parent.Record.Id} was stored by version {parent.Record.Version}, which this version "
+                + "cannot continue: simulating the fork from the start.");
         return (await StartAsync(fork, await InputsAsync(parent, request.Cancellation), request), changed);
     }
 
@@ -238,7 +240,7 @@ internal sealed partial class RunArchive(
             state = await BeforeAsync(state.Until.Micros - 1);
         }
 
-        if (hasAny && state is null)
+        if (hasAny && state is null && !request.HasWarnedOfVersion)
         {
             request.Notice($"The agents' states in run {holder.Id} are those of version {run.Record.Version}: "
                 + "simulating it again from the start.");

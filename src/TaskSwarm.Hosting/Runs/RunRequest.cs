@@ -31,6 +31,9 @@ internal sealed record RunRequest(RunSpec Spec, HostSettings Host)
     /// <summary>Receives a sentence for the user about how the run goes on.</summary>
     public Action<string> Notice { get; init; } = static _ => { };
 
+    /// <summary>Whether the user has been told that the run which this one continues is another version's.</summary>
+    public bool HasWarnedOfVersion { get; init; }
+
     /// <summary>Null if the run may ask nobody outside, and has only the answers that are stored.</summary>
     public OutsideAccess? Outside { get; init; }
 

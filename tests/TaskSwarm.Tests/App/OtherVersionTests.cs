@@ -63,6 +63,7 @@ public sealed class OtherVersionTests : CommandLineTest
         said.ShouldContain($"what    {what}");
         said.ShouldContain("git worktree add --detach ../taskswarm-0123abcd 0123abcd");
         said.ShouldContain("../taskswarm-0123abcd/src/TaskSwarm.Cli -- replay old --verify --store ");
+        said.ShouldContain("cannot open a store that a later one has migrated");
     }
 
     [Fact]
@@ -73,6 +74,7 @@ public sealed class OtherVersionTests : CommandLineTest
         JsonNode fork = JsonNode.Parse(Say(ExitCode.Done, "fork old --at 5s --set network.loss=1% --format json"))!;
 
         _error.ToString().ShouldStartWith("warning: even without changes, the fork's past differs from run old from 2");
+        _error.ToString().Split("0.1.0+0123abcd").Length.ShouldBe(2, "the version is named once");
         string diff = Say(ExitCode.Done, "diff old last");
         diff.ShouldStartWith("warning: old (version 0.1.0+0123abcd) and ");
         diff.ShouldContain("because of their versions: from 2 s on, before the fork at 5 s.");
