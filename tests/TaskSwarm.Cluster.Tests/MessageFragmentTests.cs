@@ -142,7 +142,8 @@ public sealed class MessageFragmentTests
         new MakeTrial(7, "k7", new PlannedTrial(1, "own", new() { Set = ["a=1"], Seed = "5" }, true, true), 90, 1024),
         new TrialEnded(7, null, new TrialTrouble("out of memory", "; get more", 1024)), new AskTrials(),
         new KeepTrials([7, 8], ["k7"]), new TrialsKept("a", 1, 2, 1024, ["k7"], [new HeldTrial(7, "k7", 1, 0.5)], [8]),
-        new AskStore(), StoreStatus.Down("sqlite:/a.db", "locked"),
+        new AskResult("k7", 1), new AskStore(), StoreStatus.Down("sqlite:/a.db", "locked"),
+        new ProbeStore("db"), new StoreReached("db"), new PartWarning(9, "slow"), new StandBy(Order),
         new MessageOffer(5, 2), new AskFragment(5, 1), new AskMembers(), new CommandLeaves(),
         new MemberList("a", [new KnownMember("a", new ClusterMember("a:1", "node", "up"), true, "0.1.0")], "a", null),
         new NodeReport(

@@ -6,6 +6,7 @@ using TaskSwarm.Cluster;
 using TaskSwarm.Cluster.Jobs;
 using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Experiments.Comparison;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Clusters;
 
@@ -150,6 +151,21 @@ internal sealed class JobClient : IDisposable
         _terminal.Out.WriteLine(json ? RunJson.Text(new { job = job.Row.Job }) : job.Row.Job);
         SayHowToFollow(job.Row.Job);
         return ExitCode.Done;
+    }
+
+    /// <summary>The result of a detached run that has ended, which the cluster reads from its store.</summary>
+    /// <exception cref="RunNotFoundException">The store lacks the run.</exception>
+    /// <exception cref="ClusterException">The cluster cannot read it.</exception>
+    public DetachedResult ResultOf(JobRow row)
+    {
+        JobNews news = Ask(new AskResult(row.Job, RunOrder.UniqueNumber()));
+        string ended = $"Job {row.Job} has ended ({row.State})";
+        if (news.Notes.Count > 0)
+        {
+            throw new ClusterException([$"{ended}, but the cluster cannot read its result.", .. news.Notes]);
+        }
+
+        return news.Result ?? throw new RunNotFoundException($"{ended}, but its run is no longer in {news.Store}.");
     }
 
     public void SayHowToFollow(string job) =>

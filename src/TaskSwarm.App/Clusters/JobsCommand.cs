@@ -204,25 +204,28 @@ internal sealed class JobsCommand(Terminal terminal, ScenarioCatalog catalog)
             IsStrict = parsed.GetValue(_report.Strict),
             Nodes = new(_cluster.Read(parsed), 1, RunOrder.UsualJoinTimeout),
         };
-        return _store.Use(store, archive =>
+        int Show(PersistedRun run)
         {
-            try
+            int code = output.Show(run);
+            if (row.State == "cancelled" && run.HasEnded)
             {
-                PersistedRun run = archive.FindAsync(row.Job).GetAwaiter().GetResult();
-                int code = output.Show(run);
-                if (row.State == "cancelled" && run.HasEnded)
-                {
-                    terminal.Error.WriteLine("Its run has reached its end nevertheless, or was resumed since.");
-                    return code;
-                }
+                terminal.Error.WriteLine("Its run has reached its end nevertheless, or was resumed since.");
+                return code;
+            }
 
-                return isUndone ? ExitCode.Failed : code;
-            }
-            catch (RunNotFoundException) when (isUndone)
-            {
-                throw new ClusterException("The store has nothing of the run to resume; submit it again.");
-            }
-        });
+            return isUndone ? ExitCode.Failed : code;
+        }
+
+        try
+        {
+            return parsed.GetValue(_store) is null
+                ? Show(client.ResultOf(row).ToRun(catalog.Loader))
+                : _store.Use(store, archive => Show(archive.FindAsync(row.Job).GetAwaiter().GetResult()));
+        }
+        catch (RunNotFoundException) when (isUndone)
+        {
+            throw new ClusterException("The store has nothing of the run to resume; submit it again.");
+        }
     }
 
     private int Replay(ParseResult parsed, JobClient client, JobNews jobs)

@@ -16,6 +16,9 @@ internal sealed record RetryJob(string Job, int Retries, double? TrialSeconds) :
 /// <summary>To the queue: the results of a job after the first few? Without a job: the rows of all?</summary>
 internal sealed record AskJobs(string? Job, int Skip = 0, bool WantsInput = false) : ClusterMessage;
 
+/// <summary>To the queue: the result of a detached run? Repetitions have the same number.</summary>
+internal sealed record AskResult(string Job, long Request) : ClusterMessage;
+
 /// <summary>The queue's answer to all requests.</summary>
 /// <param name="Store">The cluster's store, without a password; null if it has none.</param>
 /// <param name="Rows">The jobs that were asked for.</param>
@@ -28,6 +31,10 @@ internal sealed record JobNews(
 {
     /// <summary>Why the cluster takes no jobs, for users; null if it does.</summary>
     public string? Objection { get; init; }
+
+    /// <summary>The answer to <see cref="AskResult"/>; null if the store lacks the run, or has failed as the notes say.
+    /// </summary>
+    public DetachedResult? Result { get; init; }
 }
 
 /// <summary>To the queue's keeper, which answers even while the store is down: how is the store?</summary>

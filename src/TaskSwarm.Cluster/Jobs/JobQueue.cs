@@ -7,6 +7,7 @@ using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Store;
+using TaskSwarm.Store.Databases;
 
 namespace TaskSwarm.Cluster.Jobs;
 
@@ -29,6 +30,7 @@ internal sealed class JobQueue(
     private static readonly TimeSpan IdleLimit = TimeSpan.FromMinutes(10);
 
     private readonly MessageReceiver _receiver = new();
+    private readonly ResultAnswers? _results = store is null ? null : new(store);
     private readonly OrderedDictionary<string, QueuedJob> _jobs = [];
 
     /// <summary>Those of the jobs that are open, oldest first; the others may be thousands.</summary>
@@ -79,6 +81,7 @@ internal sealed class JobQueue(
         switch (message is MessageFragment fragment ? _receiver.Take(fragment, Sender, Self) : message)
         {
             case Tick:
+                _results?.DropUnused();
                 SaveResults(then: Look);
                 break;
             case SubmitJob submit when JobChange.Read(submit.Change) is var first:
@@ -93,6 +96,9 @@ internal sealed class JobQueue(
                 break;
             case AskJobs ask:
                 Answer(ask);
+                break;
+            case AskResult ask:
+                _ = _results?.SendAsync(ask, Sender, Self);
                 break;
             case TrialsKept kept:
                 _trials.Hear(kept);
@@ -135,7 +141,7 @@ internal sealed class JobQueue(
 
     private void Fail(Exception cause)
     {
-        log.Warning("Jobs wait for the store {Store:l}: {Reason:l}", store?.Address, cause.GetBaseException().Message);
+        log.Warning("Jobs wait for the store {Store:l}: {Reason:l}", store?.Address, DatabaseError.CauseOf(cause));
         Context.Stop(Self);
     }
 

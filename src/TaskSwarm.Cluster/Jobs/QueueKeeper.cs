@@ -2,6 +2,7 @@ using Akka.Actor;
 using Akka.Pattern;
 using Serilog;
 using TaskSwarm.Cluster.Messages;
+using TaskSwarm.Store.Databases;
 
 namespace TaskSwarm.Cluster.Jobs;
 
@@ -56,7 +57,7 @@ internal sealed class QueueKeeper(
                 Timers.StartSingleTimer(Check, Check, CheckTime);
                 break;
             case Status.Failure failure:
-                NoteFailure(failure.Cause.GetBaseException().Message);
+                NoteFailure(DatabaseError.CauseOf(failure.Cause));
                 Timers.StartSingleTimer(Check, Check, CheckTime);
                 break;
             case MessageFragment fragment when fragment.Bytes.Span.SequenceEqual(StoreQuestion):

@@ -72,6 +72,19 @@ public sealed class QueuedRunTests : CommandLineTest, IAsyncLifetime
         Ask<JobNews>(new AskJobs(Second)).Rows[0].Detail.ShouldBe($"behind run {First} (waits for nodes)");
     }
 
+    [Fact]
+    public async Task The_queue_sends_the_result_of_a_run_so_that_the_command_needs_no_store()
+    {
+        RecordedRun made = await new RunArchive(_store, Loader, new RunService(Serilog.Core.Logger.None)).RunAsync(
+            Loader.LoadText("a.yaml", DrillKind.Scenario, ScenarioOverrides.None),
+            new RunRequest(new RunSpec("1") { Id = First }, new HostSettings(HostKind.Sequential, 1, 1)));
+
+        PersistedRun sent = Ask<JobNews>(new AskResult(First, 1)).Result.ShouldNotBeNull().ToRun(Loader);
+
+        sent.Ending.ShouldNotBeNull().Result.Digest.ShouldBe(made.Ending.Result.Digest);
+        Ask<JobNews>(new AskResult(Second, 2)).Result.ShouldBeNull();
+    }
+
     private async Task ShouldStartAsync(string run, params long[] lives)
     {
         foreach (long life in lives)
