@@ -24,6 +24,9 @@ public sealed class ClusterNode : IAsyncDisposable
 
     internal const string CoordinatorName = "coordinator";
 
+    /// <summary>How long the actors of a former member have to stop, if they may be waiting for a store.</summary>
+    private static readonly TimeSpan StopTime = TimeSpan.FromSeconds(2);
+
     private readonly ActorSystem _system;
     private readonly Akka.Cluster.Cluster _cluster;
     private readonly IActorRef _node;
@@ -31,7 +34,8 @@ public sealed class ClusterNode : IAsyncDisposable
     private readonly NodeMeter _meter;
     private readonly TaskCompletionSource _up = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    private ClusterNode(ActorSystem system, IActorRef node, NodeFate fate, NodeObservation observation)
+    private ClusterNode(
+        ActorSystem system, IActorRef node, NodeFate fate, NodeObservation observation, RunStoreUser runs)
     {
         _system = system;
         _cluster = Akka.Cluster.Cluster.Get(system);
@@ -39,6 +43,7 @@ public sealed class ClusterNode : IAsyncDisposable
         _fate = fate;
         _meter = new NodeMeter(system, observation);
         _cluster.RegisterOnMemberUp(() => _up.TrySetResult());
+        Ended = EndAsync(runs);
     }
 
     /// <summary>The node's address: <c>akka.tcp://taskswarm@HOST:PORT</c>.</summary>
@@ -54,7 +59,7 @@ public sealed class ClusterNode : IAsyncDisposable
     public Task Up => _up.Task;
 
     /// <summary>Completes when the node has left the cluster or was removed from it.</summary>
-    public Task Ended => _system.WhenTerminated;
+    public Task Ended { get; }
 
     /// <summary>Whether the node was asked to leave, by <see cref="Leave"/> or by a client.</summary>
     public bool IsAskedToLeave => _fate.IsAskedToLeave;
@@ -123,7 +128,10 @@ public sealed class ClusterNode : IAsyncDisposable
         {
             var driver = new RunDriver(
                 order, nodes, load, loader, log,
-                started => new DividedRun(order, nodes, placement, current, Send, started));
+                started => new DividedRun(order, nodes, placement, current, Send, started))
+            {
+                Node = settings.EndsWithClients ? null : ClusterMember.At(Akka.Actor.Address.Parse(me)),
+            };
             runs.Access = driver.StoreAccess;
             return driver;
         };
@@ -158,7 +166,7 @@ public sealed class ClusterNode : IAsyncDisposable
                 MessageFragment.Send(node, new LeaveCluster(), null);
             }
         });
-        return new ClusterNode(system, node, fate, current.Observation);
+        return new ClusterNode(system, node, fate, current.Observation, runs);
     }
 
     /// <summary>The queue is on the oldest node with a store. Nodes without one have a queue only while no node has a
@@ -268,8 +276,27 @@ public sealed class ClusterNode : IAsyncDisposable
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        await _system.Terminate();
+        _ = _system.Terminate();
+        await Ended;
         _meter.Dispose();
+    }
+
+    /// <summary>The actors of a run stop only between two windows, and so not while its writer retries. Only a node
+    /// that joins again has to wait for that, since it needs its ports.</summary>
+    private async Task EndAsync(RunStoreUser runs)
+    {
+        Task terminated = _system.WhenTerminated;
+        var removed = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        _cluster.RegisterOnMemberRemoved(() => removed.TrySetResult());
+        await Task.WhenAny(terminated, removed.Task);
+        while (await Task.WhenAny(terminated, Task.Delay(StopTime)) != terminated)
+        {
+            bool joinsAgain = OtherCluster.Count > 0 && !IsAskedToLeave;
+            if (!joinsAgain && runs.AwaitedStore is not null)
+            {
+                return;
+            }
+        }
     }
 
     /// <summary>Starts Akka's cluster sharding with one entity per region, on the region's node.</summary>

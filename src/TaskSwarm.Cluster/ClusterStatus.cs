@@ -28,6 +28,9 @@ public sealed record ClusterProgress(
     SimTime Now, long Events, long Windows, long Tasks, long TasksDone, long Failures, int Divisions,
     IReadOnlyList<string> Nodes)
 {
+    /// <summary>The value of <see cref="WaitsFor"/> during an outage of the store.</summary>
+    internal const string TheStore = "the store";
+
     /// <summary>What the run waits for, such as further nodes; null while it goes on.</summary>
     public string? WaitsFor { get; init; }
 
@@ -102,6 +105,9 @@ public sealed record NodeStatus(ClusterMember Member, string? Doing)
 
     /// <summary>Why it gets no trials; null if it does.</summary>
     internal string? LeftOut { get; init; }
+
+    /// <summary>The run that it would continue if the coordinator were lost; null for none.</summary>
+    internal string? StandbyFor { get; init; }
 }
 
 /// <summary>The outcome of a run on a cluster.</summary>

@@ -23,6 +23,16 @@ internal static class StoreReach
                 + "as containers with a shared volume do, set taskswarm.nodes-share-files = on in --config."
             : null;
 
+    /// <summary>What follows the error of a node that has not reached a store, which its client may well reach.
+    /// </summary>
+    public static string Advice(string store, string node)
+    {
+        string advice = $"This happened on node {node}; all nodes must reach the store at that address.";
+        return StoreAddress.Parse(store).Postgres?.Host is "localhost" or "127.0.0.1" or "::1" or "[::1]" or ['/', ..]
+            ? $"{advice} To each node, it means the node's own machine."
+            : advice;
+    }
+
     private static string? FileOf(RunOrder order)
     {
         try

@@ -28,4 +28,10 @@ public sealed class StoreReachTests
 
         (objection?.Contains($"node {Far} is on another", StringComparison.Ordinal) ?? false).ShouldBe(refused);
     }
+
+    [Theory]
+    [InlineData("db", "node h1:4053; all nodes must reach the store at that address.")]
+    [InlineData("localhost", "the node's own machine.")]
+    public void A_node_that_misses_the_store_says_that_all_must_reach_it(string host, string end) =>
+        StoreReach.Advice($"postgresql://me@{host}/runs", "h1:4053").ShouldEndWith(end);
 }

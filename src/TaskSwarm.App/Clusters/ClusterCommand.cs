@@ -4,6 +4,7 @@ using TaskSwarm.App.Output;
 using TaskSwarm.App.Runs;
 using TaskSwarm.Cluster;
 using TaskSwarm.Cluster.Jobs;
+using TaskSwarm.Cluster.Members;
 using TaskSwarm.Hosting;
 
 namespace TaskSwarm.App.Clusters;
@@ -63,6 +64,8 @@ internal sealed class ClusterCommand(Terminal terminal)
     private int Show(ParseResult parsed)
     {
         (ClusterStatus status, StoreStatus store) = _cluster.AskAsync(parsed, AskAsync).GetAwaiter().GetResult();
+        terminal.Error.WriteLines(LoopbackNode.Among([.. status.Members.Select(static member => member.Address)])
+            .Select(static node => $"warning: {LoopbackNode.Advice(node)}"));
         if (parsed.GetValue(_format) == "json")
         {
             terminal.Out.WriteLine(Json(status, store));
@@ -78,7 +81,7 @@ internal sealed class ClusterCommand(Terminal terminal)
             ? WithoutRun(status.Nodes)
             : $"run {status.RunId} at {progress.Now} of simulated time: window {progress.Windows}, "
                 + $"{progress.Events} events, {progress.TasksDone} of {progress.Tasks} tasks done, "
-                + $"divided {progress.Divisions} times");
+                + (progress.Standby > 0 ? "moved to one node" : $"divided {Readable.Of(progress.Divisions, "time")}"));
         NodeStatus[] carriers = [.. status.Nodes.Where(n => status.RunId is not null && n.RunId == status.RunId)];
         IEnumerable<string> lines =
         [
@@ -142,7 +145,8 @@ internal static class NodeStatusText
 
         if (node.RunId is null)
         {
-            return $"{who}{node.Doing}; {Traffic(node)}{LeftOut(node)}";
+            string doing = node is { Doing: "idle", StandbyFor: string run } ? $"on standby for run {run}" : node.Doing;
+            return $"{who}{doing}; {Traffic(node)}{LeftOut(node)}";
         }
 
         return $"{who}{node.Doing}: run {node.RunId}, {Work(node)}; {Traffic(node)}{LeftOut(node)}";

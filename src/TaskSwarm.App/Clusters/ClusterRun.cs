@@ -129,6 +129,8 @@ internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings,
         private string? _coordinator;
         private string? _waitsFor;
         private bool _isSilent;
+        private bool _lacksStore;
+        private long _windows;
 
         public void ReportSilence(TimeSpan time, string cause)
         {
@@ -156,6 +158,7 @@ internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings,
             // Do not report that this machine's own nodes are still starting.
             if (far.WaitsFor != _waitsFor && (settings.JoinsCluster || _divisions > 0))
             {
+                _lacksStore |= far.WaitsFor == ClusterProgress.TheStore;
                 _waitsFor = far.WaitsFor;
                 if (_waitsFor is not null)
                 {
@@ -163,6 +166,7 @@ internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings,
                 }
             }
 
+            ReportStore(far);
             foreach (string warning in far.Warnings)
             {
                 if (settings.JoinsCluster && _warnings.Add(warning))
@@ -191,6 +195,19 @@ internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings,
 
                 _divisions = far.Divisions;
             }
+        }
+
+        /// <summary>Only progress shows that the store is back: a new coordinator does not wait for it at first.
+        /// </summary>
+        private void ReportStore(ClusterProgress far)
+        {
+            if (_lacksStore && far.WaitsFor is null && far.Windows > _windows)
+            {
+                _lacksStore = false;
+                terminal.Error.WriteLine($"The store answers again, and {run} goes on.");
+            }
+
+            _windows = far.Windows;
         }
     }
 }

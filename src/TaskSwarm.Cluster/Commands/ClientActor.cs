@@ -27,6 +27,7 @@ internal sealed class ClientActor(
     private bool _told;
     private bool _isKnown;
     private bool _waits = true;
+    private bool _waitsForStore;
 
     private RunOrder Order => _submit.Order;
 
@@ -51,6 +52,7 @@ internal sealed class ClientActor(
             case RunStatus status when status.RunId == Order.RunId:
                 _isKnown = true;
                 _waits = status.Progress.WaitsFor is not null;
+                _waitsForStore = status.Progress.WaitsFor == ClusterProgress.TheStore;
                 if (!Order.HasBegun && status.Progress.Divisions > 0)
                 {
                     _submit = new SubmitRun(Order with { HasBegun = true });
@@ -103,6 +105,10 @@ internal sealed class ClientActor(
         {
             // A stop request must not wait for an unreachable cluster.
             Fail("The coordinator does not answer; the run may not have stopped.", Order.FailureOnceLost);
+        }
+        else if (_waitsForStore && _stopping?.Elapsed > StopTimeout)
+        {
+            Fail("The run stops without a summary, since its store does not answer.", Order.FailureOnceLost);
         }
     }
 

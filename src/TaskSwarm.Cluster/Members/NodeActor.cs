@@ -53,6 +53,8 @@ internal sealed class NodeActor : ClusterActor
     /// <summary>The run that a new coordinator must hear of; null for none.</summary>
     private RunOrder? Unfinished => _current.Part is { Me: > 0 } part ? part.Order : _handedOver;
 
+    private bool IsHandingOver => _departing && !_settings.EndsWithClients;
+
     public static void Send(ActorSystem system, string address, ClusterMessage message, IActorRef? from) =>
         MessageFragment.Send(system.ActorSelection(PathOf(address)), message, from);
 
@@ -106,6 +108,10 @@ internal sealed class NodeActor : ClusterActor
             case RunEnded or RunFailed:
                 _handedOver = null;
                 DropBrokenPart();
+                break;
+            case RunStatus { Progress.WaitsFor: ClusterProgress.TheStore } when IsHandingOver:
+                // No region can move during the outage. The others resume from the last snapshot after it.
+                _leave();
                 break;
             case RunStatus when _departing:
                 // The coordinator knows the run, and will give this node no other part.
@@ -179,6 +185,7 @@ internal sealed class NodeActor : ClusterActor
             BytesReceived = Traffic.Received,
             FragmentsResent = Traffic.Resent,
             LeftOut = _trials.LeftOut,
+            StandbyFor = _handedOver?.RunId,
         });
     }
 
@@ -286,6 +293,10 @@ internal sealed class NodeActor : ClusterActor
         if (Unfinished is RunOrder order)
         {
             Send(_coordinator, new AskRun(order.RunId));
+        }
+        else if (IsHandingOver && _current.Part is TakePart own)
+        {
+            Send(_coordinator, new AskRun(own.Order.RunId));
         }
 
         if (_departing)

@@ -68,7 +68,21 @@ internal sealed class FateActor(ProgramVersion own, NamedStore? store, NodeFate 
 
     private string Reason()
     {
-        string[] others = [.. _unreachable.Where(member => member != ClusterMember.At(_cluster.SelfAddress))];
+        string me = ClusterMember.At(_cluster.SelfAddress);
+        string[] others = [.. _unreachable.Where(member => member != me)];
+        IEnumerable<string> members = _cluster.State.Members.Select(static member => ClusterMember.At(member.Address));
+        if (LoopbackNode.Among([me, .. others, .. members]).Contains(me))
+        {
+            return "other machines cannot connect to its loopback address, and a second node with that address "
+                + "replaces it, so it needs --host";
+        }
+
+        if (LoopbackNode.Among([me, .. others]) is [string peer, ..])
+        {
+            return $"it could not reach {string.Join(" and ", others)}; node {peer} has a loopback address, and needs "
+                + "--host";
+        }
+
         return others.Length > 0
             ? $"it could not reach {string.Join(" and ", others)}, and was on the losing side of the partition"
             : "other members could not reach it for too long";

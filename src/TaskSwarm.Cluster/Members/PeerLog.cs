@@ -30,7 +30,7 @@ internal sealed class PeerLog(Action<string> warn) : UntypedActor
             case ClusterEvent.MemberRemoved e when IsPeer(e.Member):
                 if (_unreachable.Remove(e.Member.UniqueAddress) || e.PreviousStatus == MemberStatus.Down)
                 {
-                    Warn(e.Member, "is lost; check its process and the network");
+                    WarnOfLoss(ClusterMember.At(e.Member.Address));
                 }
 
                 break;
@@ -39,6 +39,11 @@ internal sealed class PeerLog(Action<string> warn) : UntypedActor
 
     private bool IsPeer(Member member) =>
         member.HasRole(ClusterNode.Role) && member.UniqueAddress != _cluster.SelfUniqueAddress;
+
+    private void WarnOfLoss(string peer) =>
+        warn(LoopbackNode.Among([peer, ClusterMember.At(_cluster.SelfAddress)]).Contains(peer)
+            ? $"Node {peer} is lost. {LoopbackNode.Advice(peer)}"
+            : $"Node {peer} is lost; check its process and the network.");
 
     private void Warn(Member peer, string what) => warn($"Node {ClusterMember.At(peer.Address)} {what}.");
 }

@@ -1,4 +1,5 @@
 using Akka.Actor;
+using TaskSwarm.Cluster.Members;
 using TaskSwarm.Cluster.Messages;
 
 namespace TaskSwarm.Cluster.Runs;
@@ -50,8 +51,10 @@ internal sealed class LinkHealth(TakePart part, int other, Action<string> warn)
     {
         if (!Interlocked.Exchange(ref _isDown, true))
         {
-            warn($"{Name} {what}; using the slower main port meanwhile. If both nodes are up, "
-                + "check that firewalls let --exchange-port through.");
+            string advice = LoopbackNode.Among([NameOf(part.Me), NameOf(other)]) is [string node]
+                ? LoopbackNode.Advice(node)
+                : "If both nodes are up, check that firewalls let --exchange-port through.";
+            warn($"{Name} {what}; using the slower main port meanwhile. {advice}");
         }
     }
 

@@ -32,6 +32,9 @@ internal sealed class RunDriver(
 
     public StoreAccess StoreAccess { get; } = new(order, log);
 
+    /// <summary>This node, <c>HOST:PORT</c>; null if the command has started it on its own machine.</summary>
+    public string? Node { get; init; }
+
     public RunStatus Status
     {
         get
@@ -69,7 +72,7 @@ internal sealed class RunDriver(
         {
             if (StoreAccess.IsAwaited)
             {
-                return "the store";
+                return ClusterProgress.TheStore;
             }
 
             if (_otherWriter)
@@ -114,6 +117,10 @@ internal sealed class RunDriver(
 
             ScenarioResult loaded = order.Load(loader);
             return StoreAccess.UseAsync(store => StoredAsync(loaded, store), _stop.Token).GetAwaiter().GetResult();
+        }
+        catch (StoreUnavailableException e) when (e.IsTransient && Node is not null)
+        {
+            return new RunFailed(order.RunId, $"{e.Message} {StoreReach.Advice(order.Store!, Node)}", FailureOnceLost);
         }
         catch (Exception e) when (KindOf(e) is RunFailureKind kind)
         {

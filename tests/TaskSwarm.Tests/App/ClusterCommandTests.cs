@@ -36,6 +36,15 @@ public sealed class ClusterCommandTests : IDisposable
     }
 
     [Fact]
+    public void A_node_on_standby_is_idle_only_in_JSON()
+    {
+        var node = new NodeStatus(new ClusterMember("a:1", "node", "up"), "idle") { StandbyFor = "k7f2m9" };
+
+        NodeStatusText.Line(node).ShouldStartWith("a:1  up  node  on standby for run k7f2m9;");
+        NodeStatusText.Json([node]).ShouldContain("\"idle\"");
+    }
+
+    [Fact]
     public void A_node_that_nobody_lets_in_is_not_up_and_gives_up()
     {
         (int code, string output) = Run("node", "--seed-nodes", "127.0.0.1:1", "--join-timeout", "50ms");
