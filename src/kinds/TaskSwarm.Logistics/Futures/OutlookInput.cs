@@ -71,6 +71,11 @@ internal static class OutlookInput
             return $"they need central planning, and the strategy {plan.Strategy} is to decide by itself";
         }
 
+        if (plan.Router is null && scenario.HasOutsideRules)
+        {
+            return "they need central planning, which would bypass your own bids and awards";
+        }
+
         return router.Objection(new RoutingProblem { Vehicles = [], Requests = plan.Requests });
     }
 }

@@ -133,6 +133,19 @@ public sealed class OwnBidTests : CommandLineTest
     public void No_trade_takes_an_order_from_the_van_that_has_won_it_by_its_own_bid() =>
         HolderOfFirst(Run<Reversed>(Vans)).ShouldBe("costly");
 
+    [Fact]
+    public void Expected_orders_do_not_replace_the_bids_of_a_program_outside_by_a_central_plan()
+    {
+        const string Arrivals =
+            "arrivals={ every: 30min, during: 00:00-02:00, load: { kg: 1 }, area: { centre: [0, 0], radius: 2km } }";
+
+        ScenarioResult loaded = Shipped.Loader.LoadText(
+            "own.yaml", Vans, new ScenarioOverrides { Set = ["allocation.outside=bid", Arrivals] });
+
+        loaded.Problems.ShouldBeEmpty();
+        string.Join('\n', loaded.Notes).ShouldContain("no futures are drawn: they need central planning");
+    }
+
     [Theory]
     [InlineData("cheap", "costly")]
     [InlineData("cos*", "cheap")]
