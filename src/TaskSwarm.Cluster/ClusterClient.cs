@@ -76,7 +76,9 @@ public sealed class ClusterClient : IAsyncDisposable
     {
         if (IsInContact)
         {
-            return $"A node answers, but the coordinator on {_contact.Last!.Oldest()?.Shown.Address} does not.";
+            // The answer of another version can be read only if it has the same fields.
+            return VersionObjection()
+                ?? $"A node answers, but the coordinator on {_contact.Last!.Oldest()?.Shown.Address} does not.";
         }
 
         if (HasSeeds)

@@ -195,7 +195,8 @@ internal static class NodeStatusText
     private static string Work(NodeStatus node)
     {
         string barrier = node.Waiting > 0 ? $", at the barrier for {Readable.Time(node.Waiting)}" : "";
-        return $"regions {Ranges(node.Regions)} of {node.RegionsInAll}{(node.Coordinates ? ", coordinates" : "")}, "
+        string regions = node.Regions is [] ? "no regions" : $"regions {Ranges(node.Regions)} of {node.RegionsInAll}";
+        return $"{regions}{(node.Coordinates ? ", coordinates" : "")}, "
             + $"window {Readable.Count(node.Window)} at {node.Now} of simulated time, "
             + $"last commit {Readable.Time(node.SinceCommit)} ago{barrier}, "
             + $"waits {Percent(node.WaitingShare)} of the time, {Throughput([node])}";

@@ -77,7 +77,8 @@ internal sealed class ComparisonOptions
             .FirstOrDefault(words => words is not ["--format", "text" or "json"]);
         if (other is not null)
         {
-            throw new UsageException($"{string.Join(' ', other ?? [])}: not for a job of '{command}'");
+            string remedy = command == "run" ? "; its run is in the nodes' store, for 'view' and 'export'" : "";
+            throw new UsageException($"{string.Join(' ', other)}: not for a job of '{command}'{remedy}");
         }
     }
 
