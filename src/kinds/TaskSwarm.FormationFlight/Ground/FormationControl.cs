@@ -208,7 +208,8 @@ internal sealed class FormationControl : ILegControl
 
     private void HaltForDelayed(SimTime now)
     {
-        if (_phase is Forming or Halted || _phase.Start.IsIncomplete || _plan.IsAdrift)
+        bool standsStill = IsHalted || (_phase is Forming && !Leg.Route.OnTheWay);
+        if (standsStill || _phase.Start.IsIncomplete || _plan.IsAdrift)
         {
             return;
         }

@@ -123,6 +123,23 @@ public sealed class ReservedSpaceTests
         flown.SmallestDistance().ShouldBeGreaterThan(2.85);
     }
 
+    [Fact]
+    public void A_formation_that_is_lost_while_it_forms_on_the_way_still_flies_to_its_first_waypoint()
+    {
+        var flown = FlownMission.Of("""
+            drones: { count: 2 }
+            control: { tick: 100ms }
+            formations: { line: { shape: line } }
+            mission:
+              at: [0, 0, 30]
+              legs: [{ formation: line, waypoints: [[120, 0, 30], [0, 60, 30]], speed: 6m/s, onTheWay: true }]
+            faults: [{ at: 4s, silence: '*', for: 60s }]
+            """);
+
+        flown.Samples.Max(sample => sample.Event.Position.X).ShouldBeGreaterThan(115);
+        flown.Result.EndReason.ShouldBe("the mission is flown");
+    }
+
     /// <summary>The third drone takes the second's slot, below which that one lands on a one-way flight.</summary>
     [Fact]
     public void A_drone_lands_beside_the_spot_of_a_lost_one_and_the_run_waits_for_both()
