@@ -68,7 +68,9 @@ public sealed class VersionTests
         await stranger.Ended.WaitAsync(WaitLimit);
 
         outcome.Failure.ShouldBe(RunFailureKind.Invalid);
-        client.Nodes().ShouldBeEmpty();
+
+        // The client polls the members, so its list may still have the node that has just left.
+        SpinWait.SpinUntil(() => client.Nodes().Count == 0, WaitLimit).ShouldBeTrue();
         (await client.StatusAsync().WaitAsync(WaitLimit)).Members.ShouldContain(member => member.Address == node.Seed);
         string?[] messages =
             [outcome.Reason, client.VersionObjection(), stranger.Refusal, await warnings.Next.WaitAsync(WaitLimit)];
