@@ -172,9 +172,7 @@ public sealed class ContractNetInitiator
     {
         OpenTask open = _tasks.Find(task)
             ?? throw new InvalidOperationException($"{context.Name} awards {task}, which is not open.");
-        open.RejectBids(context);
-        _tasks.SetCalling(open, false);
-        open.Round = Awards.Direct;
+        _awards.EndCall(context, open);
         Report(context, _awards.Grant(context, open, winner));
         return open.Attempt;
     }
@@ -193,7 +191,8 @@ public sealed class ContractNetInitiator
     }
 
     /// <summary>Transfers an open task to another holder, as agreed by a re-auction or a swap, and notifies both. The
-    /// reason why the earlier holder loses it is null if it has returned the task.</summary>
+    /// reason why the earlier holder loses it is null if it has returned the task. Pending bids for it are rejected.
+    /// </summary>
     /// <exception cref="InvalidOperationException">The task is not open.</exception>
     public void Transfer(AgentContext context, TaskId task, Bid winner, Reason? reason)
     {

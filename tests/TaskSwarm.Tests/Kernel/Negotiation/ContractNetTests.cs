@@ -370,6 +370,26 @@ public sealed class ContractNetTests
     }
 
     [Fact]
+    public void A_transfer_ends_a_pending_call_and_rejects_its_bids_at_once()
+    {
+        StageRun run = Market.Of(
+            (caller, c) =>
+            {
+                caller.Net.Announce(c, Market.Job());
+                Market.Caller.At(c, 0.25, (me, later) =>
+                {
+                    me.Net.Transfer(later, new TaskId(0), new Bid(Stage.Id(2), 3), reason: null);
+                    me.Net.IsCalling.ShouldBeFalse();
+                });
+            },
+            Market.Worker("a", 1),
+            Market.Worker("b", 3),
+            Stage.Actor("silent", () => new Scripted())).Run();
+        run.Notes(1).ShouldContain("0.26 rejected: NotWanted");
+        run.Result.Ledger.Done.ShouldBe(1);
+    }
+
+    [Fact]
     public void A_holder_that_is_asked_to_return_a_task_returns_or_keeps_it()
     {
         AskingBack(Market.Worker("a", 1, seconds: 9)).Run().Notes(0).ShouldContain("1.02 job-0 returned, held");

@@ -27,6 +27,15 @@ internal sealed class Awards(
         }
     }
 
+    /// <summary>Prepares a <see cref="Direct"/> award: ends a pending call, and rejects its bids while their round is
+    /// still known.</summary>
+    public void EndCall(AgentContext context, OpenTask open)
+    {
+        open.RejectBids(context);
+        tasks.SetCalling(open, false);
+        open.Round = Direct;
+    }
+
     /// <summary>Awards a task and rejects the other bids.</summary>
     public Outcome Grant(AgentContext context, OpenTask open, Bid winner, IReadOnlyList<AgentId>? team = null)
     {
@@ -47,7 +56,7 @@ internal sealed class Awards(
     {
         AgentId earlier = task.Holder;
         int attempt = task.Attempt;
-        task.Round = Direct;
+        EndCall(context, task);
         HandTo(context, task, winner);
         KeepWatching(context);
         Send(context, task, task.HeardAt);
