@@ -45,6 +45,18 @@ public sealed class CheckpointTests
         metrics["crew.cost"].ShouldBe(460, 0.01);
     }
 
+    /// <summary>The checkpoint takes 20 s from the store, and the output 10 s to a task of 10 s.</summary>
+    [Fact]
+    public void A_permanent_crash_of_a_unit_that_is_down_breaks_off_no_later_transfer() => MetricsOf(SomeWorkflow.With(
+        $$"""
+        units: [{ name: spot, bandwidth: 8Mbit/s }, { name: other }]
+        tasks:
+          - { name: train, work: 400, only: [spot], checkpoint: { every: 100s, takes: 10s, bytes: 20MB } }
+          - { name: test, work: 10, only: [other], inputs: [{ from: train, bytes: 10MB }] }
+        faults: [{{Crash}}, { at: 270s, crash: spot, permanent: true }]
+        """,
+        "contract-net, heartbeat: 1s"))[Makespan].ShouldBe(430 + 30 + 40 + 20 + 10 + 10, Recovery);
+
     [Fact]
     public void A_unit_of_half_the_speed_takes_as_long_for_the_second_half() =>
         MetricsOf(Scenario("{ at: 260s, crash: spot, permanent: true }", units: Spare))[Makespan]
