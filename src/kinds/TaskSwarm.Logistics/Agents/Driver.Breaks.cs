@@ -19,9 +19,9 @@ internal sealed partial class Driver
     private BreakRule? Rule => _spec.Duty?.BreakAfter;
 
     /// <summary>The arrival, or the begin of a break before it.</summary>
-    private long NextPause => Rule is null || _odometer.Arrival == Departure
-        ? _odometer.Arrival
-        : Math.Min(_odometer.Arrival, Departure + Rule.DrivingLeft(_clock, Departure));
+    private long NextPause => Rule is null || Odometer.Arrival == Departure
+        ? Odometer.Arrival
+        : Math.Min(Odometer.Arrival, Departure + Rule.DrivingLeft(_clock, Departure));
 
     private (int Break, long At)? NextBreak => plan.Kept?.Times is { } times ? times.NextBreak(Route) : Route.NextBreak;
 
@@ -35,8 +35,8 @@ internal sealed partial class Driver
 
         WorkClock clock = _clock;
         long free = start.Time;
-        long arrival = IsCommitted ? _odometer.Arrival : start.Time;
-        if (Rule is not null && _odometer.IsMoving)
+        long arrival = IsCommitted ? Odometer.Arrival : start.Time;
+        if (Rule is not null && Odometer.IsMoving)
         {
             // Without a goal, the stay is the turnaround in the depot, or nothing.
             long stay = Goal?.ServiceMicros ?? free - arrival;
@@ -77,17 +77,17 @@ internal sealed partial class Driver
         if (Rule is not null)
         {
             WorkClock trial = _clock;
-            return Rule.Serve(ref trial, stop.Site, _arrived, stop.ServiceMicros);
+            return Rule.Serve(ref trial, stop.Site, Log.Arrived, stop.ServiceMicros);
         }
 
         // A plan that was taken over may have a break here, for which there was no time before the leg.
         if (Route.Start.Duty is not { } log || plan.Kept?.Times?.BreakBefore(Route, stop) is not { } number)
         {
-            return stop.Site.BeginAt(_arrived);
+            return stop.Site.BeginAt(Log.Arrived);
         }
 
         DriverBreak rest = _spec.Duty!.Breaks![number];
-        long over = Math.Max(_arrived, rest.Window.Ready) + rest.DurationMicros;
+        long over = Math.Max(Log.Arrived, rest.Window.Ready) + rest.DurationMicros;
         bidder.AbandonRound();
         bidder.StartFrom(Route.Start with { Time = RouteSteps.EndOfService(stop, over), Duty = After(number, log) });
         GiveUpWhatIsLate(context);
@@ -100,14 +100,14 @@ internal sealed partial class Driver
     /// <summary>Stops on the road for a break that has fallen due. The rest of the leg departs after it.</summary>
     private void PullOver(AgentContext context)
     {
-        RoadLeg leg = _odometer.Leg;
+        RoadLeg leg = Odometer.Leg;
         long now = context.Now.Micros;
         double done = plan.Traffic.DoneAt(leg, now);
         long left = Math.Max(1, (long)Math.Round(leg.FreeMicros * (1 - done)));
         bidder.AbandonRound();
-        _odometer.PutAt(now, done);
+        Odometer.PutAt(now, done);
         AdvanceTo(now);
-        SplitLeg(context, _odometer.RestAt(now, 1) with { Micros = left });
+        SplitLeg(context, Odometer.RestAt(now, 1) with { Micros = left });
         GiveUpWhatIsLate(context);
     }
 

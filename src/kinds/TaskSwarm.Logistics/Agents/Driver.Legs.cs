@@ -4,7 +4,6 @@ using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Forks;
 using TaskSwarm.Logistics.Routing;
-using TaskSwarm.Logistics.Runs;
 using TaskSwarm.Logistics.Travel;
 
 namespace TaskSwarm.Logistics.Agents;
@@ -13,22 +12,22 @@ namespace TaskSwarm.Logistics.Agents;
 /// </content>
 internal sealed partial class Driver
 {
-    public RoadLeg? LegUnderWay => _odometer.IsMoving ? _odometer.Leg : null;
+    public RoadLeg? LegUnderWay => Odometer.IsMoving ? Odometer.Leg : null;
 
     /// <summary>The range that is used at the end of the leg, millimetres.</summary>
-    public long UsedOnArrival => _odometer.DrivenAt(_odometer.Arrival) - _odometer.Charged;
+    public long UsedOnArrival => Odometer.DrivenAt(Odometer.Arrival) - Odometer.Charged;
 
     /// <summary>The range that is used at an instant, millimetres; what the load costs counts from the start of a leg.
     /// </summary>
-    public long UsedAt(long now) => IsInDepot ? 0 : _odometer.DrivenAt(NotBeforeDeparture(now)) - _odometer.Charged;
+    public long UsedAt(long now) => IsInDepot ? 0 : Odometer.DrivenAt(Log.NotBeforeDeparture(now)) - Odometer.Charged;
 
     /// <summary>Whether it can change its destination now, instead of driving to the end of its leg first.</summary>
-    public bool CanTurn => !_odometer.IsMoving || CanTurnBefore(_odometer.Leg.To);
+    public bool CanTurn => !Odometer.IsMoving || CanTurnBefore(Odometer.Leg.To);
 
     /// <summary>When the current leg began, or will begin after a break.</summary>
-    private long Departure => _odometer.Leg.DepartMicros;
+    private long Departure => Odometer.Leg.DepartMicros;
 
-    public Vec3 PositionAt(SimTime time) => _odometer.PositionAt(NotBeforeDeparture(time.Micros));
+    public Vec3 PositionAt(SimTime time) => Log.PositionAt(time);
 
     /// <summary>The start of the route if the vehicle turned away from a stop now, or as soon as it can.</summary>
     public RouteStart StartBefore(Stop goal, long now) =>
@@ -38,7 +37,7 @@ internal sealed partial class Driver
     public void ChangeSpeed(AgentContext context)
     {
         double slowdown = Retime(context, Route.Vehicle);
-        if (_odometer.IsMoving)
+        if (Odometer.IsMoving)
         {
             SplitLeg(context, RestOfLeg(context.Now.Micros, slowdown, inOtherTraffic: null));
         }
@@ -54,12 +53,12 @@ internal sealed partial class Driver
     {
         if (inOtherTraffic is not null)
         {
-            _odometer.PutAt(inOtherTraffic.At, inOtherTraffic.Done);
+            Odometer.PutAt(inOtherTraffic.At, inOtherTraffic.Done);
         }
 
         VehicleSpec before = Route.Vehicle;
         double slowdown = Retime(context, vehicle);
-        if (!_odometer.IsMoving)
+        if (!Odometer.IsMoving)
         {
             return;
         }
@@ -85,24 +84,24 @@ internal sealed partial class Driver
         double factor = _spec.TimeFactor / context.SpeedFactor;
         Route.Retime(vehicle with { PaceNanos = Math.Max(1, pace), TimeFactor = factor });
         bidder.NextVersion();
-        bool isByPace = factor == before.TimeFactor && !IsInMatrix(_odometer.Leg.To);
+        bool isByPace = factor == before.TimeFactor && !IsInMatrix(Odometer.Leg.To);
         return isByPace ? (double)pace / before.PaceNanos : factor / before.TimeFactor;
     }
 
     private Trip RestOfLeg(long now, double slowdown, LegRest? inOtherTraffic)
     {
-        Trip rest = _odometer.RestAt(NotBeforeDeparture(now), slowdown);
+        Trip rest = Odometer.RestAt(Log.NotBeforeDeparture(now), slowdown);
         if (_spec.Roads is null)
         {
             return rest with { Micros = Route.Vehicle.TravelMicros(rest.Millimetres) };
         }
 
-        return rest with { Micros = inOtherTraffic?.FreeMicros(_odometer.Leg, plan, slowdown) ?? rest.Micros };
+        return rest with { Micros = inOtherTraffic?.FreeMicros(Odometer.Leg, plan, slowdown) ?? rest.Micros };
     }
 
     public void ReportPosition(AgentContext context)
     {
-        PublishPlace(context);
+        Log.PublishPlace(context);
         SendStatus(context);
     }
 
@@ -110,15 +109,14 @@ internal sealed partial class Driver
     /// </summary>
     public void ShowPlace(AgentContext context, VehicleAgent.PlaceTag tag)
     {
-        if (_odometer.IsMoving && (tag.To, tag.Arrival) == (_odometer.Leg.To, _odometer.Arrival))
+        if (Odometer.IsMoving && (tag.To, tag.Arrival) == (Odometer.Leg.To, Odometer.Arrival))
         {
-            PublishPlace(context);
+            Log.PublishPlace(context);
             SchedulePositionUpdate(context);
         }
     }
 
-    public void SendStatus(AgentContext context) =>
-        context.Send(plan.Dispatcher, new VehicleStatus(PositionAt(context.Now), !IsBack, cargo.Loads()));
+    public void SendStatus(AgentContext context) => Log.SendStatus(context, isOnTour: !IsBack);
 
     /// <summary>Begins to drive, after a break that is due, and sets the timer for the arrival or the next break.
     /// </summary>
@@ -131,7 +129,7 @@ internal sealed partial class Driver
     {
         _mode = mode;
         _isAtEnd = false;
-        ForgetAdvice();
+        Wait.ForgetAdvice();
         long now = context.Now.Micros;
         long afterBreak = Rule?.Departure(_clock, now) ?? now;
         Trip trip = rest ?? TripOnThisDay(from, to, afterBreak);
@@ -141,8 +139,8 @@ internal sealed partial class Driver
             leg = streets.AroundClosures(leg, Route.Vehicle, plan.Traffic, _clock);
         }
 
-        _odometer.BeginLeg(leg, plan.Traffic.Arrival(leg));
-        _odometer.Charged -= _spec.RangeLostTo(cargo.Carried, leg.Millimetres);
+        Odometer.BeginLeg(leg, plan.Traffic.Arrival(leg));
+        Odometer.Charged -= _spec.RangeLostTo(cargo.Carried, leg.Millimetres);
         RecordBreakBefore(context, Departure);
         ReportPosition(context);
         SchedulePositionUpdate(context);
@@ -161,22 +159,14 @@ internal sealed partial class Driver
     {
         long until = at ?? context.Now.Micros;
         Rule?.Drive(ref _clock, Departure, until - Departure);
-        LegDriven leg = _odometer.EndLeg(NotBeforeDeparture(until), cargo.PermilleOf(_spec.Capacity));
-        _odometer.Charged += _spec.RangeLostTo(cargo.Carried, _odometer.Leg.Millimetres - leg.Millimetres);
-        context.Publish(_odometer.BodyAt(until));
-
-        // Otherwise it was stopped during the break before the leg, and has not driven.
-        if (until >= Departure)
-        {
-            context.Emit(leg);
-        }
+        Log.EndLeg(context, until);
     }
 
     /// <summary>Ends the leg at the current position, and drives the rest.</summary>
     private void SplitLeg(AgentContext context, Trip rest)
     {
         EndLeg(context);
-        BeginLeg(context, _mode, PositionAt(context.Now), _odometer.Leg.To, rest);
+        BeginLeg(context, _mode, PositionAt(context.Now), Odometer.Leg.To, rest);
         bidder.StartFrom(WithBreaks(Route.Start with { Time = FreeAfterLeg(context.Now.Micros) }));
     }
 
@@ -186,16 +176,16 @@ internal sealed partial class Driver
         if (IsReturning)
         {
             bool turnsAround = Route.Start.InDepot || _spec.HasOneTour;
-            return _odometer.Arrival + (turnsAround ? _spec.TurnaroundAfter(UsedOnArrival) : 0);
+            return Odometer.Arrival + (turnsAround ? _spec.TurnaroundAfter(UsedOnArrival) : 0);
         }
 
         if (Goal is { } stop)
         {
-            return RouteSteps.EndOfService(stop, _odometer.Arrival);
+            return RouteSteps.EndOfService(stop, Odometer.Arrival);
         }
 
         // It has to drive on to a stop that it skips or a point at which it turns, but not to its depot.
-        return _mode == Mode.Retreating ? now : _odometer.Arrival;
+        return _mode == Mode.Retreating ? now : Odometer.Arrival;
     }
 
     private void StopHere(AgentContext context)
@@ -222,7 +212,7 @@ internal sealed partial class Driver
             GiveUpWhatIsLate(context);
         }
 
-        if (_odometer.Arrival <= context.Now.Micros)
+        if (Odometer.Arrival <= context.Now.Micros)
         {
             ArriveHome(context);
         }
@@ -230,8 +220,8 @@ internal sealed partial class Driver
 
     /// <summary>Lets the route start after the arrival at the end of the tour, and the turnaround there.</summary>
     private void MoveStartHome() => bidder.StartFrom(WithBreaks(Steps.AtHome(
-        _odometer.Leg.To, _odometer.Arrival, _odometer.DrivenAt(_odometer.Arrival), _odometer.Charged,
-        _odometer.Arrival - Departure)));
+        Odometer.Leg.To, Odometer.Arrival, Odometer.DrivenAt(Odometer.Arrival), Odometer.Charged,
+        Odometer.Arrival - Departure)));
 
     private void ArriveHome(AgentContext context)
     {
@@ -246,18 +236,7 @@ internal sealed partial class Driver
         _clock = Route.Start.Duty?.Clock ?? _clock;
         _mode = Mode.Idle;
         _isAtEnd = !Route.Start.InDepot;
-        EndTour(context);
-    }
-
-    private void EndTour(AgentContext context)
-    {
-        context.Emit(new TourEnded(_odometer.Driven));
-        cargo.TakenBack = LoadVector.Zero;
-        foreach (int id in cargo.Aboard.Where(id => plan.Requests[id].IsReturn).ToArray())
-        {
-            cargo.Deliver(context, id);
-        }
-
+        Log.EndTour(context);
         SendStatus(context);
     }
 
@@ -271,17 +250,8 @@ internal sealed partial class Driver
     {
         Place = PositionAt(new SimTime(now)),
         Time = now,
-        Driven = _odometer.DrivenAt(NotBeforeDeparture(now)),
+        Driven = Odometer.DrivenAt(Log.NotBeforeDeparture(now)),
     };
-
-    /// <summary>During a break the vehicle is where its leg will begin.</summary>
-    private long NotBeforeDeparture(long time) => Math.Max(time, Departure);
-
-    private void PublishPlace(AgentContext context)
-    {
-        long now = context.Now.Micros;
-        context.Publish(now < Departure ? Body.At(PositionAt(context.Now)) : _odometer.BodyAt(now));
-    }
 
     /// <summary>With radios of limited range, the network must know where a moving vehicle is.</summary>
     private void SchedulePositionUpdate(AgentContext context)
@@ -291,13 +261,13 @@ internal sealed partial class Driver
             return;
         }
 
-        RoadLeg leg = _odometer.Leg;
-        var takes = new SimDuration(_odometer.Arrival - leg.DepartMicros);
+        RoadLeg leg = Odometer.Leg;
+        var takes = new SimDuration(Odometer.Arrival - leg.DepartMicros);
         SimDuration interval = PlaceUpdates.IntervalOf(leg.Millimetres / 1000.0, takes, reach);
         long next = Math.Max(context.Now.Micros, leg.DepartMicros) + interval.Micros;
-        if (next < _odometer.Arrival)
+        if (next < Odometer.Arrival)
         {
-            context.Schedule(new SimTime(next) - context.Now, new VehicleAgent.PlaceTag(leg.To, _odometer.Arrival));
+            context.Schedule(new SimTime(next) - context.Now, new VehicleAgent.PlaceTag(leg.To, Odometer.Arrival));
         }
     }
 }

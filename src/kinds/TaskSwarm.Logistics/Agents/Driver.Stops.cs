@@ -1,8 +1,5 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Routing;
-using TaskSwarm.Kernel.Time;
-using TaskSwarm.Logistics.Days;
-using TaskSwarm.Logistics.Runs;
 
 namespace TaskSwarm.Logistics.Agents;
 
@@ -24,9 +21,9 @@ internal sealed partial class Driver
         _skipsStop = true;
         long free = _mode switch
         {
-            Mode.Waiting => _arrived,
+            Mode.Waiting => Log.Arrived,
             Mode.Serving => context.Now.Micros,
-            _ => _odometer.Arrival,
+            _ => Odometer.Arrival,
         };
         Route.StartFrom(WithBreaks(Steps.Skipping(Current!.Value, free)));
         if (_mode is Mode.Waiting or Mode.Serving)
@@ -43,8 +40,8 @@ internal sealed partial class Driver
     {
         EndLeg(context);
         _mode = Mode.Waiting;
-        _arrived = context.Now.Micros;
-        long begin = Goal is { } stop ? BeginAfterBreaks(context, stop) : _arrived;
+        Log.Arrived = context.Now.Micros;
+        long begin = Goal is { } stop ? BeginAfterBreaks(context, stop) : Log.Arrived;
         RecordBreakBefore(context, begin);
         if (!SleepsUntil(context, begin))
         {
@@ -71,27 +68,12 @@ internal sealed partial class Driver
         }
 
         _mode = Mode.Serving;
-        _began = context.Now.Micros;
-        Rule?.Serve(ref _clock, null, _began, stop.ServiceMicros);
-        TakeOver(context, stop);
-        if (!SleepsUntil(context, _began + stop.ServiceMicros))
+        long now = context.Now.Micros;
+        Rule?.Serve(ref _clock, null, now, stop.ServiceMicros);
+        Log.BeginService(context, stop, now);
+        if (!SleepsUntil(context, now + stop.ServiceMicros))
         {
             EndService(context);
-        }
-    }
-
-    /// <summary>Begins the request of a stop if this is its first, and takes its load aboard.</summary>
-    private void TakeOver(AgentContext context, Stop stop)
-    {
-        if (stop.Kind is StopKind.Pickup or StopKind.Collection)
-        {
-            Start(context, stop.Request.Id);
-        }
-
-        if (RouteSteps.TakesLoadAt(stop))
-        {
-            cargo.Load(context, stop.Request.Id, stop.Place);
-            SendStatus(context);
         }
     }
 
@@ -101,40 +83,12 @@ internal sealed partial class Driver
         LeaveStop();
         if (stop.Kind == StopKind.Charge)
         {
-            context.Emit(new VehicleCharged(stop.Place, new SimTime(_began), Route.Start.Charged - _odometer.Charged));
-            _odometer.Charged = Route.Start.Charged;
+            Log.EndCharge(context, stop.Place, Route.Start.Charged - Odometer.Charged);
             return;
         }
 
-        ReportService(context, stop);
+        Log.EndService(context, stop);
         cargo.Carried = Route.Start.Load;
-    }
-
-    private void ReportService(AgentContext context, Stop stop)
-    {
-        TransportRequest asked = plan.Requests[stop.Request.Id];
-        ServiceSite? site = SiteAsked(asked, stop);
-        long late = site is null ? 0 : Math.Max(0, _began - site.Window.Due);
-        context.Emit(new StopServed(
-            asked.Id, stop.Kind, site?.Node ?? -1, stop.Place, new SimTime(_arrived), new SimTime(_began), late));
-        if (!RouteSteps.TakesLoadAt(stop))
-        {
-            cargo.Deliver(context, asked.Id);
-            cargo.TakenBack += asked.TakenBack;
-        }
-    }
-
-    /// <summary>The site of a stop as the customer gave it, since the route may have extended its window. Null for a
-    /// load that is fetched from the depot or from a broken-down vehicle.</summary>
-    private ServiceSite? SiteAsked(TransportRequest asked, Stop stop)
-    {
-        ServiceSite? site = stop.Kind == StopKind.Pickup ? asked.Pickup : asked.Delivery;
-        if (site?.Place != stop.Place)
-        {
-            return null;
-        }
-
-        return plan.Day is null ? site : DrawnDay.InShift(site, _spec);
     }
 
     private void LeaveStop()

@@ -35,7 +35,7 @@ internal sealed partial class Driver
     /// <summary>Whether the leg takes longer than planned. A route from a turning point would leave the rest of that
     /// delay out, and win back the requests that the vehicle has given up for it.</summary>
     private bool IsHeldUp =>
-        _odometer.Arrival - Departure > Route.Vehicle.TripAt(_odometer.Leg.From, _odometer.Leg.To, Departure).Micros;
+        Odometer.Arrival - Departure > Route.Vehicle.TripAt(Odometer.Leg.From, Odometer.Leg.To, Departure).Micros;
 
     /// <summary>The first turn from a time on; null if there is none, or the route from there would be late.</summary>
     public Diversion? TurnFrom(long time)
@@ -62,21 +62,21 @@ internal sealed partial class Driver
         _mode = Mode.Turning;
         _skipsStop = false;
         Current = null;
-        _odometer.BeginLeg(turn.Leg, turn.Route.Start.Time);
+        Odometer.BeginLeg(turn.Leg, turn.Route.Start.Time);
         Route.Reset(turn.Route.Start, turn.Route.Stops);
         bidder.NextVersion();
-        PublishPlace(context);
+        Log.PublishPlace(context);
         SchedulePositionUpdate(context);
-        SleepsUntil(context, _odometer.Arrival);
+        SleepsUntil(context, Odometer.Arrival);
     }
 
     /// <summary>The part of the leg up to the first turning point that the vehicle reaches after a time.</summary>
     private RoadLeg? LegUntil(long time)
     {
-        RoadLeg leg = _odometer.Leg;
+        RoadLeg leg = Odometer.Leg;
         VehicleSpec van = Route.Vehicle;
         StreetWay? way = StreetTravel.WayOf(van, leg.From, leg.To, leg.Millimetres);
-        if (leg.FreeMicros == 0 || time >= _odometer.Arrival || (way is null && IsInMatrix(leg.To)))
+        if (leg.FreeMicros == 0 || time >= Odometer.Arrival || (way is null && IsInMatrix(leg.To)))
         {
             return null;
         }
@@ -95,7 +95,7 @@ internal sealed partial class Driver
             return Until(FirstOnLine(leg, place => IsAhead(Until(place))));
         }
 
-        return way.JunctionsAfter(_odometer.ShareAt(time)).Take(JunctionsTried)
+        return way.JunctionsAfter(Odometer.ShareAt(time)).Take(JunctionsTried)
             .Select(junction => (Part: Until(junction.At), Length: junction.Done * leg.Millimetres))
             .Where(found => Math.Abs(found.Part.Millimetres - found.Length) < JunctionTolerance && IsAhead(found.Part))
             .Select(found => (RoadLeg?)found.Part).FirstOrDefault();
@@ -128,17 +128,17 @@ internal sealed partial class Driver
     {
         RouteStart start = Goal is { } goal
             ? Steps.Skipping(goal, arrival)
-            : Route.Start with { Load = cargo.Carried, Collected = cargo.Carried, Charged = _odometer.Charged };
+            : Route.Start with { Load = cargo.Carried, Collected = cargo.Carried, Charged = Odometer.Charged };
         WorkClock clock = _clock;
         Rule?.Drive(ref clock, Departure, arrival - Departure);
         DutyLog? duty = start.Duty is { } log
-            ? log with { Driving = log.Driving - (_odometer.Arrival - arrival), AtDoor = 0, Clock = clock }
+            ? log with { Driving = log.Driving - (Odometer.Arrival - arrival), AtDoor = 0, Clock = clock }
             : null;
         return start with
         {
             Place = part.To,
             Time = arrival,
-            Driven = _odometer.Driven + part.Millimetres,
+            Driven = Odometer.Driven + part.Millimetres,
             InDepot = false,
             Duty = duty,
         };

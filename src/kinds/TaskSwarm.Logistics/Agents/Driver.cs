@@ -1,9 +1,7 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Logistics.Reauction;
-using TaskSwarm.Logistics.Runs;
 
 namespace TaskSwarm.Logistics.Agents;
 
@@ -15,12 +13,10 @@ namespace TaskSwarm.Logistics.Agents;
 /// </summary>
 /// <remarks>The route never contains the stop that the vehicle has set out for: it starts where and when the vehicle
 /// will be free again, so that bids are for what can still change. Each step here therefore moves the route's start.
-/// Its files share that state: this one for departures, and one each for legs, stops, breaks, turns, holds and the
-/// past.</remarks>
-internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bidder, Cargo cargo)
+/// Its files share that state: this one for departures, and one each for legs, stops, breaks and turns.</remarks>
+internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bidder, Cargo cargo, WakeTimer timer)
 {
     private readonly VehicleSpec _spec = plan.Fleet[index];
-    private readonly Odometer _odometer = new(plan.Fleet[index].Depot, plan.Fleet[index]);
     private Mode _mode;
 
     /// <summary>Whether it has given up the stop for which it set out last. If it then has no other, it drives home
@@ -29,14 +25,6 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
 
     /// <summary>Whether it stands where its last tour has ended, outside its depot.</summary>
     private bool _isAtEnd;
-
-    /// <summary>When it arrived at the current stop, and when the service there began.</summary>
-    private long _arrived;
-    private long _began;
-
-    /// <summary>Timers cannot be cancelled, so they are numbered, and only the last one counts.</summary>
-    private int _wakeNumber;
-    private long? _wakeAt;
 
     /// <summary>Until when it waits for the award of its next stop.</summary>
     private long? _confirmBy;
@@ -63,11 +51,15 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
         /// <summary>On the way to the point at which it turns for a new request.</summary>
         Turning,
 
-        /// <summary>In the part of the day that is done already.</summary>
-        Recalling,
+        /// <summary>Before the start of its route, which follows a part of the day that is done already.</summary>
+        Suspended,
     }
 
     public RouteSteps Steps { get; } = new(plan.Fleet[index], bidder.Route);
+
+    public TourLog Log { get; } = new(plan, plan.Fleet[index], cargo);
+
+    public OrderWait Wait { get; } = new(plan, plan.Fleet[index], bidder.Route, timer);
 
     /// <summary>The stop that the vehicle is driving to or standing at. It is no longer in the route.</summary>
     public Stop? Current { get; private set; }
@@ -80,6 +72,8 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
     /// <summary>Whether its route starts only after what it is doing now.</summary>
     public bool IsCommitted => _mode is not (Mode.Idle or Mode.Retreating);
 
+    public bool IsSuspended => _mode == Mode.Suspended;
+
     public bool IsReturning => _mode == Mode.Returning;
 
     public bool IsInDepot => IsIdle && Route.Start.InDepot;
@@ -87,10 +81,9 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
     /// <summary>Whether the vehicle is in its depot, or where its last tour has ended.</summary>
     public bool IsBack => IsInDepot || _isAtEnd;
 
-    /// <summary>When it next departs, arrives, or begins or ends a service; null if it waits for nothing.</summary>
-    public long? WakeAt => _wakeAt;
-
     private Route Route => bidder.Route;
+
+    private Odometer Odometer => Log.Odometer;
 
     /// <summary>Whether the route is part of an open round of a re-auction, and must stay as it is.</summary>
     private bool IsInRound => bidder.OpenRound != 0;
@@ -98,10 +91,22 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
     /// <summary>Whether it has ended its last tour outside its depot, and has no further stops.</summary>
     private bool IsDone => _isAtEnd && Route.Count == 0;
 
-    private IEnumerable<Stop> StopsOfTour => Route.Stops.TakeWhile(s => s.Kind != StopKind.Reload);
+    private IEnumerable<Stop> StopsOfTour => RouteSteps.StopsOfTour(Route);
 
     /// <summary>The next stop or charger, with the service time and the window that it has on this day.</summary>
     private Stop NextStop => plan.Day?.Vary(_spec, Steps.NextStop, Route.Start.Place) ?? Steps.NextStop;
+
+    public void Suspend() => _mode = Mode.Suspended;
+
+    /// <summary>Takes over a vehicle that is at the start of its route.</summary>
+    public void Resume(AgentContext context, bool isTourOver)
+    {
+        _mode = Mode.Idle;
+        _clock = Route.Start.Duty?.Clock ?? default;
+        _isAtEnd = isTourOver && !Route.Start.InDepot;
+        cargo.Carried = Route.Start.Load;
+        SendStatus(context);
+    }
 
     /// <summary>Sets out if that is due, or else sets the timer for it; called after every event.</summary>
     public void GoOn(AgentContext context)
@@ -120,21 +125,9 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
     }
 
     /// <summary>Ends the leg, the wait or the service for which a timer was set.</summary>
-    public void Wake(AgentContext context, VehicleAgent.WakeTag wake)
+    public void Wake(AgentContext context)
     {
-        if (wake.Number != _wakeNumber)
-        {
-            return;
-        }
-
-        _wakeAt = null;
-        if (IsRecalling)
-        {
-            Recall(context);
-            return;
-        }
-
-        if (!IsIdle && _odometer.IsMoving && NextPause < _odometer.Arrival)
+        if (!IsIdle && Odometer.IsMoving && NextPause < Odometer.Arrival)
         {
             PullOver(context);
             return;
@@ -173,9 +166,12 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
     /// <summary>When it leaves for its next stop: as the route allows, or as a plan that was taken over says.</summary>
     public long DepartureAt(long now)
     {
-        long own = Math.Max(Steps.DepartureAt(now), WaitsUntil(now));
+        long own = Math.Max(Steps.DepartureAt(now), Wait.WaitsUntil(now));
         return plan.Kept?.Times?.DepartureOf(Route, own, plan.Kept.IsAsIs) ?? own;
     }
+
+    /// <summary>When an idle vehicle leaves for its next stop if it hears nothing more.</summary>
+    public long LeavesAt(long now) => Wait.LeavesAt(DepartureAt(now));
 
     /// <summary>Puts off a departure from the depot, for further loads or for a trade, if nothing gets late.
     /// </summary>
@@ -194,18 +190,14 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
     /// loses, and completes a pickup in progress.</summary>
     public void Interrupt(AgentContext context, long at)
     {
-        _wakeAt = null;
+        timer.Clear();
         _confirmBy = null;
-        if (IsRecalling)
-        {
-            BreakOffRecall(context);
-        }
-        else if (_mode == Mode.Serving && RouteSteps.TakesLoadAt(Current!.Value))
+        if (_mode == Mode.Serving && RouteSteps.TakesLoadAt(Current!.Value))
         {
             EndService(context);
         }
 
-        if (_odometer.IsMoving)
+        if (Odometer.IsMoving)
         {
             EndLeg(context, at);
         }
@@ -218,10 +210,10 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
         long time = Math.Max(context.Now.Micros, IsIdle ? Route.Start.Time : 0);
         _skipsStop |= cargo.Aboard.Count == 0 && !IsReturning;
         LeaveStop();
-        context.Publish(_odometer.BodyAt(at));
-        return new(_odometer.PositionAt(at), time, LoadVector.Zero, _odometer.Driven, InDepot: false)
+        context.Publish(Odometer.BodyAt(at));
+        return new(Odometer.PositionAt(at), time, LoadVector.Zero, Odometer.Driven, InDepot: false)
         {
-            Charged = _odometer.Charged,
+            Charged = Odometer.Charged,
         };
     }
 
@@ -234,8 +226,7 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
         }
 
         // A kept plan may have it stand after its last stop. A vehicle without further tours may be needed where it is.
-        if (SleepsUntil(context, Route.Start.Time)
-            || (Route.Count == 0 && (AwaitsAdvice(context) || SleepsUntil(context, WaitsUntil(context.Now.Micros)))))
+        if (SleepsUntil(context, Route.Start.Time) || (Route.Count == 0 && Wait.StaysOut(context)))
         {
             return false;
         }
@@ -256,12 +247,13 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
     /// <summary>Sets out for the next stop, or drops stops that it cannot serve; false if it has to wait.</summary>
     private bool TryLeaveForStop(AgentContext context)
     {
-        if (SleepsUntil(context, DepartureAt(context.Now.Micros)) || (Route.Start.InDepot && AwaitsAdvice(context)))
+        long now = context.Now.Micros;
+        if (SleepsUntil(context, DepartureAt(now)) || (Route.Start.InDepot && Wait.AwaitsAdvice(context)))
         {
             return false;
         }
 
-        AdvanceTo(context.Now.Micros);
+        AdvanceTo(now);
         if (!TryConfirmStops(context))
         {
             return false;
@@ -338,7 +330,7 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
     {
         if (Route.Start.InDepot)
         {
-            BeginTour(context, StopsOfTour.Where(s => s.Kind == StopKind.DropOff).Select(s => s.Request.Id));
+            Log.BeginTour(context, StopsOfTour.Where(s => s.Kind == StopKind.DropOff).Select(s => s.Request.Id));
         }
 
         Stop stop = NextStop;
@@ -346,7 +338,7 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
         BeginLeg(context, Mode.Driving, Route.Start.Place, stop.Place);
         Current = stop;
         _skipsStop = false;
-        RouteStart after = WithBreaks(Steps.AfterServing(stop, _odometer.Leg, _odometer.Arrival));
+        RouteStart after = WithBreaks(Steps.AfterServing(stop, Odometer.Leg, Odometer.Arrival));
         if (stop.Kind == StopKind.Charge)
         {
             Route.StartFrom(after);
@@ -358,21 +350,9 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
 
         bidder.NextVersion();
         GiveUpWhatIsLate(context);
-        if (_odometer.Arrival <= context.Now.Micros)
+        if (Odometer.Arrival <= context.Now.Micros)
         {
             Arrive(context);
-        }
-    }
-
-    /// <summary>Loads all depot deliveries of the tour: from here on they cannot be reassigned.</summary>
-    private void BeginTour(AgentContext context, IEnumerable<int> loads)
-    {
-        context.Emit(new TourBegan());
-        _odometer.BeginTour();
-        foreach (int request in loads)
-        {
-            cargo.Load(context, request, _spec.Depot);
-            Start(context, request);
         }
     }
 
@@ -381,25 +361,7 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
     private void GiveUpWhatIsLate(AgentContext context) =>
         cargo.Fail(context, bidder.DropLate(IsFetching), ReasonCode.WindowMissed);
 
-    /// <summary>Sets the timer, unless the time has come. An idle vehicle keeps an earlier timer that is pending: when
-    /// it fires, the next action is determined again.</summary>
-    /// <returns>False if the time has come.</returns>
-    private bool SleepsUntil(AgentContext context, long at)
-    {
-        long delay = at - context.Now.Micros;
-        if (delay <= 0)
-        {
-            return false;
-        }
-
-        bool wakesEarlier = IsIdle && _wakeAt <= at;
-        if (!wakesEarlier)
-        {
-            _wakeAt = at;
-            _wakeNumber++;
-            context.Schedule(new SimDuration(delay), new VehicleAgent.WakeTag(_wakeNumber));
-        }
-
-        return true;
-    }
+    /// <summary>Sets the timer; false if the time has come.</summary>
+    private bool SleepsUntil(AgentContext context, long at) =>
+        IsIdle ? timer.TrySetBy(context, at) : timer.TrySet(context, at);
 }

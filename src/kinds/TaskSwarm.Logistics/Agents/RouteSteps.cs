@@ -96,6 +96,10 @@ internal sealed class RouteSteps(VehicleSpec spec, Route route)
         ? log with { Stops = log.Stops - (log.AtDoor > 1 ? 0 : 1), AtDoor = Math.Max(0, log.AtDoor - 1) }
         : Start.Duty;
 
+    /// <summary>The stops until the vehicle is next in its depot between two tours.</summary>
+    public static IEnumerable<Stop> StopsOfTour(Route route) =>
+        route.Stops.TakeWhile(stop => stop.Kind != StopKind.Reload);
+
     public static bool TakesLoadAt(Stop stop) => stop.Kind == StopKind.Pickup || stop.Request.IsReturn;
 
     public static long EndOfService(Stop stop, long arrival) => stop.Site.BeginAt(arrival) + stop.ServiceMicros;

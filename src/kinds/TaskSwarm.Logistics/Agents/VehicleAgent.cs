@@ -36,7 +36,9 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
     private readonly Cargo _cargo;
     private readonly VehicleBidder _bidder;
     private readonly RouteBids _bids;
+    private readonly WakeTimer _timer = new();
     private readonly Driver _driver;
+    private readonly SheetRecall _recall;
     private readonly Recovery _recovery;
     private readonly DispatcherLink _link;
     private readonly bool _isRetired;
@@ -56,7 +58,8 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
         _cargo = new Cargo(_participant);
         _bidder = new VehicleBidder(_spec) { Aboard = _cargo.Aboard, Kept = plan.Kept };
         _bids = new RouteBids(plan, _spec, _bidder);
-        _driver = new Driver(plan, index, _bidder, _cargo);
+        _driver = new Driver(plan, index, _bidder, _cargo, _timer);
+        _recall = new SheetRecall(plan, index, _cargo, _driver, _timer);
         _recovery = new Recovery(plan, _spec, _bidder, _cargo, _driver);
         _link = new DispatcherLink(plan);
         Refit = new RouteRefit(plan, index, _bidder, _cargo, _driver);
@@ -76,10 +79,12 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
 
     public IReadOnlyList<LoadAboard> Loads => _cargo.Loads();
 
-    /// <inheritdoc cref="Driver.WakeAt"/>
-    public long? WakeAt => _driver.WakeAt;
+    /// <summary>When it next departs, arrives, or begins or ends a service; null if it waits for nothing.</summary>
+    public long? WakeAt => _timer.At;
 
     public IReadOnlyList<Stop> Stops => _bidder.Route.Stops;
+
+    private ArrivalsSoFar Arrivals => _driver.Wait.Arrivals;
 
     private long ReplyMicros => _plan.ContractNet.ReplyWithin.Micros;
 
@@ -104,12 +109,12 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
         foreach (TransportRequest request in
             _plan.Requests.Where(order => order.ReleaseMicros < _plan.NowMicros).OrderBy(order => order.ReleaseMicros))
         {
-            _driver.Arrivals.Hear(request);
+            Arrivals.Hear(request);
         }
 
         if (past is { Steps.Count: > 0 })
         {
-            _driver.Recall(context);
+            _recall.GoOn(context);
         }
     }
 
@@ -121,8 +126,10 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
             case RoundCall call:
                 AnswerCall(context, sender, call);
                 break;
-            case DepartureAdvice advice:
-                _driver.Hear(advice, context.Now.Micros);
+            case DepartureAdvice advice when _driver.IsIdle:
+                _driver.Wait.Hear(advice, context.Now.Micros);
+                break;
+            case DepartureAdvice:
                 break;
             case ResumeTour resume:
                 _recovery.Resume(context, resume);
@@ -145,7 +152,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
     {
         if (tag is WakeTag wake)
         {
-            _driver.Wake(context, wake);
+            Wake(context, wake);
         }
         else if (tag is PlaceTag place)
         {
@@ -179,6 +186,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
     public override void OnRestart(AgentContext context, bool restored)
     {
         _bidder.AbandonRound();
+        _recall.BreakOff(context);
         _recovery.Stand(context, _lastFix);
         _participant.OnRestart(context);
         _recovery.ReportRepair(context);
@@ -188,6 +196,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
     public void OnCrash(AgentContext context, bool isLost)
     {
         _lastFix = context.Now.Micros;
+        _recall.BreakOff(context);
         _recovery.BreakDown(context, _link.IsBad);
         if (isLost)
         {
@@ -221,7 +230,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
 
     public BidDecision Evaluate(AgentContext context, CallForProposals call)
     {
-        _driver.Arrivals.Hear(_plan.Requests[call.Task.Id.Number]);
+        Arrivals.Hear(_plan.Requests[call.Task.Id.Number]);
         if (_isRetired)
         {
             return _cargo.Aboard.Contains(call.Task.Id.Number) ? BidDecision.Propose(0) : BidDecision.Refuse("retired");
@@ -291,7 +300,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
             return true;
         }
 
-        if (_driver.CatchUp(context, id) || (_driver.IsRecalling && context.Now.Micros < _plan.NowMicros))
+        if (_recall.CatchUp(context, id) || (_recall.IsRunning && context.Now.Micros < _plan.NowMicros))
         {
             return true; // Only the kept plan awards anything before then.
         }
@@ -353,6 +362,23 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
         return true;
     }
 
+    private void Wake(AgentContext context, WakeTag wake)
+    {
+        if (!_timer.TryTake(wake))
+        {
+            return;
+        }
+
+        if (_recall.IsRunning)
+        {
+            _recall.GoOn(context);
+        }
+        else
+        {
+            _driver.Wake(context);
+        }
+    }
+
     private void DropStops(AgentContext context, int request)
     {
         _bidder.AbandonRound();
@@ -376,7 +402,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
     /// <summary>Whether the next step needs a pinned request that is not released yet, or whose award was lost and will
     /// be repeated when its lease ends. The driver would leave without it.</summary>
     private bool AwaitsAward(Route route, long now) => _plan.Kept is not null
-        && (route.Start.InDepot || route.NextBreak is null) && route.Stops.TakeWhile(s => s.Kind != StopKind.Reload)
+        && (route.Start.InDepot || route.NextBreak is null) && RouteSteps.StopsOfTour(route)
             .Where((stop, k) => k == 0 || stop.Kind == StopKind.DropOff).Select(stop => stop.Request)
             .Any(r => !_cargo.Aboard.Contains(r.Id) && !_cargo.IsAwarded(r.Id) && _bidder.IsPinned(r.Id)
                 && now <= r.ReleaseMicros + (LapseFactor * _plan.ContractNet.Lease.Micros));
@@ -393,7 +419,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
 
         Route? turning = call is ReportRoute && wasOpen == 0 ? TurningRoute(now) : null;
         RoundCall own = call is FollowRoute follow ? TurnFor(context, follow) : call;
-        if (_bidder.Answer(own, context.Stream(StreamPurposes.Market), _plan, turning, _driver.Arrivals) is { } answer)
+        if (_bidder.Answer(own, context.Stream(StreamPurposes.Market), _plan, turning, Arrivals) is { } answer)
         {
             context.Send(dispatcher, answer);
         }
@@ -458,7 +484,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
             _bidder.AbandonRound();
         }
 
-        if (now >= _plan.PlanningEndMicros && !_driver.IsRecalling)
+        if (now >= _plan.PlanningEndMicros && !_recall.IsRunning)
         {
             // The stop that the vehicle is driving to is no longer in its route.
             IEnumerable<int> awarded = _cargo.Awarded.Where(id => id != _driver.Goal?.Request.Id);

@@ -5,10 +5,10 @@ using TaskSwarm.Logistics.Plans;
 
 namespace TaskSwarm.Logistics.Agents;
 
-/// <content>Going or waiting. Where the dispatcher draws futures, the vehicle asks before it leaves its depot, and
-/// before it drives home. Otherwise it judges by the orders so far. Either way it leaves while its route is still in
-/// time.</content>
-internal sealed partial class Driver
+/// <summary>Decides whether a standing vehicle waits for further orders. Where the dispatcher draws futures, it asks
+/// before it leaves its depot, and before it drives home. Otherwise it judges by the orders so far. Either way it
+/// leaves while its route is still in time. Times are microseconds.</summary>
+internal sealed class OrderWait(FleetPlan plan, VehicleSpec spec, Route route, WakeTimer timer)
 {
     /// <summary>The vehicle waits so many reply times for an answer, which may take two sessions.</summary>
     private const int RepliesAwaited = 20;
@@ -24,14 +24,14 @@ internal sealed partial class Driver
     /// <summary>The last result of <see cref="WaitsUntil"/>, with what it depends on.</summary>
     private (int Version, long Expected, long Until) _wait;
 
-    public ArrivalsSoFar Arrivals { get; } = new(plan, plan.Fleet[index]);
+    public ArrivalsSoFar Arrivals { get; } = new(plan, spec);
 
     private long AnswerMicros => RepliesAwaited * plan.ContractNet.ReplyWithin.Micros;
 
-    /// <summary>Follows advice that finds the vehicle standing, unless it cannot wait so long.</summary>
+    /// <summary>Follows advice, unless the vehicle cannot wait so long.</summary>
     public void Hear(DepartureAdvice advice, long now)
     {
-        if (IsIdle && plan.Outlook is { } outlook)
+        if (plan.Outlook is { } outlook)
         {
             long until = advice.Until + outlook.Reserve;
             _advice = advice with { Stays = advice.Stays && LastMoment(now, until) == until };
@@ -39,17 +39,17 @@ internal sealed partial class Driver
         }
     }
 
-    /// <summary>When an idle vehicle leaves for its next stop if it hears nothing more.</summary>
-    public long LeavesAt(long now)
-    {
-        long own = DepartureAt(now);
-        return Route.Start.InDepot && NeedsAdvice(own)
-            ? LastMoment(own, _answerBy ?? (Math.Max(own, _advice?.Until ?? 0) + AnswerMicros))
-            : own;
-    }
+    /// <summary>When a vehicle that is ready at a time leaves if it hears nothing more.</summary>
+    public long LeavesAt(long ready) => route.Start.InDepot && NeedsAdvice(ready)
+        ? LastMoment(ready, _answerBy ?? (Math.Max(ready, _advice?.Until ?? 0) + AnswerMicros))
+        : ready;
+
+    /// <summary>Whether a vehicle without stops stays where it is, and does not drive home yet.</summary>
+    public bool StaysOut(AgentContext context) =>
+        AwaitsAdvice(context) || timer.TrySetBy(context, WaitsUntil(context.Now.Micros));
 
     /// <summary>Until when a standing vehicle waits for further orders; no later than now if it does not.</summary>
-    private long WaitsUntil(long now)
+    public long WaitsUntil(long now)
     {
         long expected = Arrivals.ExpectedUntil;
         if (expected <= now || now < plan.NowMicros || !plan.VehiclesWait || !GainsByWaiting())
@@ -57,10 +57,10 @@ internal sealed partial class Driver
             return now;
         }
 
-        if ((_wait.Version, _wait.Expected) != (Route.Version, expected))
+        if ((_wait.Version, _wait.Expected) != (route.Version, expected))
         {
             long until = LastMoment(now, expected + Arrivals.Reserve) - Arrivals.Reserve;
-            _wait = (Route.Version, expected, until - (until % PlannedTimes.Minute));
+            _wait = (route.Version, expected, until - (until % PlannedTimes.Minute));
         }
 
         return _wait.Until;
@@ -70,21 +70,21 @@ internal sealed partial class Driver
     /// </summary>
     private bool GainsByWaiting()
     {
-        if (Route.Start.InDepot)
+        if (route.Start.InDepot)
         {
-            int loads = StopsOfTour.Count(stop => stop.Kind == StopKind.DropOff);
-            return Route.InitialLoad.ShareOf(_spec.Capacity) * (loads + 1) <= loads;
+            int loads = RouteSteps.StopsOfTour(route).Count(stop => stop.Kind == StopKind.DropOff);
+            return route.InitialLoad.ShareOf(spec.Capacity) * (loads + 1) <= loads;
         }
 
-        bool fetchesInDepot = Route.Stops is [{ Kind: StopKind.Pickup } next, ..] && next.Place == _spec.Depot;
-        return (Arrivals.AreMostlyInTown || fetchesInDepot) && _spec.Duty is not { CostPerSecond: > 0 };
+        bool fetchesInDepot = route.Stops is [{ Kind: StopKind.Pickup } next, ..] && next.Place == spec.Depot;
+        return (Arrivals.AreMostlyInTown || fetchesInDepot) && spec.Duty is not { CostPerSecond: > 0 };
     }
 
     private bool NeedsAdvice(long now) =>
         plan.Outlook is not null && (_advice is not { Stays: false } || now >= _advice.Until);
 
     /// <summary>Asks when that is due. True while the vehicle stays, or waits for the answer.</summary>
-    private bool AwaitsAdvice(AgentContext context)
+    public bool AwaitsAdvice(AgentContext context)
     {
         long now = context.Now.Micros;
         if (!NeedsAdvice(now))
@@ -96,7 +96,7 @@ internal sealed partial class Driver
         {
             long reserve = plan.Outlook!.Reserve;
             long staysUntil = _advice is { Stays: true } ? Math.Max(now, _advice.Until) : now;
-            if (SleepsUntil(context, LastMoment(now, staysUntil + reserve) - reserve))
+            if (timer.TrySetBy(context, LastMoment(now, staysUntil + reserve) - reserve))
             {
                 return true;
             }
@@ -105,10 +105,10 @@ internal sealed partial class Driver
             _answerBy = now + AnswerMicros;
         }
 
-        return SleepsUntil(context, LastMoment(now, _answerBy.Value));
+        return timer.TrySetBy(context, LastMoment(now, _answerBy.Value));
     }
 
-    private void ForgetAdvice()
+    public void ForgetAdvice()
     {
         _advice = null;
         _answerBy = null;
@@ -118,10 +118,10 @@ internal sealed partial class Driver
     /// first time if there is none.</summary>
     private long LastMoment(long from, long until)
     {
-        Route trial = Route.Copy();
+        Route trial = route.Copy();
         bool MayLeaveAt(long time)
         {
-            trial.StartFrom(Route.Start with { Time = Math.Max(Route.Start.Time, time) });
+            trial.StartFrom(route.Start with { Time = Math.Max(route.Start.Time, time) });
             return trial.IsFeasible && trial.ReturnTime <= plan.EndMicros;
         }
 

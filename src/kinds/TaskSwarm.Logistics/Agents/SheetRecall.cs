@@ -1,13 +1,14 @@
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Logistics.Plans;
 using TaskSwarm.Logistics.Runs;
 
 namespace TaskSwarm.Logistics.Agents;
 
-/// <content>The part of the day that a kept plan reports as done. The vehicle only recalls it, at the times that were
-/// noted; its route starts after it.</content>
-internal sealed partial class Driver
+/// <summary>Plays back the part of a vehicle's day that a kept plan reports as done, at the times that were noted. The
+/// <see cref="Driver"/> is suspended until then, and its route starts after it.</summary>
+internal sealed class SheetRecall(FleetPlan plan, int index, Cargo cargo, Driver driver, WakeTimer timer)
 {
     /// <summary>The requests that it has begun in the past without their awards.</summary>
     private readonly SortedSet<int> _unstarted = [];
@@ -15,17 +16,19 @@ internal sealed partial class Driver
     /// <summary>The steps of the past that it has recalled.</summary>
     private int _recalled;
 
-    public bool IsRecalling => _mode == Mode.Recalling;
+    public bool IsRunning => driver.IsSuspended;
+
+    private TourLog Log => driver.Log;
 
     private IReadOnlyList<PastStep> Past => plan.Kept?.Past?.Vehicles[index].Steps ?? [];
 
     /// <summary>Takes the steps whose time has come, and sets the timer for the next.</summary>
-    public void Recall(AgentContext context)
+    public void GoOn(AgentContext context)
     {
-        _mode = Mode.Recalling;
+        driver.Suspend();
         while (_recalled < Past.Count)
         {
-            if (SleepsUntil(context, Past[_recalled].At))
+            if (timer.TrySet(context, Past[_recalled].At))
             {
                 return;
             }
@@ -34,7 +37,7 @@ internal sealed partial class Driver
             _recalled++;
         }
 
-        EndRecall(context);
+        End(context);
     }
 
     /// <summary>Reports what it has already done for a request whose award was lost at first.</summary>
@@ -56,20 +59,14 @@ internal sealed partial class Driver
         return isServed;
     }
 
-    private void Start(AgentContext context, int request)
+    /// <summary>Ends at a breakdown. A stop that was being served at the time of the plan counts as done.</summary>
+    public void BreakOff(AgentContext context)
     {
-        if (IsRecalling && !cargo.IsAwarded(request))
+        if (!IsRunning)
         {
-            _unstarted.Add(request);
             return;
         }
 
-        cargo.Start(context, request);
-    }
-
-    /// <summary>A stop that was being served at the time of the plan counts as done.</summary>
-    private void BreakOffRecall(AgentContext context)
-    {
         while (_recalled < Past.Count
             && (Past[_recalled].At <= context.Now.Micros || Past[_recalled] is PastStep.ServiceEnd))
         {
@@ -77,48 +74,45 @@ internal sealed partial class Driver
             _recalled++;
         }
 
-        EndRecall(context);
+        End(context);
     }
 
-    private void EndRecall(AgentContext context)
-    {
-        _mode = Mode.Idle;
-        _clock = Route.Start.Duty?.Clock ?? default;
-        _isAtEnd = Past.LastOrDefault(step => step is not PastStep.Breakdown) is PastStep.TourEnd
-            && !Route.Start.InDepot;
-        cargo.Carried = Route.Start.Load;
-        SendStatus(context);
-    }
+    private void End(AgentContext context) => driver.Resume(
+        context, isTourOver: Past.LastOrDefault(step => step is not PastStep.Breakdown) is PastStep.TourEnd);
 
     private void Recall(AgentContext context, PastStep step)
     {
         switch (step)
         {
             case PastStep.TourBegin tour:
-                BeginTour(context, tour.Loads);
+                _unstarted.UnionWith(tour.Loads.Where(request => !cargo.IsAwarded(request)));
+                Log.BeginTour(context, tour.Loads);
                 break;
             case PastStep.LegBegin leg:
                 cargo.Carried = leg.Load;
-                _odometer.BeginLeg(leg.Leg, leg.Arrival);
-                ReportPosition(context);
+                Log.Odometer.BeginLeg(leg.Leg, leg.Arrival);
+                driver.ReportPosition(context);
                 break;
             case PastStep.LegEnd:
-                EndLeg(context);
-                _arrived = step.At;
+                Log.EndLeg(context, context.Now.Micros);
+                Log.Arrived = step.At;
                 break;
-            case PastStep.ServiceBegin service:
-                _began = step.At;
-                TakeOver(context, service.Stop);
+            case PastStep.ServiceBegin { Stop: var stop }:
+                if (stop.Kind is StopKind.Pickup or StopKind.Collection && !cargo.IsAwarded(stop.Request.Id))
+                {
+                    _unstarted.Add(stop.Request.Id);
+                }
+
+                Log.BeginService(context, stop, step.At);
                 break;
             case PastStep.ServiceEnd service:
-                ReportService(context, service.Stop);
+                Log.EndService(context, service.Stop);
                 break;
             case PastStep.Break rest:
-                context.Emit(new BreakBegan(rest.Number, PositionAt(context.Now), new SimTime(rest.Until)));
+                context.Emit(new BreakBegan(rest.Number, Log.PositionAt(context.Now), new SimTime(rest.Until)));
                 break;
             case PastStep.Charge charge:
-                context.Emit(new VehicleCharged(PositionAt(context.Now), new SimTime(charge.Began), charge.Gain));
-                _odometer.Charged += charge.Gain;
+                Log.EndCharge(context, Log.PositionAt(context.Now), charge.Gain, charge.Began);
                 break;
             case PastStep.Breakdown breakdown:
                 context.Emit(new BreakdownRecalled(breakdown.UpAt, breakdown.Stranded));
@@ -130,7 +124,8 @@ internal sealed partial class Driver
 
                 break;
             case PastStep.TourEnd:
-                EndTour(context);
+                Log.EndTour(context);
+                driver.SendStatus(context);
                 break;
         }
     }

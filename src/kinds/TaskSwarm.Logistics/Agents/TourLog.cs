@@ -1,0 +1,136 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Logistics.Days;
+using TaskSwarm.Logistics.Runs;
+
+namespace TaskSwarm.Logistics.Agents;
+
+/// <summary>Records a vehicle's steps in its odometer, its cargo and the run's events, and reports them to the
+/// dispatcher. The steps come from the <see cref="Driver"/>, or from a sheet by <see cref="SheetRecall"/>. Times are
+/// microseconds.</summary>
+internal sealed class TourLog(FleetPlan plan, VehicleSpec spec, Cargo cargo)
+{
+    /// <summary>When the service at the current stop began.</summary>
+    private long _began;
+
+    public Odometer Odometer { get; } = new(spec.Depot, spec);
+
+    /// <summary>When the vehicle arrived at the current stop.</summary>
+    public long Arrived { get; set; }
+
+    /// <summary>When its last service ended.</summary>
+    public long Served { get; private set; }
+
+    /// <summary>During a break the vehicle is where its leg will begin.</summary>
+    public long NotBeforeDeparture(long time) => Math.Max(time, Odometer.Leg.DepartMicros);
+
+    public Vec3 PositionAt(SimTime time) => Odometer.PositionAt(NotBeforeDeparture(time.Micros));
+
+    public void PublishPlace(AgentContext context)
+    {
+        long now = context.Now.Micros;
+        context.Publish(now < Odometer.Leg.DepartMicros ? Body.At(PositionAt(context.Now)) : Odometer.BodyAt(now));
+    }
+
+    public void SendStatus(AgentContext context, bool isOnTour) =>
+        context.Send(plan.Dispatcher, new VehicleStatus(PositionAt(context.Now), isOnTour, cargo.Loads()));
+
+    /// <summary>Loads all depot deliveries of the tour: from here on they cannot be reassigned.</summary>
+    public void BeginTour(AgentContext context, IEnumerable<int> loads)
+    {
+        context.Emit(new TourBegan());
+        Odometer.BeginTour();
+        foreach (int request in loads)
+        {
+            cargo.Load(context, request, spec.Depot);
+            Start(context, request);
+        }
+    }
+
+    /// <summary>Ends the leg where the vehicle is at a time.</summary>
+    public void EndLeg(AgentContext context, long at)
+    {
+        LegDriven leg = Odometer.EndLeg(NotBeforeDeparture(at), cargo.PermilleOf(spec.Capacity));
+        Odometer.Charged += spec.RangeLostTo(cargo.Carried, Odometer.Leg.Millimetres - leg.Millimetres);
+        context.Publish(Odometer.BodyAt(at));
+
+        // Otherwise it was stopped during the break before the leg, and has not driven.
+        if (at >= Odometer.Leg.DepartMicros)
+        {
+            context.Emit(leg);
+        }
+    }
+
+    /// <summary>Begins the request of a stop if this is its first, and takes its load aboard.</summary>
+    public void BeginService(AgentContext context, Stop stop, long at)
+    {
+        _began = at;
+        if (stop.Kind is StopKind.Pickup or StopKind.Collection)
+        {
+            Start(context, stop.Request.Id);
+        }
+
+        if (RouteSteps.TakesLoadAt(stop))
+        {
+            cargo.Load(context, stop.Request.Id, stop.Place);
+            SendStatus(context, isOnTour: true);
+        }
+    }
+
+    public void EndService(AgentContext context, Stop stop)
+    {
+        TransportRequest asked = plan.Requests[stop.Request.Id];
+        ServiceSite? site = SiteAsked(asked, stop);
+        long late = site is null ? 0 : Math.Max(0, _began - site.Window.Due);
+        Served = context.Now.Micros;
+        context.Emit(new StopServed(
+            asked.Id, stop.Kind, site?.Node ?? -1, stop.Place, new SimTime(Arrived), new SimTime(_began), late));
+        if (!RouteSteps.TakesLoadAt(stop))
+        {
+            cargo.Deliver(context, asked.Id);
+            cargo.TakenBack += asked.TakenBack;
+        }
+    }
+
+    /// <summary>Ends the service at a charger, with a gain of range in millimetres.</summary>
+    public void EndCharge(AgentContext context, Vec3 place, long gain, long? began = null)
+    {
+        context.Emit(new VehicleCharged(place, new SimTime(began ?? _began), gain));
+        Odometer.Charged += gain;
+    }
+
+    /// <summary>Unloads what the tour has brought back.</summary>
+    public void EndTour(AgentContext context)
+    {
+        context.Emit(new TourEnded(Odometer.Driven));
+        cargo.TakenBack = LoadVector.Zero;
+        foreach (int id in cargo.Aboard.Where(id => plan.Requests[id].IsReturn).ToArray())
+        {
+            cargo.Deliver(context, id);
+        }
+    }
+
+    /// <summary>A sheet's past goes on even if an award is lost; see <see cref="SheetRecall.CatchUp"/>.</summary>
+    private void Start(AgentContext context, int request)
+    {
+        if (plan.Kept?.Past is null || cargo.IsAwarded(request))
+        {
+            cargo.Start(context, request);
+        }
+    }
+
+    /// <summary>The site of a stop as the customer gave it, since the route may have extended its window. Null for a
+    /// load that is fetched from the depot or from a broken-down vehicle.</summary>
+    private ServiceSite? SiteAsked(TransportRequest asked, Stop stop)
+    {
+        ServiceSite? site = stop.Kind == StopKind.Pickup ? asked.Pickup : asked.Delivery;
+        if (site?.Place != stop.Place)
+        {
+            return null;
+        }
+
+        return plan.Day is null ? site : DrawnDay.InShift(site, spec);
+    }
+}
