@@ -11,6 +11,9 @@ internal sealed partial class PastReader
     /// <summary>The other halts of the tour that are not yet recorded.</summary>
     private Queue<PlanRow> _halts = [];
 
+    /// <summary>The planned breaks that the driver has not had at their times.</summary>
+    private readonly Queue<PlanRow> _putOff = [];
+
     private PlanStop[] _stranded = [];
 
     /// <summary>Until when the day has gone as the planned times say.</summary>
@@ -109,15 +112,21 @@ internal sealed partial class PastReader
 
         if (!HasHappened(halt, goal, arrival))
         {
-            if (halt is { What: "break", IsDone: null } && begin <= _plannedUntil)
+            if (halt.What == "break")
             {
-                warnings.Add(halt, $"this break of {van.Name} is ignored; correct the times of the stops around it");
+                _putOff.Enqueue(halt);
             }
 
             return;
         }
 
         Reach(halt is { What: "break", LegMillimetres: null } ? halt with { At = null } : halt, goal);
+        if (halt is { What: "break", IsDone: not true } && _past.State.Time > begin + PlannedTimes.Rounding)
+        {
+            // A break that begins a little late keeps its length.
+            end = Math.Min(arrival ?? long.MaxValue, _past.State.Time + end - begin);
+        }
+
         end = CutShort(begin, end);
         if (halt.What == "break")
         {
@@ -129,6 +138,38 @@ internal sealed partial class PastReader
         }
 
         _leaves = Math.Max(end, _past.State.Time);
+    }
+
+    /// <summary>Records a planned break that the driver has had earlier or later, if there was time for it before an
+    /// arrival at a place. The rank is that of the place's row.</summary>
+    private void RestIfThereWasTime(Vec3 goal, long arrival, int rank)
+    {
+        bool isAhead = _halts.TryPeek(out PlanRow? next) && next is { What: "break", IsDone: not true }
+            && next.Rank < rank;
+        Queue<PlanRow> due = _putOff.Count == 0 && isAhead ? _halts : _putOff;
+        if (!due.TryPeek(out PlanRow? rest) || rest is not { Arrival: { } planned, Departure: { } plannedEnd })
+        {
+            return;
+        }
+
+        long length = plannedEnd - planned;
+        long free = _past.State.Time;
+        long latest = arrival - _past.MicrosTo(goal) - length;
+        long begin = Math.Max(free, Math.Min(latest, Math.Max(planned, _leaves ?? 0)));
+        if (begin - latest <= Math.Min(PastRecorder.PauseTolerance, length / 2) && _past.MayRest(begin, length))
+        {
+            due.Dequeue();
+            _past.Rest(begin, Math.Min(arrival, begin + length));
+            _leaves = Math.Max(_leaves ?? 0, _past.State.Time);
+        }
+    }
+
+    private void WarnOfIgnoredBreaks()
+    {
+        foreach (PlanRow rest in _putOff.Where(rest => rest.IsDone is null && rest.Arrival <= _plannedUntil))
+        {
+            warnings.Add(rest, $"this break of {van.Name} is ignored; correct the times of the stops around it");
+        }
     }
 
     /// <summary>A planned halt has not been made if the actual times leave no room for it.</summary>

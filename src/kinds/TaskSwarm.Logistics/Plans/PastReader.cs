@@ -73,6 +73,7 @@ internal sealed partial class PastReader(
 
         BreakDownInPlace(before: now + 1);
         RecordLasting(isBack);
+        WarnOfIgnoredBreaks();
         _past.CountUnlistedBreaks(now);
         if (!isBack && Lasting is null && _past.OpenBreaks().Any(rest => rest.Window.Due < _past.State.Time))
         {
@@ -207,6 +208,11 @@ internal sealed partial class PastReader(
 
         by = Math.Min(by, LastMoment);
         PassHalts(times?.Arrival ?? by, stop.Place, times?.Arrival, planned.Row.Rank);
+        if (times is { Arrival: var reached })
+        {
+            RestIfThereWasTime(stop.Place, reached, planned.Row.Rank);
+        }
+
         long earliest = (_leaves ?? _past.State.Time) + _past.MicrosTo(stop.Place);
         long arrival = Math.Min(by, stop.Site.BeginAt(Math.Max(earliest, stop.Request.ReleaseMicros)));
         long stay = stop.Site.StayAfter(_past.State.Place);

@@ -117,10 +117,13 @@ internal sealed class PastRecorder(VehicleSpec van, int index)
         Work(begin, end, isDriving: false);
     }
 
+    /// <summary>Whether a pause would count as one of the breaks with windows.</summary>
+    public bool MayRest(long begin, long length) => BreakFor(begin, length) != BreakBegan.ByRule;
+
     public void Rest(long begin, long end)
     {
         begin = Math.Max(begin, State.Time);
-        int number = BreakNear(begin);
+        int number = BreakFor(begin, end - begin);
         _steps.Add(new PastStep.Break(begin, number, Math.Max(begin, end)));
         State = State with { Time = Math.Max(begin, end) };
         if (number != BreakBegan.ByRule)
@@ -271,10 +274,14 @@ internal sealed class PastRecorder(VehicleSpec van, int index)
             : van.StraightTrip(State.Place, place);
     }
 
-    private int BreakNear(long begin) => (van.Duty?.Breaks ?? []).Index()
+    /// <summary>The open break that a pause stands for: one whose window is near, or else one that is overdue.
+    /// </summary>
+    private int BreakFor(long begin, long length) => (van.Duty?.Breaks ?? []).Index()
         .Where(rest => !HasHad(rest.Index))
         .Where(rest => begin >= rest.Item.Window.Ready - BreakTolerance)
-        .Where(rest => begin <= rest.Item.Window.Due + BreakTolerance)
+        .Select(rest => (rest.Index, rest.Item, IsOverdue: begin > rest.Item.Window.Due + BreakTolerance))
+        .Where(rest => !rest.IsOverdue || length >= rest.Item.DurationMicros - PauseTolerance)
+        .OrderBy(rest => rest.IsOverdue)
         .Select(rest => rest.Index).FirstOrDefault(BreakBegan.ByRule);
 
     private bool HasHad(int number) => (((State.Duty?.Rested ?? 0) >> number) & 1) != 0;
