@@ -36,8 +36,11 @@ internal sealed record PlanTerms
     /// <summary>Prices the slack that a route lacks if days vary; null if they do not.</summary>
     public SlackTerm? Slack { get; init; }
 
+    /// <summary>Prices the margin that a route lacks before the ends of its windows; null for none.</summary>
+    public MarginTerm? Margin { get; init; }
+
     /// <summary>Whether a route's price is more than its vehicle's cost.</summary>
-    public bool HasPrices => Kept.Count > 0 || Balance > 0 || Makespan > 0 || Slack is not null;
+    public bool HasPrices => Kept.Count > 0 || Balance > 0 || Makespan > 0 || Slack is not null || Margin is not null;
 
     /// <summary>Names of the vehicles whose routes neither gain nor lose a stop.</summary>
     public IReadOnlySet<string> PinnedVehicles { get; init; } = new SortedSet<string>(StringComparer.Ordinal);

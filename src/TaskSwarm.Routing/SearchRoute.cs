@@ -86,6 +86,7 @@ internal sealed class SearchRoute(RoutingModel model) : RouteSegments
         {
             double excess = Math.Max(0, Hours - model.MeanHours);
             Cost += (model.Terms.Balance * excess * excess) + (model.MovePrice * Moves()) + PriceOfEnd();
+            Cost += model.Terms.Margin?.PriceOf(this) ?? 0;
         }
 
         if (model.Terms.Slack is { } slack && fits && Cost < tooMuch)

@@ -12,6 +12,8 @@ public sealed partial class Route
     [Transient]
     private bool _hasSegments;
 
+    internal RouteSegments Segments => Insertions.Segments;
+
     /// <summary>Made at first use, since many routes are only evaluated.</summary>
     private CheapestInsertion Insertions
     {

@@ -77,17 +77,17 @@ internal sealed partial class Driver
         if (Rule is not null)
         {
             WorkClock trial = _clock;
-            return Rule.Serve(ref trial, stop.Site, Log.Arrived, stop.ServiceMicros);
+            return Rule.Serve(ref trial, stop.Site, tour.Arrived, stop.ServiceMicros);
         }
 
         // A plan that was taken over may have a break here, for which there was no time before the leg.
         if (Route.Start.Duty is not { } log || plan.Kept?.Times?.BreakBefore(Route, stop) is not { } number)
         {
-            return stop.Site.BeginAt(Log.Arrived);
+            return stop.Site.BeginAt(tour.Arrived);
         }
 
         DriverBreak rest = _spec.Duty!.Breaks![number];
-        long over = Math.Max(Log.Arrived, rest.Window.Ready) + rest.DurationMicros;
+        long over = Math.Max(tour.Arrived, rest.Window.Ready) + rest.DurationMicros;
         bidder.AbandonRound();
         bidder.StartFrom(Route.Start with { Time = RouteSteps.EndOfService(stop, over), Duty = After(number, log) });
         GiveUpWhatIsLate(context);

@@ -19,7 +19,7 @@ internal sealed partial class Driver
 
     /// <summary>The range that is used at an instant, millimetres; what the load costs counts from the start of a leg.
     /// </summary>
-    public long UsedAt(long now) => IsInDepot ? 0 : Odometer.DrivenAt(Log.NotBeforeDeparture(now)) - Odometer.Charged;
+    public long UsedAt(long now) => IsInDepot ? 0 : Odometer.DrivenAt(tour.NotBeforeDeparture(now)) - Odometer.Charged;
 
     /// <summary>Whether it can change its destination now, instead of driving to the end of its leg first.</summary>
     public bool CanTurn => !Odometer.IsMoving || CanTurnBefore(Odometer.Leg.To);
@@ -27,7 +27,7 @@ internal sealed partial class Driver
     /// <summary>When the current leg began, or will begin after a break.</summary>
     private long Departure => Odometer.Leg.DepartMicros;
 
-    public Vec3 PositionAt(SimTime time) => Log.PositionAt(time);
+    public Vec3 PositionAt(SimTime time) => tour.PositionAt(time);
 
     /// <summary>The start of the route if the vehicle turned away from a stop now, or as soon as it can.</summary>
     public RouteStart StartBefore(Stop goal, long now) =>
@@ -40,6 +40,7 @@ internal sealed partial class Driver
         if (Odometer.IsMoving)
         {
             SplitLeg(context, RestOfLeg(context.Now.Micros, slowdown, inOtherTraffic: null));
+            TryPostponeGoal(context);
         }
 
         GiveUpWhatIsLate(context);
@@ -90,7 +91,7 @@ internal sealed partial class Driver
 
     private Trip RestOfLeg(long now, double slowdown, LegRest? inOtherTraffic)
     {
-        Trip rest = Odometer.RestAt(Log.NotBeforeDeparture(now), slowdown);
+        Trip rest = Odometer.RestAt(tour.NotBeforeDeparture(now), slowdown);
         if (_spec.Roads is null)
         {
             return rest with { Micros = Route.Vehicle.TravelMicros(rest.Millimetres) };
@@ -101,7 +102,7 @@ internal sealed partial class Driver
 
     public void ReportPosition(AgentContext context)
     {
-        Log.PublishPlace(context);
+        tour.PublishPlace(context);
         SendStatus(context);
     }
 
@@ -111,12 +112,12 @@ internal sealed partial class Driver
     {
         if (Odometer.IsMoving && (tag.To, tag.Arrival) == (Odometer.Leg.To, Odometer.Arrival))
         {
-            Log.PublishPlace(context);
+            tour.PublishPlace(context);
             SchedulePositionUpdate(context);
         }
     }
 
-    public void SendStatus(AgentContext context) => Log.SendStatus(context, isOnTour: !IsBack);
+    public void SendStatus(AgentContext context) => tour.SendStatus(context, isOnTour: !IsBack);
 
     /// <summary>Begins to drive, after a break that is due, and sets the timer for the arrival or the next break.
     /// </summary>
@@ -159,7 +160,7 @@ internal sealed partial class Driver
     {
         long until = at ?? context.Now.Micros;
         Rule?.Drive(ref _clock, Departure, until - Departure);
-        Log.EndLeg(context, until);
+        tour.EndLeg(context, until);
     }
 
     /// <summary>Ends the leg at the current position, and drives the rest.</summary>
@@ -236,7 +237,7 @@ internal sealed partial class Driver
         _clock = Route.Start.Duty?.Clock ?? _clock;
         _mode = Mode.Idle;
         _isAtEnd = !Route.Start.InDepot;
-        Log.EndTour(context);
+        tour.EndTour(context);
         SendStatus(context);
     }
 
@@ -250,7 +251,7 @@ internal sealed partial class Driver
     {
         Place = PositionAt(new SimTime(now)),
         Time = now,
-        Driven = Odometer.DrivenAt(Log.NotBeforeDeparture(now)),
+        Driven = Odometer.DrivenAt(tour.NotBeforeDeparture(now)),
     };
 
     /// <summary>With radios of limited range, the network must know where a moving vehicle is.</summary>

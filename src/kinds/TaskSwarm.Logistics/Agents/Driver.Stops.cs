@@ -1,5 +1,6 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Logistics.Routing;
 
 namespace TaskSwarm.Logistics.Agents;
 
@@ -21,7 +22,7 @@ internal sealed partial class Driver
         _skipsStop = true;
         long free = _mode switch
         {
-            Mode.Waiting => Log.Arrived,
+            Mode.Waiting => tour.Arrived,
             Mode.Serving => context.Now.Micros,
             _ => Odometer.Arrival,
         };
@@ -36,12 +37,42 @@ internal sealed partial class Driver
         }
     }
 
+    /// <summary>After a delay on the way to a stop, serves others first if fewer stops are late then.</summary>
+    private bool TryPostponeGoal(AgentContext context)
+    {
+        if (Goal is not { Kind: not StopKind.Charge } goal || IsInRound || !CanTurn
+            || Resequencing.LateStopsOf(Route) == 0)
+        {
+            return false;
+        }
+
+        RouteStart here = StartAt(context.Now.Micros);
+        RouteStart start = Steps.Skipping(goal, here.Time) with { Place = here.Place, Driven = here.Driven };
+        var whole = new Route(Route.Vehicle, start, [.. StopsAhead(), .. Route.Stops]);
+        if (Resequencing.Of(whole, bidder.KeepsPosition) is not { } better
+            || better.Stops[0].Request.Id == goal.Request.Id
+            || Resequencing.LateStopsOf(better) >= Resequencing.LateStopsOf(whole))
+        {
+            return false;
+        }
+
+        SkipStop(context);
+        Route.Reset(Route.Start, better.Stops);
+        return true;
+    }
+
     private void Arrive(AgentContext context)
     {
         EndLeg(context);
         _mode = Mode.Waiting;
-        Log.Arrived = context.Now.Micros;
-        long begin = Goal is { } stop ? BeginAfterBreaks(context, stop) : Log.Arrived;
+        tour.Arrived = context.Now.Micros;
+        if (IsHeldUp && TryPostponeGoal(context))
+        {
+            GiveUpWhatIsLate(context);
+            return;
+        }
+
+        long begin = Goal is { } stop ? BeginAfterBreaks(context, stop) : tour.Arrived;
         RecordBreakBefore(context, begin);
         if (!SleepsUntil(context, begin))
         {
@@ -70,7 +101,7 @@ internal sealed partial class Driver
         _mode = Mode.Serving;
         long now = context.Now.Micros;
         Rule?.Serve(ref _clock, null, now, stop.ServiceMicros);
-        Log.BeginService(context, stop, now);
+        tour.BeginService(context, stop, now);
         if (!SleepsUntil(context, now + stop.ServiceMicros))
         {
             EndService(context);
@@ -83,11 +114,11 @@ internal sealed partial class Driver
         LeaveStop();
         if (stop.Kind == StopKind.Charge)
         {
-            Log.EndCharge(context, stop.Place, Route.Start.Charged - Odometer.Charged);
+            tour.EndCharge(context, stop.Place, Route.Start.Charged - Odometer.Charged);
             return;
         }
 
-        Log.EndService(context, stop);
+        tour.EndService(context, stop);
         cargo.Carried = Route.Start.Load;
     }
 

@@ -65,7 +65,7 @@ internal sealed partial class Driver
         Odometer.BeginLeg(turn.Leg, turn.Route.Start.Time);
         Route.Reset(turn.Route.Start, turn.Route.Stops);
         bidder.NextVersion();
-        Log.PublishPlace(context);
+        tour.PublishPlace(context);
         SchedulePositionUpdate(context);
         SleepsUntil(context, Odometer.Arrival);
     }

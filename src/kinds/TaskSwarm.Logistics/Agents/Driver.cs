@@ -14,7 +14,8 @@ namespace TaskSwarm.Logistics.Agents;
 /// <remarks>The route never contains the stop that the vehicle has set out for: it starts where and when the vehicle
 /// will be free again, so that bids are for what can still change. Each step here therefore moves the route's start.
 /// Its files share that state: this one for departures, and one each for legs, stops, breaks and turns.</remarks>
-internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bidder, Cargo cargo, WakeTimer timer)
+internal sealed partial class Driver(
+    FleetPlan plan, int index, VehicleBidder bidder, Cargo cargo, TourLog tour, WakeTimer timer)
 {
     private readonly VehicleSpec _spec = plan.Fleet[index];
     private Mode _mode;
@@ -57,9 +58,7 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
 
     public RouteSteps Steps { get; } = new(plan.Fleet[index], bidder.Route);
 
-    public TourLog Log { get; } = new(plan, plan.Fleet[index], cargo);
-
-    public OrderWait Wait { get; } = new(plan, plan.Fleet[index], bidder.Route, timer);
+    public OrderWait Wait { get; } = new(plan, plan.Fleet[index], bidder.Route, tour, timer);
 
     /// <summary>The stop that the vehicle is driving to or standing at. It is no longer in the route.</summary>
     public Stop? Current { get; private set; }
@@ -83,7 +82,7 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
 
     private Route Route => bidder.Route;
 
-    private Odometer Odometer => Log.Odometer;
+    private Odometer Odometer => tour.Odometer;
 
     /// <summary>Whether the route is part of an open round of a re-auction, and must stay as it is.</summary>
     private bool IsInRound => bidder.OpenRound != 0;
@@ -330,7 +329,7 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
     {
         if (Route.Start.InDepot)
         {
-            Log.BeginTour(context, StopsOfTour.Where(s => s.Kind == StopKind.DropOff).Select(s => s.Request.Id));
+            tour.BeginTour(context, StopsOfTour.Where(s => s.Kind == StopKind.DropOff).Select(s => s.Request.Id));
         }
 
         Stop stop = NextStop;
@@ -356,10 +355,10 @@ internal sealed partial class Driver(FleetPlan plan, int index, VehicleBidder bi
         }
     }
 
-    /// <summary>Gives back the requests that can no longer be served in time. Loads aboard, or being picked up, are
-    /// delivered late instead.</summary>
+    /// <summary>Gives back the requests that cannot be served in time even in another sequence. Loads aboard, or
+    /// being picked up, are delivered late instead.</summary>
     private void GiveUpWhatIsLate(AgentContext context) =>
-        cargo.Fail(context, bidder.DropLate(IsFetching), ReasonCode.WindowMissed);
+        cargo.Fail(context, bidder.Reschedule(IsFetching, bidder.KeepsPosition), ReasonCode.WindowMissed);
 
     /// <summary>Sets the timer; false if the time has come.</summary>
     private bool SleepsUntil(AgentContext context, long at) =>

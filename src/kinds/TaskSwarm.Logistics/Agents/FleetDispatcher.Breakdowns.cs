@@ -13,7 +13,11 @@ namespace TaskSwarm.Logistics.Agents;
 /// unless its carrier is back first.</content>
 internal partial class FleetDispatcher
 {
-    public void OnFailureDetected(AgentContext context, AgentId failed) => Note(AllocationChange.Lost);
+    public void OnFailureDetected(AgentContext context, AgentId failed)
+    {
+        _fleet.IsDisrupted = true;
+        Note(AllocationChange.Lost);
+    }
 
     public void OnBack(AgentContext context, AgentId agent) =>
         _fleet.ExcuseReports(context.Now, FleetDirectory.IndexOf(agent));

@@ -11,6 +11,7 @@ using TaskSwarm.Logistics.Plans;
 using TaskSwarm.Logistics.Reauction;
 using TaskSwarm.Logistics.Routing;
 using TaskSwarm.Routing;
+using TaskSwarm.Routing.Slack;
 
 namespace TaskSwarm.Logistics.Agents;
 
@@ -111,6 +112,21 @@ internal sealed record FleetPlan
     /// <summary>The shortest range of a radio, m; null if the network does not depend on distance.</summary>
     public double? RadioReach { get; init; }
 
+    /// <summary>The terms of routes that take effect at a time, in microseconds. During the day they pay for a missing
+    /// margin, unless futures decide on them, which keep a reserve of their own.</summary>
+    public PlanTerms TermsFor(RoutingProblem problem, long micros, bool isDisrupted)
+    {
+        IEnumerable<TransportRequest> known =
+            problem.Requests.Concat(problem.Vehicles.SelectMany(own => own.Stops, (_, stop) => stop.Request));
+        if (micros <= PlanningEndMicros || Outlook is not null || !known.Any(HasDeadline))
+        {
+            return Terms;
+        }
+
+        double costOfSecond = Fleet.Average(FleetObjective.CostOfDrivingSecond);
+        return Terms with { Margin = new MarginTerm(Requests, costOfSecond, isDisrupted) };
+    }
+
     public bool Commands(int vehicle) => (Districts?.OfVehicle[vehicle] ?? 0) == District;
 
     /// <summary>Increases with the polar angle from 0 to 4, without trigonometry.</summary>
@@ -197,6 +213,9 @@ internal sealed record FleetPlan
             ? request with { Delivery = pickup }
             : request with { Pickup = pickup };
     }
+
+    private static bool HasDeadline(TransportRequest request) =>
+        request.Delivery.Window.Due < TimeWindow.Latest || request.Pickup?.Window.Due < TimeWindow.Latest;
 
     private ServiceSite? PickupOf(TaskSpec task, TransportRequest request)
     {

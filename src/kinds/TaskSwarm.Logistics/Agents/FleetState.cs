@@ -40,6 +40,9 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
     /// <summary>The vehicles that a directory has named since the last session, and the winners.</summary>
     public SortedSet<AgentId> Called { get; } = [];
 
+    /// <summary>Whether a vehicle has failed so far, or has given up a request after a delay.</summary>
+    public bool IsDisrupted { get; set; }
+
     public bool HasOpenRequests => contractNet.OpenCount > 0;
 
     /// <summary>Its vehicles that are not considered failed.</summary>

@@ -8,13 +8,16 @@ namespace TaskSwarm.Logistics.Agents;
 /// <summary>Decides whether a standing vehicle waits for further orders. Where the dispatcher draws futures, it asks
 /// before it leaves its depot, and before it drives home. Otherwise it judges by the orders so far. Either way it
 /// leaves while its route is still in time. Times are microseconds.</summary>
-internal sealed class OrderWait(FleetPlan plan, VehicleSpec spec, Route route, WakeTimer timer)
+internal sealed class OrderWait(FleetPlan plan, VehicleSpec spec, Route route, TourLog tour, WakeTimer timer)
 {
     /// <summary>The vehicle waits so many reply times for an answer, which may take two sessions.</summary>
     private const int RepliesAwaited = 20;
 
     /// <summary>The last moment is found to a second.</summary>
     private const long Resolution = 1_000_000;
+
+    /// <summary>A vehicle on tour waits for orders at most so long after its last service.</summary>
+    private const long LongestOnTour = 45 * PlannedTimes.Minute;
 
     private DepartureAdvice? _advice;
 
@@ -25,6 +28,8 @@ internal sealed class OrderWait(FleetPlan plan, VehicleSpec spec, Route route, W
     private (int Version, long Expected, long Until) _wait;
 
     public ArrivalsSoFar Arrivals { get; } = new(plan, spec);
+
+    private long StandsUntil => route.Start.InDepot ? TimeWindow.Latest : tour.Served + LongestOnTour;
 
     private long AnswerMicros => RepliesAwaited * plan.ContractNet.ReplyWithin.Micros;
 
@@ -46,12 +51,13 @@ internal sealed class OrderWait(FleetPlan plan, VehicleSpec spec, Route route, W
 
     /// <summary>Whether a vehicle without stops stays where it is, and does not drive home yet.</summary>
     public bool StaysOut(AgentContext context) =>
-        AwaitsAdvice(context) || timer.TrySetBy(context, WaitsUntil(context.Now.Micros));
+        (context.Now.Micros < StandsUntil && AwaitsAdvice(context))
+        || timer.TrySetBy(context, WaitsUntil(context.Now.Micros));
 
     /// <summary>Until when a standing vehicle waits for further orders; no later than now if it does not.</summary>
     public long WaitsUntil(long now)
     {
-        long expected = Arrivals.ExpectedUntil;
+        long expected = Math.Min(Arrivals.ExpectedUntil, StandsUntil);
         if (expected <= now || now < plan.NowMicros || !plan.VehiclesWait || !GainsByWaiting())
         {
             return now;

@@ -174,6 +174,7 @@ internal sealed class Recovery(FleetPlan plan, VehicleSpec spec, VehicleBidder b
 
         AwaitsClearance = false;
         bidder.StartFrom(Route.Start with { Time = Math.Max(Route.Start.Time, context.Now.Micros) });
+        bidder.Resequence(bidder.KeepsPosition);
         Route.AllowLateness();
         driver.SendStatus(context);
     }

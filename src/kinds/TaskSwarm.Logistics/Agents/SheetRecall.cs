@@ -8,7 +8,7 @@ namespace TaskSwarm.Logistics.Agents;
 
 /// <summary>Plays back the part of a vehicle's day that a kept plan reports as done, at the times that were noted. The
 /// <see cref="Driver"/> is suspended until then, and its route starts after it.</summary>
-internal sealed class SheetRecall(FleetPlan plan, int index, Cargo cargo, Driver driver, WakeTimer timer)
+internal sealed class SheetRecall(FleetPlan plan, int index, Cargo cargo, Driver driver, TourLog tour, WakeTimer timer)
 {
     /// <summary>The requests that it has begun in the past without their awards.</summary>
     private readonly SortedSet<int> _unstarted = [];
@@ -17,8 +17,6 @@ internal sealed class SheetRecall(FleetPlan plan, int index, Cargo cargo, Driver
     private int _recalled;
 
     public bool IsRunning => driver.IsSuspended;
-
-    private TourLog Log => driver.Log;
 
     private IReadOnlyList<PastStep> Past => plan.Kept?.Past?.Vehicles[index].Steps ?? [];
 
@@ -84,18 +82,18 @@ internal sealed class SheetRecall(FleetPlan plan, int index, Cargo cargo, Driver
     {
         switch (step)
         {
-            case PastStep.TourBegin tour:
-                _unstarted.UnionWith(tour.Loads.Where(request => !cargo.IsAwarded(request)));
-                Log.BeginTour(context, tour.Loads);
+            case PastStep.TourBegin begin:
+                _unstarted.UnionWith(begin.Loads.Where(request => !cargo.IsAwarded(request)));
+                tour.BeginTour(context, begin.Loads);
                 break;
             case PastStep.LegBegin leg:
                 cargo.Carried = leg.Load;
-                Log.Odometer.BeginLeg(leg.Leg, leg.Arrival);
+                tour.Odometer.BeginLeg(leg.Leg, leg.Arrival);
                 driver.ReportPosition(context);
                 break;
             case PastStep.LegEnd:
-                Log.EndLeg(context, context.Now.Micros);
-                Log.Arrived = step.At;
+                tour.EndLeg(context, context.Now.Micros);
+                tour.Arrived = step.At;
                 break;
             case PastStep.ServiceBegin { Stop: var stop }:
                 if (stop.Kind is StopKind.Pickup or StopKind.Collection && !cargo.IsAwarded(stop.Request.Id))
@@ -103,16 +101,16 @@ internal sealed class SheetRecall(FleetPlan plan, int index, Cargo cargo, Driver
                     _unstarted.Add(stop.Request.Id);
                 }
 
-                Log.BeginService(context, stop, step.At);
+                tour.BeginService(context, stop, step.At);
                 break;
             case PastStep.ServiceEnd service:
-                Log.EndService(context, service.Stop);
+                tour.EndService(context, service.Stop);
                 break;
             case PastStep.Break rest:
-                context.Emit(new BreakBegan(rest.Number, Log.PositionAt(context.Now), new SimTime(rest.Until)));
+                context.Emit(new BreakBegan(rest.Number, tour.PositionAt(context.Now), new SimTime(rest.Until)));
                 break;
             case PastStep.Charge charge:
-                Log.EndCharge(context, Log.PositionAt(context.Now), charge.Gain, charge.Began);
+                tour.EndCharge(context, tour.PositionAt(context.Now), charge.Gain, charge.Began);
                 break;
             case PastStep.Breakdown breakdown:
                 context.Emit(new BreakdownRecalled(breakdown.UpAt, breakdown.Stranded));
@@ -124,7 +122,7 @@ internal sealed class SheetRecall(FleetPlan plan, int index, Cargo cargo, Driver
 
                 break;
             case PastStep.TourEnd:
-                Log.EndTour(context);
+                tour.EndTour(context);
                 driver.SendStatus(context);
                 break;
         }

@@ -58,8 +58,9 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
         _cargo = new Cargo(_participant);
         _bidder = new VehicleBidder(_spec) { Aboard = _cargo.Aboard, Kept = plan.Kept };
         _bids = new RouteBids(plan, _spec, _bidder);
-        _driver = new Driver(plan, index, _bidder, _cargo, _timer);
-        _recall = new SheetRecall(plan, index, _cargo, _driver, _timer);
+        var tour = new TourLog(plan, _spec, _cargo);
+        _driver = new Driver(plan, index, _bidder, _cargo, tour, _timer);
+        _recall = new SheetRecall(plan, index, _cargo, _driver, tour, _timer);
         _recovery = new Recovery(plan, _spec, _bidder, _cargo, _driver);
         _link = new DispatcherLink(plan);
         Refit = new RouteRefit(plan, index, _bidder, _cargo, _driver);

@@ -5,6 +5,7 @@ using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Agents;
 using TaskSwarm.Logistics.Reauction;
+using TaskSwarm.Logistics.Routing;
 using TaskSwarm.Routing;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Format.Sections;
@@ -64,6 +65,11 @@ internal sealed class PlanInput(
         PlanStop[] known = matcher.Identify(rows);
         _pinnedOrders.UnionWith(known.Where(stop => stop.Row.IsPinned).Select(stop => stop.Request.Id));
         _pinnedVehicles.UnionWith(matcher.VehiclesPinnedBy(rows));
+
+        if (_section.AsIs && rows.Find(row => row.What == PlanRow.Turn && !(row.Arrival <= now)) is { } turn)
+        {
+            scenario.Note($"{turn.Place}: turns are not driven again, so the distance may be less than the sheet's");
+        }
 
         ILookup<int, PlanStop> stops = matcher.StopsByVehicle(known);
         var routes = new Route[plan.Fleet.Count];
@@ -132,13 +138,16 @@ internal sealed class PlanInput(
         Route route = WithLooseOrders(bidder.Route, later);
         bidder.Route.Reset(past.Start, route.Stops.Select(NotYet).ToArray());
         Route whole = bidder.Route.Copy();
-        List<int> late = bidder.DropLate(order => _section.AsIs || _pinnedOrders.Contains(order));
+        List<int> late = bidder.Reschedule(
+            isCommitted: order => _section.AsIs || _pinnedOrders.Contains(order),
+            keepsPosition: order => _section.Timed == true || IsPinned(van.Name, order));
 
         // An exported sheet lists every break, so none may be added to its past. And no route sets out for an order
         // before its release.
         long setsOut = Math.Min(now, past.Start.Time);
         bool leavesItsWay = (bidder.Route.NextBreak?.At < now && others.Any(row => row.LegMillimetres is not null))
-            || (underWay is [{ Request: var goal }, ..] && (late.Contains(goal.Id) || goal.ReleaseMicros > setsOut));
+            || (underWay is [{ Request: var goal }, ..] && (bidder.Route.IndexOf(goal.Id) != whole.IndexOf(goal.Id)
+                || goal.ReleaseMicros > setsOut));
         if (leavesItsWay && !losesGoal)
         {
             return DivideDay(vehicle, stops, others, now, losesGoal: true);
@@ -152,10 +161,15 @@ internal sealed class PlanInput(
         }
 
         NotePlacements(whole, [.. late]);
+        if (!CentralRoutePlanner.IsSame(RouteFaults.Without(whole, late).Stops, bidder.Route.Stops))
+        {
+            scenario.Note($"{van.Name} is behind, so its stops get a new sequence; pin it to keep the old one");
+            NotePlacements(bidder.Route, []);
+        }
 
         // Its loads wait for a repair if they are still in time after it.
         if (breakdowns is [.., { Departure: long repaired }] && repaired > now && past.Aboard.Count > 0
-            && RouteFaults.Without(whole, late).FirstLate() >= 0)
+            && (Resequencing.LateStopsOf(bidder.Route) > 0 || bidder.Route.Vehicle != van))
         {
             past = past with { DownUntil = new SimTime(repaired) };
         }
@@ -379,10 +393,11 @@ internal sealed class PlanInput(
         foreach ((int rank, Stop stop) in route.Stops.Index().Where(stop => stop.Item.Kind != StopKind.Reload))
         {
             int order = stop.Request.Id;
-            bool isPinned = _pinnedOrders.Contains(order) || _pinnedVehicles.Contains(van);
-            _placements[order] = new Placement(van, rank, isPinned && !takenOut.Contains(order));
+            _placements[order] = new Placement(van, rank, IsPinned(van, order) && !takenOut.Contains(order));
         }
     }
+
+    private bool IsPinned(string van, int order) => _pinnedOrders.Contains(order) || _pinnedVehicles.Contains(van);
 
     /// <summary>Says where a loose order went, given the route with it; that is null if it fits nowhere.</summary>
     private static string Placing(Route before, Route? with)

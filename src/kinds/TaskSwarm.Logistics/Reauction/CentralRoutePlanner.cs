@@ -36,6 +36,9 @@ internal sealed class CentralRoutePlanner : RoundInitiator
     /// <summary>Whether the last session's plan took effect.</summary>
     public bool IsKept { get; private set; }
 
+    /// <inheritdoc cref="FleetState.IsDisrupted"/>
+    public bool IsDisrupted { get; set; }
+
     public bool HasNewRoutes => _routes.Count > 0;
 
     /// <summary>The routes of the vehicles that take part.</summary>
@@ -93,8 +96,9 @@ internal sealed class CentralRoutePlanner : RoundInitiator
             return null;
         }
 
+        PlanTerms terms = fleet.TermsFor(problem, fromMicros, IsDisrupted);
         RoutingPlan plan = instead?.Invoke(problem) ?? (router is ITermsRouter own
-            ? own.Plan(problem, fleet.Terms, showsProgress: fromMicros == fleet.PlanningEndMicros, random)
+            ? own.Plan(problem, terms, showsProgress: fromMicros == fleet.PlanningEndMicros, random)
             : router.Plan(problem, random));
         Unplaced.AddRange(plan.Unplaced.Select(r => open[r].Id).Order());
         Adopt(plan, vehicles, open);
@@ -113,7 +117,7 @@ internal sealed class CentralRoutePlanner : RoundInitiator
             var call = new CallForDeal(
                 Current, members, [.. members.Select(v => _reports[v])], requests, effort * requests.Count, cooling,
                 fromMicros);
-            Call(vehicles[0], call);
+            Call(vehicles[0], call with { IsDisrupted = IsDisrupted });
         }
 
         GoOn();

@@ -17,10 +17,11 @@ internal static class Deals
 
     public static RoutingPlan For(CallForDeal call, FleetPlan plan, RandomStream random, ArrivalsSoFar? arrivals)
     {
-        RoutingPlan Search(RoutingProblem posed) =>
-            new RouteSearch(posed, plan.Terms) { Passes = [call.Cooling] }.Run(call.Effort, random);
         VehicleState[] group = plan.StatesFrom(call.From, call.Vehicles, call.Routes);
         var problem = new RoutingProblem { Vehicles = group, Requests = call.Requests };
+        PlanTerms terms = plan.TermsFor(problem, call.From, call.IsDisrupted);
+        RoutingPlan Search(RoutingProblem posed) =>
+            new RouteSearch(posed, terms) { Passes = [call.Cooling] }.Run(call.Effort, random);
         if (call.From == 0)
         {
             return Search(problem);
@@ -36,7 +37,9 @@ internal static class Deals
         RoutingPlan present = PresentPlanOf(problem);
         int[] LeftOutBy(RoutingPlan one) => [.. one.Unplaced.Select(r => call.Requests[r].Priority).OrderDescending()];
         int order = LeftOutBy(deal).AsSpan().SequenceCompareTo(LeftOutBy(present));
-        return order < 0 || (order == 0 && deal.Cost < (1 - LeastGain) * present.Cost) ? deal : present;
+        long PriceOf(RoutingPlan one) => one.Cost + group.Zip(one.Routes)
+            .Sum(own => terms.Margin?.PriceOf(new Route(own.First.Vehicle, own.First.Start, own.Second)) ?? 0);
+        return order < 0 || (order == 0 && PriceOf(deal) < (1 - LeastGain) * PriceOf(present)) ? deal : present;
     }
 
     /// <summary>The cheapest routes fill one vehicle's shift before the next leaves its depot. In an overload, the time

@@ -118,6 +118,9 @@ internal sealed record CallForDeal(
     RoundStep At, IReadOnlyList<int> Vehicles, IReadOnlyList<VehicleState> Routes,
     IReadOnlyList<TransportRequest> Requests, double Effort, Cooling Cooling, long From) : RoundCall(At)
 {
+    /// <inheritdoc cref="Agents.FleetState.IsDisrupted"/>
+    public bool IsDisrupted { get; init; }
+
     public override int SizeBytes => HeaderBytes + (RequestBytes * (Routes.Count + Requests.Count));
 }
 

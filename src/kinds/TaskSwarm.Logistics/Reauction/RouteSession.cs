@@ -452,6 +452,7 @@ internal class CentralRouteSession(FleetPlan plan, FleetState fleet) : RouteSess
         }
 
         Func<RoutingProblem, RoutingPlan>? own = PlannerFor(context, [.. _planner.Reports.Keys]);
+        _planner.IsDisrupted = Fleet.IsDisrupted;
         if (_planner.Plan(Plan, open, from, effort, context.Stream(StreamPurposes.Market), own) is { } made)
         {
             context.Emit(new RoutesPlanned(open.Count, made.Unplaced.Count, made.Effort, made.Cost));

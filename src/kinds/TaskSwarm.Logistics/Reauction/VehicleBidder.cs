@@ -3,6 +3,7 @@ using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Logistics.Agents;
 using TaskSwarm.Logistics.Futures;
 using TaskSwarm.Logistics.Plans;
+using TaskSwarm.Logistics.Routing;
 
 namespace TaskSwarm.Logistics.Reauction;
 
@@ -190,6 +191,38 @@ internal sealed class VehicleBidder(VehicleSpec vehicle)
         {
             NextVersion();
         }
+    }
+
+    /// <summary>Whether the stops of a request keep their places in a route that is late.</summary>
+    public bool KeepsPosition(int request) => IsPinned(request) || Kept?.Times is { IsBinding: true };
+
+    /// <summary>Puts the stops of a late tour into a better sequence, if there is one.</summary>
+    public void Resequence(Func<int, bool> keepsPosition)
+    {
+        if (Resequencing.Of(Route, keepsPosition) is { } better)
+        {
+            Route.Reset(Route.Start, better.Stops);
+            NextVersion();
+        }
+    }
+
+    /// <summary>Makes up for a delay: first by another sequence, then by <see cref="DropLate"/>.</summary>
+    /// <returns>The requests that were removed.</returns>
+    public List<int> Reschedule(Func<int, bool> isCommitted, Func<int, bool> keepsPosition)
+    {
+        if (Route.FirstLate() >= 0)
+        {
+            Resequence(keepsPosition);
+        }
+
+        List<int> dropped = DropLate(isCommitted);
+        if (dropped.Count > 0)
+        {
+            Resequence(keepsPosition);
+            dropped.AddRange(DropLate(isCommitted));
+        }
+
+        return dropped;
     }
 
     /// <summary>
