@@ -144,6 +144,7 @@ public sealed class MessageFragmentTests
         new KeepTrials([7, 8], ["k7"]), new TrialsKept("a", 1, 2, 1024, ["k7"], [new HeldTrial(7, "k7", 1, 0.5)], [8]),
         new AskResult("k7", 1), new AskStore(), StoreStatus.Down("sqlite:/a.db", "locked"),
         new ProbeStore("db"), new StoreReached("db"), new PartWarning(9, "slow"), new StandBy(Order),
+        new StandbyOffer("a:1"),
         new MessageOffer(5, 2), new AskFragment(5, 1), new AskMembers(), new CommandLeaves(),
         new MemberList("a", [new KnownMember("a", new ClusterMember("a:1", "node", "up"), true, "0.1.0")], "a", null),
         new NodeReport(

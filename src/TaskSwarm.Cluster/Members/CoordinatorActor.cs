@@ -49,6 +49,9 @@ internal sealed class CoordinatorActor(
             case PartLost lost:
                 _driver?.OnLost(lost);
                 break;
+            case StandbyOffer offer:
+                _driver?.OnOffer(offer);
+                break;
             case RegionLocated shard:
                 placement.Note(shard);
                 break;

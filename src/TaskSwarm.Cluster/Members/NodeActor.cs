@@ -13,7 +13,7 @@ namespace TaskSwarm.Cluster.Members;
 /// <remarks>
 /// While the node carries a part, it repeatedly asks the coordinator about the run, so that a new coordinator learns
 /// which run to resume. A node on standby has no part, and a coordinator that leaves ends all parts. The node then asks
-/// until the run has ended.
+/// until the run has ended. An idle node offers to stand by, since it may have joined late or missed the order.
 /// </remarks>
 internal sealed class NodeActor : ClusterActor
 {
@@ -297,6 +297,10 @@ internal sealed class NodeActor : ClusterActor
         else if (IsHandingOver && _current.Part is TakePart own)
         {
             Send(_coordinator, new AskRun(own.Order.RunId));
+        }
+        else if (!_departing && _current.Part is null && _nodes.IsMember(Address))
+        {
+            Send(_coordinator, new StandbyOffer(Address));
         }
 
         if (_departing)

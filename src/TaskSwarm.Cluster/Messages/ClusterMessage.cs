@@ -136,5 +136,9 @@ internal sealed record LinkOffer(long Division, int From, int Port) : ClusterMes
 /// <summary>A node to the coordinator's node: something that the run's client should be told.</summary>
 internal sealed record PartWarning(long Division, string Text) : ClusterMessage;
 
+/// <summary>A node that knows of no run to the coordinator, repeatedly. The answer is <see cref="StandBy"/> or none.
+/// </summary>
+internal sealed record StandbyOffer(string Node) : ClusterMessage;
+
 /// <summary>The coordinator to a node without a part: if I am lost, tell my successor of this run.</summary>
 internal sealed record StandBy(RunOrder Order) : ClusterMessage;

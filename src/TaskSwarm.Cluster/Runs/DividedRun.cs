@@ -140,6 +140,17 @@ internal sealed class DividedRun : IDisposable
         exchange?.Break($"node {lost.Node} has given up its part");
     }
 
+    /// <summary>Puts a node on standby if no other carries a part, from which a successor would learn of the run.
+    /// </summary>
+    public void OnOffer(StandbyOffer offer)
+    {
+        if (_current.Part is { Me: 0, Nodes: [NodeRegions own], Order.Store: not null } part
+            && offer.Node != own.Node && _nodes.With(_order.Role).Contains(offer.Node))
+        {
+            _send(offer.Node, new StandBy(part.Order));
+        }
+    }
+
     public void Dispose()
     {
         _placement.Changed -= OnChange;

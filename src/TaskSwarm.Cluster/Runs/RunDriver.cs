@@ -101,6 +101,8 @@ internal sealed class RunDriver(
 
     public void OnLost(PartLost lost) => _stage.Divided?.OnLost(lost);
 
+    public void OnOffer(StandbyOffer offer) => _stage.Divided?.OnOffer(offer);
+
     private ClusterMessage See()
     {
         try
