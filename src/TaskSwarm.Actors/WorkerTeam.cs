@@ -168,7 +168,7 @@ internal sealed class WorkerTeam : IDisposable
 
     private void ExecuteRegion(RegionCore region)
     {
-        if (_run.Exchange is ITimedExchange timed)
+        if (_run.Exchange is ITimedExchange { WantsTimes: true } timed)
         {
             // Every node compiles the same code, which would pass for work that they share.
             TimeSpan compiled = JitInfo.GetCompilationTime(currentThread: true);

@@ -3,11 +3,11 @@ using Akka.Cluster.Sharding;
 using Akka.Cluster.Tools.Singleton;
 using Serilog;
 using TaskSwarm.Cluster.Commands;
+using TaskSwarm.Cluster.Connections;
 using TaskSwarm.Cluster.Jobs;
 using TaskSwarm.Cluster.Members;
 using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Cluster.Runs;
-using TaskSwarm.Cluster.Tls;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Scenarios.Format;
 
@@ -115,7 +115,7 @@ public sealed class ClusterNode : IAsyncDisposable
         };
         current.Links = new ReportLinks(
             system.Settings.Config.GetString(ClusterConfiguration.Transport + ".hostname"),
-            system.Settings.Setup.Get<TlsSetup>().GetOrElse(null!)?.Credentials,
+            system.Settings.Setup.Get<TransportSetup>().Value.Connector.Credentials,
             reports => current.Deliver(reports, isDirect: true), settings.ExchangePort)
         {
             Log = settings.EndsWithClients ? null : text => log.Warning("{Problem:l}", text),

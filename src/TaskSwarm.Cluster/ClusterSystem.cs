@@ -7,7 +7,6 @@ using Akka.Configuration;
 using Akka.DistributedData;
 using Akka.Remote;
 using TaskSwarm.Cluster.Connections;
-using TaskSwarm.Cluster.Tls;
 
 namespace TaskSwarm.Cluster;
 
@@ -37,11 +36,6 @@ internal static class ClusterSystem
             var setup = ActorSystemSetup.Create(
                 BootstrapSetup.Create().WithConfig(ClusterConfiguration.Of(binding).WithFallback(configuration)),
                 new TransportSetup(connector, warn) { IsCommand = isCommand, Loopback = binding.Loopback });
-            if (connector.Credentials is not null)
-            {
-                setup = setup.And(new TlsSetup(connector.Credentials));
-            }
-
             pause.GetAwaiter().GetResult();
             system = Create(NameOf(isCommand), setup, transport);
             ReadSettings(system, ofNodes: isNode || seeds.Length == 0);

@@ -1,6 +1,4 @@
-using System.Net;
-using System.Net.NetworkInformation;
-using System.Net.Sockets;
+using TaskSwarm.Cluster.Connections;
 using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Store;
 
@@ -17,7 +15,7 @@ internal static class StoreReach
 
     public static string? Objection(string? file, ClusterSettings client, IEnumerable<string> nodes) =>
         file is not null && !ClusterConfiguration.NodesShareFiles(client)
-        && nodes.FirstOrDefault(node => !IsHere(MemberAddress.Parse(node).Host)) is string far
+        && nodes.FirstOrDefault(node => LocalNetwork.IsElsewhere(MemberAddress.Parse(node).Host)) is string far
             ? $"The store {file} is a file on this machine, and node {far} is on another. Use a database that all "
                 + "reach (--store postgresql://USER@HOST/DATABASE), or --store none. If the nodes see this very file, "
                 + "as containers with a shared volume do, set taskswarm.nodes-share-files = on in --config."
@@ -45,21 +43,4 @@ internal static class StoreReach
             return null;
         }
     }
-
-    private static bool IsHere(string host)
-    {
-        try
-        {
-            return Dns.GetHostAddresses(host.Trim('[', ']')).Any(
-                address => IPAddress.IsLoopback(address) || OwnAddresses().Contains(address));
-        }
-        catch (Exception e) when (e is SocketException or NetworkInformationException)
-        {
-            // A name that does not resolve is reported when the cluster is joined.
-            return true;
-        }
-    }
-
-    private static IEnumerable<IPAddress> OwnAddresses() => NetworkInterface.GetAllNetworkInterfaces()
-        .SelectMany(static device => device.GetIPProperties().UnicastAddresses, static (_, own) => own.Address);
 }

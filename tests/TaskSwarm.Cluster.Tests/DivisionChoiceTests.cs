@@ -9,7 +9,7 @@ public sealed class DivisionChoiceTests
 {
     private const double Exchange = 0.01;
 
-    private readonly DivisionChoice _choice = new(agents: 100);
+    private readonly DivisionChoice _choice = new(agents: 100, hasMemoryFor: _ => true);
     private int _changes;
 
     /// <summary>Dividing saves two thirds of the work, which is 10 ms of 15.</summary>
@@ -35,6 +35,19 @@ public sealed class DivisionChoiceTests
 
         // 300 s alone, and 110 s divided.
         Run(1000, work: 0.3).ShouldBeInRange(110, 112);
+    }
+
+    [Fact]
+    public void An_idle_run_stays_divided_if_one_node_has_too_little_memory()
+    {
+        var choice = new DivisionChoice(agents: 100, hasMemoryFor: nodes => nodes < 3);
+
+        for (int window = 0; window < 1000; window++)
+        {
+            choice.AddDivided([Turns(0), Turns(0), Turns(0)], Exchange);
+        }
+
+        choice.IsAlone.ShouldBeFalse();
     }
 
     [Fact]

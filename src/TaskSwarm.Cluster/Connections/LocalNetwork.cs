@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.NetworkInformation;
 using System.Net.Sockets;
 
 namespace TaskSwarm.Cluster.Connections;
@@ -14,9 +15,27 @@ internal sealed record LocalNetwork(
 
     public static LocalNetwork OfThisMachine() => new(Dns.GetHostName(), AddressesOf, RouteTo);
 
+    /// <summary>Whether a host is known to be another machine; false for a name that does not resolve.</summary>
+    public static bool IsElsewhere(string host)
+    {
+        try
+        {
+            IPAddress[] addresses = AddressesOf(host.Trim('[', ']'));
+            return addresses.Length > 0
+                && !addresses.Any(address => IPAddress.IsLoopback(address) || OwnAddresses().Contains(address));
+        }
+        catch (NetworkInformationException)
+        {
+            return false;
+        }
+    }
+
     /// <summary>Whether a name is the machine's, in its short or full form.</summary>
     public bool IsOwnName(string name) =>
         string.Equals(name.Split('.')[0], HostName.Split('.')[0], StringComparison.OrdinalIgnoreCase);
+
+    private static IEnumerable<IPAddress> OwnAddresses() => NetworkInterface.GetAllNetworkInterfaces()
+        .SelectMany(static device => device.GetIPProperties().UnicastAddresses, static (_, own) => own.Address);
 
     private static IPAddress[] AddressesOf(string host)
     {

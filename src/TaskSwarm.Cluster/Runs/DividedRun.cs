@@ -82,7 +82,7 @@ internal sealed class DividedRun : IDisposable
     {
         using CancellationTokenRegistration stop = cancellation.Register(Stop);
         _placement.Want(_order.Role, run.Regions.Count);
-        _choice = mayGather ? new DivisionChoice(run.Simulation.Agents.Count) : null;
+        _choice = mayGather ? new DivisionChoice(run.Simulation.Agents.Count, HasMemoryFor) : null;
         for (bool hasState = run.Window.Number > 0 || _order.IsForked; ; hasState = true)
         {
             TakePart part = Divide(run, Located(cancellation), hasState);
@@ -182,7 +182,12 @@ internal sealed class DividedRun : IDisposable
     {
         IReadOnlyList<NodeRegions> division = Chosen(placed);
         long number = RunOrder.UniqueNumber();
-        RunOrder order = _order with { HasBegun = true, Trace = _current.Observation.Begin(_order, number) };
+        RunOrder order = _order with
+        {
+            HasBegun = true,
+            MayGather = _choice is not null,
+            Trace = _current.Observation.Begin(_order, number),
+        };
         var part = new TakePart(number, order, 0, division, run.Regions.Count, hasState);
         void Send(int node, ClusterMessage message) => _send(division[node].Node, message);
         var exchange = new NodeExchange(part, run.Window.Number + 1, Send)
@@ -260,7 +265,7 @@ internal sealed class DividedRun : IDisposable
         {
             choice.AddAlone(nodes[0], 1 + _standby);
         }
-        else if (HasMemoryFor(nodes.Length))
+        else
         {
             choice.AddDivided(nodes, exchangeSeconds);
         }

@@ -15,7 +15,8 @@ internal readonly record struct TurnTime(double Total, double Slowest, int Worke
 /// </summary>
 /// <remarks>No result depends on the choice. All times are real, in seconds.</remarks>
 /// <param name="agents">The number of agents, which a change has to move.</param>
-internal sealed class DivisionChoice(int agents)
+/// <param name="hasMemoryFor">Whether one node has room for the shares of so many; asked only before a move.</param>
+internal sealed class DivisionChoice(int agents, Func<int, bool> hasMemoryFor)
 {
     /// <summary>About what a change takes without agents.</summary>
     private const double ChangeSeconds = 0.15;
@@ -62,7 +63,7 @@ internal sealed class DivisionChoice(int agents)
         {
             _windowCost = _recentCosts.Order().ElementAt(_recentCosts.Count / 2);
             _lost = 0;
-            _isAlone = true;
+            _isAlone = hasMemoryFor(nodes.Length);
         }
     }
 

@@ -67,6 +67,8 @@ internal sealed partial class NodeExchange(
     /// exchange.</summary>
     public Action<TurnTime[], double>? Measured { get; init; }
 
+    public bool WantsTimes => part.Order.MayGather;
+
     /// <summary>What the nodes want the run's client to be told.</summary>
     public ConcurrentQueue<string> Warnings { get; } = new();
 

@@ -165,7 +165,6 @@ internal sealed class RunDriver(
         while (true)
         {
             WaitForNodes();
-            bool couldGather = _mayGather;
             try
             {
                 RunResult result = new RunService(log).Run(simulation, request).Result;
@@ -173,15 +172,19 @@ internal sealed class RunDriver(
             }
             catch (ActorRuntimeException e) when (IsNodeLost(e))
             {
-                bool hasFailedToGather = couldGather && !_mayGather;
-                if (!order.Restarts && !hasFailedToGather)
+                if (!order.Restarts)
                 {
                     throw Lost(e.InnerException!.Message, e);
                 }
 
                 log.Warning("{Reason}: restarting the run", e.InnerException!.Message);
-                Thread.CurrentThread.Join(Pause);
             }
+            catch (MoveFailedException e)
+            {
+                log.Warning("{Reason}: restarting the run", e.Message);
+            }
+
+            Thread.CurrentThread.Join(Pause);
         }
     }
 
@@ -227,6 +230,10 @@ internal sealed class RunDriver(
             catch (ActorRuntimeException e) when (IsNodeLost(e))
             {
                 log.Warning("{Reason}: resuming the run from its last snapshot", e.InnerException!.Message);
+            }
+            catch (MoveFailedException e)
+            {
+                log.Warning("{Reason}: resuming the run from its last snapshot", e.Message);
             }
             catch (RunOwnedException e)
             {
@@ -298,8 +305,7 @@ internal sealed class RunDriver(
         {
             // Agents of a program may hold what cannot be moved. That must not cost a run that works when divided.
             _mayGather = false;
-            throw new ActorRuntimeException(
-                e.Message, new WindowExchangeException($"The run cannot move to one node ({e.Message})"));
+            throw new MoveFailedException(e);
         }
         finally
         {
@@ -374,6 +380,10 @@ internal sealed class NodeWait(RunOrder order)
         }
     }
 }
+
+/// <summary>The regions of a run could not be collected on one node. The run can still be executed divided.</summary>
+internal sealed class MoveFailedException(Exception cause)
+    : Exception($"The run cannot move to one node ({cause.Message})", cause);
 
 /// <summary>A run was given up because too few nodes have joined. The message is for users.</summary>
 internal sealed class NodesMissingException(string message) : Exception(message);
