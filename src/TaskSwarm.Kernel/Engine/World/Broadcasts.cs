@@ -58,8 +58,7 @@ public sealed class Broadcasts(RunCore run)
             return null;
         }
 
-        bool hasNoPower = _losses.Count > 0 && AftermathOf(sender, run.World.DownSince(sender)) == Aftermath.Fall;
-        return hasNoPower ? null : link.Latency + link.Jitter;
+        return _losses.Count > 0 && HasNoPower(sender, at) ? null : link.Latency + link.Jitter;
     }
 
     /// <summary>The same between the published places of two agents. One that has left broadcasts nothing, and a role
@@ -128,6 +127,12 @@ public sealed class Broadcasts(RunCore run)
     {
         ulong pair = ((ulong)sender.Index << 32) | (uint)receiver.Index;
         return StableHash.Share(StableHash.Combine(StableHash.Combine(_key, (ulong)at.Micros), pair));
+    }
+
+    private bool HasNoPower(AgentId sender, SimTime at)
+    {
+        SimTime lostAt = run.World.DownSince(sender);
+        return lostAt <= at && AftermathOf(sender, lostAt) == Aftermath.Fall;
     }
 
     private bool IsCut(AgentId sender, AgentId receiver, SimTime at)

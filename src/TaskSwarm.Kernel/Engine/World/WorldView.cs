@@ -62,6 +62,9 @@ public sealed class WorldView
     /// should learn of failures by heartbeats instead.</summary>
     public SimTime DownSince(AgentId agent) => Table.DownSince(agent.Index);
 
+    /// <summary>The agent on whose machine another runs: itself, unless its role has been taken over.</summary>
+    public AgentId MachineOf(AgentId agent) => Table.HolderOf(agent);
+
     /// <summary>The vector from one point to another; on a torus the shortest one.</summary>
     public Vec3 Displacement(Vec3 from, Vec3 to)
     {

@@ -1,5 +1,6 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.LostLinks;
 
@@ -7,33 +8,43 @@ namespace TaskSwarm.FormationFlight.LostLinks;
 /// The part of a drone's broadcast that says when it last knew of each other drone. A lost drone gives way to all that
 /// it missed, even if they are back by now, so those who reserve its space must go by its list, beside their own.
 /// </summary>
-/// <remarks>No message is made of a broadcast. As with positions, a listener works out what it said.</remarks>
-internal sealed class HeardList(LostLinkPlan procedure, AgentContext context, LastPosition sender)
+/// <remarks>No message is made of a broadcast. As with positions, a listener works out what it said, with
+/// the distances that follow from its own roll. Nothing that the drones have done since enters it.</remarks>
+/// <param name="procedure">The lost-link procedure.</param>
+/// <param name="radio">Decides which broadcasts arrived.</param>
+/// <param name="sender">The lost drone, as last heard.</param>
+/// <param name="station">The ground station, or the drone that has taken over its role.</param>
+internal sealed class HeardList(LostLinkPlan procedure, Broadcasts radio, LastPosition sender, AgentId station)
 {
     /// <summary>A last contact is sought in steps of so many ticks, and then tick by tick among so many steps.
     /// </summary>
     private const int Stride = 10, FineStrides = 5;
 
     /// <summary>A listener's roll with the sender's times of last contact. The positions stay the listener's.</summary>
-    public Roll Apply(Roll roll) => roll with
+    public Roll Apply(Roll roll)
     {
-        Drones = [.. roll.Drones.Select(other => other with { At = MissedSince(other.Id) ?? roll.At })],
-    };
+        var ground = new LastPosition(station, roll.At, procedure.Flight.Station, Speed: 0, IsDown: false);
+        LastPosition relay = roll.Drones.Append(sender).FirstOrDefault(drone => drone.Id == station, ground);
+        return roll with
+        {
+            Drones = [.. roll.Drones.Select(other => other with { At = MissedSince(other, relay) ?? roll.At })],
+        };
+    }
 
     /// <returns>Null if the sender counted the other drone as present.</returns>
-    private SimTime? MissedSince(AgentId other)
+    private SimTime? MissedSince(LastPosition other, LastPosition relay)
     {
         long tick = procedure.Flight.Tick.Micros;
-        SimTime coarse = LastContact(other, sender.At, Stride * tick);
+        SimTime coarse = LastContact(other, relay, sender.At, Stride * tick);
         var from = SimTime.Min(sender.At, new SimTime(coarse.Micros + (FineStrides * Stride * tick)));
-        SimTime last = LastContact(other, from, tick);
+        SimTime last = LastContact(other, relay, from, tick);
         return last + procedure.Patience(isRelayed: false) < sender.At ? procedure.RollAt(last) : null;
     }
 
-    private SimTime LastContact(AgentId other, SimTime from, long stepMicros)
+    private SimTime LastContact(LastPosition other, LastPosition relay, SimTime from, long stepMicros)
     {
         SimTime at = from;
-        while (at.Micros >= stepMicros && !Knew(other, at))
+        while (at.Micros >= stepMicros && !Knew(other, relay, at))
         {
             at = new SimTime(at.Micros - stepMicros);
         }
@@ -41,12 +52,10 @@ internal sealed class HeardList(LostLinkPlan procedure, AgentContext context, La
         return at;
     }
 
-    private bool Knew(AgentId other, SimTime at)
+    private bool Knew(LastPosition other, LastPosition relay, SimTime at)
     {
-        bool Reaches(AgentId from, AgentId to) => context.Broadcasts.DelayOf(from, to, at, context.World) is not null;
-        AgentId station = procedure.Flight.Ground;
-        return !context.World.HasBody(other) || !context.World.HasBody(sender.Id)
-            || (Reaches(other, sender.Id) && Reaches(sender.Id, other))
-            || (Reaches(other, station) && Reaches(sender.Id, station));
+        bool Reaches(LastPosition from, LastPosition to) =>
+            radio.DelayOf(from.Id, to.Id, at, from.Stop.DistanceTo(to.Stop)) is not null;
+        return (Reaches(other, sender) && Reaches(sender, other)) || (Reaches(other, relay) && Reaches(sender, relay));
     }
 }

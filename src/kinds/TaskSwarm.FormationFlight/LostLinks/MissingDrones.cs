@@ -342,7 +342,8 @@ internal sealed class MissingDrones(FlightPlan plan)
             earlier.Add(Reservation.For(Procedure, own, WayOut.From(Procedure, own.Id, own.Stop), earlier));
         }
 
-        Roll heard = new HeardList(Procedure, context, drone).Apply(others);
+        AgentId station = context.World.MachineOf(plan.Ground);
+        Roll heard = new HeardList(Procedure, context.Broadcasts, drone, station).Apply(others);
         if (!heard.Drones.SequenceEqual(others.Drones))
         {
             earlier.AddRange(Reservation.OfMissing(Procedure, heard));
