@@ -113,7 +113,7 @@ internal static class FlightPlanner
         PreflightCheck.Run(scenario, plan);
         ConditionCheck.Run(scenario, plan);
         PadPlanner.Check(scenario, plan);
-        plan = plan with { LeadsIntoGround = GroundClearance.IsLost(plan) };
+        plan = plan with { Clearances = [.. GroundClearance.Of(plan)] };
         return plan is { Guard: not null, Legs.Count: > 0, Drones.Count: > 1, Sensing: not Sensing.Exact }
             ? plan with { LostLink = new LostLinkPlan(plan, scenario.Link, hasStation: !scenario.HasPeers) }
             : plan;

@@ -86,8 +86,11 @@ internal sealed record FlightPlan
     /// <summary>What is wrong with a show before it is flown, one clause each.</summary>
     public IReadOnlyList<string> Findings { get; init; } = [];
 
+    /// <summary>How near each planned line comes to the stated ground, the lowest first.</summary>
+    public IReadOnlyList<GroundClearance> Clearances { get; init; } = [];
+
     /// <summary>Whether the pre-flight report warns that a planned way leads under the stated ground.</summary>
-    public bool LeadsIntoGround { get; init; }
+    public bool LeadsIntoGround => Clearances is [{ IsUnderGround: true }, ..];
 
     public SlotCall Call { get; init; }
 

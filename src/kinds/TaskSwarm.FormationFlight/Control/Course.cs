@@ -93,5 +93,8 @@ internal sealed class Course
         public CornerRounding Widest { get; init; } = CornerRounding.Wide;
     }
 
-    internal readonly record struct Line(double Begins, Vec3 From, Vec3 Direction, SpeedProfile Profile);
+    internal readonly record struct Line(double Begins, Vec3 From, Vec3 Direction, SpeedProfile Profile)
+    {
+        public double Ends => Begins + Profile.Seconds;
+    }
 }

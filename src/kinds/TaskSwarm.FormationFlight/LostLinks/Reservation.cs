@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
@@ -116,7 +117,7 @@ internal sealed record Reservation(SimTime LostAt, double Begins, double Latest,
             way.Spot, way.Spot, way.Spot.Z, above, separation, low.Lines[^1].Begins - sooner, landed);
     }
 
-    private static IEnumerable<(double Begins, double Ends)> PiecesOf(TimedWay.Stretch line)
+    private static IEnumerable<(double Begins, double Ends)> PiecesOf(Course.Line line)
     {
         int count = (int)Math.Min(MaxPieces, Math.Ceiling(line.Profile.Seconds / PieceSeconds));
         double seconds = line.Profile.Seconds / count;

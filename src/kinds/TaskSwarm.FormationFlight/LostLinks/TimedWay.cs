@@ -9,7 +9,7 @@ namespace TaskSwarm.FormationFlight.LostLinks;
 
 /// <summary>Straight lines, each flown from rest to rest at a pace that every drone of the fleet keeps in the mean
 /// wind. Its times count from the departure.</summary>
-internal sealed record TimedWay(ImmutableArray<TimedWay.Stretch> Lines)
+internal sealed record TimedWay(ImmutableArray<Course.Line> Lines)
 {
     /// <summary>The shares of its braking and of its possible speed that a drone uses; the rest is for gusts.</summary>
     private const double BrakingShare = 0.4, SpeedShare = 0.9;
@@ -18,7 +18,7 @@ internal sealed record TimedWay(ImmutableArray<TimedWay.Stretch> Lines)
 
     public static TimedWay Through(FlightPlan plan, Vec3[] corners)
     {
-        List<Stretch> lines = [];
+        List<Course.Line> lines = [];
         foreach ((Vec3 from, Vec3 to) in corners.Zip(corners.Skip(1)))
         {
             Vec3 direction = VectorMath.DirectionOr(to - from, VectorMath.Up);
@@ -28,7 +28,7 @@ internal sealed record TimedWay(ImmutableArray<TimedWay.Stretch> Lines)
                 Math.Min(plan.CruiseSpeed, vertical / steepness),
                 SpeedShare * EnergyBudget.OwnSpeedAlong(plan, direction, plan.Model.MaxSpeed));
             var profile = SpeedProfile.Of(from.DistanceTo(to), speed, BrakingShare * plan.Model.BrakingIn(steepness));
-            lines.Add(new Stretch(lines.Count == 0 ? 0 : lines[^1].Ends, from, direction, profile));
+            lines.Add(new Course.Line(lines.Count == 0 ? 0 : lines[^1].Ends, from, direction, profile));
         }
 
         return new TimedWay([.. lines]);
@@ -36,7 +36,7 @@ internal sealed record TimedWay(ImmutableArray<TimedWay.Stretch> Lines)
 
     public Body At(double seconds)
     {
-        Stretch line = Lines[Sorted.LastUpTo(Lines, seconds, static line => line.Begins)];
+        Course.Line line = Lines[Sorted.LastUpTo(Lines, seconds, static line => line.Begins)];
         (double distance, double speed) = line.Profile.At(seconds - line.Begins);
         return new Body(line.From + (line.Direction * distance), line.Direction * speed);
     }
@@ -45,9 +45,4 @@ internal sealed record TimedWay(ImmutableArray<TimedWay.Stretch> Lines)
     public double JoulesOf(FlightPlan own) => Lines.Where(line => line.Profile.Length > 0).Sum(line =>
         PowerModel.CruiseWatts(own.ModelAt(line.From.Z), line.Direction * line.Profile.Peak, own.Wind.Mean)
         * line.Profile.Seconds);
-
-    internal readonly record struct Stretch(double Begins, Vec3 From, Vec3 Direction, SpeedProfile Profile)
-    {
-        public double Ends => Begins + Profile.Seconds;
-    }
 }

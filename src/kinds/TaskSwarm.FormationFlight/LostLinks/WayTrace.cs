@@ -72,7 +72,7 @@ internal sealed class WayTrace
         return false;
     }
 
-    private static IEnumerable<double> TimesOn(TimedWay.Stretch line)
+    private static IEnumerable<double> TimesOn(Course.Line line)
     {
         double piece = line.Profile.Peak / line.Profile.Acceleration / RampPieces;
         return Enumerable.Range(1, RampPieces).Select(i => line.Begins + (i * piece))

@@ -36,18 +36,22 @@ internal readonly record struct GroundClearance(string Name, Vec3 At, double Met
                select new GroundClearance(way.Name, summit, way.From.Z - summit.Z).DescribeClimb(way);
     }
 
-    /// <summary>Whether some line leads under the stated ground.</summary>
-    public static bool IsLost(FlightPlan plan) =>
-        plan.Airspace.Terrain.IsStated && plan.Legs.Count > 0 && Of(plan).Any(line => line.IsUnderGround);
-
-    /// <summary>Those of all lines that are not vertical, for the outermost and lowest slots of a formation.</summary>
+    /// <summary>Those of all lines that are not vertical, for the outermost and lowest slots of a formation, the
+    /// lowest first. There are none unless the ground is stated.</summary>
     public static IEnumerable<GroundClearance> Of(FlightPlan plan)
     {
         Terrain terrain = plan.Airspace.Terrain;
+        if (!terrain.IsStated || plan.Legs.Count == 0)
+        {
+            return [];
+        }
+
         return from line in Itinerary.Of(plan, plan.Types[0]).First().Approaches().SelectMany(way => LinesOf(plan, way))
                where Course.HeadingFor(line.To - line.From) is not null
                let lowest = terrain.LowestOn(line.From, line.To)
-               select new GroundClearance(line.Name, lowest, terrain.HeightOf(lowest));
+               let metres = terrain.HeightOf(lowest)
+               orderby metres
+               select new GroundClearance(line.Name, lowest, metres);
     }
 
     private string DescribeClimb(Approach way) =>

@@ -108,7 +108,7 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
             return;
         }
 
-        GroundClearance[] lines = [.. GroundClearance.Of(plan).OrderBy(line => line.Metres)];
+        IReadOnlyList<GroundClearance> lines = plan.Clearances;
         IEnumerable<string> least = lines.Take(1).Select(line => Invariant($"; least clearance {line.Metres:0} m"));
         Add("ground", $"interpolated between the points that the mission gives{string.Concat(least)}");
         AddSome("warning", lines.Where(line => line.IsUnderGround).DistinctBy(line => line.Name)

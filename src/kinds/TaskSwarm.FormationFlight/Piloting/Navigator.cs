@@ -142,7 +142,7 @@ internal sealed class Navigator(FlightPlan plan)
         Body aim = track.At(now);
         Terrain terrain = plan.Airspace.Terrain;
         double floor = FloorFor(body, aim, avoidsGround);
-        bool keepsToPlan = !body.IsOffPlan && track.PlannedAt(now) is not null;
+        bool keepsToPlan = avoidsGround && !body.IsOffPlan && track.PlannedAt(now) is not null;
         if (avoidsGround && _overGround.Detour(
             context.Now, position, _way.FirstOrDefault(aim.Position), keepsToPlan) is Vec3 above)
         {
