@@ -94,7 +94,7 @@ internal sealed partial class MipModel
             return "mip cannot model travel of agents that do several tasks at once";
         }
 
-        if (problem.HasTransfers() && problem.Tasks.Any(t => t.IsCoalition))
+        if (problem.HasTransfers() && problem.Tasks.Any(t => HasCoalitionTransfer(problem, t)))
         {
             return "mip cannot model transfers from or to coalitions";
         }
@@ -142,6 +142,11 @@ internal sealed partial class MipModel
 
         return table.ToAssignment(0);
     }
+
+    /// <summary>Whether an input of a task can take time to arrive, and a coalition sends or receives it.</summary>
+    private static bool HasCoalitionTransfer(AllocationProblem problem, AllocationTask task) => task.Inputs.Any(input =>
+        (input.Bytes > 0 || problem.Latencies is not null)
+        && (task.IsCoalition || problem.Tasks[input.Task].IsCoalition));
 
     /// <summary>Whether identical agents may share one capacity.</summary>
     private static bool MayGroup(AllocationProblem problem) => NeedsTimes(problem)

@@ -59,6 +59,32 @@ public sealed class MipTests
             answer.Bound.ShouldBeLessThanOrEqualTo(optimum + 1e-6);
         });
 
+    /// <summary>Agent 0 works 2 s, the data travel 3 s, and agent 1 works 2 s. The team's 2 s fit into the transfer,
+    /// unless it has to wait for the second task.</summary>
+    [Theory]
+    [InlineData(false, 7)]
+    [InlineData(true, 9)]
+    public void A_team_is_planned_beside_a_transfer_between_other_tasks(bool comesLast, double makespan)
+    {
+        AllocationProblem problem = WithTeam(comesLast ? [new TaskInput(1, 0)] : [], sender: 0);
+
+        Assignment answer = Solve(problem);
+
+        AssignmentAudit.Check(problem, answer).ShouldBeEmpty();
+        answer.IsOptimal.ShouldBeTrue();
+        answer.Objective.ShouldBe(makespan);
+        answer.Bound.ShouldBe(makespan, 1e-6);
+    }
+
+    [Fact]
+    public void A_transfer_from_or_to_a_team_is_refused()
+    {
+        const string Refusal = "mip cannot model transfers from or to coalitions";
+
+        new MipAllocator(1).Objection(WithTeam([], sender: 2)).ShouldBe(Refusal);
+        new MipAllocator(1).Objection(WithTeam([new TaskInput(0, 10)], sender: 0)).ShouldBe(Refusal);
+    }
+
     [Fact]
     public void What_is_too_large_is_refused_with_its_size() => new MipAllocator(1).Objection(new AllocationProblem
     {
@@ -72,6 +98,19 @@ public sealed class MipTests
         mip.Objection(problem).ShouldBeNull();
         return mip.Allocate(problem, new RandomStream(1, "a", "b"));
     }
+
+    /// <summary>A task for each of two agents, and one for both. The second needs data from another.</summary>
+    private static AllocationProblem WithTeam(TaskInput[] teamInputs, int sender) => new()
+    {
+        Agents = [.. Enumerable.Range(0, 2).Select(a => Agent(a) with { Skills = 1UL << a, BytesPerSecond = 10 })],
+        Tasks =
+        [
+            Task(0) with { Skills = 0b01 },
+            Task(1) with { Skills = 0b10, Inputs = [new TaskInput(sender, 30)] },
+            Task(2) with { Skills = 0b11, IsCoalition = true, Inputs = teamInputs },
+        ],
+        Duration = PairTable.Same(2e6),
+    };
 
     /// <summary>Random costs, budgets, release times, due dates, precedence and transfers.</summary>
     private static AllocationProblem Some(ulong seed)
