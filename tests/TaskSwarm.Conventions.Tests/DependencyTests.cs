@@ -90,6 +90,7 @@ public sealed class DependencyTests
     [InlineData("SharpCompress", "TaskSwarm.Serving")]
     [InlineData("YamlDotNet", "TaskSwarm.Scenarios")]
     [InlineData("CsvHelper", "TaskSwarm.Scenarios")]
+    [InlineData("UtfUnknown", "TaskSwarm.Scenarios")]
     // The package TaskSwarm.App contains TaskSwarm.Web, so it must name the framework.
     [InlineData("Microsoft.AspNetCore", "TaskSwarm.App TaskSwarm.Web")]
     public void A_package_is_seen_only_where_it_belongs(string package, string allowed)

@@ -131,13 +131,27 @@ internal sealed class InputFile(ScenarioCatalog catalog, string file)
         terminal.Error.WriteLines(areSaidLater ? [] : assumptions.Select(assumption => assumption.ToWarning()));
         if (loaded.Simulation is null)
         {
+            TableMapper[] tables = new RefusedTables(Mapping.Mappings, loaded).Gather(changes, Overrides, Other is null);
+            loaded = loaded with { Advice = Mapping.SaveDraft(tables) };
             return read.Scenario is null
                 ? loaded
                 : loaded with { Problems = [.. loaded.Problems.Select(read.AtItsRow)] };
         }
 
         Mapping.Save(terminal, loaded.Mappings!);
-        return objections is [] ? loaded : throw new UsageException(objections);
+        TableMapper[] all = [.. Mapping.Mappings.Mappers.UnionBy(loaded.Mappings!.Mappers, mapper => mapper.Name)];
+        bool needsMapping = Mapping.File is null && assumptions is not [];
+        if (objections is not [])
+        {
+            throw new UsageException([.. objections, .. needsMapping ? Mapping.SaveDraft(all) : []]);
+        }
+
+        if (needsMapping && all.Any(table => table.Reading?.Language.IsForeignTable == true))
+        {
+            terminal.Error.WriteLine("most titles are unknown; add --mapping FILE to get a mapping to fill in");
+        }
+
+        return loaded;
     }
 
     private enum Likelihood

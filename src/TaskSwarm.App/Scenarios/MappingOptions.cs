@@ -61,8 +61,7 @@ internal sealed class MappingRequest
 
     public TableMappings Mappings { get; init; } = new();
 
-    /// <summary>Writes the mapping if there is none, or adds to it a further table that has assumptions. Only tables
-    /// that could be read are written, since a question must not count as answered.</summary>
+    /// <summary>Writes the mapping if there is none, or adds to it a further table that has assumptions.</summary>
     /// <exception cref="UsageException">The file cannot be written.</exception>
     public void Save(Terminal terminal, TableMappings used)
     {
@@ -82,6 +81,28 @@ internal sealed class MappingRequest
         terminal.Error.WriteLine(
             $"{File}: {(Text is null ? "written" : "added a table")}; check it, since it counts as confirmed "
             + "from now on");
+    }
+
+    /// <summary>Writes the mapping of refused tables for the user to fill in. What the file has already stays.
+    /// </summary>
+    /// <returns>The lines that say so or, if no file is named, those of the mapping.</returns>
+    public string[] SaveDraft(IReadOnlyList<TableMapper> tables)
+    {
+        string sections = string.Concat(tables.Where(table => table.Declared is null).Select(MappingDraft.Of));
+        if (sections == "")
+        {
+            return tables is [] || Text is null ? [] : [$"{File}: correct the columns there, and repeat the command"];
+        }
+
+        string text = (Text is null ? MappingFile.Introduction : Text + "\n") + MappingDraft.Instructions + sections;
+        if (File is null)
+        {
+            return ["", "# Add --mapping FILE to have this mapping written, and fill it in.", .. text.TrimEnd().Split('\n')];
+        }
+
+        return OutputFile.WriteText(File, text) is { } reason
+            ? [$"--mapping {File}: {reason}"]
+            : [$"{File}: {(Text is null ? "written" : "added a table")}; fill it in, and repeat the command"];
     }
 
     /// <summary>Why the command is not to go on; nothing if it may.</summary>

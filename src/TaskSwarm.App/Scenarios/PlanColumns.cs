@@ -8,7 +8,7 @@ internal static class PlanColumns
 {
     private const string Prefix = "plan.";
 
-    private static readonly string[] Meanings =
+    public static readonly string[] Meanings =
     [
         "vehicle", "order", "stop", "tour", "what", "pinned", "arrival", "departure", "actual_arrival",
         "actual_departure", "done",

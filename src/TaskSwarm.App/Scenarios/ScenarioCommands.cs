@@ -234,5 +234,5 @@ internal static class ScenarioCommands
     }
 
     public static IReadOnlyList<string> Problems(ScenarioResult result) =>
-        Readable.Problems(result.Problems, result.ProblemCount - result.Problems.Count);
+        [.. Readable.Problems(result.Problems, result.ProblemCount - result.Problems.Count), .. result.Advice];
 }

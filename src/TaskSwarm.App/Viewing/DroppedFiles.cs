@@ -50,13 +50,16 @@ internal sealed partial class DroppedFiles(ScenarioCatalog catalog, DirectoryInf
         DropProblem[] problems = [.. attempt.Problems.Select(Shown)];
         return new DropReading(
             choice, IsScenario(choice.Main!), tables, problems, [.. NotesOn(attempt, choice).Select(WithoutFolder)],
-            tables is [] ? "" : MappingFile.Introduction + string.Concat(attempt.Mappers.Select(one => one.ToText())),
-            command)
+            tables is [] ? "" : MappingFile.Introduction + SectionsOf(attempt), command)
         {
             IsTeam = choice.Vehicles is null && HasOutcomes(choice.Main!),
             Run = problems is [] ? new ChosenRun(BaseOf(choice), attempt.Loaded!, command) : null,
         };
     }
+
+    private static string SectionsOf(Attempt attempt) => attempt.Problems is []
+        ? string.Concat(attempt.Mappers.Select(mapper => mapper.ToText()))
+        : MappingDraft.Instructions + string.Concat(attempt.Mappers.Select(MappingDraft.Of));
 
     private string PathOf(string name) => _names.Append(All).Contains(name)
         ? Path.GetFullPath(name, folder.FullName)

@@ -28,7 +28,10 @@ internal sealed class CompanionFiles(string scenario, IDictionary<string, string
     public IReadOnlySet<string> Resolved => _resolved;
 
     /// <summary>How its tables are read.</summary>
-    public TableMappings Mappings => field ??= TableMappings.In(known.AsReadOnly());
+    public TableMappings Mappings => MappingsSoFar ??= TableMappings.In(known.AsReadOnly());
+
+    /// <summary>The same; null if they were never asked for, or are damaged.</summary>
+    public TableMappings? MappingsSoFar { get; private set; }
 
     /// <summary>The problem of a path that is not admitted. It is the same whether or not the file exists.</summary>
     public static Problem Refusal(string path) => new(

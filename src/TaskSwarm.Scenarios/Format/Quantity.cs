@@ -28,7 +28,8 @@ internal sealed record Quantity(string Name, string Examples, bool AllowsBare, p
     public static Quantity Time { get; } = new("a time", "20ms, 1.5s or 2h", false,
         new("us", 1) { Also = "µs μs" }, new("ms", 1e3) { Also = "msec millisecond milliseconds" },
         new("s", 1e6) { Also = "sec secs second seconds", InTables = "sek sekunden" },
-        new("min", 60e6) { Also = "mins minute minutes", InTables = "minuten" }, new("m", 60e6),
+        new("min", 60e6) { Also = "mins minute minutes", InTables = "minuten minutos minuti мин 分 分钟 分鐘 분" },
+        new("m", 60e6),
         new("h", 3600e6) { Also = "hr hrs hour hours", InTables = "std stunde stunden" },
         new("d", 86400e6) { Also = "day days", InTables = "tage" })
     { Min = "0s", Max = "36500d" };
@@ -55,14 +56,15 @@ internal sealed record Quantity(string Name, string Examples, bool AllowsBare, p
         new("a force", "12N or 1.5kN", true,
             new("N", 1), new("kN", 1000)),
         new("a mass", "250g, 1.5kg or 2t", false,
-            new("kg", 1) { InTables = "kgs kilo kilos kilogram kilograms kilogramm" },
+            new("kg", 1) { InTables = "kgs kilo kilos kilogram kilograms kilogramm кг 公斤 千克 กก كجم كغ κιλά" },
             new("g", 1, 1000) { InTables = "gr gms gram grams gramm" },
-            new("t", 1000) { InTables = "mt ton tons tonne tonnes tonnen" },
+            new("t", 1000) { InTables = "mt ton tons tonne tonnes tonnen т 吨 噸 トン 톤" },
             new("lb", 45_359_237, 100_000_000) { Also = "lbs", InTables = "pound pounds" },
             new("oz", 45_359_237, 1_600_000_000) { InTables = "ounces" })
         { Min = "0kg" },
         new("a volume", "1.5m3 or 200l", false,
-            new("m3", 1) { InTables = "cbm m^3 cubic_meters cubic_metres" }, new("cm3", 1, 1e6) { InTables = "ml ccm" },
+            new("m3", 1) { InTables = "cbm m^3 cubic_meters cubic_metres м3 方 立方米" },
+            new("cm3", 1, 1e6) { InTables = "ml ccm" },
             new("l", 1, 1000) { InTables = "ltr liter liters litre litres dm3" },
             new("ft3", 28_316_846_592, 1e12) { InTables = "cuft cu_ft cft cubic_feet" }),
         new("a count", "5", true, new Unit("pcs", 1) { InTables = "pc ea pieces units items stk stuck" }),

@@ -164,7 +164,12 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
         }
         catch (InputException e)
         {
-            return Failed(problems, "") with { Problems = e.Problems, ProblemCount = e.Problems.Count };
+            return Failed(problems, "") with
+            {
+                Problems = e.Problems,
+                ProblemCount = e.Problems.Count,
+                Mappings = named.MappingsSoFar,
+            };
         }
         catch (OutOfMemoryException) when (named.Mappings.LastPath is { } table)
         {
@@ -452,6 +457,9 @@ public sealed record ScenarioResult(
 
     /// <summary>How its tables were read; null if loading ended early.</summary>
     internal TableMappings? Mappings { get; init; }
+
+    /// <summary>Lines to print after the problems, such as a mapping to fill in.</summary>
+    internal IReadOnlyList<string> Advice { get; init; } = [];
 }
 
 internal static class ScenarioFile

@@ -43,8 +43,13 @@ public static class TableSections
             string path = files.Locate(table.Text);
             var errors = new List<Problem>();
             TableChoices choices = ChosenIn(map, streets is null ? null : files.Locate(streets), files.Mappings);
-            TableLayout[] known =
-                [.. layouts.Where(l => l.Section == section), new(section, [], ToFields) { KeepsOthers = true }];
+            JsonNode? fields = schema.Value?["properties"]?[section]?["items"];
+            var plain = new TableLayout(section, [], ToFields)
+            {
+                KeepsOthers = true,
+                OtherFields = [.. (fields?["properties"] as JsonObject ?? []).Select(field => field.Key)],
+            };
+            TableLayout[] known = [.. layouts.Where(l => l.Section == section), plain];
             if (choices.Open(path, known[0], errors, notes) is not { } rows)
             {
                 foreach (Problem problem in errors)
@@ -55,8 +60,7 @@ public static class TableSections
                 return new ListNode(map.Place, []);
             }
 
-            string[] names = [.. rows.Names.Concat(choices.Columns.Select(c => c.Key)).Select(TableColumn.Fold)];
-            TableLayout layout = known.First(layout => layout.Suits(names));
+            TableLayout layout = LayoutOf(rows, known, choices);
             List<TableItem> read = new TableReading(rows, layout, choices).Read(table.Text, notes);
             errors.AddRange(choices.Unused());
             TableItem[] items = [.. errors.Count > 0 ? read : layout.Gather(read, errors)];
@@ -71,13 +75,25 @@ public static class TableSections
                 problems.Add(problem);
             }
 
-            JsonNode? fields = schema.Value?["properties"]?[section]?["items"];
             return new ListNode(map.Place, [.. items.Select(item => ToNode(item.Record, item.Place, fields))]);
         });
 
     /// <summary>Says how a row was understood. Equal sentences become one note, which names their rows.</summary>
     public static void Note(JsonObject row, string sentence) =>
         (row[NotesKey] ??= new JsonArray()).AsArray().Add((JsonNode)sentence);
+
+    /// <summary>The first layout that suits a table. The last takes titles for fields, so a table in another language
+    /// gets the kind's own layout instead, unless its mapping has fields that only the last one knows.</summary>
+    private static TableLayout LayoutOf(TextTable table, TableLayout[] known, TableChoices choices)
+    {
+        string[] names = [.. table.Names.Concat(choices.Columns.Select(c => c.Key)).Select(TableColumn.Fold)];
+        TableLayout suited = known.First(layout => layout.Suits(names));
+        bool isForeign = suited.OtherFields is not [] && choices.Columns is []
+            && !table.Names.Any(title => suited.OtherFields.Contains(title.Split('.')[0]));
+        bool fitsFirst = (table.Mapper.Declared?.Columns ?? [])
+            .All(column => column.IsIgnored || column.IsToDo || known[0].ColumnOf(column.Field.Word) is not null);
+        return isForeign && fitsFirst ? known[0] : suited;
+    }
 
     private static IEnumerable<string> NotesOf(List<TableItem> rows) =>
         from row in rows

@@ -25,6 +25,9 @@ public sealed partial class ColumnReader(TableReading table, int place, TableCol
 
     private readonly string[] _translations = Array.FindAll(how, NotationWords.IsTranslation);
     private readonly bool _isText = column.IsLabel || column is { Form: CellForm.Any, Notation: null };
+    private readonly bool _hasNumbers =
+        column.HasPeriods || column.Form is not (CellForm.Text or CellForm.Words or CellForm.Any);
+
     private readonly Dictionary<string, CellValue> _cache = [];
     private readonly HashSet<string> _ignored = [];
     private int _errors;
@@ -151,7 +154,13 @@ public sealed partial class ColumnReader(TableReading table, int place, TableCol
             return "";
         }
 
-        return cell is ['\'', <= '9', ..] ? cell.Trim('\'') : cell;
+        cell = cell is ['\'', <= '9', ..] ? cell.Trim('\'') : cell;
+        if (!_hasNumbers)
+        {
+            return cell;
+        }
+
+        return ForeignCell.Rewrite(_translations is [] ? cell : NotationWords.TranslateWords(cell, _translations));
     }
 
     /// <summary>Whether a cell stands for an empty one, as <c>n/a</c> does.</summary>
@@ -203,8 +212,7 @@ public sealed partial class ColumnReader(TableReading table, int place, TableCol
 
     private string? Translated(string cell)
     {
-        string? MeaningOf(string key) => _translations
-            .FirstOrDefault(one => one.StartsWith(key + "=", StringComparison.OrdinalIgnoreCase))?[(key.Length + 1)..];
+        string? MeaningOf(string key) => NotationWords.MeaningOf(key, _translations);
         if (MeaningOf(cell) is { } whole)
         {
             return whole;

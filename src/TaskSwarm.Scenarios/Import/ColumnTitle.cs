@@ -88,7 +88,7 @@ public sealed partial class ColumnTitle
             select ((Likeness, int)?)(known.Mark == '?' ? Likeness.Vague : likeness, rank)).Min();
     }
 
-    [GeneratedRegex(@"(?<=\p{Ll})(?=\p{Lu})")]
+    [GeneratedRegex(@"(?<=\p{Ll})(?=\p{Lu})|(?<=\p{Lo})(?=[A-Za-z])")]
     private static partial Regex Humps();
 
     /// <summary>The word before it may be the unit: <c>Run Hrs/Pc</c>.</summary>

@@ -79,7 +79,12 @@ public sealed class TableChoices
         TableMapper mapper = Mappings.Begin(layout.Purpose, path);
         string option = Tables.Count > 0 ? $"--sheet {layout.Section}=" : "--sheet ";
         mapper.SheetOption = Place is null ? option : "sheet: ";
-        TextTable? table = new TableSource(mapper, problems) { Sheet = sheet, Fit = Fit }.Open(bytes);
+        TextTable? table = new TableSource(mapper, problems)
+        {
+            Sheet = sheet,
+            Fit = Fit,
+            FitOfCells = head => IsTaken(head) ? 0 : Trial(head, layout).FitOfCells,
+        }.Open(bytes);
         if (table is not null && IsTaken(table))
         {
             return null;
@@ -123,8 +128,10 @@ public sealed class TableChoices
             ? problem with { Hint = $"{problem.Hint}; {table[key]!.LeaveOut}".TrimStart(';', ' ') }
             : problem;
 
-    private int FitOf(TextTable head, TableLayout layout) =>
-        new TableReading(head, layout, new() { Columns = [.. Columns], Streets = Streets }).Fit;
+    private int FitOf(TextTable head, TableLayout layout) => Trial(head, layout).Fit;
+
+    private TableReading Trial(TextTable head, TableLayout layout) =>
+        new(head, layout, new() { Columns = [.. Columns], Streets = Streets });
 }
 
 /// <summary>An importer whose tables the user can explain.</summary>

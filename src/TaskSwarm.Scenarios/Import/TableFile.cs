@@ -1,4 +1,5 @@
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import.Encodings;
 using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Import;
@@ -32,7 +33,10 @@ public static class TableFile
     {
         if (InstanceFile.ReadContent(path, out Problem? error, MaxBytes) is { } bytes)
         {
-            return Open(path, bytes, [], problems, notes, sheet, fit);
+            var mapper = new TableMapper("", path) { SheetOption = "--sheet " };
+            TextTable? table = new TableSource(mapper, problems) { Sheet = sheet, Fit = fit }.Open(bytes);
+            mapper.Report(notes);
+            return table;
         }
 
         problems.Add(error!);
@@ -46,7 +50,8 @@ public static class TableFile
         ICollection<string>? notes = null, string? sheet = null, Func<TextTable, int>? fit = null,
         bool hasRowLimit = true)
     {
-        var mapper = new TableMapper("", path) { SheetOption = "--sheet " };
+        // Runs store such content without a mapping, so no detector may change how it is read.
+        var mapper = new TableMapper("", path) { SheetOption = "--sheet ", Encoding = new(Fixed: CodePage.Western) };
         TextTable? table = new TableSource(mapper, problems)
         {
             Sheet = sheet,

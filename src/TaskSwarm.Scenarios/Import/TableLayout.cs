@@ -26,6 +26,9 @@ public sealed record TableLayout(
     /// <summary>Whether columns that it does not know are fields, as in <see cref="TableSections.ToFields"/>.</summary>
     internal bool KeepsOthers { get; init; }
 
+    /// <summary>The fields that such columns can be; none if they are not known.</summary>
+    internal IReadOnlyList<string> OtherFields { get; init; } = [];
+
     /// <summary>Makes the list from the items of all rows, if these have no errors, and may add problems.</summary>
     public Func<IReadOnlyList<TableItem>, ICollection<Problem>, IEnumerable<TableItem>> Gather { get; init; } =
         (items, _) => items;
@@ -170,6 +173,9 @@ public sealed partial record TableColumn(string Key, CellForm Form, params strin
 
     /// <summary>Whether it holds degrees, or both degrees of a place.</summary>
     internal bool HasDegrees => HasPlaces || Form == CellForm.Degrees;
+
+    /// <summary>Whether its notation reads a span of the day.</summary>
+    internal bool HasPeriods => !IsKey && Notation is { } own && (HasClocks || own.Read("08:00-12:00") is not null);
 
     /// <summary>Whether it is text that is taken as it is.</summary>
     internal bool IsLabel => IsKey || this is { Form: CellForm.Text, Notation: null };

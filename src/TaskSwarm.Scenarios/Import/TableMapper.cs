@@ -1,5 +1,6 @@
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import.Encodings;
 using TaskSwarm.Scenarios.Import.Mappings;
 
 namespace TaskSwarm.Scenarios.Import;
@@ -11,6 +12,9 @@ public sealed class TableMapper
     /// <summary>The field of a column that is not read.</summary>
     public const string Ignored = "ignore";
 
+    /// <summary>Stands for the field of a column that the user has yet to choose. It declares nothing.</summary>
+    internal const string ToDo = "todo";
+
     private const string Adapt = "adapt the mapping, or delete it to have it written again";
 
     private readonly OrderedDictionary<string, (Assumption First, List<int> Rows)> _aboutCells = [];
@@ -19,6 +23,8 @@ public sealed class TableMapper
     private readonly List<string> _notes = [];
     private IReadOnlyList<string> _titles = [];
     private ColumnMapping[][] _declared = [];
+    private ColumnMapping[][] _listed = [];
+    private string[][] _translations = [];
     private List<ColumnMapping>[] _columns = [];
 
     internal TableMapper(string name, string path, TableMapping? declared = null)
@@ -55,6 +61,16 @@ public sealed class TableMapper
 
     internal IReadOnlyList<IReadOnlyList<string>> FirstRows { get; set; } = [];
 
+    internal IReadOnlyList<string> Titles => _titles;
+
+    /// <summary>What reads the table by a layout; null if a kind reads it by itself.</summary>
+    internal TableReading? Reading { get; set; }
+
+    internal TableEncoding Encoding { get; init; } = new();
+
+    /// <summary>The one in which the table is read; null for Unicode.</summary>
+    internal CodePage? CodePage { get; private set; }
+
     /// <summary>How the table is read.</summary>
     internal TableMapping Used =>
         Source with { Columns = [.. _titles.SelectMany((_, at) => MappingsAt(at))], Confirmed = [.. _aboutCells.Keys] };
@@ -63,6 +79,19 @@ public sealed class TableMapper
     public TextTable? Open(
         byte[] bytes, List<Problem> problems, Func<TextTable, int>? fit = null, bool hasRowLimit = true) =>
         new TableSource(this, problems) { Fit = fit, HasRowLimit = hasRowLimit }.Open(bytes);
+
+    /// <summary>The text of the table or of one of its lines. The first that is not Unicode decides the code page,
+    /// unless the mapping declares one.</summary>
+    public string Decode(ReadOnlySpan<byte> bytes)
+    {
+        if (CodePage is null && !TextBytes.IsUnicode(bytes))
+        {
+            Source = Source with { Encoding = Declared?.Encoding ?? Encoding.Choose(bytes) };
+            CodePage = CodePage.Named(Source.Encoding.Word);
+        }
+
+        return CodePage is null ? TextBytes.Decode(bytes) : TextBytes.Decode(bytes, CodePage);
+    }
 
     /// <summary>Names the columns, before any is mapped.</summary>
     /// <param name="titles">Their titles.</param>
@@ -73,7 +102,10 @@ public sealed class TableMapper
         Fields = fields;
         ILookup<string, string> same = titles.ToLookup(title => title);
         SetTitles([.. titles.Select((text, i) => text != "" && same[text].Count() == 1 ? text : $"#{i + 1}")]);
-        if (Declared?.Columns.FirstOrDefault(one => !one.IsIgnored && !fields.Contains(one.Field.Word)) is { } unknown)
+        _translations = Array.ConvertAll(
+            _declared, all => all.SelectMany(one => one.DeclaredWords).Where(NotationWords.IsTranslation).ToArray());
+        string[] known = [Ignored, ToDo, .. fields];
+        if (Declared?.Columns.FirstOrDefault(one => !known.Contains(one.Field.Word)) is { } unknown)
         {
             throw new InputException([Unknown(unknown, unknown.Field.Word, [Ignored, .. fields])]);
         }
@@ -121,7 +153,7 @@ public sealed class TableMapper
     public void Map(int column, string field, string? doubt = null, params string[] others)
     {
         Choice inferred = doubt is null ? Choice.Proven(field) : Choice.AssumedField(field, doubt, others);
-        Record(column, _declared[column] is [] ? inferred : Choice.Declared(field), []);
+        Record(column, _declared[column] is [] ? inferred : Choice.Declared(field), [.. TranslationsAt(column)]);
     }
 
     /// <summary>The size of the unit of a column that has a field: as declared, as stated, or else the first.
@@ -134,7 +166,8 @@ public sealed class TableMapper
     {
         string[] words = [.. units.Select(unit => unit.Word)];
         var decision = Choice.AssumedUnit(words[0], "it", words[1..]);
-        if (_declared[column] is [{ Notation: [var said, ..] } declared, ..])
+        if (_declared[column] is [var declared, ..]
+            && declared.Notation.FirstOrDefault(one => !NotationWords.IsTranslation(one.Word)) is { } said)
         {
             decision =
                 words.Contains(said.Word) ? said : throw new InputException([Unknown(declared, said.Word, words)]);
@@ -149,7 +182,7 @@ public sealed class TableMapper
             return stated!.Value;
         }
 
-        _columns[column][^1] = _columns[column][^1] with { Notation = [decision] };
+        _columns[column][^1] = _columns[column][^1] with { Notation = [decision, .. TranslationsAt(column)] };
         return units[Array.IndexOf(words, decision.Word)].Size;
     }
 
@@ -210,14 +243,20 @@ public sealed class TableMapper
 
     internal void Confirm(string title, string reading) => _confirmed.Add(SentenceOf(title, reading));
 
-    /// <summary>Titles must differ. A declared one also counts in another case or spacing.</summary>
+    /// <summary>Titles must differ. A declared one also counts in another case or spacing, or as it looked
+    /// before the user corrected the encoding.</summary>
     internal void SetTitles(IReadOnlyList<string> titles)
     {
         ILookup<string, ColumnMapping> exact = (Declared?.Columns ?? []).ToLookup(column => column.Title);
         ILookup<string, ColumnMapping> alike = exact.ExceptBy(titles, same => same.Key).SelectMany(same => same)
             .ToLookup(column => TableColumn.Fold(column.Title));
+        IEnumerable<ColumnMapping> EntriesOf(string title) =>
+            (CodePage?.MisreadingsOf(title).Except(titles) ?? []).Prepend(title).FirstOrDefault(exact.Contains) is { } key
+                ? exact[key]
+                : alike[TableColumn.Fold(title)];
         _titles = titles;
-        _declared = [.. titles.Select(t => (exact.Contains(t) ? exact[t] : alike[TableColumn.Fold(t)]).ToArray())];
+        _listed = [.. titles.Select(title => EntriesOf(title).ToArray())];
+        _declared = Array.ConvertAll(_listed, all => Array.FindAll(all, one => !one.IsToDo));
         _columns = [.. titles.Select(_ => new List<ColumnMapping>())];
     }
 
@@ -236,6 +275,34 @@ public sealed class TableMapper
 
     internal ColumnMapping[] DeclaredAt(int column) => _declared[column];
 
+    /// <summary>A cell as the mapping translates it, in a table that a kind reads by itself.</summary>
+    internal string Translated(int column, string cell) => column < _translations.Length && _translations[column] is not []
+        ? NotationWords.MeaningOf(cell, _translations[column]) ?? cell
+        : cell;
+
+    /// <summary>Whether only the user can say what a column of a refused table means.</summary>
+    internal bool IsOpen(int column) => _declared[column] is [] && _columns[column] switch
+    {
+        [{ Field.Basis: Basis.Declared }, ..] => false,
+        [] or [{ IsIgnored: true, Field.Basis: Basis.Assumed }] => true,
+        _ => Reading?.IsOpen(column) == true,
+    };
+
+    internal IReadOnlyList<ColumnMapping> MappingsAt(int column)
+    {
+        if (_columns[column] is not [var first, .. var others])
+        {
+            return [new(_titles[column], new Choice(Ignored, _declared[column] is [] ? Basis.Proven : Basis.Declared), [])];
+        }
+
+        bool needsHelp = Reading is not null && first.Field.Basis switch
+        {
+            Basis.Proven => first.IsIgnored && Reading.Language.IsForeign(column),
+            var basis => basis == Basis.Assumed,
+        };
+        return needsHelp ? [first with { Help = MappingDraft.HelpOn(this, column) }, .. others] : _columns[column];
+    }
+
     internal void Record(int column, Choice field, IReadOnlyList<Choice> notation)
     {
         _columns[column].RemoveAll(known => known.IsIgnored || known.Field.Word == field.Word);
@@ -246,6 +313,11 @@ public sealed class TableMapper
 
     internal IEnumerable<Assumption> Assumptions()
     {
+        if (Source.Encoding is { Basis: Basis.Assumed } encoding)
+        {
+            yield return Of("", encoding, name => InMapping("encoding", name));
+        }
+
         if (Source.Sheet is { Basis: Basis.Assumed } sheet)
         {
             yield return Of("", sheet, name =>
@@ -270,9 +342,8 @@ public sealed class TableMapper
 
     private static string InMapping(string key, string value) => $"\"{key}: {value}\" in a --mapping";
 
-    private List<ColumnMapping> MappingsAt(int column) => _columns[column] is []
-        ? [new(_titles[column], new Choice(Ignored, _declared[column] is [] ? Basis.Proven : Basis.Declared), [])]
-        : _columns[column];
+    private IEnumerable<Choice> TranslationsAt(int column) =>
+        (_translations.ElementAtOrDefault(column) ?? []).Select(Choice.Declared);
 
     /// <summary>The columns that are new or missing since the mapping was written.</summary>
     private IEnumerable<Assumption> Changes()
@@ -282,12 +353,12 @@ public sealed class TableMapper
             yield break;
         }
 
-        foreach (ColumnMapping lost in Declared.Columns.Except(_declared.SelectMany(all => all)))
+        foreach (ColumnMapping lost in Declared.Columns.Except(_listed.SelectMany(all => all)))
         {
             yield return new(File, lost.Title, "this column of the mapping is missing", [Adapt], []);
         }
 
-        foreach (int column in Enumerable.Range(0, _titles.Count).Where(column => _declared[column] is []))
+        foreach (int column in Enumerable.Range(0, _titles.Count).Where(column => _listed[column] is []))
         {
             ColumnMapping added = MappingsAt(column)[0];
             if (added.Field.Basis != Basis.Declared)

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Scenarios.Import.Encodings;
 using TaskSwarm.Scenarios.Import.Mappings;
 using static System.FormattableString;
 
@@ -67,6 +68,7 @@ public sealed class TableMappings
         var mapper = new TableMapper(name, path, Declared(name))
         {
             IsQuiet = Declares(name) && !_stored.ListsColumns,
+            Encoding = EncodingOf(purpose, name),
         };
         _mappers[name] = (purpose, mapper);
         return mapper;
@@ -115,6 +117,20 @@ public sealed class TableMappings
     }
 
     internal bool Declares(string name) => Declared(name) is not null;
+
+    /// <summary>A table that a run has read is decoded as it was then, whatever a detector says today; versions that
+    /// recorded no code page knew only one. A plan or a matrix must spell names as the other tables do.</summary>
+    private TableEncoding EncodingOf(string purpose, string name)
+    {
+        if (_stored.Tables.FirstOrDefault(table => table.Name == name) is { } earlier)
+        {
+            return new TableEncoding(Fixed: MappingFile.CodePageIn(earlier.Text) ?? CodePage.Western);
+        }
+
+        CodePage? related = _stored.Tables.Select(table => MappingFile.CodePageIn(table.Text))
+            .Concat(Mappers.Select(mapper => mapper.CodePage)).FirstOrDefault(page => page is not null);
+        return purpose is "plan" or "matrix" ? new TableEncoding(Fixed: related) : new TableEncoding(Related: related);
+    }
 
     private TableMapping? Declared(string name) => Array.Find(_declared, mapping => mapping.Name == name);
 

@@ -14,6 +14,7 @@ public sealed class TableReading
     private readonly DeclaredColumns _declared;
     private readonly List<(int Line, string What)> _skipped = [];
     private readonly Dictionary<int, ColumnContent> _contents = [];
+    private readonly Dictionary<int, string[]> _possible = [];
     private readonly int[] _unitColumns;
 
     /// <param name="table">The table.</param>
@@ -36,7 +37,8 @@ public sealed class TableReading
         Titles = [.. table.Names.Select((name, place) => new ColumnTitle(
             name, units?.Cells[place] ?? "", Rows.Select(r => r.Cells[place]).FirstOrDefault(cell => cell != "", "")))];
         Mapper.SetTitles([.. Free.Select(NameOf)]);
-        Mapper.Fields = [.. layout.Columns.Select(column => column.Key)];
+        Mapper.Fields = [.. layout.Columns.Select(column => column.Key).Union(layout.OtherFields)];
+        Mapper.Reading = this;
         Mapper.Option = (key, title, words) => TakesOptions ? Option(key, string.Join(':', [title, .. words])) : null;
         Lookup = choices?.Streets is { } map ? layout.LookUp?.Invoke(this, map) : null;
 
@@ -79,6 +81,19 @@ public sealed class TableReading
 
     /// <summary>What inference has found out about some columns that it leaves out.</summary>
     internal Dictionary<int, Choice> Doubts { get; } = [];
+
+    /// <summary>The columns of which the user is asked to choose one.</summary>
+    internal HashSet<int> Questioned { get; } = [];
+
+    internal TitleLanguage Language => field ??= new TitleLanguage(this);
+
+    /// <summary>Ranks sheets whose titles are unknown: one with places first, and then the longer, since a day has
+    /// more orders than vehicles.</summary>
+    internal int FitOfCells => Rows.Count switch
+    {
+        var rows when PlaceReaders.Any() => TextTable.TitleRows + rows,
+        var rows => Language.IsForeignTable ? rows : 0,
+    };
 
     /// <summary>Null without a map, or if the layout has no addresses.</summary>
     internal IAddressLookup? Lookup { get; }
@@ -196,6 +211,17 @@ public sealed class TableReading
     internal ColumnContent ContentOf(int place) => _contents.GetValueOrDefault(place)
         ?? (_contents[place] = new ColumnContent(Titles[place], RowsOfFile.Select(row => row.Cells[place])));
 
+    /// <summary>Whether the user has to say what a column means, if the table is refused.</summary>
+    internal bool IsOpen(int place) => Questioned.Contains(place) || Readers.Find(r => r.Place == place) switch
+    {
+        null => Language.IsForeign(place),
+        var reader => Layout.OtherFields is not [] && !Mapper.Fields.Contains(reader.Column.Key.Split('.')[0]),
+    };
+
+    /// <summary>Every field that the cells of a column could be, the likeliest first.</summary>
+    internal IEnumerable<string> FieldsFor(int place) => _possible.GetValueOrDefault(place)
+        ?? (_possible[place] = [.. new PossibleFields(this, place).All().Union(Layout.OtherFields)]);
+
     /// <returns>The <see cref="Fit"/>.</returns>
     private int InferFields()
     {
@@ -209,15 +235,22 @@ public sealed class TableReading
             places.AllowAddresses();
         }
 
+        var proposals = new CellProposals(this);
+        bool isUnreadable = Readers is [];
+        bool hasProposedPlace = proposals.ProposePlace();
+        isUnreadable |= hasProposedPlace && Layout.ColumnOf("lat")!.IsRequired;
         string[] way = places.ChooseWay();
         _declared.CheckOptions();
-        int fit = places.Require(way) ? Math.Max(Readers.Count, Layout.KeepsOthers ? 1 : 0) : 0;
+        bool isComplete = places.Require(way);
+        int titled = isUnreadable ? 0 : Readers.Count - (hasProposedPlace ? way.Length : 0);
+        int fit = isComplete ? Math.Max(titled, Layout.KeepsOthers ? 1 : 0) : 0;
+        fields.FindLoosely();
+        proposals.ProposeOthers(isUnreadable || !isComplete);
         if (Readers is [] && Layout.Numbered is not null && !Layout.KeepsOthers && !Table.HasProblems)
         {
             Ask("", "no known column", $"a table of {Layout.Numbered}s", $"say {Option("name", NameOf(0))}");
         }
 
-        fields.FindLoosely();
         Readers.AddRange(
         [
             .. from place in Undeclared

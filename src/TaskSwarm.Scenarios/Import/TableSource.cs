@@ -1,3 +1,4 @@
+using System.Text;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import.Inference;
 using TaskSwarm.Scenarios.Import.Mappings;
@@ -22,6 +23,9 @@ internal sealed class TableSource(TableMapper mapper, List<Problem> problems)
     /// <summary>How well the columns of a sheet fit, 0 for not at all.</summary>
     public Func<TextTable, int>? Fit { get; init; }
 
+    /// <summary>Ranks the sheets that do not fit by their titles, the likeliest highest.</summary>
+    public Func<TextTable, int>? FitOfCells { get; init; }
+
     /// <inheritdoc cref="TableLayout.Unnamed"/>
     public IReadOnlyList<string> Unnamed { get; init; } = [];
 
@@ -44,14 +48,15 @@ internal sealed class TableSource(TableMapper mapper, List<Problem> problems)
                 return Open(TableMapping.Workbook, () => Workbook.Read(bytes, this));
             }
 
-            if (TextBytes.Guess(bytes) is { } guess)
+            byte[] text = TextBytes.IsUnicode(bytes) ? bytes : Encoding.UTF8.GetBytes(mapper.Decode(bytes));
+            if (mapper.Source.Encoding is null or { Basis: Basis.Proven } && TextBytes.Guess(bytes) is { } guess)
             {
                 mapper.Note($"{mapper.File}: {guess}");
             }
 
             return start is ['{' or '[', ..]
-                ? Open(TableMapping.Json, () => JsonTable.Read(bytes, this))
-                : OfText(bytes);
+                ? Open(TableMapping.Json, () => JsonTable.Read(text, this))
+                : OfText(text);
         }
         catch (InputException e)
         {
@@ -61,10 +66,10 @@ internal sealed class TableSource(TableMapper mapper, List<Problem> problems)
     }
 
     /// <summary>How well a sheet fits by its first rows; -1 if it is no table.</summary>
-    public int FitOf(RawRow[] head) =>
-        TextTable.Of(new TableMapper(mapper.Name, Path, mapper.Declared), () => head, null, []) is { } table
-            ? Fit?.Invoke(table) ?? 1
-            : -1;
+    public int FitOf(RawRow[] head) => TableOf(head) is { } table ? Fit?.Invoke(table) ?? 1 : -1;
+
+    /// <inheritdoc cref="FitOfCells"/>
+    public int RankByCells(RawRow[] head) => FitOfCells is not null && TableOf(head) is { } table ? FitOfCells(table) : 0;
 
     /// <summary>Records which of several sheets or lists is read.</summary>
     /// <param name="noun">What it is: a sheet, a hidden sheet or a list.</param>
@@ -81,6 +86,9 @@ internal sealed class TableSource(TableMapper mapper, List<Problem> problems)
                 : Choice.Assumed(name, $"only {sheet} is read", rivals.Select(other => (other, "reads that one"))),
         };
     }
+
+    private TextTable? TableOf(RawRow[] head) =>
+        TextTable.Of(new TableMapper(mapper.Name, Path, mapper.Declared), () => head, null, []);
 
     /// <exception cref="InputException">The file is of a format that holds no table.</exception>
     private bool IsWorkbook(string start, byte[] bytes)

@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Text;
 using System.Text.Unicode;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import.Encodings;
 using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Import;
@@ -13,8 +14,6 @@ public static class TextBytes
     /// <summary>Bytes at the start of a file that suffice to detect UTF-16.</summary>
     public const int HeadLength = 64;
 
-    private static readonly Encoding Windows1252 = CodePagesEncodingProvider.Instance.GetEncoding(1252)!;
-
     /// <summary>In the order of trial: the mark of UTF-32 begins with that of UTF-16.</summary>
     private static readonly Encoding[] Wide = [Encoding.UTF32, Encoding.Unicode, Encoding.BigEndianUnicode];
 
@@ -23,18 +22,20 @@ public static class TextBytes
     /// <summary>The text of a file without its byte order mark.</summary>
     public static string Decode(ReadOnlySpan<byte> bytes) => EncodingOf(bytes).GetString(bytes[MarkLength(bytes)..]);
 
-    /// <summary>The text of a file without its byte order mark, with a note if its encoding is a guess.</summary>
+    /// <summary>The text of a file without its byte order mark, with a note if its encoding is a guess. It may be
+    /// in any code page of Windows.</summary>
     /// <param name="bytes">The content.</param>
     /// <param name="file">The file, for the note.</param>
     /// <param name="notes">Receives the note; null to drop it.</param>
     public static string Decode(ReadOnlySpan<byte> bytes, string file, ICollection<string>? notes)
     {
-        if (notes is not null && Guess(bytes) is { } guess)
+        CodePage? page = IsUnicode(bytes) ? null : CodePageDetector.Detect(bytes);
+        if (notes is not null && Guess(bytes, page ?? CodePage.Western) is { } guess)
         {
             notes.Add($"{Path.GetFileName(file)}: {guess}");
         }
 
-        return Decode(bytes);
+        return page is null ? Decode(bytes) : Decode(bytes, page);
     }
 
     /// <summary>Reads the text of a file piece by piece.</summary>
@@ -62,7 +63,26 @@ public static class TextBytes
         WideEncodingOf(bytes) is null ? bytes[MarkLength(bytes)..] : Encoding.UTF8.GetBytes(Decode(bytes));
 
     /// <summary>What was guessed about the encoding of a file, as a sentence; null if nothing was.</summary>
-    public static string? Guess(ReadOnlySpan<byte> bytes)
+    public static string? Guess(ReadOnlySpan<byte> bytes) => Guess(bytes, CodePage.Western);
+
+    internal static bool IsUnicode(ReadOnlySpan<byte> bytes) =>
+        WideEncodingOf(bytes) is not null || Utf8.IsValid(bytes);
+
+    internal static string Decode(ReadOnlySpan<byte> bytes, CodePage page) =>
+        page.Encoding.GetString(bytes[MarkLength(bytes)..]);
+
+    internal static ReadOnlySpan<byte> FirstWordBeyondAscii(ReadOnlySpan<byte> bytes) =>
+        WordAt(bytes, bytes.IndexOfAnyExceptInRange((byte)0, (byte)sbyte.MaxValue));
+
+    private static ReadOnlySpan<byte> WordAt(ReadOnlySpan<byte> bytes, int at)
+    {
+        const int Reach = 30;
+        int from = bytes[..at].LastIndexOfAny(WordEnds) + 1;
+        int to = bytes[at..].IndexOfAny(WordEnds) is int end and >= 0 ? at + end : bytes.Length;
+        return bytes[Math.Max(from, at - Reach)..Math.Min(to, at + Reach)];
+    }
+
+    private static string? Guess(ReadOnlySpan<byte> bytes, CodePage page)
     {
         if (WideEncodingOf(bytes) is not null)
         {
@@ -81,11 +101,9 @@ public static class TextBytes
         }
 
         int line = bytes[..at].Count((byte)'\n') + 1;
-        int from = bytes[..at].LastIndexOfAny(WordEnds) + 1;
-        int to = bytes[at..].IndexOfAny(WordEnds) is int end and >= 0 ? at + end : bytes.Length;
-        string word = ScalarNode.Shorten(Windows1252.GetString(bytes[Math.Max(from, at - 30)..Math.Min(to, at + 30)]));
-        return Invariant(
-            $"not UTF-8, so read as Windows-1252; if \"{word}\" in line {line} is wrong, save it as UTF-8");
+        string word = ScalarNode.Shorten(page.Encoding.GetString(WordAt(bytes, at)));
+        string name = char.ToUpperInvariant(page.Name[0]) + page.Name[1..];
+        return Invariant($"not UTF-8, so read as {name}; if \"{word}\" in line {line} is wrong, save it as UTF-8");
     }
 
     /// <summary>The encoding of a file whose characters take two or four bytes; null for any other.</summary>
@@ -119,7 +137,7 @@ public static class TextBytes
     }
 
     private static Encoding EncodingOf(ReadOnlySpan<byte> bytes) =>
-        WideEncodingOf(bytes) ?? (Utf8.IsValid(bytes) ? Encoding.UTF8 : Windows1252);
+        WideEncodingOf(bytes) ?? (Utf8.IsValid(bytes) ? Encoding.UTF8 : CodePage.Western.Encoding);
 
     private static int MarkLength(ReadOnlySpan<byte> bytes)
     {

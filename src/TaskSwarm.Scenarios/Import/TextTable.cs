@@ -204,9 +204,17 @@ public sealed class TextTable
 
     private IEnumerable<string> CellsIn(int column) => Records().Select(row => ToRow(row).Cells[column]);
 
-    private TableRow ToRow(RawRow row) =>
-        new(this, row.Line,
-            Array.ConvertAll(_places, place => place < row.Cells.Length ? Plain(row.Cells[place]) : ""));
+    private TableRow ToRow(RawRow row)
+    {
+        string[] cells = new string[_places.Length];
+        for (int column = 0; column < cells.Length; column++)
+        {
+            int place = _places[column];
+            cells[column] = Mapper.Translated(column, place < row.Cells.Length ? Plain(row.Cells[place]) : "");
+        }
+
+        return new TableRow(this, row.Line, cells);
+    }
 
     /// <summary>A cell with its no-break spaces replaced by ordinary ones.</summary>
     private static string Plain(string cell) => cell.Replace('\u00A0', ' ').Replace('\u202F', ' ').Trim();

@@ -116,8 +116,11 @@ internal sealed class Workbook(string path, ZipArchive zip)
 
         (Sheet Sheet, int Fit)[] ranked =
         [
-            .. sheets.Select(s => (Sheet: s, Fit: source.FitOf(new Worksheet(this).Head(s.Part))))
-                .OrderBy(s => s.Fit <= 0).ThenBy(s => s.Sheet.IsHidden).ThenByDescending(s => s.Fit),
+            .. from sheet in sheets
+               let head = new Worksheet(this).Head(sheet.Part)
+               let fit = source.FitOf(head)
+               orderby fit <= 0, sheet.IsHidden, fit descending, fit == 0 ? source.RankByCells(head) : 0 descending
+               select (sheet, fit),
         ];
         (Sheet best, int max) = ranked is [var first, ..] ? first : throw new InvalidDataException();
         source.Record(

@@ -36,12 +36,13 @@ internal sealed partial class ColumnContent
             [.. cells.Where(cell => cell != "").Distinct().Where(cell => !ColumnReader.IsNothing(cell)).Take(Sampled)];
 
         // Words such as "any" or "tbc" stand among values.
-        ILookup<CellKind, string> kinds = Texts.ToLookup(KindOf);
+        ILookup<CellKind, string> kinds = Texts.ToLookup(cell => KindOf(ForeignCell.Rewrite(cell)));
         bool isText = 3 * kinds[CellKind.Text].Count() > 2 * Texts.Length;
         Kind =
             kinds.Where(same => same.Key != CellKind.Text && !isText).MaxBy(same => same.Count())?.Key ?? CellKind.Text;
         Example = kinds[Kind].FirstOrDefault(cell => cell != "0", Texts.FirstOrDefault(""));
-        string inCell = LongDuration().IsMatch(Example) ? "min" : ColumnReader.Split(Example).Unit;
+        string inCell =
+            LongDuration().IsMatch(Example) ? "min" : ColumnReader.Split(ForeignCell.Rewrite(Example)).Unit;
         string unit = Quantity.Of(inCell) is null ? title.Unit : inCell;
         Unit = Kind == CellKind.Number && Quantity.Of(unit) is not null ? unit : "";
     }

@@ -80,6 +80,16 @@ internal sealed class FieldInference(TableReading table)
         }
     }
 
+    /// <summary>Of several masses, the one that overloads no vehicle: the largest of an order, which is its gross
+    /// weight, or the smallest of a vehicle, which is its payload. Null if the rows disagree.</summary>
+    public static ColumnReader? SafestMass(TableReading table, ColumnReader[] masses)
+    {
+        int sign = table.Layout.Loads is [] ? -1 : 1;
+        bool IsSafer(ColumnReader one, ColumnReader other) => table.Rows.TrueForAll(
+            row => other.TextIn(row) == "" || sign * ((double?)one.Peek(row) - (double?)other.Peek(row)) >= 0);
+        return Array.Find(masses, one => masses.All(other => other == one || IsSafer(one, other)));
+    }
+
     /// <summary>Whether the first cells are what the meaning needs.</summary>
     private static bool IsPlausible(ColumnReader reader, Likeness likeness)
     {
@@ -160,21 +170,29 @@ internal sealed class FieldInference(TableReading table)
                 column.Key, $"it is read as {table.Layout.MeaningOf(column.Key)}", others.Select(table.Layout.Offer));
     }
 
-    /// <summary>Takes the first of several columns that differ, and asks unless its title has precedence or its
-    /// meaning never asks.</summary>
+    /// <summary>Takes the first of several columns that differ, and asks unless its title has precedence, its
+    /// meaning never asks, or one is the gross weight.</summary>
     private void ChooseAmong(ColumnReader[] rivals)
     {
         ColumnReader first = rivals[0];
         string key = first.Column.Key;
-        table.Readers.Add(first);
         bool asks = !first.Column.NeverAsks && PrecedenceOf(first.Place) == PrecedenceOf(rivals[1].Place);
-        foreach (ColumnReader rival in rivals[1..])
+        if (asks && table.Layout.Loads.Contains(key) && first.Column.Units is ["kg"]
+            && SafestMass(table, rivals) is { } gross)
+        {
+            first = gross;
+            asks = false;
+        }
+
+        table.Readers.Add(first);
+        foreach (ColumnReader rival in rivals.Except([first]))
         {
             table.Doubts[rival.Place] = asks ? Choice.Proven(TableMapper.Ignored) : Choice.Rival(key, first.Title);
         }
 
         if (asks)
         {
+            table.Questioned.UnionWith(rivals.Select(rival => rival.Place));
             table.Ask(
                 key, $"the columns {string.Join(" and ", rivals.Select(one => one.Title))}", "one of them",
                 $"say {string.Join(" or ", rivals.Select(one => table.Option(key, table.NameOf(one.Place))))}");

@@ -119,6 +119,14 @@ internal static partial class OtherRows
                 return null;
             }
 
+            if (row == rows[^1] && cells is [var word, .. var sums] && !word.Any(char.IsDigit) && sums.All(IsNumber)
+                && IsSum(row) && table.Language.IsForeignTable)
+            {
+                table.Mapper.Assume(
+                    "", $"{InstanceText.Quoted(word)} is skipped as a total", "if it is none, move it up", row.Line);
+                return Sum;
+            }
+
             if (cells is [] || Footer().IsMatch(cells[0]))
             {
                 return Foot;

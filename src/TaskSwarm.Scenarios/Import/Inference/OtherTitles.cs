@@ -17,6 +17,9 @@ internal static partial class OtherTitles
         """, RegexOptions.IgnorePatternWhitespace)]
     public static partial Regex Label();
 
+    [GeneratedRegex(@"(?:address|street|adresse|strasse|straße)(?:_?[0-9])?\z")]
+    public static partial Regex Address();
+
     /// <summary>Words before the last that make a title that of an amount after all.</summary>
     [GeneratedRegex(@"(?:\A|_)(?:time|mins?|minutes|hours|max|count|per|pro|je|at|on|in|for)_|zeit|dauer|anzahl")]
     public static partial Regex Measure();

@@ -6,6 +6,9 @@ namespace TaskSwarm.Scenarios.Import.Inference;
 /// </summary>
 internal sealed partial class PlaceInference(TableReading table)
 {
+    /// <summary>Whether a title that is not known hints at a latitude.</summary>
+    public static bool IsNorthward(string title) => Northward().IsMatch(title);
+
     /// <summary>Lets rows do without degrees. A number right after the street is that of the house, unless it has
     /// another meaning in a table with degrees.</summary>
     public void AllowAddresses()
@@ -59,7 +62,7 @@ internal sealed partial class PlaceInference(TableReading table)
             way.Contains(column.Key) ? IsNeeded(column) || way.Any(Has) : IsNeeded(column) && !IsPlace(column);
         TableColumn[] missing = [.. table.Layout.Columns.Where(column => !Has(column.Key) && IsWanted(column))];
         Queue<int> degrees =
-            new(table.Free.Where(AreDegrees).OrderBy(at => !Northward().IsMatch(table.Table.Names[at])));
+            new(table.Free.Where(AreDegrees).OrderBy(at => !IsNorthward(table.Table.Names[at])));
         foreach (TableColumn column in missing)
         {
             string? guess = column.Form == CellForm.Degrees && degrees.TryDequeue(out int at) ? table.NameOf(at) : null;

@@ -15,6 +15,14 @@ internal sealed class PossibleFields(TableReading table, int place)
     /// <summary>The fields of which any few words could be the values, in any language.</summary>
     private static readonly string[] Categories = ["type", "priority", "requires"];
 
+    /// <summary>The same under a title that says nothing, each with what choosing it would do.</summary>
+    private static readonly (string Key, string Effect)[] OfUnknownWords =
+    [
+        ("status", "skips rows, with :CELL=skip"), ("type", "marks pickups, with :CELL=pickup"),
+        ("requires", "reads it as a skill that the vehicle needs"), ("skills", "reads it as a skill"),
+        ("done", "marks what is done, with :CELL=yes"), ("pinned", "pins stops, with :CELL=yes"),
+    ];
+
     private readonly string[] _words = TitleWords.Of(table.Titles[place]);
     private readonly ColumnContent _content = table.ContentOf(place);
 
@@ -57,10 +65,58 @@ internal sealed class PossibleFields(TableReading table, int place)
         return [.. ranked.Where((one, i) => i == 0 || IsLikely(one.Field, one.Hint)).Take(MaxOffered).Select(OfferOf)];
     }
 
+    /// <summary>The fields for a column whose remarks mention times.</summary>
+    public (string Key, string Effect)[] OffersForTimes() =>
+        [.. table.Layout.Columns.Where(field => field.HasPeriods).Take(1).Select(field => OfferOf((field, Hint.None)))];
+
+    /// <summary>The fields for a few words in an unknown language, of which any may cancel its row.</summary>
+    public (string Key, string Effect)[] OffersForWords() =>
+        _content is { Kind: CellKind.Text or CellKind.Flag, Texts.Length: <= MaxCategories }
+        && table.Language.IsForeign(place)
+            ? Array.FindAll(OfUnknownWords, one => table.Mapper.Fields.Contains(one.Key) && table.Lacks(one.Key))
+            : [];
+
+    /// <summary>Every field that the cells could be, as they are or translated; the likeliest first.</summary>
+    public IEnumerable<string> All() =>
+        from field in table.Layout.Columns
+        let fits = _content.Fits(field)
+        where fits || CouldBe(field)
+        orderby !fits, field.Key.Contains('.', StringComparison.Ordinal), field.IsLabel != (_content.Kind == CellKind.Text)
+        select field.Key;
+
+    private bool CouldBe(TableColumn field)
+    {
+        string[] cells = Array.ConvertAll(_content.Texts, ForeignCell.Rewrite);
+        bool areFew = cells.Length <= MaxCategories;
+        bool takesWords = field.Form is CellForm.Text or CellForm.Words or CellForm.Any && !field.HasPeriods
+            && !field.Key.EndsWith("at", StringComparison.Ordinal);
+        if (cells is [] || (table.Layout.Numbered is null && field.IsLabel))
+        {
+            return true;
+        }
+
+        return _content.Kind switch
+        {
+            CellKind.Number when field.Form == CellForm.Degrees => cells.Any(
+                cell => PlaceCell.Degrees(cell) is not null && cell.AsSpan().ContainsAny(".,°")),
+            CellKind.Number when _content.Unit != "" => field.SizeOf(_content.Unit) is not null,
+            CellKind.Number => field.Form is CellForm.Clock or CellForm.Metres or CellForm.Any
+                || (takesWords && (areFew || field.IsLabel) && !cells.Any(cell => cell.AsSpan().ContainsAny(".,"))),
+            CellKind.Text or CellKind.Flag => takesWords || (field.HasPeriods && areFew)
+                || ((field.HasPeriods || field.HasClocks) && cells.Any(TimeMentions.AreIn))
+                || (field.Form is CellForm.Number or CellForm.Time && cells.All(cell => char.IsDigit(cell[0]))),
+            CellKind.Clock => field.HasPeriods,
+            CellKind.Period => field.HasPeriods || field.IsKey,
+            CellKind.Date or CellKind.Instant => field.Form is CellForm.Date or CellForm.Clock || field.IsKey,
+            _ => field.HasPeriods || field.Form == CellForm.Any,
+        };
+    }
+
     private (string, string) OfferOf((TableColumn Field, Hint) possible)
     {
         (string key, string effect) = table.Layout.Offer(possible.Field.Key);
-        return possible.Field.Notation is { } own && _content.Texts.All(cell => own.Read(cell) is null)
+        return possible.Field.Notation is { } own
+            && _content.Texts.All(cell => own.Read(ForeignCell.Rewrite(cell)) is null)
             ? (key, $"{effect}, if :CELL=MEANING translates its cells to {own.Expected}")
             : (key, effect);
     }
@@ -92,7 +148,8 @@ internal sealed class PossibleFields(TableReading table, int place)
         {
             ({ Form: CellForm.Degrees }, CellKind.Number) => _words.Intersect(axis).Any(),
             ({ IsLabel: true } or { HasDegrees: true }, _) => false,
-            ({ Units: ["eur"] }, CellKind.Number) => OtherTitles.Money().IsMatch(Title),
+            ({ Units: ["eur"] }, CellKind.Number) =>
+                OtherTitles.Money().IsMatch(Title) && Quantity.SizeOf(_content.Unit, "kg") is null,
             ({ Notation: { } own, HasClocks: false }, CellKind.Text or CellKind.Flag) => HasWordsOf(own.Read),
             _ => TitleWords.HaveNameOf(_words, field),
         };

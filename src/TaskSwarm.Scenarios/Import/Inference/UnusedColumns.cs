@@ -47,8 +47,25 @@ internal sealed class UnusedColumns(TableReading table)
             return Choice.Proven(TableMapper.Ignored);
         }
 
-        if (!table.TakesOptions || IsHarmless(place, content)
-            || new PossibleFields(table, place).Offers() is not [_, ..] fields)
+        if (!table.TakesOptions)
+        {
+            return Choice.Proven(TableMapper.Ignored);
+        }
+
+        var possible = new PossibleFields(table, place);
+        string confirmation = isWatched ? $" (to confirm that, delete its :{Watch} in the mapping)" : "";
+        (string, string)[] fields = IsHarmless(place, content)
+            ? []
+            : [.. possible.Offers().UnionBy(possible.OffersForWords(), offer => offer.Key)];
+        if ((fields is [] || content.Kind is CellKind.Text or CellKind.Flag) && RemarkWithTime(place) is { } remark
+            && possible.OffersForTimes() is [_, ..] periods)
+        {
+            return Choice.Assumed(
+                TableMapper.Ignored,
+                $"the times in its text, such as {InstanceText.Quoted(remark)}, are ignored{confirmation}", periods);
+        }
+
+        if (fields is [])
         {
             return Choice.Proven(TableMapper.Ignored);
         }
@@ -62,8 +79,19 @@ internal sealed class UnusedColumns(TableReading table)
             _ => "times",
         };
         string reading = $"its {what}, such as {InstanceText.Quoted(content.Example)}, are ignored";
-        string confirmation = isWatched ? $" (to confirm that, delete its :{Watch} in the mapping)" : "";
         return Choice.Assumed(TableMapper.Ignored, reading + confirmation, fields);
+    }
+
+    /// <summary>The first cell that mentions a time; null if none does, or the column is one of timestamps, addresses
+    /// or the like. One such row is enough to make a stop late.</summary>
+    private string? RemarkWithTime(int place)
+    {
+        string title = FoldedTitle(place);
+        bool isOther = table.ContentOf(place).Kind is CellKind.Date or CellKind.Instant || IsJudgedElsewhere(place)
+            || OtherTitles.Topic().IsMatch(title) || OtherTitles.Address().IsMatch(title) || IsCopy(place);
+        return isOther
+            ? null
+            : table.RowsOfFile.Select(row => row.Cells[place]).Distinct().FirstOrDefault(TimeMentions.AreIn);
     }
 
     /// <summary>Whether the user has given the field that the column would have to another, or to none.</summary>
@@ -92,7 +120,8 @@ internal sealed class UnusedColumns(TableReading table)
             CellKind.Date => isOther || OtherTitles.Bookkeeping().IsMatch(title),
             CellKind.Instant => isOther || (OtherTitles.Bookkeeping().IsMatch(title) && !MayBeRelease(title, content)),
             CellKind.Clock or CellKind.Period => isOther
-                && (!content.Example.Contains(':', StringComparison.Ordinal) || char.IsLetter(content.Example[0])),
+                && (!ForeignCell.Rewrite(content.Example).Contains(':', StringComparison.Ordinal)
+                    || char.IsLetter(content.Example[0])),
             CellKind.Number => (isOther && !IsMeasured(title, content)) || NumbersRows(content),
             _ => isOther,
         };

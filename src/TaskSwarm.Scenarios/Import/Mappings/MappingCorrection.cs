@@ -16,7 +16,7 @@ internal sealed record MappingCorrection(string Table, string? Column, string Va
     {
         if (Column is null)
         {
-            return new TableMapping(Table) { Sheet = Choice.Declared(Value) };
+            return new TableMapping(Table) { Sheet = Choice.Declared(Value), Encoding = mapper.Declared?.Encoding };
         }
 
         Choice[] words = Array.ConvertAll(NotationWords.Split(Value), Choice.Declared);

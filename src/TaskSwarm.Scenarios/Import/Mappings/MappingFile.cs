@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import.Encodings;
 using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Import.Mappings;
@@ -15,6 +16,8 @@ internal static partial class MappingFile
         """;
 
     private const string FormatKey = "format";
+    private const string EncodingKey = "encoding";
+    private const string CellsKey = "cells";
     private const string SheetKey = "sheet";
     private const string HeaderKey = "header";
     private const string ColumnsKey = "columns";
@@ -28,6 +31,13 @@ internal static partial class MappingFile
         if (mapping.Format is { } format)
         {
             lines.Add($"  {FormatKey}: {format}");
+        }
+
+        if (mapping.Encoding is { } encoding)
+        {
+            string line = $"  {EncodingKey}: {encoding.Word}";
+            string names = string.Join(", ", CodePage.All.Select(page => page.Name).Except([encoding.Word]));
+            lines.Add(encoding.Basis == Basis.Assumed ? Commented(line, $"assumed (or: {names})") : line);
         }
 
         if (mapping.Sheet is { } sheet)
@@ -44,6 +54,12 @@ internal static partial class MappingFile
         {
             lines.Add($"  {ColumnsKey}:");
             lines.AddRange(mapping.Columns.GroupBy(column => column.Title).Select(LineOf));
+        }
+
+        if (mapping.Columns.DistinctBy(column => column.Title).SelectMany(LinesOfCells).ToArray() is [_, ..] cells)
+        {
+            lines.Add($"  {CellsKey}:");
+            lines.AddRange(cells);
         }
 
         if (mapping.Confirmed.Count > 0)
@@ -70,14 +86,34 @@ internal static partial class MappingFile
             : [.. EntriesOf(root!, "", "a section for each table, such as orders").Select(TableOf)];
     }
 
+    /// <summary>The code page in a section that <see cref="Write"/> has made; null if it has none.</summary>
+    public static CodePage? CodePageIn(string section) =>
+        LineOfEncoding().Match(section) is { Success: true } line ? CodePage.Named(line.Groups[1].Value) : null;
+
     private static string LineOf(IGrouping<string, ColumnMapping> column)
     {
-        Choice[][] fields = [.. column.Select(one => one.Notation.Prepend(one.Field).ToArray())];
+        Choice[][] fields = [.. column.Select(one => one.Notation.Except(Apart(one)).Prepend(one.Field).ToArray())];
         string[] values = [.. fields.Select(all => Scalar(string.Join(':', all.Select(one => one.Word))))];
+        ColumnMapping first = column.First();
+        string[] comments = [first.IsToDo ? "" : CommentOn([.. fields.SelectMany(all => all)]), first.Help];
         return Commented(
             $"    {Scalar(column.Key)}: {(values is [var only] ? only : ImportText.List(values))}",
-            CommentOn([.. fields.SelectMany(all => all)]));
+            string.Join("; ", comments.Except([""])));
     }
+
+    /// <summary>The translations of a column, if their colons could not be told from those between them.</summary>
+    private static Choice[] Apart(ColumnMapping column)
+    {
+        string[] words = [.. column.Notation.Select(one => one.Word)];
+        return NotationWords.Split(string.Join(':', words)).SequenceEqual(words)
+            ? []
+            : [.. column.Notation.Where(one => NotationWords.IsTranslation(one.Word))];
+    }
+
+    private static IEnumerable<string> LinesOfCells(ColumnMapping column) => Apart(column) is [_, ..] translations
+        ? translations.Select(one => one.Word.Split('=', 2)).DistinctBy(pair => pair[0])
+            .Select(pair => $"      {Scalar(pair[0])}: {Scalar(pair[1])}").Prepend($"    {Scalar(column.Title)}:")
+        : [];
 
     private static string CommentOn(Choice[] decisions)
     {
@@ -98,7 +134,8 @@ internal static partial class MappingFile
 
     private static TableMapping TableOf(MapEntry section)
     {
-        const string Keys = $"{FormatKey}, {SheetKey}, {HeaderKey}, {ColumnsKey} or {ConfirmedKey}";
+        const string Keys =
+            $"{FormatKey}, {EncodingKey}, {SheetKey}, {HeaderKey}, {ColumnsKey}, {CellsKey} or {ConfirmedKey}";
         var mapping = new TableMapping(section.Key);
         foreach ((string key, SourcePlace place, SourceNode value) in EntriesOf(section.Value, section.Key, Keys))
         {
@@ -106,6 +143,8 @@ internal static partial class MappingFile
             mapping = key switch
             {
                 FormatKey => mapping with { Format = FormatIn(value, path) },
+                EncodingKey => mapping with { Encoding = EncodingIn(value, path) },
+                CellsKey => mapping,
                 SheetKey => mapping with { Sheet = Choice.Declared(TextIn(value, path, "the name of a sheet")) },
                 HeaderKey => mapping with { HeaderRow = RowIn(value, path) },
                 ColumnsKey => mapping with
@@ -120,7 +159,41 @@ internal static partial class MappingFile
             };
         }
 
-        return mapping;
+        SourceNode? cells = (section.Value as MapNode)?.Find(CellsKey)?.Value;
+        return cells is null
+            ? mapping
+            : EntriesOf(cells, $"{section.Key}.{CellsKey}", "the titles of columns").Aggregate(mapping, WithCells);
+    }
+
+    /// <summary>Adds the translations of a column to its notation.</summary>
+    private static TableMapping WithCells(TableMapping mapping, MapEntry cells)
+    {
+        (string title, SourcePlace place, SourceNode lines) = cells;
+        bool IsMeant(ColumnMapping column) => column.Title == title && !column.IsToDo && !column.IsIgnored;
+        if (!mapping.Columns.Any(IsMeant))
+        {
+            throw new InputException(
+                [new Problem(place, CellsKey, $"\"{title}\"", $"a title that has a field under {ColumnsKey}")]);
+        }
+
+        Choice[] translations =
+        [
+            .. EntriesOf(lines, title, "a line CELL: MEANING for each cell")
+                .Select(cell => Choice.Declared($"{cell.Key}={TextIn(cell.Value, cell.Key, "its meaning")}")),
+        ];
+        ColumnMapping Translated(ColumnMapping column) =>
+            IsMeant(column) ? column with { Notation = [.. column.Notation, .. translations] } : column;
+        return mapping with { Columns = [.. mapping.Columns.Select(Translated)] };
+    }
+
+    /// <summary>Unicode is always recognised, so naming it declares nothing.</summary>
+    private static Choice? EncodingIn(SourceNode node, string path)
+    {
+        string expected = $"one of utf-8, {string.Join(", ", CodePage.All.Select(page => page.Name))}";
+        string name = TextIn(node, path, expected);
+        return name.StartsWith("utf", StringComparison.OrdinalIgnoreCase)
+            ? null
+            : Choice.Declared(CodePage.Named(name)?.Name ?? throw Error(node, path, expected));
     }
 
     private static IEnumerable<ColumnMapping> FieldsOf(MapEntry column) =>
@@ -156,8 +229,11 @@ internal static partial class MappingFile
     private static InputException Error(SourceNode node, string path, string expected) =>
         new([new Problem(node.Place, path, node.Describe(), expected)]);
 
+    [GeneratedRegex($@"\n  {EncodingKey}: (\S+)")]
+    private static partial Regex LineOfEncoding();
+
     [GeneratedRegex(
-        @"\A(?!(?:true|false|null|yes|no|on|off)\z)\p{L}(?:[ :]?[\p{L}\p{N}_().&/=-])*\z",
+        @"\A(?!(?:true|false|null|yes|no|on|off)\z)\p{L}(?:[ :]?[\p{L}\p{M}\p{N}_().&/=-])*\z",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Plain();
 }

@@ -20,6 +20,9 @@ internal sealed record TableMapping(string Name)
 
     public string? Format { get; init; }
 
+    /// <summary>The code page of a text; null if it is Unicode.</summary>
+    public Choice? Encoding { get; init; }
+
     /// <summary>The sheet of a workbook or the list of JSON; null if the file has only one.</summary>
     public Choice? Sheet { get; init; }
 
@@ -41,6 +44,11 @@ internal sealed record ColumnMapping(string Title, Choice Field, IReadOnlyList<C
 {
     /// <summary>Where a mapping file declares it.</summary>
     public SourcePlace Place { get; init; }
+
+    /// <summary>What helps the user to choose its field, for a comment; empty if no help is needed.</summary>
+    public string Help { get; init; } = "";
+
+    public bool IsToDo => Field.Word == TableMapper.ToDo;
 
     public bool IsIgnored => Field.Word == TableMapper.Ignored;
 

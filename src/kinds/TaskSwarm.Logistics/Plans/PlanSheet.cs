@@ -87,18 +87,22 @@ internal sealed class PlanSheet
         IEnumerable<string> remarks = (scenario.Sections.Requests ?? []).SelectMany(request => request.Notes ?? [])
             .Concat((scenario.Sections.Vehicles ?? []).SelectMany(vehicle => vehicle.Notes ?? []));
         HashSet<string> exported = [.. Results, .. new SheetNotes().Of([.. remarks])!.Select(note => note.Key)];
-        List<Problem>? first = null;
-        foreach (TableLayout layout in Layouts(needsTimes, section.Now is null ? [] : Actuals))
+        TableLayout[] layouts = [.. Layouts(needsTimes, section.Now is null ? [] : Actuals)];
+        TableReading? Open(TableLayout layout, List<Problem> problems)
         {
-            List<Problem> problems = [];
-            List<string> notes = [];
             int Fit(TextTable head) => new TableReading(head, layout, ChoicesOf(section)).Fit;
             TextTable? table = scenario.Mappings.Begin("plan", path).Open(bytes, problems, Fit);
             TableChoices choices = ChoicesOf(section);
             TableReading? sheet = table is null ? null : new(table, layout with { HarmlessTitles = exported }, choices);
             problems.InsertRange(0, sheet is null ? [] : choices.Unused());
-            first ??= problems;
-            if (sheet is not { Fit: > 0 })
+            return sheet;
+        }
+
+        foreach (TableLayout layout in layouts)
+        {
+            List<Problem> problems = [];
+            List<string> notes = [];
+            if (Open(layout, problems) is not { Fit: > 0 } sheet)
             {
                 continue;
             }
@@ -127,7 +131,10 @@ internal sealed class PlanSheet
             return problems.Count == 0 ? rows : throw new InputException([.. problems.Distinct()]);
         }
 
-        throw new InputException([.. first!.Distinct()]);
+        // The problems and the mapping to fill in are those of the usual layout.
+        List<Problem> ofUsual = [];
+        Open(layouts[0], ofUsual)?.Report([]);
+        throw new InputException([.. ofUsual.Distinct()]);
     }
 
     /// <summary>Whether a further column with a title could be read in place of one that an exported sheet has, or

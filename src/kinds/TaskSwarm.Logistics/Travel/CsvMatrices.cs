@@ -19,8 +19,8 @@ internal static partial class CsvMatrices
         for (int line = 1; line <= TextTable.TitleRows; line++)
         {
             byte[] first = [.. text.Through(text.LineEnd)];
-            char separator = "\t;|,".FirstOrDefault(s => Cells(first, s).Length > 1, ',');
-            string[] head = Cells(first, separator);
+            char separator = "\t;|,".FirstOrDefault(s => columns.CellsOf(first, s).Length > 1, ',');
+            string[] head = columns.CellsOf(first, separator);
             if (head.Count(cell => cell.Length > 0) > 1)
             {
                 columns.Infer(head, title);
@@ -47,14 +47,14 @@ internal static partial class CsvMatrices
             int skipped = hasNames ? NameLength(row, separator) : 0;
             if (hasNames)
             {
-                names.AddRange(Cells(row[..skipped], separator).Take(1));
+                names.AddRange(columns.CellsOf(row[..skipped], separator).Take(1));
             }
 
             rows.Add(MatrixText.Numbers(row[skipped..], (byte)separator, line));
             Mirror(rows, rows.Count - 1);
             if (separator != ',' && sample.Count < Sampled)
             {
-                sample.AddRange(Cells(row[skipped..], separator));
+                sample.AddRange(columns.CellsOf(row[skipped..], separator));
             }
         }
 
@@ -91,7 +91,7 @@ internal static partial class CsvMatrices
             : places[name];
         while (Next(text, separator, ref line) is { Length: > 0 } row)
         {
-            string[] cells = Cells(row, separator);
+            string[] cells = columns.CellsOf(row, separator);
             string Cell(int column) => cells.ElementAtOrDefault(column) ?? "";
             float Value(int column) => separator == ',' && Cell(column) is [.., ',', _, _, _]
                 ? throw new InvalidDataException(Invariant($"'{Cell(column)}' in row {line}: thousands or decimals"))
@@ -221,9 +221,6 @@ internal static partial class CsvMatrices
 
         return Math.Min(at + 1, row.Length);
     }
-
-    private static string[] Cells(ReadOnlySpan<byte> row, char separator) =>
-        TextTable.CellsOf(TextBytes.Decode(row), separator);
 
     [GeneratedRegex(@"[.,]|\d{4}")]
     private static partial Regex Decisive();

@@ -69,6 +69,8 @@ internal sealed class MatrixColumns(TableMapper mapper, TravelSection? travel = 
         Time = mapper.Choose(TimeField, isLength ? [] : [0]);
     }
 
+    public string[] CellsOf(ReadOnlySpan<byte> row, char separator) => TextTable.CellsOf(mapper.Decode(row), separator);
+
     /// <summary>The unit of times in seconds; null if the scenario's holds.</summary>
     public double? Seconds(bool hasClocks = false)
     {

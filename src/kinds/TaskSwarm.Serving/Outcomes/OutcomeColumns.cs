@@ -72,6 +72,13 @@ internal sealed class OutcomeColumns
             ChooseUnits(cells);
             cells.Study(_sample);
         }
+
+        if (IsLong)
+        {
+            ProposeScore(isOneOfMany);
+            NameUnread(OutcomePart.Score, "score correct pass passed grade accuracy verdict");
+            NameUnread(OutcomePart.Price, "cost price usd spend dollars");
+        }
     }
 
     public TableMapper Mapper { get; }
@@ -106,8 +113,12 @@ internal sealed class OutcomeColumns
     /// <summary>Whether it has outcomes beyond doubt. Tables of orders can have columns of yes and no as well, but
     /// they have places.</summary>
     public bool HasOutcomes => (Model is not null && IsScored(Cells[""]))
-        || ((Model == 0 || IsOfOneModel || Cells.Count > 1)
-            && First(["lat", "latitude", "x", "address", "location", "place"]) is null && !HasCoordinates);
+        || ((Model == 0 || IsOfOneModel || Cells.Count > 1 || HasModelsAndTasks) && !HasPlaces);
+
+    private bool HasModelsAndTasks => Model is not null && First(OutcomeTitles.Tasks) is not null;
+
+    private bool HasPlaces =>
+        First(["lat", "latitude", "x", "address", "location", "place"]) is not null || HasCoordinates;
 
     /// <summary>Whether the titles have both words of a pair, as in <c>point.lat</c> or <c>north_m</c>.</summary>
     private bool HasCoordinates => Array.Exists(
@@ -279,8 +290,23 @@ internal sealed class OutcomeColumns
         }
 
         Cells[""] = cells;
-        NameUnread(OutcomePart.Score, "score correct pass passed grade accuracy verdict");
-        NameUnread(OutcomePart.Price, "cost price usd spend dollars");
+    }
+
+    /// <summary>Takes the only column that holds scores, if no title says where they are. A folder may have other
+    /// tables about models, so none of its files is guessed at.</summary>
+    private void ProposeScore(bool isOneOfMany)
+    {
+        if (isOneOfMany || !HasModelsAndTasks || HasPlaces || IsScored(Cells[""]) || _choices.Right is not null)
+        {
+            return;
+        }
+
+        int[] scored = [.. Others.Where(c => Mapper.DeclaredFields(c) is [] && !IsAboutTask(c) && HasScores(c))];
+        if (scored is [var only])
+        {
+            Cells[""].Offer(only, new TitleMeaning(OutcomePart.Score, 0));
+            Mapper.Map(only, PartFields[(int)OutcomePart.Score], "it is read as right or wrong, by its cells");
+        }
     }
 
     /// <summary>A column of numbers with one of some words in its title may be meant for a part.</summary>

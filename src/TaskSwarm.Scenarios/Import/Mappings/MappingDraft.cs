@@ -1,0 +1,70 @@
+using TaskSwarm.Scenarios.Format;
+
+namespace TaskSwarm.Scenarios.Import.Mappings;
+
+/// <summary>The mapping of tables that were refused, for the user to fill in. What is open in them stays open until
+/// it is edited, so that a question does not count as answered.</summary>
+internal static class MappingDraft
+{
+    public const string Instructions = """
+        # Replace each "todo" with a field or "ignore". A unit and translations of cells may follow the field, as in
+        # kg:lb, type:Retrait=pickup or status:Annulé=skip.
+
+        """;
+
+    private const int MaxSamples = 3;
+
+    /// <summary>So few different cells may be words to translate, and are all shown.</summary>
+    private const int MaxWords = 6;
+
+    /// <summary>The section of a table; empty if it has no columns.</summary>
+    public static string Of(TableMapper mapper)
+    {
+        if (mapper.Titles is [])
+        {
+            return "";
+        }
+
+        IEnumerable<ColumnMapping> At(string title, int column) => mapper.IsOpen(column)
+            ? [new(title, Choice.Declared(TableMapper.ToDo), []) { Help = HelpOn(mapper, column) }]
+            : mapper.MappingsAt(column)
+                .Select(one => one.Help == "" ? one with { Help = SamplesOf(mapper, column) } : one);
+        TableMapping draft = mapper.Source with
+        {
+            Columns = [.. mapper.Titles.SelectMany(At)],
+            Confirmed = mapper.Declared?.Confirmed ?? [],
+        };
+        return MappingFile.Write(draft, mapper.File);
+    }
+
+    /// <summary>Opens a table that no reader has got to, so that it has a section too.</summary>
+    public static TableMapper Open(TableMappings mappings, string purpose, string path, IReadOnlyList<string> fields)
+    {
+        TableMapper mapper = mappings.Begin(purpose, path);
+
+        // A pipe has no length, and cannot be read again.
+        if (mapper.Declared is null && File.Exists(path) && new FileInfo(path).Length > 0
+            && InstanceFile.ReadContent(path, out Problem? _, TableFile.MaxBytes) is { } bytes
+            && mapper.Open(bytes, []) is { } table)
+        {
+            mapper.Begin(table.Names, fields);
+        }
+
+        return mapper;
+    }
+
+    /// <summary>Some cells of a column, and every field that they could be.</summary>
+    public static string HelpOn(TableMapper mapper, int column) =>
+        $"{SamplesOf(mapper, column)}; could be: "
+        + string.Join(", ", (mapper.Reading?.FieldsFor(column) ?? mapper.Fields).Append(TableMapper.Ignored));
+
+    private static string SamplesOf(TableMapper mapper, int column)
+    {
+        string[] cells = mapper.Reading?.ContentOf(column).Texts
+            ?? [.. mapper.FirstRows.Select(row => row.ElementAtOrDefault(column) ?? "").Except([""])];
+        IEnumerable<string> shown = cells.Length > MaxWords
+            ? cells.Take(MaxSamples).Select(cell => InstanceText.Quoted(cell)).Append("...")
+            : cells.Select(cell => InstanceText.Quoted(cell));
+        return cells is [] ? "no cells" : $"cells: {string.Join(", ", shown)}";
+    }
+}
