@@ -4,6 +4,7 @@ using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
+using TaskSwarm.Scenarios.Import.Mappings;
 
 namespace TaskSwarm.App.Scenarios;
 
@@ -131,7 +132,8 @@ internal sealed class InputFile(ScenarioCatalog catalog, string file)
         terminal.Error.WriteLines(areSaidLater ? [] : assumptions.Select(assumption => assumption.ToWarning()));
         if (loaded.Simulation is null)
         {
-            TableMapper[] tables = new RefusedTables(Mapping.Mappings, loaded).Gather(changes, Overrides, Other is null);
+            TableMapper[] tables =
+                new RefusedTables(Mapping.Mappings, loaded).Gather(changes, Overrides, Other is null);
             loaded = loaded with { Advice = Mapping.SaveDraft(tables) };
             return read.Scenario is null
                 ? loaded
@@ -139,13 +141,16 @@ internal sealed class InputFile(ScenarioCatalog catalog, string file)
         }
 
         Mapping.Save(terminal, loaded.Mappings!);
-        TableMapper[] all = [.. Mapping.Mappings.Mappers.UnionBy(loaded.Mappings!.Mappers, mapper => mapper.Name)];
         bool needsMapping = Mapping.File is null && assumptions is not [];
         if (objections is not [])
         {
-            throw new UsageException([.. objections, .. needsMapping ? Mapping.SaveDraft(all) : []]);
+            string[] shown = needsMapping && loaded.Mappings!.Text is not "" and var sections
+                ? MappingRequest.Printed(MappingFile.Introduction + sections)
+                : [];
+            throw new UsageException([.. objections, .. shown]);
         }
 
+        IEnumerable<TableMapper> all = Mapping.Mappings.Mappers.Concat(loaded.Mappings!.Mappers);
         if (needsMapping && all.Any(table => table.Reading?.Language.IsForeignTable == true))
         {
             terminal.Error.WriteLine("most titles are unknown; add --mapping FILE to get a mapping to fill in");

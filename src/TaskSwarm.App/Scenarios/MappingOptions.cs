@@ -61,6 +61,10 @@ internal sealed class MappingRequest
 
     public TableMappings Mappings { get; init; } = new();
 
+    /// <summary>The lines that show a mapping for which no file is named.</summary>
+    public static string[] Printed(string text) =>
+        ["", "# Add --mapping FILE to have this mapping written, and fill it in.", .. text.TrimEnd().Split('\n')];
+
     /// <summary>Writes the mapping if there is none, or adds to it a further table that has assumptions.</summary>
     /// <exception cref="UsageException">The file cannot be written.</exception>
     public void Save(Terminal terminal, TableMappings used)
@@ -97,7 +101,7 @@ internal sealed class MappingRequest
         string text = (Text is null ? MappingFile.Introduction : Text + "\n") + MappingDraft.Instructions + sections;
         if (File is null)
         {
-            return ["", "# Add --mapping FILE to have this mapping written, and fill it in.", .. text.TrimEnd().Split('\n')];
+            return Printed(text);
         }
 
         return OutputFile.WriteText(File, text) is { } reason

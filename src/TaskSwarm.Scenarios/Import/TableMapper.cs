@@ -250,10 +250,13 @@ public sealed class TableMapper
         ILookup<string, ColumnMapping> exact = (Declared?.Columns ?? []).ToLookup(column => column.Title);
         ILookup<string, ColumnMapping> alike = exact.ExceptBy(titles, same => same.Key).SelectMany(same => same)
             .ToLookup(column => TableColumn.Fold(column.Title));
-        IEnumerable<ColumnMapping> EntriesOf(string title) =>
-            (CodePage?.MisreadingsOf(title).Except(titles) ?? []).Prepend(title).FirstOrDefault(exact.Contains) is { } key
-                ? exact[key]
-                : alike[TableColumn.Fold(title)];
+        IEnumerable<ColumnMapping> EntriesOf(string title)
+        {
+            IEnumerable<string> misread = exact.Count > 0 ? CodePage?.MisreadingsOf(title) ?? [] : [];
+            string? written = misread.Except(titles).Prepend(title).FirstOrDefault(exact.Contains);
+            return written is null ? alike[TableColumn.Fold(title)] : exact[written];
+        }
+
         _titles = titles;
         _listed = [.. titles.Select(title => EntriesOf(title).ToArray())];
         _declared = Array.ConvertAll(_listed, all => Array.FindAll(all, one => !one.IsToDo));
@@ -276,9 +279,10 @@ public sealed class TableMapper
     internal ColumnMapping[] DeclaredAt(int column) => _declared[column];
 
     /// <summary>A cell as the mapping translates it, in a table that a kind reads by itself.</summary>
-    internal string Translated(int column, string cell) => column < _translations.Length && _translations[column] is not []
-        ? NotationWords.MeaningOf(cell, _translations[column]) ?? cell
-        : cell;
+    internal string Translated(int column, string cell) =>
+        column < _translations.Length && _translations[column] is [_, ..] translations
+            ? NotationWords.MeaningOf(cell, translations) ?? cell
+            : cell;
 
     /// <summary>Whether only the user can say what a column of a refused table means.</summary>
     internal bool IsOpen(int column) => _declared[column] is [] && _columns[column] switch
@@ -292,7 +296,8 @@ public sealed class TableMapper
     {
         if (_columns[column] is not [var first, .. var others])
         {
-            return [new(_titles[column], new Choice(Ignored, _declared[column] is [] ? Basis.Proven : Basis.Declared), [])];
+            var ignored = new Choice(Ignored, _declared[column] is [] ? Basis.Proven : Basis.Declared);
+            return [new(_titles[column], ignored, [])];
         }
 
         bool needsHelp = Reading is not null && first.Field.Basis switch
@@ -300,7 +305,7 @@ public sealed class TableMapper
             Basis.Proven => first.IsIgnored && Reading.Language.IsForeign(column),
             var basis => basis == Basis.Assumed,
         };
-        return needsHelp ? [first with { Help = MappingDraft.HelpOn(this, column) }, .. others] : _columns[column];
+        return needsHelp ? [MappingDraft.WithHelp(first, this, column), .. others] : _columns[column];
     }
 
     internal void Record(int column, Choice field, IReadOnlyList<Choice> notation)

@@ -69,7 +69,8 @@ internal sealed class TableSource(TableMapper mapper, List<Problem> problems)
     public int FitOf(RawRow[] head) => TableOf(head) is { } table ? Fit?.Invoke(table) ?? 1 : -1;
 
     /// <inheritdoc cref="FitOfCells"/>
-    public int RankByCells(RawRow[] head) => FitOfCells is not null && TableOf(head) is { } table ? FitOfCells(table) : 0;
+    public int RankByCells(RawRow[] head) =>
+        FitOfCells is not null && TableOf(head) is { } table ? FitOfCells(table) : 0;
 
     /// <summary>Records which of several sheets or lists is read.</summary>
     /// <param name="noun">What it is: a sheet, a hidden sheet or a list.</param>

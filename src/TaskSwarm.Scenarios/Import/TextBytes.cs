@@ -71,9 +71,6 @@ public static class TextBytes
     internal static string Decode(ReadOnlySpan<byte> bytes, CodePage page) =>
         page.Encoding.GetString(bytes[MarkLength(bytes)..]);
 
-    internal static ReadOnlySpan<byte> FirstWordBeyondAscii(ReadOnlySpan<byte> bytes) =>
-        WordAt(bytes, bytes.IndexOfAnyExceptInRange((byte)0, (byte)sbyte.MaxValue));
-
     private static ReadOnlySpan<byte> WordAt(ReadOnlySpan<byte> bytes, int at)
     {
         const int Reach = 30;

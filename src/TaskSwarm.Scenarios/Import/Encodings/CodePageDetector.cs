@@ -67,7 +67,7 @@ internal static partial class CodePageDetector
     };
 
     /// <summary>The first cells with bytes beyond ASCII. No code page has a separator inside a character.</summary>
-    private static byte[] SampleOf(ReadOnlySpan<byte> bytes)
+    public static byte[] SampleOf(ReadOnlySpan<byte> bytes)
     {
         List<byte> sample = [];
         foreach (Range range in bytes.SplitAny(",;\t\r\n"u8))

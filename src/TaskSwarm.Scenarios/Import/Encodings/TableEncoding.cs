@@ -1,3 +1,4 @@
+using System.Text;
 using TaskSwarm.Scenarios.Import.Mappings;
 
 namespace TaskSwarm.Scenarios.Import.Encodings;
@@ -17,7 +18,7 @@ internal sealed record TableEncoding(CodePage? Fixed = null, CodePage? Related =
         }
 
         CodePage page = found ?? CodePage.Western;
-        byte[] word = TextBytes.FirstWordBeyondAscii(bytes).ToArray();
+        byte[] word = ExampleIn(bytes);
         string In(CodePage one) => InstanceText.Quoted(one.Encoding.GetString(word));
 
         // Without a guess, the user finds the code page by the word that it gives.
@@ -25,6 +26,15 @@ internal sealed record TableEncoding(CodePage? Fixed = null, CodePage? Related =
             ? CodePage.All.Where(other => In(other) != In(page) && other.CanDecode(word))
                 .Select(other => (other.Name, $"gives {In(other)}"))
             : [("NAME", "reads another code page")];
-        return Choice.Assumed(page.Name, $"it is not UTF-8, and is read as {page.Name}, which gives {In(page)}", others);
+        string reading = $"it is not UTF-8, and is read as {page.Name}, which gives {In(page)}";
+        return Choice.Assumed(page.Name, reading, others);
+    }
+
+    /// <summary>Among the first words, the one in which a wrong code page shows most.</summary>
+    private static byte[] ExampleIn(ReadOnlySpan<byte> bytes)
+    {
+        const int Compared = 10;
+        string[] words = Encoding.Latin1.GetString(CodePageDetector.SampleOf(bytes)).Split(' ', '"');
+        return Encoding.Latin1.GetBytes(words.Take(Compared).MaxBy(word => word.Count(c => !char.IsAscii(c)))!);
     }
 }

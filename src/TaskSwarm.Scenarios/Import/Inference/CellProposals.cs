@@ -12,6 +12,8 @@ internal sealed class CellProposals(TableReading table)
     /// <summary>The fields for the two ends of a period, in tables of fleets and of technicians.</summary>
     private static readonly (string From, string To)[] Ends = [("from", "to"), ("release", "due")];
 
+    private static readonly (string, string) Ignoring = (TableMapper.Ignored, "ignores it");
+
     /// <summary>A mapping has settled what it lists, and a new column beside it is only named.</summary>
     private bool MayPropose => table is { TakesOptions: true, Layout: { Numbered: not null, KeepsOthers: false } }
         && table.Undeclared.Any() && table.Mapper.Declared?.Columns.Any(column => !column.IsToDo) != true;
@@ -29,10 +31,10 @@ internal sealed class CellProposals(TableReading table)
         }
 
         int[] candidates = [.. isRequired ? table.Undeclared : Candidates];
-        if (new DegreeColumns(table, candidates).Find() is var (lat, lon))
+        if (new DegreeColumns(table, candidates).Find(isRequired) is var (lat, lon))
         {
-            Propose(lat, "lat", "lon");
-            Propose(lon, "lon", "lat");
+            Propose(lat, "lat", ("lon", $"{table.Option("lat", table.NameOf(lon))} swaps the two"));
+            Propose(lon, "lon", ("lat", $"{table.Option("lon", table.NameOf(lat))} swaps the two"));
         }
         else if (Array.FindAll(candidates, place => table.ContentOf(place).Kind == CellKind.Place) is [var both])
         {
@@ -76,13 +78,12 @@ internal sealed class CellProposals(TableReading table)
         }
 
         if (Array.Find(["window", "shift"], Lacks) is { } period
-            && Holding(CellKind.Period, CellKind.Clock).Where(place => ValuesOf(place, period).Any(v => v is not null))
-                .ToArray() is [var only])
+            && ReadableAs(period, CellKind.Period, CellKind.Clock) is [var only])
         {
             Propose(only, period);
         }
-        else if (Holding(CellKind.Clock) is [var left, var right]
-            && Array.Find(Ends, ends => Lacks(ends.From) && Lacks(ends.To)) is ({ } from, { } to))
+        else if (Array.Find(Ends, ends => Lacks(ends.From) && Lacks(ends.To)) is ({ } from, { } to)
+            && ReadableAs(from, CellKind.Clock) is [var left, var right])
         {
             int[] order = [.. ValuesOf(left, from).Zip(ValuesOf(right, to)).Where(pair => pair is (not null, not null))
                 .Select(pair => string.CompareOrdinal(pair.First, pair.Second))];
@@ -105,7 +106,7 @@ internal sealed class CellProposals(TableReading table)
     private void ProposeName()
     {
         string[] cells = [.. table.Rows.Select(row => row.Cells[0])];
-        if (table.Readers is not [] && Lacks("name") && Candidates.Contains(0)
+        if (table.Readers is not [] && Lacks("name") && table.Undeclared.Contains(0)
             && table.ContentOf(0) is { Kind: CellKind.Text or CellKind.Number } content
             && content.Example.Any(char.IsDigit) && !IsAmount(content)
             && cells.Distinct().Count() == cells.Length && cells.All(Shape.IsName))
@@ -119,7 +120,7 @@ internal sealed class CellProposals(TableReading table)
         if (Lacks(Kg) && !table.Readers.Exists(reader => reader.Column.Form == CellForm.Number)
             && Array.FindAll(Holding(CellKind.Number), place => table.ContentOf(place).Unit == "") is [var only])
         {
-            Propose(only, Kg, "units", TableMapper.Ignored);
+            Propose(only, Kg, table.Layout.Offer("units"), Ignoring);
         }
     }
 
@@ -135,11 +136,15 @@ internal sealed class CellProposals(TableReading table)
     private int[] Holding(params CellKind[] kinds) =>
         [.. Candidates.Where(place => kinds.Contains(table.ContentOf(place).Kind))];
 
-    /// <summary>The columns whose title or cells have a unit of a field. An <c>m</c> is more often a length.</summary>
+    /// <summary>The columns whose title or cells have a unit of a field. A single letter is more often a length or a
+    /// time of day than a duration.</summary>
     private int[] Measured(string key) => Array.FindAll(
         Holding(CellKind.Number),
         place => table.ContentOf(place).Unit is not ("m" or "d" or "h") and var unit
             && table.Layout.ColumnOf(key)!.SizeOf(unit) is not null);
+
+    private int[] ReadableAs(string key, params CellKind[] kinds) =>
+        Array.FindAll(Holding(kinds), place => ValuesOf(place, key).Any(value => value is not null));
 
     private ColumnReader ReaderOf(int place, string key) => new(table, place, table.Layout.ColumnOf(key)!, []);
 
@@ -150,18 +155,15 @@ internal sealed class CellProposals(TableReading table)
     }
 
     /// <summary>A wrong guess must not stop a table, unless no row can do without it.</summary>
-    private void Propose(int place, string key, params string[] others)
+    private void Propose(int place, string key, params (string Key, string Effect)[] others)
     {
         TableColumn field = table.Layout.ColumnOf(key)!;
-        string example = InstanceText.Quoted(table.ContentOf(place).Example);
         bool isLenient = !field.IsRequired && !field.IsKey;
         table.Readers.Add(new ColumnReader(table, place, field with { NeverAsks = isLenient }, [])
         {
             IsLenient = isLenient,
             Field = Choice.Assumed(
-                key, $"it is read as {table.Layout.MeaningOf(key)}, by cells such as {example}",
-                others.DefaultIfEmpty(TableMapper.Ignored)
-                    .Select(other => other == TableMapper.Ignored ? (other, "ignores it") : table.Layout.Offer(other))),
+                key, $"it is read as {table.Layout.MeaningOf(key)}, by its cells", others.DefaultIfEmpty(Ignoring)),
         });
     }
 }

@@ -99,7 +99,7 @@ internal sealed partial class ColumnContent
             _ when times > 0 => CellKind.Clock,
             _ when Code().IsMatch(cell) => CellKind.Text,
             _ when Amount().IsMatch(cell) => CellKind.Number,
-            _ when cell.Count('°') == 1 && PlaceCell.Degrees(cell) is not null => CellKind.Number,
+            _ when cell.AsSpan().ContainsAny("°.,") && PlaceCell.Degrees(cell) is not null => CellKind.Number,
             _ when PlaceCell.Read(cell) is not null => CellKind.Place,
             _ => RowStates.IsYes(cell) || RowStates.IsNo(cell) ? CellKind.Flag : CellKind.Text,
         };
@@ -134,6 +134,6 @@ internal sealed partial class ColumnContent
 
     [GeneratedRegex(
         @"\A(?:[~≈\p{Sc}]|ca\.|approx\.?)? ?-?(?:[0-9]+(?:[., '’][0-9]{3})*(?:[.,][0-9]+)?|[.,][0-9]+)"
-        + @"(?: ?[x×] ?[0-9.,]*)?(?: ?[\p{L}\p{Sc}/]{1,12}[3³.]?)?\z")]
+        + @"(?: ?[x×] ?[0-9.,]*)?(?: ?[\p{L}\p{M}\p{Sc}/]{1,12}[3³.]?)?\z")]
     private static partial Regex Amount();
 }

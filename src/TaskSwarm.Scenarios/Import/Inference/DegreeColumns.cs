@@ -17,7 +17,8 @@ internal sealed class DegreeColumns(TableReading table, IEnumerable<int> candida
             .Select(place => AxisOf(table, place)).OfType<Axis>()];
 
     /// <summary>Null unless exactly one pair of columns fits.</summary>
-    public (int Lat, int Lon)? Find()
+    /// <param name="areRequired">Whether the table must have degrees, so that rounded ones are likely too.</param>
+    public (int Lat, int Lon)? Find(bool areRequired)
     {
         TableReading first = table.TablesOfImport[0];
         if (first != table && Near(first, "lat") is [var lat] && Near(first, "lon") is [var lon] && lat != lon)
@@ -26,7 +27,7 @@ internal sealed class DegreeColumns(TableReading table, IEnumerable<int> candida
         }
 
         Axis[] pair = Array.FindAll(_axes, axis => axis.Decimals >= Precise);
-        if (pair.Length < 2 && table.Rows.Count > 1)
+        if (pair.Length < 2 && areRequired && table.Rows.Count > 1)
         {
             pair = Array.FindAll(_axes, axis => axis is { Decimals: >= Precise } or { Decimals: > 1, Spread: < Town });
         }

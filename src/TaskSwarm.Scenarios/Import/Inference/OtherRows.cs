@@ -136,7 +136,8 @@ internal static partial class OtherRows
             bool isApart = kept is [.., var last] && cells is [{ Length: > 1 } text, ..]
                 && (row.Line > last.Line + 1 || (hasPlaces && text.Contains(' ', StringComparison.Ordinal)))
                 && !last.Cells.Any(cell => cell.StartsWith(text[..2], StringComparison.Ordinal));
-            if (readers.Count < 2 || cells.Distinct().Count() > 1 || !(isApart || cells[0].Count(' ') > 3))
+            bool isPlainList = readers.Count < 2 && !table.Language.IsForeignTable;
+            if (isPlainList || cells.Distinct().Count() > 1 || !(isApart || cells[0].Count(' ') > 3))
             {
                 return null;
             }

@@ -8,6 +8,7 @@ internal sealed class PossibleFields(TableReading table, int place)
 {
     private const int MaxOffered = 3;
     private const int MaxCategories = 6;
+    private const int MaxStates = 20;
 
     /// <summary>The fields that tables have most often, which are offered first.</summary>
     private static readonly string[] Common = ["window", "shift", "to", "from", "date", "kg", "units", "service"];
@@ -71,7 +72,8 @@ internal sealed class PossibleFields(TableReading table, int place)
 
     /// <summary>The fields for a few words in an unknown language, of which any may cancel its row.</summary>
     public (string Key, string Effect)[] OffersForWords() =>
-        _content is { Kind: CellKind.Text or CellKind.Flag, Texts.Length: <= MaxCategories }
+        _content.Kind is CellKind.Text or CellKind.Flag
+        && _content.Texts.Length <= Math.Clamp(table.Rows.Count / 2, MaxCategories, MaxStates)
         && table.Language.IsForeign(place)
             ? Array.FindAll(OfUnknownWords, one => table.Mapper.Fields.Contains(one.Key) && table.Lacks(one.Key))
             : [];
@@ -81,7 +83,8 @@ internal sealed class PossibleFields(TableReading table, int place)
         from field in table.Layout.Columns
         let fits = _content.Fits(field)
         where fits || CouldBe(field)
-        orderby !fits, field.Key.Contains('.', StringComparison.Ordinal), field.IsLabel != (_content.Kind == CellKind.Text)
+        orderby !fits, field.Key.Contains('.', StringComparison.Ordinal),
+            field.IsLabel != (_content.Kind == CellKind.Text)
         select field.Key;
 
     private bool CouldBe(TableColumn field)
@@ -89,7 +92,8 @@ internal sealed class PossibleFields(TableReading table, int place)
         string[] cells = Array.ConvertAll(_content.Texts, ForeignCell.Rewrite);
         bool areFew = cells.Length <= MaxCategories;
         bool takesWords = field.Form is CellForm.Text or CellForm.Words or CellForm.Any && !field.HasPeriods
-            && !field.Key.EndsWith("at", StringComparison.Ordinal);
+            && field.Key.Split('.')[^1] != "at";
+        bool HasUnit() => table.Layout.Columns.Any(other => other.SizeOf(_content.Unit) is not null);
         if (cells is [] || (table.Layout.Numbered is null && field.IsLabel))
         {
             return true;
@@ -97,13 +101,14 @@ internal sealed class PossibleFields(TableReading table, int place)
 
         return _content.Kind switch
         {
+            CellKind.Number when HasUnit() => field.SizeOf(_content.Unit) is not null,
             CellKind.Number when field.Form == CellForm.Degrees => cells.Any(
                 cell => PlaceCell.Degrees(cell) is not null && cell.AsSpan().ContainsAny(".,°")),
-            CellKind.Number when _content.Unit != "" => field.SizeOf(_content.Unit) is not null,
-            CellKind.Number => field.Form is CellForm.Clock or CellForm.Metres or CellForm.Any
+            CellKind.Number => field.Form is not (CellForm.Text or CellForm.Words or CellForm.Date)
                 || (takesWords && (areFew || field.IsLabel) && !cells.Any(cell => cell.AsSpan().ContainsAny(".,"))),
             CellKind.Text or CellKind.Flag => takesWords || (field.HasPeriods && areFew)
                 || ((field.HasPeriods || field.HasClocks) && cells.Any(TimeMentions.AreIn))
+                || (field.Form == CellForm.Date && cells.All(cell => char.IsDigit(cell[0])))
                 || (field.Form is CellForm.Number or CellForm.Time && cells.All(cell => char.IsDigit(cell[0]))),
             CellKind.Clock => field.HasPeriods,
             CellKind.Period => field.HasPeriods || field.IsKey,

@@ -48,11 +48,11 @@ internal sealed class TitleLanguage(TableReading table)
             return true;
         }
 
-        // A price has no unit of mass: "Charge utile (kg)" only looks English.
+        // Some titles only look like English prices: "Charge" is a load in French, and "Tip" a type in Turkish.
         string words = string.Join('_', title.Words);
         return OtherTitles.Label().IsMatch(words) || OtherTitles.Topic().IsMatch(words)
             || OtherTitles.Bookkeeping().IsMatch(words) || RowStates.IsStateTitle(words)
-            || (OtherTitles.Money().IsMatch(words) && UnitWords.SizeOf(title.Unit, "kg") is null)
+            || (OtherTitles.Money().IsMatch(words) && title.Words is not ["charge" or "tip", ..])
             || Known.Any(known => title.Match(known.Field, table.Layout.Fillers, known.Names) is not null);
     }
 }

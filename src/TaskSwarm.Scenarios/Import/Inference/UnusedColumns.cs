@@ -56,7 +56,7 @@ internal sealed class UnusedColumns(TableReading table)
         string confirmation = isWatched ? $" (to confirm that, delete its :{Watch} in the mapping)" : "";
         (string, string)[] fields = IsHarmless(place, content)
             ? []
-            : [.. possible.Offers().UnionBy(possible.OffersForWords(), offer => offer.Key)];
+            : [.. possible.Offers().UnionBy(isWatched ? [] : possible.OffersForWords(), offer => offer.Key)];
         if ((fields is [] || content.Kind is CellKind.Text or CellKind.Flag) && RemarkWithTime(place) is { } remark
             && possible.OffersForTimes() is [_, ..] periods)
         {
@@ -137,7 +137,8 @@ internal sealed class UnusedColumns(TableReading table)
         string title = FoldedTitle(place);
         bool hasCosts = table.Layout.Columns.Any(field => field.Units is ["eur"]);
         return OtherTitles.Label().IsMatch(title) || OtherTitles.Topic().IsMatch(title)
-            || (!hasCosts && OtherTitles.Money().IsMatch(title)) || table.Table.Names[place].EndsWith('#');
+            || (!hasCosts && OtherTitles.Money().IsMatch(title) && !table.Language.IsForeign(place))
+            || table.Table.Names[place].EndsWith('#');
     }
 
     /// <summary>Whether the unit or a word is that of a load or a time, as in <c>Time at door</c>.</summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.Scenarios.Format;
-
 namespace TaskSwarm.Scenarios.Import.Mappings;
 
 /// <summary>The mapping of tables that were refused, for the user to fill in. What is open in them stays open until
@@ -26,9 +24,8 @@ internal static class MappingDraft
         }
 
         IEnumerable<ColumnMapping> At(string title, int column) => mapper.IsOpen(column)
-            ? [new(title, Choice.Declared(TableMapper.ToDo), []) { Help = HelpOn(mapper, column) }]
-            : mapper.MappingsAt(column)
-                .Select(one => one.Help == "" ? one with { Help = SamplesOf(mapper, column) } : one);
+            ? [WithHelp(new(title, Choice.Declared(TableMapper.ToDo), []), mapper, column)]
+            : mapper.MappingsAt(column);
         TableMapping draft = mapper.Source with
         {
             Columns = [.. mapper.Titles.SelectMany(At)],
@@ -44,7 +41,7 @@ internal static class MappingDraft
 
         // A pipe has no length, and cannot be read again.
         if (mapper.Declared is null && File.Exists(path) && new FileInfo(path).Length > 0
-            && InstanceFile.ReadContent(path, out Problem? _, TableFile.MaxBytes) is { } bytes
+            && InstanceFile.ReadContent(path, out _, TableFile.MaxBytes) is { } bytes
             && mapper.Open(bytes, []) is { } table)
         {
             mapper.Begin(table.Names, fields);
@@ -53,10 +50,17 @@ internal static class MappingDraft
         return mapper;
     }
 
-    /// <summary>Some cells of a column, and every field that they could be.</summary>
-    public static string HelpOn(TableMapper mapper, int column) =>
-        $"{SamplesOf(mapper, column)}; could be: "
-        + string.Join(", ", (mapper.Reading?.FieldsFor(column) ?? mapper.Fields).Append(TableMapper.Ignored));
+    /// <summary>An entry with some cells of its column, and every field that they could be.</summary>
+    public static ColumnMapping WithHelp(ColumnMapping entry, TableMapper mapper, int column) => entry with
+    {
+        Samples = SamplesOf(mapper, column),
+        Possible =
+        [
+            .. entry.Field.Others.Select(other => other.Word).Prepend(entry.Field.Word)
+                .Concat(mapper.Reading?.FieldsFor(column) ?? mapper.Fields)
+                .Except([TableMapper.Ignored, TableMapper.ToDo]),
+        ],
+    };
 
     private static string SamplesOf(TableMapper mapper, int column)
     {

@@ -23,6 +23,7 @@ internal static partial class MappingFile
     private const string ColumnsKey = "columns";
     private const string ConfirmedKey = "confirmed";
     private const int CommentColumn = 44;
+    private const int CommentWidth = 72;
 
     /// <summary>The section of one table; empty if nothing was decided.</summary>
     public static string Write(TableMapping mapping, string file)
@@ -95,10 +96,29 @@ internal static partial class MappingFile
         Choice[][] fields = [.. column.Select(one => one.Notation.Except(Apart(one)).Prepend(one.Field).ToArray())];
         string[] values = [.. fields.Select(all => Scalar(string.Join(':', all.Select(one => one.Word))))];
         ColumnMapping first = column.First();
-        string[] comments = [first.IsToDo ? "" : CommentOn([.. fields.SelectMany(all => all)]), first.Help];
-        return Commented(
-            $"    {Scalar(column.Key)}: {(values is [var only] ? only : ImportText.List(values))}",
-            string.Join("; ", comments.Except([""])));
+        string line = $"    {Scalar(column.Key)}: {(values is [var only] ? only : ImportText.List(values))}";
+        string[] comments =
+        [
+            first.IsToDo ? "" : CommentOn([.. fields.SelectMany(all => all)]), first.Samples,
+            .. Wrapped(first.Possible),
+        ];
+        return string.Join('\n', comments.Except([""]).Select((comment, i) => Commented(i == 0 ? line : "", comment)));
+    }
+
+    private static List<string> Wrapped(IReadOnlyList<string> possible)
+    {
+        List<string> lines = possible is [] ? [] : ["could be:"];
+        foreach (string field in possible)
+        {
+            if (lines[^1].Length + field.Length >= CommentWidth)
+            {
+                lines.Add(" ");
+            }
+
+            lines[^1] += " " + field;
+        }
+
+        return lines;
     }
 
     /// <summary>The translations of a column, if their colons could not be told from those between them.</summary>

@@ -45,8 +45,11 @@ internal sealed record ColumnMapping(string Title, Choice Field, IReadOnlyList<C
     /// <summary>Where a mapping file declares it.</summary>
     public SourcePlace Place { get; init; }
 
-    /// <summary>What helps the user to choose its field, for a comment; empty if no help is needed.</summary>
-    public string Help { get; init; } = "";
+    /// <summary>Some of its cells, for a comment; empty if the user needs none.</summary>
+    public string Samples { get; init; } = "";
+
+    /// <summary>Every field that its cells could be; none if its own is certain.</summary>
+    public IReadOnlyList<string> Possible { get; init; } = [];
 
     public bool IsToDo => Field.Word == TableMapper.ToDo;
 

@@ -1,9 +1,11 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using Shouldly;
 using TaskSwarm.Logistics.Import;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
+using TaskSwarm.Scenarios.Import.Mappings;
 using TaskSwarm.Tests.App;
 using Xunit;
 using Xunit.Abstractions;
@@ -57,6 +59,31 @@ public sealed class MappingLaws(ITestOutputHelper output) : CommandLineTest
         }
     });
 
+    [Fact]
+    public void Tables_in_an_invented_language_are_right_after_one_edit_of_their_mapping() =>
+        LawCases.ForSeeds(300, CheckInventedDay);
+
+    /// <summary>Gives each line of a section the entry of the column in its place, which the comments must offer.
+    /// </summary>
+    private static string Edited(string section, string name, WrittenColumn[] columns, string encoding)
+    {
+        MatchCollection lines = Regex.Matches(section, @"(?m)^    (\S.*?): \S+ +(#.*\n(?: +#.*\n)*)");
+        lines.Count.ShouldBe(columns.Length, section);
+        bool isInRightRole = section.StartsWith(name, StringComparison.Ordinal);
+        foreach ((Match line, WrittenColumn column) in lines.Zip(columns))
+        {
+            if (isInRightRole && column.Entry != "ignore")
+            {
+                line.Value.ShouldMatch($@"(?s)cells: '.*could be:.* {column.Entry.Split(':')[0]}\s");
+            }
+
+            section = section.Replace(
+                line.Value, $"    {line.Groups[1]}: {column.Entry}\n", StringComparison.Ordinal);
+        }
+
+        return Regex.Replace(Regex.Replace(section, @"\A\w+", name), @"encoding: \S+", $"encoding: {encoding}");
+    }
+
     private static ImportResult Import((string Orders, string? Vehicles) files, TableMappings mappings) =>
         new OrdersImporter().ImportFile(files.Orders, files.Vehicles, new TableChoices { Mappings = mappings });
 
@@ -90,6 +117,38 @@ public sealed class MappingLaws(ITestOutputHelper output) : CommandLineTest
                   (truth, row) => !(Math.Abs(ValueOf(items[row]!, column.Field!) - truth ?? 1) < 1e-5)).Any() == true
               select column.Title;
 
+    private static IEnumerable<string> Differing(WrittenDay day, string text)
+    {
+        JsonNode scenario = YamlReader.Read(new SourceText("day", text), new Problems())!.ToJson()!;
+        return Differing(day.Orders, scenario["requests"]!.AsArray())
+            .Concat(Differing(day.Vehicles, scenario["vehicles"]!.AsArray()));
+    }
+
+    private void CheckInventedDay(int seed)
+    {
+        WrittenDay day = new WrittenDay(seed, isUsual: false).InInventedLanguage();
+        (string, string?) files = day.Save(_folder);
+        var inferred = new TableMappings();
+        string? unedited = Import(files, inferred).Scenario;
+        string[] sections =
+            [.. inferred.Mappers.Select(m => (unedited is null ? MappingDraft.Of(m) : m.ToText())[1..])];
+        if (sections[0].Contains("sheet: b", StringComparison.Ordinal))
+        {
+            Array.Reverse(sections);
+        }
+        else if (unedited is not null && inferred.Mappers.All(m => m.CodePage?.Encoding.Equals(day.Encoding) != false))
+        {
+            Differing(day, unedited).Except(inferred.Assumptions.Select(one => one.Column)).ShouldBeEmpty($"{day}");
+        }
+
+        string mapping = Edited(sections[0], "orders", day.Orders, day.Encoding.WebName)
+            + Edited(sections[1], "vehicles", day.Vehicles, day.Encoding.WebName);
+        ImportResult read = Import(files, new TableMappings("mapping.yaml", mapping));
+
+        read.Problems.ShouldBeEmpty($"{day}\n{mapping}");
+        Differing(day, read.Scenario!).ShouldBeEmpty($"{day}\n{mapping}");
+    }
+
     private void CheckDays(int[] seeds)
     {
         List<string> silent = [];
@@ -115,9 +174,7 @@ public sealed class MappingLaws(ITestOutputHelper output) : CommandLineTest
                 continue;
             }
 
-            JsonNode scenario = YamlReader.Read(new SourceText("day", read.Scenario), new Problems())!.ToJson()!;
-            silent.AddRange(Differing(day.Orders, scenario["requests"]!.AsArray())
-                .Concat(Differing(day.Vehicles, scenario["vehicles"]!.AsArray()))
+            silent.AddRange(Differing(day, read.Scenario)
                 .Except(mappings.Assumptions.Select(assumption => assumption.Column))
                 .Select(title => $"seed {seed}: {title}\n{day}"));
         }

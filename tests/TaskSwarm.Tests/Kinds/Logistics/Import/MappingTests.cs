@@ -42,7 +42,7 @@ public sealed class MappingTests : DispatcherTest
 
     [Fact]
     public void Columns_that_can_change_nothing_are_no_assumptions() =>
-        Plan("lat,lon,Phone,Price,Status,Zone,Notes\n48.16,11.54,5550100,9.50,Open,3,ring at 10:00")["assumptions"]!
+        Plan("lat,lon,Phone,Price,Status,Zone,Notes\n48.16,11.54,5550100,9.50,Open,3,ring 2 times")["assumptions"]!
             .AsArray().ShouldBeEmpty();
 
     [Fact]

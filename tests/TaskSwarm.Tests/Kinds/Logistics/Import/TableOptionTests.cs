@@ -14,8 +14,8 @@ public sealed partial class TableOptionTests : DispatcherTest
     private string Day => File.ReadAllText(PathOf("day.yaml"));
 
     [Theory]
-    [InlineData("lat;lon;Gross Wt;Net Wt\n48.1;11.5;6;5", Van, "{ kg: 6 }")]
-    [InlineData("lat;lon;kg;kg\n48.1;11.5;6;5", Van, "{ kg: 6 }")]
+    [InlineData("lat;lon;Gross Wt;Net Wt\n48.1;11.5;6;5\n48.2;11.5;3;4", Van, "{ kg: 6 }")]
+    [InlineData("lat;lon;kg;kg\n48.1;11.5;6;5\n48.2;11.5;3;4", Van, "{ kg: 6 }")]
     [InlineData("lat;lon;demand\n48.1;11.5;6", Van, "{ kg: 6 }")]
     [InlineData("lat;lon;service\n48.1;11.5;600", Van, "service: 600s")]
     [InlineData("lat;lon;from;to\n48.1;11.5;900;1200", Van, "09:00-12:00")]

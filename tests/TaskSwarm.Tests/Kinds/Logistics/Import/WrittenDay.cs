@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using MiniExcelLibs;
 using static System.FormattableString;
 
@@ -8,6 +9,9 @@ namespace TaskSwarm.Tests.Kinds.Logistics.Import;
 internal sealed record WrittenColumn(string Title, string[] Cells, string? Field = null, double[]? Truth = null)
 {
     public string UnitBelow { get; init; } = "";
+
+    /// <summary>What its author would write for it in a mapping.</summary>
+    public string Entry { get; init; } = "ignore";
 }
 
 /// <summary>A random day in random titles, units, locales and layouts. It knows nothing of how tables are read.
@@ -31,15 +35,49 @@ internal sealed class WrittenDay
         Vehicles = Shuffled(VehicleColumns(_random.Next(1, 4)));
     }
 
-    public WrittenColumn[] Orders { get; }
+    public WrittenColumn[] Orders { get; private set; }
 
-    public WrittenColumn[] Vehicles { get; }
+    public WrittenColumn[] Vehicles { get; private set; }
+
+    public Encoding Encoding { get; private set; } = new UTF8Encoding();
+
+    private string Mark => _hasDecimalComma ? "decimal-comma" : "decimal-point";
 
     public static void SaveWorkbook(string path, params (string Name, string[][] Rows)[] sheets) => MiniExcel.SaveAs(
         path,
         sheets.ToDictionary(sheet => sheet.Name, sheet => (object)sheet.Rows.Select(row => Enumerable.Range(0, 20)
             .ToDictionary(i => $"c{i}", i => (object?)row.ElementAtOrDefault(i))).ToList()),
         printHeader: false, overwriteFile: true);
+
+    /// <summary>Replaces all titles, and the words for types and priorities, by those of an invented language.
+    /// </summary>
+    public WrittenDay InInventedLanguage()
+    {
+        (string letters, int page) = Any(
+            ("bfjqvwxzaou", 0), ("ბგდევზთიკლმ", 0), ("бвгджзиклауя", 1251), ("βγδζθλξαεω", 1253), ("łśżźąękwz", 1250),
+            ("山川田木火水金土石花草鸟", 54936));
+        Encoding = page == 0 ? Encoding : CodePagesEncodingProvider.Instance.GetEncoding(page)!;
+        WrittenColumn Translated(WrittenColumn column)
+        {
+            column = column with { Title = _random.GetString(letters, 7) };
+            if (column.Entry is not ("type" or "priority"))
+            {
+                return column;
+            }
+
+            string[] words = Many(2, () => _random.GetString(letters, 6));
+            (string no, string yes) = column.Entry == "type" ? ("delivery", "pickup") : ("normal", "express");
+            return column with
+            {
+                Cells = [.. column.Truth!.Select(truth => words[(int)truth])],
+                Entry = $"{column.Entry}:{words[0]}={no}:{words[1]}={yes}",
+            };
+        }
+
+        Orders = Array.ConvertAll(Orders, Translated);
+        Vehicles = Array.ConvertAll(Vehicles, Translated);
+        return this;
+    }
 
     /// <summary>Saves it as two texts, or as one workbook.</summary>
     public (string Orders, string? Vehicles) Save(string folder)
@@ -58,7 +96,7 @@ internal sealed class WrittenDay
         {
             string Cell(string text) => text.Contains(separator, StringComparison.Ordinal) ? $"\"{text}\"" : text;
             IEnumerable<string> lines = rows.Select(row => string.Join(separator, row.Select(Cell)));
-            File.WriteAllText(Path.Combine(folder, name), string.Join(Any("\n", "\r\n"), lines));
+            File.WriteAllText(Path.Combine(folder, name), string.Join(Any("\n", "\r\n"), lines), Encoding);
             return Path.Combine(folder, name);
         }
 
@@ -76,7 +114,7 @@ internal sealed class WrittenDay
         Masses(rows, () => Any(_random.Next(1, 900), _random.Next(1, 80) / 4.0),
             Title("weight|Gewicht|Gross Wt|order weight", "Wgt|Masse|Consignment Weight|Chargeable|Waga")),
         .. Maybe(Services(rows)),
-        .. Periods(rows, Title("Time window|Zeitfenster|slot", "Delivery Time|Créneau|Wunschzeit|When"),
+        .. Periods(rows, "window", Title("Time window|Zeitfenster|slot", "Delivery Time|Créneau|Wunschzeit|When"),
             Title("tw_start,tw_end|von,bis|Ready,Due", "Not Before,Due By|Desde,Hasta|T1,T2|From,Cut-off")),
         .. Maybe(Dates(rows)),
         .. Maybe(Words(rows, "isPickup", Title("type|Auftragsart", "P/D|Direction|Job Kind"),
@@ -88,9 +126,9 @@ internal sealed class WrittenDay
     private IEnumerable<WrittenColumn> VehicleColumns(int rows) =>
     [
         Names(rows, "V", "vehicle|Kennzeichen|Truck ID"),
-        new(Any("start", "Depot", "location"), Many(rows, () => "48.15, 11.55")),
+        new(Any("start", "Depot", "location"), Many(rows, () => "48.15, 11.55")) { Entry = "at" },
         Masses(rows, () => 50 * _random.Next(18, 70), Title("max|Nutzlast|capacity|Payload", "Carries|Charge utile")),
-        .. Periods(rows, Title("Shift|Schicht", "Duty|Roster"),
+        .. Periods(rows, "shift", Title("Shift|Schicht", "Duty|Roster"),
             Title("shift_start,shift_end|Start time,End time", "Clock In,Clock Out|On,Off")),
         .. Maybe(new("Driver", Many(rows, () => Any("Kim", "Ada Li")))),
         .. Maybe(new(Any("Year", "Baujahr", "Odometer"), Many(rows, () => $"{_random.Next(2010, 2026)}"))),
@@ -135,7 +173,7 @@ internal sealed class WrittenDay
             .Select(c => _hasDecimalComma && c is '.' or ',' ? (char)('.' + ',' - c) : c));
 
     private WrittenColumn Names(int rows, string letter, string titles) =>
-        new(Any(titles.Split('|')), [.. Enumerable.Range(0, rows).Select(i => $"{letter}{i}")]);
+        new(Any(titles.Split('|')), [.. Enumerable.Range(0, rows).Select(i => $"{letter}{i}")]) { Entry = "name" };
 
     private WrittenColumn WithUnit(WrittenColumn bare, string unit) => IsOdd() ? bare : Any(
         bare with { Title = bare.Title + Any($"_{unit}", $" ({unit})", $" in {unit}") }, bare with { UnitBelow = unit },
@@ -146,7 +184,8 @@ internal sealed class WrittenDay
         (string unit, double size) = Any(("kg", 1), ("KG", 1), ("t", 1000), ("g", 0.001), ("lb", Pound));
         string format = IsOdd() ? Any("#,0.######", "0.000###") : "0.######";
         double[] kg = Many(rows, draw);
-        return WithUnit(new(title, [.. kg.Select(one => Number(one / size, format))], "kg", kg), unit);
+        string[] cells = [.. kg.Select(one => Number(one / size, format))];
+        return WithUnit(new(title, cells, "kg", kg) { Entry = $"kg:{unit}:{Mark}" }, unit);
     }
 
     private WrittenColumn Services(int rows)
@@ -156,12 +195,16 @@ internal sealed class WrittenDay
         if (IsOdd())
         {
             string format = Any(@"mm\:ss", @"h\:mm", @"hh\:mm\:ss", @"m\:ss\:\0\0");
-            return new(
-                title, [.. minutes.Select(m => TimeSpan.FromMinutes(m).ToString(format, null))], "service", minutes);
+            string[] times = [.. minutes.Select(m => TimeSpan.FromMinutes(m).ToString(format, null))];
+            return new(title, times, "service", minutes)
+            {
+                Entry = format[0] == 'm' ? "service:min-s" : "service:h-min",
+            };
         }
 
         (string unit, double count) = Any(("min", 1), ("Minuten", 1), ("sec", 60), ("hrs", 1 / 60.0));
-        return WithUnit(new(title, [.. minutes.Select(m => Number(m * count))], "service", minutes), unit);
+        string[] cells = [.. minutes.Select(m => Number(m * count))];
+        return WithUnit(new(title, cells, "service", minutes) { Entry = $"service:{unit}:{Mark}" }, unit);
     }
 
     private WrittenColumn Dates(int rows)
@@ -171,13 +214,19 @@ internal sealed class WrittenDay
         return new(
             Title("Delivery Date|Lieferdatum", "Requested|Ship On|Fecha"),
             Many(rows, () => day.ToString(format, CultureInfo.InvariantCulture)), "day",
-            Many(rows, () => (double)day.DayNumber));
+            Many(rows, () => (double)day.DayNumber))
+        {
+            Entry = format[0] == 'M' ? "date:month-first" : "date:day-first",
+        };
     }
 
     private WrittenColumn Words(int rows, string field, string title, string[] noAndYes)
     {
         double[] truth = Many(rows, () => (double)_random.Next(2));
-        return new(title, [.. truth.Select(one => noAndYes[(int)one])], field, truth);
+        return new(title, [.. truth.Select(one => noAndYes[(int)one])], field, truth)
+        {
+            Entry = field == "isPickup" ? "type" : "priority",
+        };
     }
 
     private WrittenColumn[] Places(int rows)
@@ -188,14 +237,13 @@ internal sealed class WrittenDay
         double[] north = Many(rows, () => 48 + (_random.Next(1, 3000) / 1e4));
         double[] east = Many(rows, () => 11 + (_random.Next(1, 9000) / 1e4));
         string[] titles = Any("lat,lng", "Breitengrad,Längengrad", "GPS Lat,GPS Long").Split(',');
-        var lat = new WrittenColumn(titles[0], [.. north.Select(x => write(x, 'N'))], "lat", north);
-        var lon = new WrittenColumn(titles[1], [.. east.Select(x => write(x, 'E'))], "lon", east);
-        return Any<WrittenColumn[]>(
-            [lat, lon],
-            [lat with { Title = "Coordinates", Cells = [.. lat.Cells.Zip(lon.Cells, (a, b) => $"{a}, {b}")] }]);
+        var lat = new WrittenColumn(titles[0], [.. north.Select(x => write(x, 'N'))], "lat", north) { Entry = "lat" };
+        var lon = new WrittenColumn(titles[1], [.. east.Select(x => write(x, 'E'))], "lon", east) { Entry = "lon" };
+        string[] pairs = [.. lat.Cells.Zip(lon.Cells, (a, b) => $"{a}, {b}")];
+        return Any<WrittenColumn[]>([lat, lon], [lat with { Title = "Coordinates", Cells = pairs, Entry = "at" }]);
     }
 
-    private WrittenColumn[] Periods(int rows, string both, string ends)
+    private WrittenColumn[] Periods(int rows, string field, string both, string ends)
     {
         string format = IsOdd() ? Any("HHmm", "Hmm", "H.mm") : Any("HH:mm", "H:mm:ss", "h:mm tt");
         string Clock(double minutes) =>
@@ -206,12 +254,24 @@ internal sealed class WrittenDay
         {
             string dash = Any("-", " – ", " to ");
             string[] cells = [.. from.Zip(to, (a, b) => Clock(a) + dash + Clock(b))];
-            return [Any<WrittenColumn>(new(both, cells, "from", from), new(both, cells, "to", to))];
+            WrittenColumn period = Any<WrittenColumn>(new(both, cells, "from", from), new(both, cells, "to", to));
+            return [period with { Entry = $"{field}:clock" }];
         }
 
         int unit = IsOdd() ? Any(1, 60, 1440) : 0;
         string[] CellsOf(double[] times) => [.. times.Select(time => unit == 0 ? Clock(time) : Number(time / unit))];
-        return [new(ends.Split(',')[0], CellsOf(from), "from", from), new(ends.Split(',')[1], CellsOf(to), "to", to)];
+        string notation = unit switch
+        {
+            0 => "clock",
+            1 => "min",
+            60 => "h",
+            _ => "d",
+        };
+        return
+        [
+            new(ends.Split(',')[0], CellsOf(from), "from", from) { Entry = $"from:{notation}" },
+            new(ends.Split(',')[1], CellsOf(to), "to", to) { Entry = $"to:{notation}" },
+        ];
     }
 
     private string[][] RowsOf(WrittenColumn[] columns) =>

@@ -1,0 +1,126 @@
+using System.Text;
+using System.Text.RegularExpressions;
+using Shouldly;
+using TaskSwarm.App;
+using Xunit;
+
+namespace TaskSwarm.Tests.Kinds.Logistics.Import;
+
+/// <summary>Tables whose titles and words TaskSwarm does not know.</summary>
+public sealed class ForeignTableTests : DispatcherTest
+{
+    private const string Van = "vehicle,lat,lon,shift,max_kg\nvan,48.15,11.55,08:00-18:00,500";
+
+    private string[] Mapping => ["--mapping", PathOf("mapping.yaml")];
+
+    [Fact]
+    public void Degrees_times_and_loads_are_proposed_from_the_cells()
+    {
+        string day = Import(
+            "单号,经度,纬度,重量(kg),最早,最晚\nS1,121.4737,31.2304,320,09:00,11:00",
+            "Véhicule;Est;Nord;PTAC (kg);Charge utile (kg);Horaires\nV1;121,4;31,2;3500;600;7h30-17h");
+
+        day.ShouldMatch("S1.*kg: 320.*lat: 31.2304, lon: 121.4737.*09:00-11:00");
+        day.ShouldMatch("V1.*kg: 600.*07:30-17:00");
+        day.ShouldContain("lat: 31.2, lon: 121.4 ");
+        Said.ShouldContain("warning: Charge utile (kg): it is read as the payload");
+    }
+
+    [Fact]
+    public void Of_gross_and_net_weight_the_gross_is_assumed()
+    {
+        Import("lat,lon,Nettogewicht kg,Bruttogewicht kg\n48.16,11.54,60,64").ShouldContain("kg: 64");
+
+        Said.ShouldContain("warning: Nettogewicht kg: it is ignored");
+    }
+
+    [Theory]
+    [InlineData("Leave it with the neighbour on the left unless you come after 2pm")]
+    [InlineData("14点以后")]
+    [InlineData("下午两点")]
+    [InlineData("fermé dès 14h30")]
+    [InlineData("１４時は不在")]
+    [InlineData("stängt 12.30-13.30")]
+    public void One_remark_with_a_time_names_its_column(string remark)
+    {
+        Import($"lat,lon,Notes\n48.1,11.5,ring\n48.2,11.5,knock\n48.3,11.5,yard\n48.16,11.54,{remark}");
+
+        Said.ShouldContain("warning: Notes: the times in its text");
+    }
+
+    [Theory]
+    [InlineData("下午2点到4点半", "window", "14:00-16:30")]
+    [InlineData("１４～１６時", "window", "14:00-16:00")]
+    [InlineData("오전 11시까지", "window", "00:00-11:00")]
+    [InlineData("с 9:00 до 12:00", "window:с=:до=-", "09:00-12:00")]
+    [InlineData("avant 11h", "window:avant=before", "00:00-11:00")]
+    [InlineData("14 ish", "window:a=08:00-09:00:14 ish=13:30-14:30", "13:30-14:30")]
+    [InlineData("Note: late", "window\n  cells: { T: { 'Note: late': 15:00-17:00 } }", "15:00-17:00")]
+    public void A_mapping_settles_a_window_in_any_words(string cell, string entry, string window)
+    {
+        Save("mapping.yaml", $"orders:\n  columns:\n    T: {entry}");
+
+        Import($"lat,lon,T\n48.16,11.54,{cell}", Van, Mapping).ShouldContain($"window: {window}");
+    }
+
+    [Fact]
+    public void A_refusal_ends_in_one_mapping_for_all_tables_whose_questions_stay_open_until_it_is_edited()
+    {
+        string[] command =
+        [
+            "run", InChinese("o.csv", "订单编号,东西方向,南北方向,订单状态\n甲,3,0,待配送\n乙,3,4,待配送\n丙,9,9,已取消"),
+            "--vehicles", InChinese("v.csv", "车牌,东,北\n货车,0,0"),
+            "--from-plan", InChinese("p.csv", "车,单\n货车,乙\n货车,甲"), "--as-is", "--host=sequential",
+        ];
+        Try(command).ShouldBe(ExitCode.Usage);
+        Said.ShouldMatch("(?s)orders:.*订单状态: todo +# cells: '待配送', '已取消'.* status.*vehicles:.*plan:");
+        Try([.. command, .. Mapping]).ShouldBe(ExitCode.Usage);
+        Try([.. command, .. Mapping]).ShouldBe(ExitCode.Usage);
+
+        FillIn("订单编号: name", "东西方向: x:km", "南北方向: y:km", "订单状态: status:已取消=skip");
+        FillIn("车牌: name", "东: x:km", "北: y:km", "车: vehicle", "单: order");
+        Do([.. command, .. Mapping, "--no-assumptions"]);
+
+        Sheet("what order")[1..3].ShouldBe(["visit 乙", "visit 甲"]);
+        Do("replay", "last", "--verify");
+    }
+
+    [Fact]
+    public void A_table_without_places_can_be_filled_in_as_outcomes_of_models()
+    {
+        string[] command = ["validate", Outcomes("模型,题号,结果", "对", "错"), .. Mapping];
+        Try(command).ShouldBe(ExitCode.Usage);
+
+        FillIn("模型: model", "题号: task", "结果: right:对=1:错=0");
+        Do(command);
+
+        Said.ShouldContain("2 models and 20 tasks");
+    }
+
+    [Fact]
+    public void The_only_column_of_scores_beside_models_and_tasks_is_assumed_to_say_what_is_right()
+    {
+        Do("validate", Outcomes("model,example_id,pass1", "1", "0"));
+
+        Said.ShouldContain("warning: pass1: it is read as right or wrong");
+    }
+
+    private string Outcomes(string titles, string right, string wrong) => Save("scores.csv", titles + string.Concat(
+        Enumerable.Range(0, 40).Select(i => $"\nm{i % 2},t{i / 2},{(i % 3 > 0 ? right : wrong)}")));
+
+    private string InChinese(string name, string text)
+    {
+        File.WriteAllBytes(PathOf(name), CodePagesEncodingProvider.Instance.GetEncoding(936)!.GetBytes(text));
+        return PathOf(name);
+    }
+
+    private void FillIn(params string[] lines) => Save("mapping.yaml", lines.Aggregate(
+        File.ReadAllText(Mapping[1]), (text, line) => Regex.Replace(text, $@" {line.Split(':')[0]}: \S+", " " + line)));
+
+    private string Import(string orders, string vehicles = Van, params string[] options)
+    {
+        string day = PathOf("day.yaml");
+        Do(["import", Save("o.csv", orders), "--vehicles", Save("v.csv", vehicles), "--out", day, .. options]);
+        return File.ReadAllText(day);
+    }
+}
