@@ -37,19 +37,24 @@ internal static partial class ForeignCell
         _ => char.IsDigit(c) ? (char)('0' + CharUnicodeInfo.GetDecimalDigitValue(c)) : c,
     };
 
-    /// <summary>A word for the afternoon also holds for the times after it.</summary>
+    /// <summary>A word for the afternoon also holds for the times after it, until midnight.</summary>
     private static string WithClocks(string text)
     {
         var written = new StringBuilder();
         bool isAfternoon = false;
+        int before = 0;
         int end = 0;
         foreach (Match time in Time().Matches(text))
         {
-            isAfternoon = time.Groups["pm"].Success || (isAfternoon && !time.Groups["am"].Success);
             int hour = Number(time, "hour");
+            bool wasAfternoon = isAfternoon;
+            isAfternoon = time.Groups["pm"].Success || (isAfternoon && !time.Groups["am"].Success && hour >= before);
+            bool isMidnight = hour == Noon && (time.Groups["pm"].Value == "晚上" || (wasAfternoon && before > 0));
             int minute = time.Groups["half"].Success ? 30 : Number(time, "minute");
-            string hours = isAfternoon && hour < Noon ? Invariant($"{hour + Noon}") : time.Groups["hour"].Value;
+            string hours =
+                isMidnight || (isAfternoon && hour < Noon) ? Invariant($"{hour + Noon}") : time.Groups["hour"].Value;
             written.Append(text, end, time.Index - end).Append(CultureInfo.InvariantCulture, $"{hours}:{minute:00}");
+            before = hour % Noon;
             end = time.Index + time.Length;
         }
 

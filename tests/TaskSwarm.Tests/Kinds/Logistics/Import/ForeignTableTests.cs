@@ -50,6 +50,8 @@ public sealed class ForeignTableTests : DispatcherTest
 
     [Theory]
     [InlineData("下午2点到4点半", "window", "14:00-16:30")]
+    [InlineData("晚上10点到2点", "window", "22:00-02:00")]
+    [InlineData("晚上8点到12点", "window", "20:00-24:00")]
     [InlineData("１４～１６時", "window", "14:00-16:00")]
     [InlineData("오전 11시까지", "window", "00:00-11:00")]
     [InlineData("с 9:00 до 12:00", "window:с=:до=-", "09:00-12:00")]

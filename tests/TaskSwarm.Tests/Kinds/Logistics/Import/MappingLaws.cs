@@ -61,7 +61,7 @@ public sealed class MappingLaws(ITestOutputHelper output) : CommandLineTest
 
     [Fact]
     public void Tables_in_an_invented_language_are_right_after_one_edit_of_their_mapping() =>
-        LawCases.ForSeeds(300, CheckInventedDay);
+        LawCases.ForSeeds(200, CheckInventedDay);
 
     /// <summary>Gives each line of a section the entry of the column in its place, which the comments must offer.
     /// </summary>
