@@ -30,6 +30,8 @@ internal sealed partial class ClockTimes(
         "d.M.yyyy H:mm", "d.M.yyyy H:mm:ss",
     ];
 
+    /// <summary>A clock time up to so long before the start is more likely overdue than tomorrow's.</summary>
+    private static readonly TimeSpan JustPast = TimeSpan.FromHours(6);
     private static readonly TimeSpan OneDay = TimeSpan.FromDays(1);
     private static readonly DateTime AnyDay = DateTime.MinValue.AddYears(1);
 
@@ -126,8 +128,17 @@ internal sealed partial class ClockTimes(
             warnings.Add(new(warning, past.Place, entry.Key));
         }
 
+        if (entry.Key is "release" or "due" && value is ScalarNode { IsDuration: false } clock && IsJustPast(clock))
+        {
+            string warning = $"{clock.Text} is before start, so it means the next day; if it is past, add its date";
+            warnings.Add(new(warning, clock.Place, entry.Key));
+        }
+
         return value == entry.Value ? entry : entry with { Value = value };
     }
+
+    private bool IsJustPast(ScalarNode scalar) => hasDate && ClockOf(scalar.Text) is { } clock
+        && SinceStart(clock) < SimDuration.Zero && SinceStart(clock + JustPast) >= SimDuration.Zero;
 
     /// <summary>With a shift of 22:00-06:00, a window or break at 02:00 is in the next morning.</summary>
     private MapNode IntoNights(MapNode root)

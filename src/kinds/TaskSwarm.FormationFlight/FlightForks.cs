@@ -17,7 +17,7 @@ internal sealed class FlightForks(FormationFlightSections sections) : ForkPolicy
         FormationFlightSections after = sections;
         if (!before.Pads.Select(pad => pad.At?.Value).SequenceEqual(after.Pads.Select(pad => pad.At?.Value)))
         {
-            yield return new ForkLimit("pads", "pads are set up at the start; their places and times may change");
+            yield return new ForkLimit("pads", "pads cannot be added or moved; their other fields may change");
         }
 
         foreach ((DronesSection was, DronesSection type) in before.Drones.Types().Zip(after.Drones.Types()))
