@@ -14,6 +14,8 @@ internal sealed record PortableScenario(ScenarioLoader Loader, string File, Scen
 {
     public Simulation Simulation => Loaded.Simulation!;
 
+    private bool HasDispatcher => Simulation.Agents.Any(agent => agent.IsLeader);
+
     /// <exception cref="UsageException">The scenario is invalid, or has no routes.</exception>
     public static PortableScenario Of(ScenarioLoader loader, string file, ScenarioResult loaded)
     {
@@ -42,7 +44,7 @@ internal sealed record PortableScenario(ScenarioLoader Loader, string File, Scen
         return (this with { Loaded = Loaded with { Companions = files } }).With(
         [
             $"fromPlan={{ file: {TableImport.ToYaml(plan)}, timed: true }}", "districts=1", "balance=0",
-            "allocation.initiator=centre", .. settings,
+            .. WithDispatcher(), .. settings,
         ]);
     }
 
@@ -52,6 +54,16 @@ internal sealed record PortableScenario(ScenarioLoader Loader, string File, Scen
         Simulation calm = With("faults=[]", "variation.day=0").Simulation;
         DrivenRoutes routes = DayDriver.Run(calm, keepsReaders: false).Routes;
         return RouteFile.Csv(new RouteSheet(calm, routes, new RunClock(calm.Calendar, routes.Day), []));
+    }
+
+    /// <summary>Only a dispatcher can award a plan. A protocol of peers has none, whatever the initiator is, so the
+    /// contract net takes its place.</summary>
+    private string[] WithDispatcher()
+    {
+        const string Centre = "allocation.initiator=centre";
+        return HasDispatcher || With(Centre).HasDispatcher
+            ? [Centre]
+            : [Centre, "allocation.strategy=contract-net", "allocation.rule=null"];
     }
 }
 
