@@ -42,6 +42,7 @@ internal static class PanelDrawing
             GanttPanel gantt => GanttDrawing.Draw(plot, gantt, colours, clock),
             TimeSpacePanel road => TimeSpaceDrawing.Draw(plot, road, clock),
             BandPanel bands => BandDrawing.Draw(plot, bands),
+            ServicePanel service => ServiceDrawing.Draw(plot, service),
             _ => throw new InvalidOperationException($"There is no drawing of {panel.GetType().Name}."),
         };
         foreach (IAxis axis in plot.Axes.GetAxes())

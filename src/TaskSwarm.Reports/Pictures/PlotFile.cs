@@ -49,6 +49,11 @@ internal static class PlotFile
         }
         else
         {
+            foreach ((Plot plot, _) in panels)
+            {
+                SvgDashes.Keep(plot);
+            }
+
             using SKCanvas canvas = SKSvgCanvas.Create(new SKRect(0, 0, Width, height), memory);
             Draw(canvas, picture.Title, panels);
         }
@@ -121,7 +126,8 @@ internal static class CurveTable
     /// panel, series, the setting's value, and the mean with its confidence interval. Other panels, such as maps, are
     /// omitted.</summary>
     public static void Save(RunPlot picture, string path) => File.WriteAllText(
-        path, string.Concat(picture.Panels.Any(p => p is BandPanel) ? Bands(picture) : Curves(picture)));
+        path,
+        string.Concat(picture.Panels.Any(p => p is BandPanel or ServicePanel) ? Bands(picture) : Curves(picture)));
 
     private static IEnumerable<string> Curves(RunPlot picture) => (
         from panel in picture.Panels.OfType<SeriesPanel>()
@@ -136,6 +142,10 @@ internal static class CurveTable
         from point in band.Points
         let x = panel.Categories.Count > 0 ? panel.Categories[(int)point.X] : (object)point.X
         select CsvWriter.Line(panel.Title, band.Name, x, point.Mean, point.Low, point.High))
+        .Concat(
+            from panel in picture.Panels.OfType<ServicePanel>()
+            from point in panel.Points
+            select CsvWriter.Line(panel.Title, point.Name, point.Cost, point.Share, point.Low, point.High))
         .Prepend(CsvWriter.Line("panel", "series", "x", "mean", "low", "high"));
 }
 

@@ -1,0 +1,92 @@
+using ScottPlot;
+using TaskSwarm.Kernel.Runs;
+using static TaskSwarm.Reports.Pictures.PanelDrawing;
+
+namespace TaskSwarm.Reports.Pictures;
+
+/// <summary>The service of some fleets over their cost, with the level that is asked for. Shares are of one.</summary>
+internal sealed record ServicePanel(string Title, double Level, IReadOnlyList<ServicePoint> Points) : PlotPanel(Title);
+
+/// <summary>A fleet's cost for each served order, and its share on time with the ends of that share's interval.
+/// </summary>
+internal sealed record ServicePoint(string Name, double Cost, double Share, double Low, double High, bool IsChosen);
+
+internal static class ServiceDrawing
+{
+    private const int DataHeight = 400;
+    private const int LabelHeight = 16;
+    private const int MaxLabels = 24;
+    private const int MaxLabelLength = 60;
+    private const float PointSize = 11;
+    private const double Percent = 100;
+    private const double Margin = 0.08;
+
+    private static Color Chosen => Palette.Colour(2);
+
+    private static Color Other => Palette.Colour(0);
+
+    public static int Draw(Plot plot, ServicePanel panel)
+    {
+        (double left, double right) = Range([.. panel.Points.Select(point => point.Cost).DefaultIfEmpty()]);
+        (double low, double high) = Range(
+            [Percent * panel.Level, Percent, .. panel.Points.Select(point => Percent * point.Low)]);
+        plot.Add.HorizontalLine(Percent * panel.Level, 1.3f, Palette.Alarm);
+        foreach (ServicePoint point in panel.Points.OrderBy(point => point.IsChosen))
+        {
+            Color colour = point.IsChosen ? Chosen : Other;
+            ScottPlot.Plottables.LinePlot interval =
+                plot.Add.Line(point.Cost, Percent * point.Low, point.Cost, Percent * point.High);
+            interval.Color = colour;
+            interval.LineWidth = 2;
+            plot.Add.Marker(point.Cost, Percent * point.Share, MarkerShape.FilledCircle, PointSize, colour);
+        }
+
+        var limits = new AxisLimits(left, right, low, high);
+        AddNames(plot, [.. panel.Points.Where(point => point.IsChosen || panel.Points.Count <= MaxLabels)], limits);
+        plot.Axes.SetLimits(limits);
+        plot.XLabel("cost per served order");
+        plot.YLabel("orders on time (%)");
+        List<LegendItem> legend = [Item("95 % interval", Other), Item("level of service", Palette.Alarm)];
+        if (panel.Points.Any(point => point.IsChosen))
+        {
+            legend.Add(Item("cheapest that meets it", Chosen));
+        }
+
+        ShowLegend(plot, legend);
+        return DataHeight;
+    }
+
+    private static LegendItem Item(string text, Color colour) =>
+        new() { LabelText = text, LineColor = colour, LineWidth = 2 };
+
+    /// <summary>Writes each name beside its point, or below the names that are in its way.</summary>
+    private static void AddNames(Plot plot, ServicePoint[] points, AxisLimits limits)
+    {
+        double Across(ServicePoint point) => DataWidth * (point.Cost - limits.Left) / limits.HorizontalSpan;
+        List<(double Left, double Right, double Y)> taken = [];
+        foreach (ServicePoint point in points.OrderByDescending(point => point.Share))
+        {
+            string name = Shorten(point.Name, MaxLabelLength);
+            double width = PointSize + (name.Length * CharacterWidth);
+            double x = Across(point);
+            double y = DataHeight * (limits.Top - (Percent * point.Share)) / limits.VerticalSpan;
+            bool hasNeighbour = points.Select(Across).Any(other => other > x && other < x + width);
+            bool isLeft = x + width > DataWidth || (hasNeighbour && x > width);
+            double left = isLeft ? x - width : x;
+            double free = taken.Where(other => other.Left < left + width && left < other.Right)
+                .Select(other => other.Y + LabelHeight).Append(y).Max();
+            taken.Add((left, left + width, free));
+            AddLabel(
+                plot, name, new Coordinates(point.Cost, Percent * point.Share),
+                isLeft ? Alignment.MiddleRight : Alignment.MiddleLeft, isLeft ? -PointSize : PointSize,
+                (float)(free - y));
+        }
+    }
+
+    private static (double Low, double High) Range(double[] values)
+    {
+        double span = values.Max() - values.Min();
+        double margin = span > 0 ? Margin * span : 1;
+        return (values.Min() - margin, values.Max() + margin);
+    }
+}
