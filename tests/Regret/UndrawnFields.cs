@@ -41,6 +41,7 @@ internal sealed record UndrawnFields(string Kind, string Reason, params string[]
         new("logistics", File, "travel.speeds", "travel.timeUnit", "travel.lengthUnit", "travel.lorryTonnes"),
         new("logistics", File, "travel.lorryHeight", "vehicles.tonnes", "vehicles.height", "vehicles.width"),
         new("logistics", Storms, "ignoreDeadlines"),
+        new("logistics", "only for comparing fleets over days", "date", "sampleDay", "vehicles.costPerDay"),
         new("logistics", Known, "bestKnown"),
         new("logistics", Fork, "cancelled", "retired"),
         new("logistics", "regret sets it for the rules", "reauction.enabled"),

@@ -9,6 +9,7 @@ using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Data;
+using TaskSwarm.Scenarios.Fleets;
 using TaskSwarm.Scenarios.Format.Sections;
 using TaskSwarm.Scenarios.Import;
 
@@ -19,6 +20,8 @@ namespace TaskSwarm.Scenarios.Format;
 /// <param name="strategies">The available strategies.</param>
 public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyCatalog strategies)
 {
+    private const string FleetKind = "logistics";
+
     /// <summary>Whether a kind is supported.</summary>
     public bool Knows(string kind) => kinds.Any(k => k.Name == kind);
 
@@ -246,6 +249,13 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
             root = filled;
         }
 
+        IReadOnlyList<string> dates = [];
+        if (root is MapNode fleet && KindOf(fleet)?.Name == FleetKind)
+        {
+            fleet = OrderDates.Select(fleet, overrides.TakesFirstDate, problems, added, out dates);
+            root = AbsentVehicles.LeaveOut(fleet, added);
+        }
+
         RunCalendar? calendar = null;
         MapProjection? projection = null;
         SimTime? midnight = null;
@@ -294,6 +304,7 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
         return simulation is not null && problems.Count == 0
             ? new ScenarioResult(simulation, [], 0, resolved, ResolvedScenario.Hash(resolved))
             {
+                Dates = dates,
                 Document = ResolvedScenario.ToOrderedJson(root),
                 Notes = [.. problems.Doubts, .. added.Distinct(), .. notes],
             }
@@ -454,6 +465,10 @@ public sealed record ScenarioResult(
 
     /// <summary>Whether it has durations such as <c>0:30</c> that older versions read as clock times.</summary>
     internal bool HasClockDurations { get; init; }
+
+    /// <summary>After <see cref="ScenarioOverrides.TakesFirstDate"/>, the dates of its orders if there are several.
+    /// </summary>
+    internal IReadOnlyList<string> Dates { get; init; } = [];
 
     /// <summary>How its tables were read; null if loading ended early.</summary>
     internal TableMappings? Mappings { get; init; }

@@ -36,6 +36,10 @@ public sealed record ScenarioOverrides
     /// <summary>Whether it continues a stored run, which may be older than plans are.</summary>
     internal bool IsStored { get; init; }
 
+    /// <summary>Whether only the first date counts of orders that have several; all may be too many for one run.
+    /// </summary>
+    internal bool TakesFirstDate { get; init; }
+
     /// <summary>Whether all times are read as <see cref="UndeclaredTimes"/> are.</summary>
     internal bool IgnoresTimeDeclarations { get; init; }
 

@@ -265,6 +265,7 @@ public sealed class TableReading
     /// </summary>
     private void InferRows()
     {
+        DatedNames.Qualify(this);
         var inference = new ItemInference(this);
         Items = new OrderItems(this);
         if (inference.FindOrders() is { } orders)

@@ -12,6 +12,9 @@ internal static class FleetMetrics
     public static readonly MetricDefinition BreakdownsLoadsStranded =
         new("breakdowns.loads.stranded", "loads stranded");
 
+    public static readonly MetricDefinition CostDaily =
+        new("cost.daily", "daily costs of vehicles") { Direction = Lower };
+
     public static readonly MetricDefinition CostWages =
         new("cost.wages", "wages") { Direction = Lower, GainsByUndoneTasks = true };
 
@@ -43,6 +46,9 @@ internal static class FleetMetrics
         new("reauction.rounds.missed", "re-auction rounds missed");
 
     public static readonly MetricDefinition ReauctionSwaps = new("reauction.swaps", "orders swapped");
+
+    public static readonly MetricDefinition RequestsOnTime =
+        new("requests.on.time", "orders on time") { Direction = Higher };
 
     public static readonly MetricDefinition RequestsPassedOn = new("requests.passed.on", "orders passed on");
 
@@ -111,7 +117,7 @@ internal static class FleetMetrics
         Secondary =
         [
             StopsOnTimeShare, StopsLate, StopsTardinessSeconds, StopsLatenessSeconds, VehiclesStandingHours,
-            VehiclesTours, TripsInVain, CommonMetrics.DistanceMaxKm,
+            VehiclesTours, TripsInVain, CommonMetrics.DistanceMaxKm, CostDaily, RequestsOnTime,
         ],
     };
 }

@@ -252,6 +252,8 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
                 {
                     NewRoutes = () => new RouteReader(plan, scenario.Sections, new WorkingDays(scenario)),
                     Declared = scenario.Sections.Requests ?? [],
+                    DailyCosts = scenario.Sections.DailyCosts,
+                    IsSampleDay = scenario.Sections.SampleDay > 0,
                 },
                 .. plan.Kept is null ? [] : new[] { new MovedOrders(plan.Kept) },
                 new VainTrips(plan),
@@ -261,7 +263,9 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
             CreateReferee = () => new FleetStormReferee(plan, scenario.Allocation.Objective),
             CreateAudits = () =>
             [
-                new OrderAudit(plan, units), new FleetAudit(plan, simulation.Faults), new CustodyAudit(plan),
+                new OrderAudit(plan, units),
+                new FleetAudit(plan, simulation.Faults) { DailyCosts = scenario.Sections.DailyCosts },
+                new CustodyAudit(plan),
                 .. plan.Kept is { IsAsIs: true } ? [] : new[] { new UnservedOrders(plan, units) },
                 new LateStops(),
             ],

@@ -54,7 +54,7 @@ internal sealed record LogisticsSections(
     [Field("number of dispatchers, each with the vehicles of a depot or sector", Min = 1, Max = 1000, Default = 1)]
     int Districts,
     [Field(
-        "how days differ from the plan, for robustness and --on-time", Default = "{}",
+        "how days differ from the plan, for robustness, --on-time and --days", Default = "{}",
         FixedAtStart = "the day is drawn at the start")]
     VariationSection Variation,
     [Duration("time to move loads out of a broken-down vehicle, however many", Max = "1d", Default = "5min")]
@@ -70,12 +70,35 @@ internal sealed record LogisticsSections(
     [Field(
         "true: the windows of orders and the shifts of vehicles begin as stated, but never end", Default = false,
         FixedAtStart = "routes are planned with their windows")]
-    bool IgnoreDeadlines)
+    bool IgnoreDeadlines,
+    [Field(
+        "the one date to run, of orders that have several, such as 2026-03-02 (default: all)",
+        FixedAtStart = "the orders are chosen at the start")]
+    string? Date,
+    [Field(
+        "seed of the orders of one of the --days: it replaces arrivals.day; without arrivals or a date, the orders are "
+        + "resampled; 0: none", Min = 0, Max = int.MaxValue, Default = 0,
+        FixedAtStart = "the day is drawn at the start")]
+    int SampleDay)
     : ICheckedSection
 {
-    /// <summary>Those that are listed, and then those that <see cref="Arrivals"/> draws.</summary>
-    public IReadOnlyList<RequestDeclaration>? Requests { get; } =
-        Arrivals is null ? Requests : [.. Requests ?? [], .. Arrivals.Today()];
+    /// <summary>The orders that are listed, and then those that <see cref="Arrivals"/> draws.</summary>
+    public IReadOnlyList<RequestDeclaration>? AllRequests { get; } = Arrivals is null
+        ? Requests
+        : [.. Requests ?? [], .. Arrivals.On(SampleDay > 0 ? SampleDay : Arrivals.Day)];
+
+    /// <summary>The orders of the run.</summary>
+    public IReadOnlyList<RequestDeclaration>? Requests =>
+        field ??= IsResampled ? ResampledOrders.Of(this) : AllRequests;
+
+    public bool IsResampled => SampleDay > 0 && (AllRequests, Arrivals, Date) is (not null, null, null);
+
+    /// <summary>Whether ways come from a matrix or from streets, which not every place is on.</summary>
+    public bool HasRoads => (Matrix ?? Travel?.Usual.Matrix ?? Travel?.Streets) is not null
+        || Travel?.Profiles?.Any(profile => profile.Value.Matrix is not null) == true;
+
+    /// <summary>What the vehicles cost on all days of the run, used or not.</summary>
+    public double DailyCosts => Days * (Vehicles ?? []).Sum(group => group.Count * group.CostPerDay);
 
     /// <summary>What the dispatcher knows of the orders to come; null if nothing.</summary>
     public PastOrders? Past { get; } =
@@ -83,6 +106,11 @@ internal sealed record LogisticsSections(
 
     public void Check(SectionProblems problems)
     {
+        if (Vehicles?.All(group => group.Count == 0) == true)
+        {
+            problems.Add(nameof(Vehicles), "a count of 0 in every group", "at least one vehicle");
+        }
+
         if (Matrix is not null && Travel?.Usual.Matrix is not null)
         {
             problems.Add(nameof(Matrix), "a second matrix beside travel.matrix", "one of both");

@@ -11,7 +11,7 @@ internal static class UnfitRequests
     public static void Warn(ScenarioReading<LogisticsSections> scenario, IReadOnlyList<VehicleSpec> fleet)
     {
         // With the largest vehicles and the longest shifts first, a search mostly ends at once.
-        VehicleGroup[] groups = [.. (scenario.Sections.Vehicles ?? [])
+        VehicleGroup[] groups = [.. (scenario.Sections.Vehicles ?? []).Where(g => g.Count > 0)
             .OrderByDescending(g => g.Capacity?.Value.Sum(c => c.Value) ?? double.MaxValue)];
         var days = new WorkingDays(scenario);
         TimeWindow[] shifts = [.. fleet.Select(v => v.Shift).Distinct().OrderByDescending(s => s.Due - s.Ready)];

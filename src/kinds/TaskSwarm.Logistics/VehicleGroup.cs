@@ -12,7 +12,7 @@ namespace TaskSwarm.Logistics;
 [Section("a group of vehicles")]
 internal sealed record VehicleGroup(
     [Name("name of the vehicle; with a count, the prefix of numbered names")] Located<string> Name,
-    [Field("number of vehicles", Min = 1, Max = 100_000, Default = 1)] int Count,
+    [Field("number of vehicles", Min = 0, Max = 100_000, Default = 1)] int Count,
     [Field("start location, and the default end: the name of a depot, a place, or first-stop if it has an end")]
     Located<VehiclePlace> Depot,
     [Field(
@@ -66,7 +66,8 @@ internal sealed record VehicleGroup(
     [Field("texts for its route sheet, such as \"driver: Kim\"", OrSingle = true, MaxItems = 1000)]
     IReadOnlyList<string>? Notes,
     [Field("mass of a drone without load; its range then shrinks with the load's kg", Above = "0kg", Max = "10t")]
-    double? Mass)
+    double? Mass,
+    [Field("cost of having a vehicle for a day, used or not", Min = 0, Max = 1_000_000, Default = 0)] double CostPerDay)
     : ICheckedSection
 {
     /// <summary>Converts cost per kilometre in the scenario's currency to internal units per millimetre.</summary>

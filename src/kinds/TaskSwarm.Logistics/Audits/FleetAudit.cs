@@ -1,5 +1,6 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Audits;
+using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Metrics;
@@ -40,6 +41,10 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
     private long _millimetres;
     private double _cost;
     private bool _isRepriced;
+
+    /// <inheritdoc cref="LogisticsSections.DailyCosts"/>
+    [Transient]
+    public double DailyCosts { get; init; }
 
     public override IReadOnlyList<string> Rules => [Travel, Range, Shifts, Breaks];
 
@@ -111,7 +116,9 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
         .. Total(result, FleetMetrics.VehiclesUsed, _days.Values.Count(day => day.Since is not null), 0),
 
         // A leg or a wait across a change of prices has both.
-        .. _isRepriced ? [] : Total(result, CommonMetrics.CostTotal, _cost / 1e9, 0.005 + (_cost / 1e18)),
+        .. _isRepriced
+            ? []
+            : Total(result, CommonMetrics.CostTotal, (_cost / 1e9) + DailyCosts, 0.005 + (_cost / 1e18)),
     ];
 
     public override string TrueEndReason(string stated)

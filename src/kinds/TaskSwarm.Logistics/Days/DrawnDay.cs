@@ -22,14 +22,20 @@ internal sealed class DrawnDay(VariationSection section, FleetPlan plan, long st
 
     private const long DayMicros = 86_400_000_000;
 
+    private const int MaxDrawnCrashes = 10_000;
+
     /// <summary>A normal factor could be negative.</summary>
     private const double LeastFactor = 0.01;
 
     private readonly HashSet<Vec3> _depots = [.. plan.Fleet.Select(van => van.Depot)];
 
+    /// <summary>Whether <c>van</c>, <c>van-1</c> and <c>van-01</c> have the same luck: in fleets of different sizes
+    /// they are one vehicle.</summary>
+    public bool PairsFleets { get; init; }
+
     public IEnumerable<Fault.Crash> Breakdowns =>
         from van in plan.Fleet.Index()
-        let random = Stream("breakdown", van.Item.Name)
+        let random = Stream("breakdown", KeyOf(van.Item))
         where random.NextDouble() < section.Breakdowns
         let shift = ShiftOf(van.Item)
         let at = new SimTime((long)random.NextUniform(shift.Ready, shift.Due))
@@ -52,6 +58,31 @@ internal sealed class DrawnDay(VariationSection section, FleetPlan plan, long st
     {
         TransportRequest[] requests = [.. plan.Requests.Select(Released)];
         return plan with { Day = this, Requests = requests, Kept = plan.Kept?.For(requests) };
+    }
+
+    /// <summary>A fault, or the crashes that a vehicle's failure rate gives it until a time. The kernel would draw
+    /// them by the vehicle's name.</summary>
+    public IEnumerable<Fault> Paired(Fault fault, SimTime end)
+    {
+        if (!PairsFleets || fault is not Fault.RandomCrashes rate
+            || plan.Fleet.ElementAtOrDefault(FleetDirectory.IndexOf(rate.Agent)) is not { } van
+            || end.Micros / rate.MeanTimeBetweenFailures.Micros > MaxDrawnCrashes)
+        {
+            return [fault];
+        }
+
+        RandomStream random = Stream("failures", KeyOf(van));
+        SimDuration Draw(SimDuration mean) => new(1 + (long)random.NextExponential(mean.Micros));
+        List<Fault> crashes = [];
+        SimTime at = SimTime.Zero + Draw(rate.MeanTimeBetweenFailures);
+        while (at < end)
+        {
+            SimDuration repair = Draw(rate.MeanTimeToRepair);
+            crashes.Add(new Fault.Crash(rate.Agent, at, "breakdown") { RepairAfter = repair });
+            at += repair + Draw(rate.MeanTimeBetweenFailures);
+        }
+
+        return crashes;
     }
 
     public IEnumerable<string> Briefing() =>
@@ -115,11 +146,15 @@ internal sealed class DrawnDay(VariationSection section, FleetPlan plan, long st
     private static double Lognormal(double variance, double z) =>
         StableMath.Exp((Math.Sqrt(variance) * z) - (variance / 2));
 
+    private string KeyOf(VehicleSpec van) => PairsFleets
+        ? string.Join('-', van.Name.Split('-', '/').Select(part => part.TrimStart('0')).Where(part => part != "1"))
+        : van.Name;
+
     /// <summary>Without an end, the working day begins when the first window opens.</summary>
     private TimeWindow ShiftOf(VehicleSpec van)
     {
         long begin = Math.Max(
-            van.Shift.Ready, plan.Requests.Min(order => (order.Pickup ?? order.Delivery).Window.Ready));
+            van.Shift.Ready, plan.Requests.Min(order => (long?)(order.Pickup ?? order.Delivery).Window.Ready) ?? 0);
         return van.Shift.Due - van.Shift.Ready < DayMicros ? van.Shift : new(begin, begin + UsualShift);
     }
 

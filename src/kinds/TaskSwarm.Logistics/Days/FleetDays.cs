@@ -1,7 +1,9 @@
+using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Logistics.Agents;
 using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
 
 namespace TaskSwarm.Logistics.Days;
 
@@ -19,6 +21,20 @@ internal sealed class FleetDays(
 
     public IReadOnlyList<VehicleSpec> Fleet => plan.Fleet;
 
+    public LogisticsSections Sections => scenario.Sections;
+
+    /// <summary>The number of vehicles, each once however many shifts it works.</summary>
+    public int Vehicles => Sections.Vehicles!.Sum(group => group.Count);
+
+    /// <summary>By section, a hash of what a fleet meets. Scenarios with the same hashes have the same days.</summary>
+    public IEnumerable<(string Section, ulong Hash)> Conditions =>
+    [
+        ("orders", HashOf(Sections.AllRequests!.Select(TextOf).Concat(Sections.Cancelled.Select(name => name.Value)))),
+        ("variation", HashOf([$"{_section with { Day = 0 }}"])),
+        ("use of streets or matrices", Sections is { HasRoads: true, Arrivals: null, Date: null } ? 1UL : 0),
+        ("traffic", HashOf(Sections.Traffic.Where(jam => jam.Vehicles is null).Select(jam => $"{jam}"))),
+    ];
+
     /// <summary>Null if problems were reported.</summary>
     public Simulation? Simulate(int day)
     {
@@ -28,7 +44,9 @@ internal sealed class FleetDays(
             Days = this,
             FailureNoticedWithin =
                 plan.Kept is { IsAsIs: true, Times.IsBinding: true } ? null : made.FailureNoticedWithin,
-            Faults = [.. made.Faults, .. drawn?.Breakdowns ?? []],
+            Faults = drawn is null
+                ? made.Faults
+                : [.. made.Faults.SelectMany(fault => drawn.Paired(fault, made.End)), .. drawn.Breakdowns],
             Briefing = drawn is null ? made.Briefing : drawn.Briefing,
         };
     }
@@ -39,5 +57,17 @@ internal sealed class FleetDays(
 
     public ISlackPlanner PlannerFor(double chance) => new SlackPlanner(scenario, plan, On(0), chance);
 
-    private DrawnDay Draw(int day) => new(_section with { Day = day }, plan, _start);
+    private static ulong HashOf(IEnumerable<string> items) =>
+        StableHash.Of(string.Join('\n', items.Order(StringComparer.Ordinal)));
+
+    /// <summary>Where its load lies is left out: that may be what is compared.</summary>
+    private static string TextOf(RequestDeclaration order) => Invariant(
+        $"{order.Name.Value} {order.Release} {TextOf(order.Pickup)} {TextOf(order.Delivery)} ")
+        + string.Join(' ', (order.Load?.Value ?? []).Select(amount => amount.Value).Order());
+
+    private static string TextOf(SiteDeclaration? site) =>
+        Invariant($"{site?.At} {site?.Service} {site?.Window} {string.Join(' ', site?.Windows ?? [])}");
+
+    private DrawnDay Draw(int day) =>
+        new(_section with { Day = day }, plan, _start) { PairsFleets = Sections.SampleDay > 0 };
 }

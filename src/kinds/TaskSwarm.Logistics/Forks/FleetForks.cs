@@ -41,6 +41,11 @@ internal sealed class FleetForks(FleetPlan plan, ScenarioReading<LogisticsSectio
             yield return new ForkLimit("requests", "those of arrivals follow them, and keep their numbers");
         }
 
+        if (Sections.IsResampled && Sections.AllRequests!.Count != before.Sections.AllRequests?.Count)
+        {
+            yield return new ForkLimit("requests", "the orders of the day are drawn from them at the start");
+        }
+
         bool hasOtherDistricts = before.Plan.Districts is { } districts
             ? !districts.OfVehicle.SequenceEqual(plan.Districts?.OfVehicle ?? [])
             : Sections.Districts > 1;

@@ -31,7 +31,7 @@ internal sealed record RequestArrivals(
 
     private bool IsTooDense => (During.Value.To - During.Value.From).Micros / Every.Micros > MaxExpectedRequests;
 
-    public IEnumerable<RequestDeclaration> Today() => Draw("today", Day).Select(
+    public IEnumerable<RequestDeclaration> On(int day) => Draw("today", day).Select(
         (order, k) => order.AsRequest(new Located<string>(Invariant($"arrival-{k + 1}"), During.Place, During.Path)));
 
     /// <summary>Other days of this process, which say nothing of today's requests.</summary>

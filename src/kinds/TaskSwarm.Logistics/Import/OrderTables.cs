@@ -220,6 +220,7 @@ internal static class OrderTables
             Number("costPerKm", "eur", "eur_per_km cost_per_km per_km kosten_pro_km kosten_km eur_km cost_km"),
             Number("costPerMile", "eur", "cost_per_mile cost_per_mi per_mile eur_per_mile eur_mile eur_mi"),
             Number("costPerHour", "eur", "eur_per_hour cost_per_hour per_hour eur_h hourly_rate", "wage stundenlohn"),
+            Number("costPerDay", "eur", "eur_per_day cost_per_day daily_cost daily_rate day_rate kosten_pro_tag"),
             Number("fixedCost", "eur", "fixed_cost fixkosten"),
             Status,
         ],
@@ -555,7 +556,7 @@ internal static class OrderTables
         }
 
         Move(row, vehicle, "breaks", "skills", "profile", "maxStops", "maxDuty", "chargeTime", "turnaround");
-        Move(row, vehicle, "breakAfter", "maxDriving", "costPerKm", "costPerHour", "fixedCost");
+        Move(row, vehicle, "breakAfter", "maxDriving", "costPerKm", "costPerHour", "costPerDay", "fixedCost");
         Move(row, vehicle, "tonnes", "height", "width", Notes);
         return vehicle;
     }

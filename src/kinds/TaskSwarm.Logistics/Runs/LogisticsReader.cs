@@ -62,6 +62,14 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
     [Transient]
     public IReadOnlyList<RequestDeclaration> Declared { get; init; } = [];
 
+    /// <inheritdoc cref="LogisticsSections.DailyCosts"/>
+    [Transient]
+    public double DailyCosts { get; init; }
+
+    /// <summary>Whether the run is one of the days of a comparison.</summary>
+    [Transient]
+    public bool IsSampleDay { get; init; }
+
     /// <summary>For a fork, the earlier plans, oldest first.</summary>
     [Transient]
     public IReadOnlyList<(SimTime Until, FleetPlan Plan)> Past { get; set; } = [];
@@ -149,6 +157,10 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
         metrics.Set(FleetMetrics.RequestsTotal, plan.Requests.Count - plan.Cancelled.Count);
         metrics.Set(CommonMetrics.RequestsLate, _doneLate);
         metrics.Set(FleetMetrics.RequestsServed, _delivered.Count);
+        if (IsSampleDay)
+        {
+            metrics.Set(FleetMetrics.RequestsOnTime, _delivered.Count(order => !_servedLate.Contains(order)));
+        }
 
         // The dispatcher counts only what is reported to it before the run ends.
         if (_deliveredAgain > 0)
@@ -164,7 +176,12 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
         _lateness.Report(metrics, FleetMetrics.StopsLatenessSeconds);
         metrics.Set(FleetMetrics.LoadUtilisation, kilometres > 0 ? _loadKilometres / kilometres : double.NaN);
         var prices = new FleetPrices(plan, Past);
-        metrics.Set(CommonMetrics.CostTotal, _logs.Select(prices.CostOf).Sum() / 1e9);
+        metrics.Set(CommonMetrics.CostTotal, (_logs.Select(prices.CostOf).Sum() / 1e9) + DailyCosts);
+        if (DailyCosts > 0)
+        {
+            metrics.Set(FleetMetrics.CostDaily, DailyCosts);
+        }
+
         if (prices.HasWages)
         {
             metrics.Set(FleetMetrics.VehiclesWorkingHours, _logs.Sum(l => l.WorkedMicros) / 3.6e9);

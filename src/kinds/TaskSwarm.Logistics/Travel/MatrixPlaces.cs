@@ -22,8 +22,9 @@ internal sealed class MatrixPlaces
     {
         _scenario = scenario;
         LogisticsSections sections = scenario.Sections;
-        int first = scenario.CountAtStart(nameof(LogisticsSections.Requests), sections.Requests!.Count);
-        _places = [.. sections.Depots!.Select(d => (d.Key, d.Value)), .. sections.Requests.Take(first).SelectMany(Of)];
+        IReadOnlyList<RequestDeclaration> orders = sections.AllRequests!;
+        int first = scenario.CountAtStart(nameof(LogisticsSections.Requests), orders.Count);
+        _places = [.. sections.Depots!.Select(d => (d.Key, d.Value)), .. orders.Take(first).SelectMany(Of)];
         _depotsAndStops = _places.Length;
         _places =
         [
@@ -34,7 +35,7 @@ internal sealed class MatrixPlaces
                 .Select(g => (g.Name.Value + ".end", g.End!.Value.Value.At)),
             .. (sections.Chargers ?? []).Select(c => (c.Key, c.Value)),
         ];
-        _added = [.. sections.Requests.Skip(first).SelectMany(Of)];
+        _added = [.. orders.Skip(first).SelectMany(Of)];
     }
 
     public IEnumerable<(string Name, Vec3 At)> All => _places.Concat(_added);

@@ -8,7 +8,7 @@ unproven:
   "history[].delivery.node": is read as that of a request
   "history[].pickup.daily": is read as that of a request
   "history[].delivery.daily": is read as that of a request
-measure: [bestKnown.vehicles, bestKnown.distance]
+measure: [bestKnown.vehicles, bestKnown.distance, "vehicles[].costPerDay"]
 situations:
   - &base
     taskswarm: 1
@@ -196,6 +196,16 @@ situations:
     variation: { day: 1, notAtHome: 100%, breakdowns: 100%, lateOrders: 100%, lateBy: 5min }
     vehicles: *pair
     requests: [{ name: a, delivery: { at: [9km, 4km], service: 10min } }, { name: b, delivery: { at: [40km, 4km] } }]
+  - <<: *base
+    name: dated
+    x-for: date
+    x-try: { date: 2026-03-03 }
+    start: 2026-03-02
+    traffic: []
+    vehicles: *pair
+    requests:
+      - { name: a, delivery: { at: [9km, 4km], window: [2026-03-02 01:00, 2026-03-02 03:00] } }
+      - { name: b, delivery: { at: [5km, 4km], window: [2026-03-03 01:00, 2026-03-03 03:00] } }
   - <<: *base
     name: uneven
     x-for: balance
