@@ -43,6 +43,7 @@
     - href: how-to/keep-a-plan.md
     - href: how-to/same-day.md
     - href: how-to/robustness.md
+    - href: how-to/fleet-size.md
     - href: how-to/crews.md
     - href: how-to/lost-work.md
     - href: how-to/models.md

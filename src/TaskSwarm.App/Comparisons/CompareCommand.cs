@@ -2,17 +2,18 @@ using System.CommandLine;
 using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Output;
 using TaskSwarm.App.Runs;
+using TaskSwarm.App.Scenarios;
 using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.App.Comparisons;
 
-/// <summary><c>compare</c>: runs a scenario under several strategies with the same seeds.</summary>
+/// <summary><c>compare</c>: runs several scenarios, fleets or strategies with the same seeds.</summary>
 internal sealed class CompareCommand(Terminal terminal, ScenarioCatalog catalog)
 {
     private readonly Argument<string[]> _subjects = Options.Several(
-        "FILE|RUN", "A scenario file, with --strategies or --initiators, or two or more stored runs");
+        "FILE|RUN", "Scenario files, a table of orders with --vehicles, or two or more stored runs");
 
     private readonly Option<string?> _strategies = Options.Text(
         "--strategies", "a,b,c", $"Strategies to compare (see '{CommandLine.Program} kinds')");
@@ -27,45 +28,41 @@ internal sealed class CompareCommand(Terminal terminal, ScenarioCatalog catalog)
     private readonly ComparisonOptions _common = new();
 
     public Command Build() => new DocumentedCommand(
-        "compare", "Compare strategies or stored runs",
+        "compare", "Compare strategies, fleets or stored runs",
         "compare city-couriers --strategies contract-net,iterated-contract-net",
         "compare scenario.yaml --strategies static,mip --seeds 1..30 --format markdown --out table.md",
         "compare two-valleys --initiators centre,election,peers",
+        "compare orders.csv --vehicles three.csv four.csv --days 30 --plot fleets.png",
         "compare k7f2 p3ab")
     {
-        _subjects, _strategies, _initiators, _set, _store, _common.All,
+        _subjects, _strategies, _initiators, _set, _store, _common.Plot, _common.All,
     }.Does(Compare);
 
     private int Compare(ParseResult parsed)
     {
-        if (parsed.GetValue(_strategies) is null && parsed.GetValue(_initiators) is null)
-        {
-            RefuseSeveralFiles(parsed.GetRequiredValue(_subjects));
-        }
-
         var session = new ComparisonSession(terminal, catalog, _common, parsed);
         string[] subjects = Options.Words(parsed, _subjects);
-
         string[] strategies = Names(parsed, _strategies);
         string[] initiators = Names(parsed, _initiators);
-        if (parsed.GetValue(_strategies) is null && initiators.Length == 0)
+        bool hasStrategies = parsed.GetValue(_strategies) is not null || initiators.Length > 0;
+
+        // The id of a run has no ending and no hyphen, but it can look like the name c101.
+        if (subjects.Length > 1 && !subjects.Any(word => Path.HasExtension(word.Contains('-') ? FileOf(word) : word)))
         {
-            return subjects.Length > 1
-                ? _store.Use(parsed, archive => session.Show(StoredComparison.Of(
-                    archive, [.. subjects.Select(id => archive.FindAsync(id).GetAwaiter().GetResult())],
-                    _common.Metrics(parsed))))
-                : throw new UsageException(
-                    "compare: expected --strategies or --initiators with a scenario, or two or more runs");
+            return CompareRuns(parsed, session, subjects);
         }
 
-        if (subjects is not [string file])
-        {
-            throw new UsageException($"{(initiators.Length > 0 ? _initiators : _strategies).Name}: expected one "
-                + "scenario; to compare stored runs, omit this option");
-        }
-
+        ComparedInput[] inputs = _common.Inputs.Of(parsed, [.. subjects.Select(FileOf).Distinct()]);
         string[] set = parsed.GetValue(_set) ?? [];
-        return session.Make(file, "strategy",
+        if (!hasStrategies)
+        {
+            return inputs.Length > 1 || _common.Days.AreGiven(parsed)
+                ? session.Make(inputs, "setting", [new ComparisonColumn("", new ScenarioOverrides { Set = set })])
+                : throw new UsageException("compare: expected --strategies or --initiators with a scenario, or two or "
+                    + "more runs, scenarios or tables of --vehicles");
+        }
+
+        return session.Make(inputs, inputs.Length > 1 ? "setting" : "strategy",
         [
             .. from initiator in initiators.DefaultIfEmpty()
                from strategy in initiator is null ? strategies : strategies.DefaultIfEmpty()
@@ -75,24 +72,23 @@ internal sealed class CompareCommand(Terminal terminal, ScenarioCatalog catalog)
         ]);
     }
 
-    /// <summary>The id of a run has no ending, so a file that is called like one is not meant.</summary>
-    private void RefuseSeveralFiles(string[] words)
+    private int CompareRuns(ParseResult parsed, ComparisonSession session, string[] ids)
     {
-        string[] files = [.. words.TakeWhile(word => Path.HasExtension(word) && File.Exists(word))];
-        if (files.Length < 2)
+        Option[] ofScenarios =
+            [_strategies, _initiators, _common.Plot, _common.Inputs.Effort, .. _common.Days.All, .. _common.Inputs.All];
+        if (Options.Given(parsed, ofScenarios).FirstOrDefault() is [string option, ..])
         {
-            return;
+            throw new UsageException($"{option}: expected scenarios; to compare stored runs, omit this option");
         }
 
-        string[] options = [.. words.SkipWhile(word => !word.StartsWith("--", StringComparison.Ordinal))];
-        string Line(string[] command) => "  " + ShellCommand.AsStarted(terminal, ShellCommand.Of(command));
-        throw new UsageException(
-        [
-            "compare: expected one scenario, or stored runs. Run each file, then compare the ids of the runs:",
-            .. files.Select(file => Line(["run", file, .. options])),
-            Line(["compare", "RUN1", "RUN2"]),
-        ]);
+        return _store.Use(parsed, archive => session.Show(StoredComparison.Of(
+            archive, [.. ids.Select(id => archive.FindAsync(id).GetAwaiter().GetResult())], _common.Metrics(parsed))));
     }
+
+    /// <summary>The file of a shipped scenario, or else the word.</summary>
+    private static string FileOf(string word) => File.Exists(word)
+        ? word
+        : ShippedScenarios.Files().FirstOrDefault(file => ShippedScenarios.AsTyped(file) == word, word);
 
     private static string[] Names(ParseResult parsed, Option<string?> option) =>
         [.. ClusterOptions.Words(parsed.GetValue(option)).Distinct()];

@@ -1,3 +1,4 @@
+using TaskSwarm.App.Fleets;
 using TaskSwarm.App.Runs;
 using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Hosting;
@@ -36,6 +37,11 @@ internal static class ComparisonJson
         if (result.Note is string note)
         {
             json["note"] = note;
+        }
+
+        if (plan.Sample is not null)
+        {
+            json["days"] = new FleetReport(result).Json();
         }
 
         if (result.Effects.Count > 0)
@@ -114,10 +120,15 @@ internal static class ComparisonJson
             ["version"] = VersionOf(run),
             ["metrics"] = run.Metrics,
         };
+        if (plan.Sample?.DateOf(run.Seed) is string date)
+        {
+            json["date"] = date;
+        }
+
         if (!run.IsComplete)
         {
             json["reason"] = run.Reason;
-            json["reproduce"] = ShellCommand.Run(plan.File, column.Overrides, seed);
+            json["reproduce"] = TrialCommand.Sequential(plan, run);
         }
 
         return json;

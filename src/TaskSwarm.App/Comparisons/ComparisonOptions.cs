@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using TaskSwarm.App.Clusters;
+using TaskSwarm.App.Fleets;
 using TaskSwarm.App.Output;
 using TaskSwarm.App.Runs;
 using TaskSwarm.Cluster;
@@ -63,7 +64,15 @@ internal sealed class ComparisonOptions
 
     public OutsideOptions Outside { get; } = new();
 
-    public Option[] All => [_seeds, Duration, _metric, Results, Format, Out, .. OfNodes, .. Outside.All];
+    public ComparedInputs Inputs { get; } = new();
+
+    public DayOptions Days { get; } = new();
+
+    public Option[] All =>
+    [
+        _seeds, .. Days.All, Duration, Inputs.Effort, _metric, Results, Format, Out, .. Inputs.All, .. OfNodes,
+        .. Outside.All,
+    ];
 
     public Option[] OfNodes =>
         [Workers, TrialTimeout, _nodes, _cluster.SeedNodes, _cluster.Config, _joinTimeout, Detach];
@@ -83,7 +92,7 @@ internal sealed class ComparisonOptions
     }
 
     /// <summary>Checks that a report can be written, and returns the plot of a sweep; null for none.</summary>
-    public SweepPlot? Check(ParseResult parsed, SweepDesign? sweep, int? stressRuns)
+    public SweepPlot? Check(ParseResult parsed, SweepDesign? sweep, int? stressRuns, bool hasDays)
     {
         string? file = parsed.GetValue(Plot);
         string? over = parsed.GetValue(Over);
@@ -95,13 +104,19 @@ internal sealed class ComparisonOptions
         }
 
         RequireOnly(parsed, "stress", stressRuns is null ? OfReport : [Plot]);
-        if (file is null || stressRuns is not null)
+        if (hasDays && over is not null)
+        {
+            throw new UsageException($"--over {over}: with --days, the plot shows service over cost");
+        }
+
+        if (file is null || stressRuns is not null || hasDays)
         {
             return null;
         }
 
         SweepDesign design = sweep ?? throw new UsageException(
-            $"--plot {file}: cannot plot seeds or strategies; expected another setting to --set or --vary");
+            $"--plot {file}: cannot plot seeds or strategies; expected another setting to --set or --vary"
+            + (parsed.CommandResult.Command.Name == "compare" ? " in a sweep, or --days" : ""));
         string[] paths = [.. design.Parameters.Select(p => p.Path)];
         over ??= design.Parameters.OrderBy(p => p.IsFixed).ThenByDescending(p => p is RangeParameter).First().Path;
         return paths.Contains(over)
@@ -109,7 +124,8 @@ internal sealed class ComparisonOptions
             : throw new UsageException($"--over {over}: expected one of {string.Join(", ", paths)}");
     }
 
-    public IReadOnlyList<ulong> Seeds(ParseResult parsed) => parsed.GetValue(_seeds) ?? SeedList.Parse("1..10")!;
+    public IReadOnlyList<ulong> Seeds(ParseResult parsed, IReadOnlyList<ulong>? given) =>
+        Days.SeedsOf(parsed, given ?? parsed.GetValue(_seeds)) ?? SeedList.Parse("1..10")!;
 
     public bool HasSeeds(ParseResult parsed) => parsed.GetValue(_seeds) is not null;
 

@@ -292,15 +292,17 @@ internal static class ComparisonReport
 
         SweepDesign? design = result.Plan.Design;
         IReadOnlyList<string> names = result.MetricNames;
+        bool hasDates = result.Plan.Sample is { Dates.Count: > 0 };
         string header = CsvWriter.Line(
         [
             result.Plan.ColumnWord, .. design?.Parameters.Select(p => p.Path) ?? [], "seed", "outcome", "reason",
-            "digest", .. names,
+            "digest", .. hasDates ? (string[])["date"] : [], .. names,
         ]);
         return header + string.Concat(result.All.Select(run => CsvWriter.Line(
         [
             result.Columns[run.Column].Name, .. design?.Points[run.Column] ?? [], result.Seeds[run.Seed], run.Outcome,
-            run.Reason, run.Digest, .. names.Select(n => Finite(run.Metrics.GetValueOrDefault(n, double.NaN))),
+            run.Reason, run.Digest, .. hasDates ? new[] { result.Plan.Sample!.DateOf(run.Seed) } : [],
+            .. names.Select(n => Finite(run.Metrics.GetValueOrDefault(n, double.NaN))),
         ])));
     }
 
@@ -308,7 +310,7 @@ internal static class ComparisonReport
     public static string Markdown(ComparisonResult result)
     {
         var paragraphs = new List<string>();
-        if (result.Note is string note)
+        if (result.Note is string note && note != result.Plan.Note)
         {
             paragraphs.Add(note);
         }
@@ -324,7 +326,7 @@ internal static class ComparisonReport
         }
 
         paragraphs.Add(MarkdownFigures(result));
-        return string.Join("\n\n", paragraphs);
+        return string.Join("\n\n", paragraphs) + (result.Plan.Note is null ? "" : $"\n{result.Plan.Note}\n");
     }
 
     private static string MarkdownFigures(ComparisonResult result)
@@ -355,7 +357,7 @@ internal static class ComparisonReport
     public static double? Finite(double value) => double.IsFinite(value) ? value : null;
 
     /// <summary>A Markdown table whose first columns are texts, and the others numbers.</summary>
-    private static string Table(IReadOnlyList<string> heads, int texts, IEnumerable<IEnumerable<string>> rows)
+    public static string Table(IReadOnlyList<string> heads, int texts, IEnumerable<IEnumerable<string>> rows)
     {
         static string Row(IEnumerable<string> cells) => $"| {string.Join(" | ", cells.Select(Escape))} |\n";
         string rule = string.Concat(heads.Select((_, i) => i < texts ? "---|" : "---:|"));

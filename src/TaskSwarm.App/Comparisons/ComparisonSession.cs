@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using TaskSwarm.App.Clusters;
+using TaskSwarm.App.Fleets;
 using TaskSwarm.App.Output;
 using TaskSwarm.App.Runs;
 using TaskSwarm.App.Scenarios;
@@ -12,7 +13,6 @@ using TaskSwarm.Experiments.Sweeps;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Answers;
 using TaskSwarm.Kernel.Answers;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Format;
 
@@ -23,14 +23,9 @@ namespace TaskSwarm.App.Comparisons;
 internal sealed class ComparisonSession(
     Terminal terminal, ScenarioCatalog catalog, ComparisonOptions options, ParseResult parsed)
 {
-    /// <summary>The settings of a range fail for the same reason.</summary>
-    private const int MaxReasons = 10;
-
     private const int MaxHints = 8;
 
     private (JobClient Client, string Job)? _attached;
-
-    private bool _asksOutside;
 
     /// <inheritdoc cref="ComparisonResult.Note"/>
     private string? _note;
@@ -47,9 +42,16 @@ internal sealed class ComparisonSession(
 
     /// <summary>Executes a comparison. A column is a <c>strategy</c> or a <c>setting</c>.</summary>
     /// <returns>The exit code.</returns>
-    public int Make(string file, string columnWord, IReadOnlyList<ComparisonColumn> columns)
+    public int Make(string file, string columnWord, IReadOnlyList<ComparisonColumn> columns) =>
+        Make(options.Inputs.Of(parsed, [file]), columnWord, columns);
+
+    /// <summary>Executes a comparison of each input with each column.</summary>
+    /// <returns>The exit code.</returns>
+    public int Make(IReadOnlyList<ComparedInput> inputs, string columnWord, IReadOnlyList<ComparisonColumn> columns)
     {
-        _ = options.Check(parsed, Design, StressRuns);
+        string file = inputs[0].File;
+        bool hasDays = options.Days.AreGiven(parsed);
+        _ = options.Check(parsed, Design, StressRuns, hasDays);
         ClusterRunSettings? nodes = options.Nodes(parsed);
         bool detaches = JobClient.Detaches(parsed, options.Detach, nodes);
         if (columns is [])
@@ -60,8 +62,18 @@ internal sealed class ComparisonSession(
         string? duration = parsed.GetValue(options.Duration);
         columns = [.. columns.Select(c => c with { Overrides = c.Overrides with { Duration = duration } })];
         ReplacedSettings.Check(terminal, StressRuns is null ? columns : []);
-        ComparisonPlan plan = Plan(catalog.Loader, file, columnWord, columns);
-        if (_asksOutside && Storms is not null && !parsed.GetValue(options.Outside.Stdio))
+        var planner = new ComparisonPlanner(
+            terminal, catalog, options, parsed, StressRuns is null ? options.Seeds(parsed, Seeds) : null);
+        ComparisonPlan plan = planner.Plan(inputs, columnWord, columns) with
+        {
+            Design = Design,
+            StressRuns = StressRuns,
+            Storms = Storms,
+
+            // Between the many settings of a sample they say nothing, nor on one of many days.
+            HasDivergences = StressRuns is null && !hasDays && Design is null or { Method: DesignMethod.Grid },
+        };
+        if (planner.AsksOutside && Storms is not null && !parsed.GetValue(options.Outside.Stdio))
         {
             throw new UsageException(
                 $"{file} asks outside its runs; storms can do that only with --ask-stdio, as through "
@@ -75,7 +87,7 @@ internal sealed class ComparisonSession(
             return MakeHere(plan, workers ?? Environment.ProcessorCount, access);
         }
 
-        if (_asksOutside)
+        if (planner.AsksOutside)
         {
             throw new UsageException(
                 $"{file} asks outside its runs, which share one limit; expected no --nodes or --seed-nodes");
@@ -130,7 +142,7 @@ internal sealed class ComparisonSession(
             throw new UsageException($"--plot {picture}: storms have no plot; add it to the command of a failed storm");
         }
 
-        SweepPlot? plot = options.Check(parsed, plan.Design, plan.StressRuns);
+        SweepPlot? plot = options.Check(parsed, plan.Design, plan.StressRuns, plan.Sample is not null);
         string? resultsFile = parsed.GetValue(options.Results);
         using var signals = TerminationSignals.Announced(
             terminal, _attached is null ? "Stopping the active runs" : "Detaching from the job, which goes on");
@@ -260,15 +272,14 @@ internal sealed class ComparisonSession(
     /// <returns>The exit code.</returns>
     public int Show(ComparisonResult result, SweepPlot? plot = null)
     {
-        result = FindMetrics(result) with { Note = _note };
-        int written = Math.Max(
-            Report(result), plot is null ? ExitCode.Done : OutputFile.SavePlot(terminal, plot.File, plot.Of(result)));
+        result = FindMetrics(result) with { Note = _note ?? result.Plan.Note };
+        int written = Math.Max(Report(result), SavePlot(result, plot));
         ComparisonPlan plan = result.Plan;
 
         // The report counts the failed missions, which may be thousands; one of each column is enough to look into.
         IEnumerable<ComparedRun> missions = result.All.Where(r => r.HasMissedPurpose).DistinctBy(r => r.Column);
         IEnumerable<ComparedRun> broken = result.All.Where(r => r.Outcome == "failed" && !r.Counts);
-        foreach (ComparedRun run in broken.Concat(missions.Take(MaxReasons)))
+        foreach (ComparedRun run in broken.Concat(missions.Take(ComparisonPlanner.MaxReasons)))
         {
             ComparisonColumn column = plan.Columns[run.Column];
             ulong seed = plan.Seeds[run.Seed];
@@ -279,7 +290,7 @@ internal sealed class ComparisonSession(
                     $"{plan.ColumnWord} {column.Name}, seed {seed}: {run.Reason}",
                     "  " + (_attached is var (client, job)
                         ? client.CommandOf("replay", job, $"{plan.NumberOf(run.Column, run.Seed)}")
-                        : ShellCommand.Run(plan.File, column.Overrides, seed)),
+                        : TrialCommand.Sequential(plan, run)),
                 ]);
         }
 
@@ -289,81 +300,6 @@ internal sealed class ComparisonSession(
         }
 
         return result.All.All(r => r.IsComplete) ? written : ExitCode.Failed;
-    }
-
-    /// <summary>Loads every column once, to report all errors before any run starts.</summary>
-    private ComparisonPlan Plan(
-        ScenarioLoader loader, string file, string columnWord, IReadOnlyList<ComparisonColumn> columns)
-    {
-        IReadOnlyList<ulong>? seeds = StressRuns is null ? Seeds ?? options.Seeds(parsed) : null;
-        string? seed = seeds?[0].ToString(CultureInfo.InvariantCulture) ?? columns[0].Overrides.Seed;
-        var notes = new List<string>();
-        string text = TextOf(loader, file, columns[0], notes);
-        var companions = new Dictionary<string, string>();
-        ScenarioResult Load(ComparisonColumn column) =>
-            loader.LoadText(file, text, column.Overrides with { Seed = seed }, companions);
-
-        // Keep nothing of the simulations: there may be a thousand.
-        IReadOnlyList<Problem> ProblemsOf(ScenarioResult loaded)
-        {
-            notes.AddRange(loaded.Notes.Except(notes));
-            _asksOutside |= loaded.Simulation?.AsksOutside == true;
-            foreach ((string name, string content) in loaded.Companions.Where(one => !CompanionFiles.IsPlan(one.Key)))
-            {
-                companions.TryAdd(name, content);
-            }
-
-            return loaded.Problems;
-        }
-
-        // If the first column lacks a data set that can be downloaded, offer this once for all columns.
-        ScenarioResult first = MissingData.Load(terminal, () => Load(columns[0]));
-        IReadOnlyList<Problem>[] problems =
-            [ProblemsOf(first), .. columns.Skip(1).Select(column => ProblemsOf(Load(column)))];
-
-        // Report problems common to all columns only once: they belong to the scenario.
-        Problem[] common = [.. problems[0].Where(p => problems.All(other => other.Contains(p)))];
-        string[] reasons =
-        [
-            .. Readable.Problems(common, first.ProblemCount - first.Problems.Count),
-            .. columns.SelectMany((c, i) => problems[i].Except(common).Select(p => Reason(columnWord, c, p)))
-                .DistinctBy(r => r.Cause).Take(MaxReasons).Select(r => r.Text),
-        ];
-        terminal.Error.WriteLines(notes);
-        return reasons.Length > 0 || first.Simulation is not Simulation simulation
-            ? throw new UsageException(reasons)
-            : new ComparisonPlan(
-                file, simulation.Name, simulation.Kind, columnWord, columns, seeds ?? [simulation.Seed],
-                options.Metrics(parsed))
-            {
-                Text = first.WithTables ?? text,
-                Companions = companions,
-                Hash = first.Hash,
-                Goals = simulation.MetricGoals,
-                Vocabulary = simulation.Vocabulary,
-                Design = Design,
-                StressRuns = StressRuns,
-                Storms = Storms,
-                // Between the many settings of a sample they say nothing.
-                HasDivergences = StressRuns is null && Design is null or { Method: DesignMethod.Grid },
-            };
-    }
-
-    private string TextOf(ScenarioLoader loader, string file, ComparisonColumn column, List<string> notes) =>
-        new InputFile(catalog, file) { Overrides = column.Overrides }.Formats()
-            is [{ Name: OutcomeOptions.Section } outcomes, ..]
-            ? outcomes.ImportFile(file).ScenarioAt(file)!
-            : loader.TextOf(file, notes, out IReadOnlyList<Problem> unreadable) ?? throw new UsageException(unreadable);
-
-    /// <summary>A problem of one column, and what it has in common with those of others: a wrong path is wrong with
-    /// every value.</summary>
-    private static (string Text, object Cause) Reason(string columnWord, ComparisonColumn column, Problem problem)
-    {
-        string? change = column.Overrides.Set.FirstOrDefault(s => problem.Place.File == $"--set {s}");
-        string text = $"{columnWord} {column.Name}: {problem}";
-        return change is null
-            ? (text, text)
-            : (problem.ToString(), (change.Split('=')[0], problem with { Place = default }));
     }
 
     /// <summary>Finds the requested metrics, also by the names that tables show. If no run has any of them, the result
@@ -397,6 +333,16 @@ internal sealed class ComparisonSession(
         return ComparisonResult.Of(result.Plan with { Metrics = [.. found.Distinct()] }, result.Runs);
     }
 
+    private int SavePlot(ComparisonResult result, SweepPlot? sweep)
+    {
+        if (parsed.GetValue(options.Plot) is not string file)
+        {
+            return ExitCode.Done;
+        }
+
+        return OutputFile.SavePlot(terminal, file, sweep?.Of(result) ?? new FleetReport(result).Plot());
+    }
+
     private int Report(ComparisonResult result)
     {
         string? file = parsed.GetValue(options.Out);
@@ -404,6 +350,7 @@ internal sealed class ComparisonSession(
         Terminal screen = file is null
             ? terminal
             : new Terminal { Out = page, Error = terminal.Error, Width = terminal.Width };
+        FleetReport? fleets = result.Plan.Sample is null ? null : new FleetReport(result);
         switch (parsed.GetValue(options.Format))
         {
             case "json":
@@ -413,7 +360,10 @@ internal sealed class ComparisonSession(
                 screen.Out.Write(ComparisonReport.Csv(result));
                 break;
             case "markdown":
-                screen.Out.Write(ComparisonReport.Markdown(result));
+                screen.Out.Write(fleets?.Markdown() ?? ComparisonReport.Markdown(result));
+                break;
+            case null or "text" when fleets is not null:
+                fleets.Write(screen);
                 break;
             default:
                 screen.DrawOut(console => ComparisonText.Write(console, result));

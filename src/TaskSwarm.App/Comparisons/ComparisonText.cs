@@ -119,7 +119,7 @@ internal static class ComparisonText
         return numbers;
     }
 
-    private static void WriteList(IAnsiConsole console, string title, IEnumerable<string> lines)
+    public static void WriteList(IAnsiConsole console, string title, IEnumerable<string> lines)
     {
         string[] all = [.. lines];
         if (all.Length == 0)

@@ -16,7 +16,8 @@ internal sealed class SweepCommand(Terminal terminal, ScenarioCatalog catalog)
     private const int UsualPoints = 64;
     private const int UsualTrajectories = 10;
 
-    private readonly Argument<string> _file = Options.FileArgument("Scenario file");
+    private readonly Argument<string> _file =
+        Options.FileArgument("Scenario file, or a table of orders with --vehicles");
 
     private readonly Option<string[]> _set = Options.Set("Values of a setting to try (repeatable)", "path=a,b,c");
 
@@ -41,6 +42,7 @@ internal sealed class SweepCommand(Terminal terminal, ScenarioCatalog catalog)
     public Command Build() => new DocumentedCommand(
         "sweep", "Run a scenario over a range of settings",
         "sweep scenario.yaml --set network.loss=0%,1%,5% --seeds 1..20 --results loss.jsonl",
+        "sweep orders.csv --vehicles vans.csv --set 'vehicles[0].count=2,3,4' --days 30",
         "sweep scenario.yaml --vary faults[0].at=10s..90s --points 9 --plot faults.png",
         "sweep scenario.yaml --vary network.loss=0%..5% --vary faults[0].at=10s..90s --design morris")
     {
@@ -68,20 +70,35 @@ internal sealed class SweepCommand(Terminal terminal, ScenarioCatalog catalog)
             }
         }
 
-        SweepDesign design = Design(parsed, lists, ranges);
+        ComparedInput[] inputs = _common.Inputs.Of(parsed, [parsed.GetRequiredValue(_file)]);
+        SweepDesign design = lists.Length + ranges.Length == 0 && (inputs.Length > 1 || _common.Days.AreGiven(parsed))
+            ? new SweepDesign(DesignMethod.Grid, [], [[]])
+            : Design(parsed, lists, ranges);
+        if (design.Method == DesignMethod.Morris && (inputs.Length > 1 || _common.Days.AreGiven(parsed)))
+        {
+            throw new UsageException("--design morris: ranks settings, not fleets; expected one fleet, and no --days");
+        }
 
         // The same value in all settings says nothing, unless there are no others.
-        bool namesFixed = design.Parameters.All(p => p.IsFixed);
+        bool namesFixed = inputs.Length == 1 && design.Parameters.All(p => p.IsFixed);
         string NameOf(IEnumerable<string> set) =>
             string.Join(' ', set.Where((_, p) => namesFixed || !design.Parameters[p].IsFixed));
-        return new ComparisonSession(terminal, catalog, _common, parsed) { Seeds = seeds, Design = design }.Make(
-            parsed.GetRequiredValue(_file), "setting",
+        SweepDesign whole = inputs.Length > 1 ? ForEach(inputs, design) : design;
+        return new ComparisonSession(terminal, catalog, _common, parsed) { Seeds = seeds, Design = whole }.Make(
+            inputs, "setting",
             [
                 .. design.Points.Select(point => design.Parameters.Zip(point, (p, v) => $"{p.Path}={v}").ToArray())
                     .Select(set => new ComparisonColumn(
                         NameOf(set), new ScenarioOverrides { Set = set, Strategy = parsed.GetValue(_strategy) })),
             ]);
     }
+
+    /// <summary>A design with the table of vehicles as a further parameter.</summary>
+    private static SweepDesign ForEach(ComparedInput[] inputs, SweepDesign design) => design with
+    {
+        Parameters = [.. design.Parameters, new ListedParameter("vehicles", [.. inputs.Select(input => input.Name)])],
+        Points = [.. inputs.SelectMany(_ => design.Points, (input, point) => (string[])[.. point, input.Name])],
+    };
 
     private static bool IsSeed(string setting) => setting.StartsWith(SeedIs, StringComparison.Ordinal);
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Serialization;
+using TaskSwarm.Experiments.Fleets;
 using TaskSwarm.Experiments.Robustness;
 using TaskSwarm.Experiments.Storms;
 using TaskSwarm.Experiments.Stress;
@@ -32,6 +33,10 @@ internal sealed record PlannedTrial(
 
     /// <summary>For a trial with a trouble, the changes of the calm run, of which it is a fork; else null.</summary>
     public ScenarioOverrides? Calm { get; init; }
+
+    /// <summary>The keys or labels of the only metrics that its result has; null for all.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Metrics { get; init; }
 
     public ulong Seed => ulong.Parse(Overrides.Seed!, CultureInfo.InvariantCulture);
 
@@ -79,6 +84,14 @@ internal sealed record ComparisonPlan(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Storms { get; init; }
 
+    /// <summary>The days that its seeds stand for; null if all seeds have the same orders.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public SampledDays? Sample { get; init; }
+
+    /// <inheritdoc cref="ComparisonResult.Note"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Note { get; init; }
+
     public int Runs => StressRuns + 1 ?? (Columns.Count * Seeds.Count);
 
     /// <summary>Trials are numbered seed by seed, so that an interrupted comparison still has complete pairs.</summary>
@@ -119,18 +132,22 @@ internal sealed record ComparisonPlan(
             (_, s) => results.GetValueOrDefault(NumberOf(c, s))?.ToRun(c, s, this) ?? new ComparedRun(c, s)).ToArray()),
     ]);
 
-    private PlannedTrial TrialOf(int column, int seed)
+    public PlannedTrial TrialOf(int column, int seed)
     {
         ComparisonColumn own = Columns[column];
 
         // Plans that are driven through days keep the seeds of their scenarios.
         string? kept = own.Days is null ? null : own.Overrides.Seed;
-        ScenarioOverrides overrides =
-            own.Overrides with { Seed = kept ?? Seeds[seed].ToString(CultureInfo.InvariantCulture) };
+        ScenarioOverrides overrides = own.Overrides with
+        {
+            Set = Sample is null ? own.Overrides.Set : [.. own.Overrides.Set, .. Sample.SettingsOf(seed, Seeds[seed])],
+            Seed = kept ?? Seeds[seed].ToString(CultureInfo.InvariantCulture),
+        };
         return new(NumberOf(column, seed), own.Name, overrides, HasDivergences && seed == 0, StressRuns is not null)
         {
             Days = own.Days,
             Scenario = own.Scenario,
+            Metrics = Sample is null ? null : [.. SampledDays.Metrics, .. Metrics],
         };
     }
 }
@@ -141,6 +158,10 @@ internal sealed record ComparisonColumn(string Name, ScenarioOverrides Overrides
     /// <summary>The days through which its plan is driven; null for a single run.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DayRange? Days { get; init; }
+
+    /// <summary>The options with which <c>run</c> reads its tables; null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? TableWords { get; init; }
 
     /// <summary>The index of its scenario in <see cref="ComparisonPlan.Scenarios"/>.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]

@@ -36,6 +36,11 @@ internal sealed record ComparisonResult(
 
     public static ComparisonResult Of(ComparisonPlan plan, IReadOnlyList<IReadOnlyList<ComparedRun>> runs)
     {
+        if (plan.Sample is not null)
+        {
+            return OverDays(plan, OmittedZeros.Restore(runs));
+        }
+
         runs = MarkIncomplete(OmittedZeros.Restore(runs));
         var catalog = new MetricCatalog(runs.SelectMany(c => c).SelectMany(r => r.Goals).Distinct());
         IReadOnlyList<string> names = plan.Metrics.Count > 0
@@ -45,6 +50,29 @@ internal sealed record ComparisonResult(
             [.. names.Select(n => MetricComparison.Of(n, MetricLabel.Of(plan.Vocabulary, n), runs, catalog))];
         return new ComparisonResult(
             plan, runs, metrics, DivergencesOf(runs, metrics.FirstOrDefault(m => m.Best is not null)?.Best ?? 0));
+    }
+
+    /// <summary>No day is left out for its undone work, and no metric has a best fleet: service and cost are judged
+    /// together.</summary>
+    private static ComparisonResult OverDays(ComparisonPlan plan, ComparedRun[][] runs)
+    {
+        int[][] observations = plan.Sample!.Observations(
+            Enumerable.Range(0, plan.Seeds.Count).Where(day => runs.All(column => column[day].Counts)));
+        MetricComparison Compare(string metric)
+        {
+            double? ValueOf(ComparedRun run) => run.Metrics.TryGetValue(metric, out double value) ? value : null;
+            double?[][] values = Array.ConvertAll(
+                runs, column => Array.ConvertAll(observations, days => days.Average(day => ValueOf(column[day]))));
+            Estimate[] estimates = Array.ConvertAll(values, column => Estimate.Of([.. column.OfType<double>()]));
+            return new MetricComparison(metric, MetricDirection.Unknown, estimates, Best: null, [])
+            {
+                Label = MetricLabel.Of(plan.Vocabulary, metric),
+                Values = values,
+            };
+        }
+
+        IReadOnlyList<string> names = plan.Metrics.Count > 0 ? plan.Metrics : NamesIn(runs.SelectMany(c => c));
+        return new ComparisonResult(plan, runs, [.. names.Select(Compare)], []);
     }
 
     /// <summary>Marks runs that completed fewer tasks than another run with the same seed. If no run completed all

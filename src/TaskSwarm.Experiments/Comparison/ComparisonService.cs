@@ -106,9 +106,10 @@ internal sealed class ComparisonService(ScenarioLoader loader, IReadOnlyList<Tri
             RunResult result = new RunService(Logger.None).Carry(
                 core, new HostSettings(HostKind.Sequential, 1, 1), _ => { }, cancellation);
             ComparedRun run = new ComparedRun(0, 0).Ended(result, awards is null ? null : () => awards.Awards(result));
+            var metrics = run.Metrics.Where(metric => Keeps(trial, own, metric.Key)).ToDictionary();
             return new ResultsLine(
                 trial.Name, trial.Seed, run.Outcome, run.Reason, run.Digest,
-                new(run.Metrics.ToDictionary(), StringComparer.Ordinal), run.Awards?.Select(ResultsAward.Of).ToArray())
+                new(metrics, StringComparer.Ordinal), run.Awards?.Select(ResultsAward.Of).ToArray())
             {
                 HasMissedPurpose = run.HasMissedPurpose,
                 Findings = run.Findings,
@@ -132,6 +133,10 @@ internal sealed class ComparisonService(ScenarioLoader loader, IReadOnlyList<Tri
             ? trial.Failure(Overdue(limit))
             : result;
     }
+
+    private static bool Keeps(PlannedTrial trial, Simulation simulation, string key) =>
+        trial.Metrics is not { } kept || kept.Contains(key) || kept.Contains(MetricLabel.WordsOf(key))
+        || kept.Contains(MetricLabel.Of(simulation.Vocabulary, key).Title);
 
     private ResultsLine MakeStorms(PlannedTrial trial, StormRange storms, CancellationToken cancellation)
     {

@@ -15,7 +15,7 @@ internal static class OmittedZeros
     [
         "negotiation.rounds", "negotiation.called", "negotiation.proposals", "negotiation.refusals",
         "negotiation.silent", "negotiation.late", "monitors.contract.net.unwatched", "planning.sessions",
-        "planning.effort", "reauction.rounds.missed", "cost.wages", "learning.updates",
+        "planning.effort", "reauction.rounds.missed", "cost.wages", "cost.daily", "learning.updates",
     ];
 
     /// <summary>Older versions left these out, and stores and results files keep their runs.</summary>

@@ -307,7 +307,15 @@ internal sealed record ResultsHeader(
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         hash.AppendData(Encoding.UTF8.GetBytes(plan.Hash));
-        foreach ((string file, string text) in plan.Companions.OrderBy(c => c.Key, StringComparer.Ordinal))
+
+        // The plan's hash covers only its first scenario, and only the first of its dates.
+        foreach (TrialScenario scenario in plan.Sample is { Dates.Count: > 0 } ? plan.Scenarios : plan.OtherScenarios)
+        {
+            hash.AppendData(Encoding.UTF8.GetBytes(scenario.Text));
+        }
+
+        foreach ((string file, string text) in
+            plan.Scenarios.SelectMany(scenario => scenario.Companions.OrderBy(c => c.Key, StringComparer.Ordinal)))
         {
             hash.AppendData(Encoding.UTF8.GetBytes(string.Create(
                 CultureInfo.InvariantCulture, $"\n{file.Length} {file}\n{text.Length} {text}")));
@@ -315,7 +323,7 @@ internal sealed record ResultsHeader(
 
         return new ResultsHeader(
             plan.Scenario, Convert.ToHexStringLower(hash.GetHashAndReset()), version, Ranges(plan.Seeds),
-            [.. plan.Columns.Select(Describe)]);
+            [.. plan.Columns.Select(column => Describe(plan, column))]);
     }
 
     /// <summary>How the comparison of a file differs from this one, apart from the scenario's content, for the user;
@@ -346,11 +354,13 @@ internal sealed record ResultsHeader(
             : $"contains results of other runs: {columnWord} count is {found.Columns.Count}, not {Columns.Count}";
     }
 
-    private static string Describe(ComparisonColumn column) => string.Join(' ', (string[])
+    private static string Describe(ComparisonPlan plan, ComparisonColumn column) => string.Join(' ', (string[])
     [
+        .. plan.OtherScenarios.Count > 0 ? (string[])[$"({column.Name})"] : [],
         .. column.Overrides.Set,
         .. column.Overrides.Strategy is string strategy ? (string[])[$"strategy={strategy}"] : [],
         .. column.Overrides.Duration is string duration ? (string[])[$"duration={duration}"] : [],
+        .. plan.Sample is null ? [] : plan.Metrics.Select(metric => $"--metric {metric}").Prepend("--days"),
     ]);
 
     /// <summary>Numbers as a list of ranges, such as <c>1..10,20</c>.</summary>

@@ -202,11 +202,14 @@ public sealed partial class InterfaceTests : CommandLineTest
         string file = Path.Combine(_folder, "problem.yaml");
         File.WriteAllText(file, Shipped.Kind("assignment").Template);
         string work = Scenario("work");
+        string week = Path.Combine(_folder, "week.yaml");
+        File.WriteAllText(week, FleetDayTests.Week);
         (ScenarioCatalog, string[])[] comparisons =
         [
             (Shipped.Catalog, ["compare", file, "--strategies", "contract-net,static", "--seeds", "1,2"]),
             (Drill, ["sweep", work, "--set", "does=work,throw", "--seeds", "1"]),
             (Drill, ["sweep", work, "--vary", "network.loss=1%..9%", "--design", "morris", "--seeds", "1"]),
+            (Shipped.Catalog, ["compare", week, "--days", "3", "--service-level", "1%"]),
         ];
         var lines = new List<string>();
         foreach ((ScenarioCatalog catalog, string[] command) in comparisons)

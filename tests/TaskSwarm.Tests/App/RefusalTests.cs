@@ -84,7 +84,7 @@ public sealed class RefusalTests : CommandLineTest
     [InlineData("--nodes", "run", "FILE", "--nodes", "2", "--host", "sequential")]
     [InlineData("--strategies", "compare", "FILE")]
     [InlineData("--strategies", "compare", "FILE", "--strategies", ",")]
-    [InlineData("--strategies", "compare", "FILE", "FILE", "--strategies", "a,b")]
+    [InlineData("--strategies", "compare", "k7f2", "p3ab", "--strategies", "a,b")]
     [InlineData("--out", "compare", "FILE", "--strategies", "contract-net", "--out", "/nowhere/table")]
     [InlineData("nonsense", "sweep", "FILE", "--set", "nonsense=1,2")]
     [InlineData("combinations", "sweep", "FILE", "--set", "size=1,2,3,4,5,6,7,8,9,10,11", "--set",

@@ -116,7 +116,7 @@ public sealed class TrueCauseTests : CommandLineTest
     public void Tables_in_the_wrong_place_get_a_hint()
     {
         Do(ExitCode.Usage, "run", Orders, Vans).ShouldContain("write --vehicles ");
-        Do(ExitCode.Usage, "compare", Orders, Orders, "--vehicles", Vans).ShouldContain("Run each file, then compare");
+        Do(ExitCode.Usage, "compare", Orders, "--vehicles", Vans).ShouldContain("or tables of --vehicles");
         Simulate(Vans, "--vehicles", Orders).ShouldContain("warning: are the tables swapped?");
         Simulate(Orders, "--vehicles", Vans).ShouldNotContain("swapped");
     }

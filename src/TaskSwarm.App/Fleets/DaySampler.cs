@@ -1,0 +1,158 @@
+using TaskSwarm.Experiments.Comparison;
+using TaskSwarm.Experiments.Fleets;
+using TaskSwarm.Hosting;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Logistics;
+using TaskSwarm.Logistics.Days;
+using TaskSwarm.Scenarios.Format;
+using static System.FormattableString;
+
+namespace TaskSwarm.App.Fleets;
+
+/// <summary>Decides which days a comparison of fleets has, and checks that all its columns meet the same.</summary>
+internal sealed class DaySampler(IReadOnlyList<ulong> seeds, double level)
+{
+    private static readonly string[] SetByDays = ["sampleDay=", "variation.day=", "arrivals.day="];
+
+    private readonly List<int> _vehicles = [];
+    private readonly HashSet<int> _inputs = [];
+    private readonly SortedSet<string> _unequal = new(StringComparer.Ordinal);
+    private (string Section, ulong Hash)[]? _conditions;
+    private GeoPoint? _origin;
+    private bool _hasDailyCosts;
+    private bool _hasTimedFaults;
+
+    /// <summary>What the seeds of a comparison do not show; null for a scenario without orders.</summary>
+    public static string? NoteWithoutDays(Simulation simulation)
+    {
+        if (simulation.Days is not FleetDays { Sections: var sections })
+        {
+            return null;
+        }
+
+        string period = sections.Days == 1 ? "one day" : $"one period of {Readable.Of(sections.Days, "day")}";
+        return $"These results are of {period}: every seed has the same orders."
+            + (sections is { Instance: null, FromPlan: null } ? " Add --days 30 to compare over many days." : "");
+    }
+
+    /// <summary>Takes note of a column, and returns it with what it needs to meet the days of the first.</summary>
+    /// <exception cref="UsageException">It has no days, or its file has other days than the first.</exception>
+    public ComparisonColumn Add(
+        ComparisonColumn column, ScenarioResult loaded, Func<ComparisonColumn, ScenarioResult> load)
+    {
+        if (column.Overrides.Set.FirstOrDefault(IsSetByDays) is string replaced)
+        {
+            throw new UsageException($"--set {replaced}: --days numbers the days itself; --seeds 2 chooses others");
+        }
+
+        // A further depot moves the middle of the map, and delays are drawn by the places on it.
+        GeoPoint? own = loaded.Simulation!.Map?.Origin;
+        _origin ??= own;
+        if (own is not null && _origin is { } origin && own != origin)
+        {
+            string set = Invariant($"origin={{ lat: {origin.Latitude}, lon: {origin.Longitude} }}");
+            column = column with { Overrides = column.Overrides with { Set = [.. column.Overrides.Set, set] } };
+            loaded = load(column);
+        }
+
+        FleetDays days = DaysOf(loaded);
+        Compare(column, [.. days.Conditions, ("dates", StableHash.Of(string.Join(' ', loaded.Dates)))]);
+        _vehicles.Add(days.Vehicles);
+        _hasDailyCosts |= days.Sections.DailyCosts > 0;
+        _hasTimedFaults |= loaded.Simulation!.Faults.Any(fault => fault is not Fault.RandomCrashes);
+        return column;
+    }
+
+    /// <summary>The days, once all columns are added.</summary>
+    public SampledDays Sample(ScenarioResult first)
+    {
+        FleetDays days = DaysOf(first);
+        LogisticsSections sections = days.Sections;
+        IReadOnlyList<string> dates = sections.Date is string only && first.Dates is [] ? [only] : first.Dates;
+        (DaySource source, string orders) = sections switch
+        {
+            { Date: not null } => (DaySource.Dates, OfDates(dates)),
+            { Arrivals: not null } => (DaySource.Arrivals, "Each day's orders are drawn from the scenario's arrivals."),
+            _ => (DaySource.Resampled, OfResampling(sections)),
+        };
+        List<string> notes = [orders, $"The section variation gives the {days.Variation}."];
+        if (sections.Days > 1)
+        {
+            notes.Add($"Each of these days is a whole run of the scenario's {Readable.Of(sections.Days, "day")}.");
+        }
+
+        if (_hasTimedFaults)
+        {
+            notes.Add("Faults at a time of day recur on every day; --set 'faults=[]' removes them.");
+        }
+
+        if (!_hasDailyCosts)
+        {
+            notes.Add("A vehicle that stays in its depot costs nothing: give it a costPerDay (column cost_per_day).");
+        }
+
+        return new SampledDays(source, SampledDays.Choose(dates, seeds.Count, seeds[0]), level, notes)
+        {
+            Vehicles = _vehicles,
+            Unequal = [.. _unequal],
+        };
+    }
+
+    private static bool IsSetByDays(string set) =>
+        SetByDays.Any(path => set.StartsWith(path, StringComparison.Ordinal));
+
+    private static FleetDays DaysOf(ScenarioResult loaded) => loaded.Simulation switch
+    {
+        null => throw new UsageException(loaded.Problems),
+        { Days: FleetDays { Sections.Instance: not null } } => throw new UsageException(
+            $"--days: the orders are in an instance file; '{CommandLine.Program} import' makes a scenario of them"),
+        { Days: FleetDays { Sections.FromPlan: not null } } => throw new UsageException(
+            $"--days: fromPlan is for one day's orders; '{CommandLine.Program} robustness' drives a plan on many days"),
+        { Days: FleetDays days } => days,
+        var other => throw new UsageException(
+            $"--days: {other.Name} is of kind {other.Kind}, and only logistics has days of orders; use --seeds 1..30, "
+            + "since each seed draws its own arrivals and faults"),
+    };
+
+    private static string OfResampling(LogisticsSections sections)
+    {
+        int count = sections.AllRequests!.Count;
+        string where = sections.HasRoads
+            ? "at the same doors, which is easier than new customers would be"
+            : "at new places nearby";
+        return $"The days are resampled from one day of {Readable.Of(count, "order")}. "
+            + Invariant($"Their number varies by about {Math.Sqrt(count):0}: ")
+            + $"a quiet day omits some, and a busy day repeats some {where}. "
+            + "The intervals do not cover how your real days differ from this one.";
+    }
+
+    private string OfDates(IReadOnlyList<string> dates)
+    {
+        string all = $"the {Readable.Of(dates.Count, "date")} of the orders, {dates[0]} to {dates[^1]}";
+        string which = (seeds.Count - dates.Count) switch
+        {
+            < 0 => $"The days are drawn from {all}.",
+            0 => $"The days are {all}.",
+            _ => $"The days repeat {all}, with other delays. Each date counts once in the means and intervals.",
+        };
+        return which + " The intervals cover neither other seasons nor growth.";
+    }
+
+    /// <summary>A setting that changes the days is meant to; a file that does is a slip.</summary>
+    private void Compare(ComparisonColumn column, (string Section, ulong Hash)[] conditions)
+    {
+        _conditions ??= conditions;
+        string[] unequal = [.. conditions.Except(_conditions).Select(condition => condition.Section)];
+        if (_inputs.Add(column.Scenario) && unequal is not [])
+        {
+            throw new UsageException(
+                $"--days: {column.Name} differs from the first fleet in its {string.Join(" and ", unequal)}; "
+                + "all must meet the same days, so give them the same, or compare without --days");
+        }
+
+        _unequal.UnionWith(unequal);
+    }
+}

@@ -1,0 +1,128 @@
+using System.Globalization;
+using TaskSwarm.App.Comparisons;
+using TaskSwarm.Experiments.Comparison;
+using TaskSwarm.Experiments.Fleets;
+using TaskSwarm.Hosting;
+using static System.FormattableString;
+
+namespace TaskSwarm.App.Fleets;
+
+/// <summary>The findings of a comparison over days, in the wording that all formats share.</summary>
+internal sealed class FleetSummary(ComparisonResult result)
+{
+    public const string Legend = "Shares are of all orders: one that is not served is not on time. Fleets are ranked "
+        + "by their cost per served order. Ranges and ± are 95 % confidence intervals.";
+
+    public static IReadOnlyList<string> Heads =>
+        ["fleet", "used", "served", "on time", "worst\nday", "cost\nper day", "per\norder"];
+
+    public FleetChoice Choice { get; } = new(result);
+
+    public string Title
+    {
+        get
+        {
+            string finished = Choice.Days.Length < result.Seeds.Count ? Invariant($"{Choice.Days.Length} of ") : "";
+            return $"{result.Plan.Scenario}: {Readable.Of(result.Columns.Count, "fleet")} over "
+                + finished + Readable.Of(result.Seeds.Count, "day");
+        }
+    }
+
+    public IEnumerable<string[]> Rows =>
+        from fleet in Choice.Fleets
+        let onTime = fleet.OnTimeShare.AsShare()
+        let range = double.IsNaN(onTime.Low) ? "" : $" ({Percent(onTime.Low)}-{Percent(onTime.High)})"
+        select new[]
+        {
+            fleet.Name, Invariant($"{fleet.MeanUsed:0.0}/{fleet.Vehicles}"), Percent(fleet.ServedShare.Value) + " %",
+            $"{Percent(onTime.Mean)} %{range}", Percent(fleet.WorstShare) + " %", Cost(fleet.CostPerDay.AsMean()),
+            double.IsFinite(fleet.CostPerOrder.Value) ? Invariant($"{fleet.CostPerOrder.Value:0.00}") : "-",
+        };
+
+    /// <summary>The lists below the table, by their titles. Some may be empty.</summary>
+    public (string Title, IEnumerable<string> Lines)[] Lists =>
+    [
+        ($"Against {Choice.Reference?.Name}, day by day", Choice.Fleets.Where(IsOther).Select(Difference)),
+        .. result.Metrics.Take(result.Plan.Metrics.Count).Select(metric => (
+            metric.Label.Title,
+            Choice.Fleets.Select(fleet => $"{fleet.Name}: {ComparisonSummary.Mean(metric, fleet.Column)}"))),
+        (ComparisonSummary.WithFindingsTitle, ComparisonSummary.WithFindings(result)),
+        ("The days", result.Plan.Sample!.Notes),
+    ];
+
+    public string Verdict
+    {
+        get
+        {
+            string level = Invariant($"{100 * result.Plan.Sample!.Level:0.###} % of the orders on time");
+            return Choice switch
+            {
+                { Obstacle: string obstacle } => $"The days do not decide: {obstacle}.",
+                { IsDecided: false } => $"The days do not decide which is the cheapest fleet with {level}. {Doubts()}",
+                { Candidate: { } best } => $"{best.Name} is the cheapest fleet with at least {level}.{Unserved(best)}",
+                _ => $"No fleet has {level}. The nearest is {Choice.Reference!.Name}, with "
+                    + $"{Percent(Choice.Reference.OnTimeShare.Value)} %.{Idle(Choice.Reference)}",
+            };
+        }
+    }
+
+    public string WorstDayTitle(FleetRecord fleet) => $"Open the worst day of {fleet.Name}, "
+        + $"{result.Plan.Sample!.DateOf(fleet.WorstDay) ?? Invariant($"day {result.Seeds[fleet.WorstDay]}")}:";
+
+    /// <summary>Only all orders are 100 %.</summary>
+    private static string Percent(double share) => share switch
+    {
+        double.NaN => "-",
+        >= 1 => "100",
+        _ => Invariant($"{Math.Min(100 * share, 99.9):0.0}"),
+    };
+
+    private static string Cost(ConfidenceInterval cost) =>
+        Written(cost, 1, Math.Abs(cost.Mean) < 100 ? "0.0" : "#,0");
+
+    private static string Written(ConfidenceInterval estimate, double scale, string format)
+    {
+        string Number(double value) => (scale * value).ToString(format, CultureInfo.InvariantCulture);
+        double half = estimate.High - estimate.Mean;
+        return Number(estimate.Mean) + (double.IsNaN(half) ? "" : $" ± {Number(half)}");
+    }
+
+    private static string Unserved(FleetRecord fleet) => fleet.ServedShare.Value < 1
+        ? $" It leaves {Readable.Significant(100 * (1 - fleet.ServedShare.Value), 2)} % of the orders unserved."
+        : "";
+
+    private static string Idle(FleetRecord fleet) => fleet.MeanUsed <= fleet.Vehicles - 1
+        ? " It leaves vehicles unused, so more of the same are unlikely to help."
+        : "";
+
+    private bool IsOther(FleetRecord fleet) => fleet != Choice.Reference;
+
+    private string Difference(FleetRecord fleet)
+    {
+        static string Sign(ConfidenceInterval difference) => difference.Mean >= 0 ? "+" : "";
+        ConfidenceInterval onTime = fleet.OnTimeShare.ShareAbove(Choice.Reference!.OnTimeShare);
+        ConfidenceInterval cost = fleet.CostPerDay.CostAbove(Choice.Reference.CostPerDay);
+        return $"{fleet.Name}: on time {Sign(onTime)}{Written(onTime, 100, "0.0")} points, "
+            + $"cost per day {Sign(cost)}{Cost(cost)}";
+    }
+
+    private string Doubts()
+    {
+        string[] RivalsThat(bool? meet) => [.. Choice.Rivals.Where(f => f.MeetsLevel == meet).Select(f => f.Name)];
+        List<string> sentences = [];
+        if (Choice.Candidate is { } safe)
+        {
+            sentences.Add(RivalsThat(meet: true) is [_, ..] equals
+                ? $"{Readable.List([safe.Name, .. equals])} meet that level, at costs that may differ by chance."
+                : $"{safe.Name} meets that level.");
+        }
+
+        if (RivalsThat(meet: null) is [_, ..] open)
+        {
+            sentences.Add($"{Readable.List(open)} may or may not meet it.");
+        }
+
+        sentences.Add(result.Plan.Sample!.Dates.Count > 0 ? "More dates may decide." : "More --days may decide.");
+        return string.Join(' ', sentences);
+    }
+}

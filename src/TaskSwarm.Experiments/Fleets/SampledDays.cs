@@ -1,0 +1,54 @@
+using TaskSwarm.Kernel.Random;
+using static System.FormattableString;
+
+namespace TaskSwarm.Experiments.Fleets;
+
+/// <summary>Where the orders of days come from. Jobs store these by their numbers.</summary>
+internal enum DaySource
+{
+    Arrivals,
+    Dates,
+    Resampled,
+}
+
+/// <summary>The days of a comparison of fleets. Each has one of its seeds.</summary>
+/// <param name="Source">Where their orders come from.</param>
+/// <param name="Dates">The dates, which the days take in turn; empty for other sources.</param>
+/// <param name="Level">The share of all orders that must be on time.</param>
+/// <param name="Notes">How the days are made, and what their intervals do not cover.</param>
+internal sealed record SampledDays(
+    DaySource Source, IReadOnlyList<string> Dates, double Level, IReadOnlyList<string> Notes)
+{
+    public const string Orders = "requests.total";
+    public const string Served = "requests.served";
+    public const string OnTime = "requests.on.time";
+    public const string Cost = "cost.total";
+    public const string DailyCost = "cost.daily";
+    public const string Used = "vehicles.used";
+
+    /// <summary>What is kept of each run, beside the metrics that are asked for.</summary>
+    public static IReadOnlyList<string> Metrics => [Orders, Served, OnTime, Cost, DailyCost, Used, "distance.km"];
+
+    /// <summary>The number of vehicles of each column.</summary>
+    public IReadOnlyList<int> Vehicles { get; init; } = [];
+
+    /// <summary>The sections in which the columns' settings make the days differ.</summary>
+    public IReadOnlyList<string> Unequal { get; init; } = [];
+
+    /// <summary>Some of the dates, in order. They are drawn, since every fifth one might be a Monday.</summary>
+    public static string[] Choose(IReadOnlyList<string> dates, int count, ulong seed) =>
+        [.. new RandomStream(seed, "dates", "sample").Shuffled(dates).Take(count).Order(StringComparer.Ordinal)];
+
+    public static string[] SettingsOf(ulong seed) =>
+        [Invariant($"sampleDay={seed}"), Invariant($"variation.day={seed}")];
+
+    /// <summary>The settings that make a scenario the day with an index.</summary>
+    public string[] SettingsOf(int day, ulong seed) =>
+        DateOf(day) is string date ? [$"date={date}", .. SettingsOf(seed)] : SettingsOf(seed);
+
+    public string? DateOf(int day) => Dates.Count == 0 ? null : Dates[day % Dates.Count];
+
+    /// <summary>Groups days into independent observations: the days of one date are one.</summary>
+    public int[][] Observations(IEnumerable<int> days) =>
+        [.. days.GroupBy(day => Dates.Count == 0 ? day : day % Dates.Count).Select(same => same.ToArray())];
+}

@@ -1,0 +1,245 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using Shouldly;
+using TaskSwarm.App;
+using TaskSwarm.Experiments.Fleets;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Logistics;
+using TaskSwarm.Logistics.Days;
+using Xunit;
+
+namespace TaskSwarm.Tests.App;
+
+public sealed partial class FleetDayTests : CommandLineTest
+{
+    /// <summary>A Friday, a Monday and a Tuesday, with 20, 40 and 60 km. Only the truck can carry the piano.</summary>
+    internal const string Week = Head + """
+        start: 2026-03-06
+        days: 5
+        duration: 5d
+        requests:
+          - { name: a, delivery: { at: [10km, 0km], window: [2026-03-06 08:00, 2026-03-06 16:00] } }
+          - { name: b, delivery: { at: [10km, 0km], window: [2026-03-06 08:00, 2026-03-06 16:00] } }
+          - { name: c, delivery: { at: [20km, 0km], window: [2026-03-09 08:00, 2026-03-09 16:00] } }
+          - { name: d, delivery: { at: [20km, 0km], window: [2026-03-09 08:00, 2026-03-09 16:00] } }
+          - { name: e, delivery: { at: [30km, 0km], window: [2026-03-10 08:00, 2026-03-10 16:00] } }
+          - { name: piano, load: { kg: 300 },
+              delivery: { at: [30km, 0km], window: [2026-03-10 08:00, 2026-03-10 16:00] } }
+        """;
+
+    private const string Head = """
+        taskswarm: 1
+        kind: logistics
+        name: town
+        allocation: { heartbeat: 30min, effort: 0.01 }
+        depots: { hub: [0km, 0km] }
+        vehicles:
+          - { name: van, depot: hub, speed: 60km/h, capacity: { kg: 100 }, shift: 08:00-18:00, costPerDay: 50 }
+          - { name: truck, depot: hub, speed: 60km/h, capacity: { kg: 900 }, shift: 08:00-18:00, costPerDay: 200 }
+
+        """;
+
+    private const string Day = Head + """
+        duration: 20h
+        requests:
+          - { name: a, delivery: { at: [1km, 0km] } }
+          - { name: b, delivery: { at: [2km, 1km] } }
+          - { name: c, delivery: { at: [3km, 0km] } }
+          - { name: d, delivery: { at: [4km, 2km] } }
+
+        """;
+
+    [Theory]
+    [InlineData("3")]
+    [InlineData("4")]
+    public void Each_date_counts_once_and_an_unserved_order_is_not_on_time(string days)
+    {
+        JsonNode report = Json("sweep", Write("week.yaml", Week), "--set", "vehicles[1].count=0,1", "--days", days);
+
+        JsonNode van = report["days"]!["fleets"]![0]!;
+        Mean(van, "onTime").ShouldBe(5.0 / 6, 1e-9);
+        Mean(van, "costPerDay").ShouldBe(50 + 40, 1e-3);
+        Mean(van, "costPerOrder").ShouldBe(270.0 / 5, 1e-3);
+        Mean(van, "costDifference").ShouldBe(-200, 1e-3);
+
+        // A deviation of 20 km, and Student's 4.303 for three dates.
+        ((double)van["costPerDay"]!["high"]!).ShouldBe(90 + (4.303 * 20 / Math.Sqrt(3)), 0.01);
+        $"{van["worstDay"]!["date"]}".ShouldBe("2026-03-10");
+        $"{report["days"]!["verdict"]}".ShouldStartWith("The days do not decide");
+    }
+
+    [Fact]
+    public void The_cheapest_fleet_that_meets_the_level_is_named()
+    {
+        string report = Do(
+            ExitCode.Done, "sweep", Write("day.yaml", Day), "--set", "vehicles[1].count=1,0", "--days", "10",
+            "--service-level", "80%", "--format", "markdown");
+
+        report.ShouldContain("vehicles[1].count=0 is the cheapest fleet with at least 80 % of the orders on time.");
+        report.ShouldContain("resampled from one day of 4 orders");
+        report.ShouldNotContain("audit");
+    }
+
+    [Fact]
+    public void The_command_of_the_worst_day_repeats_it_from_tables_whose_ids_repeat()
+    {
+        const string Near = "vehicle,start,cost_per_day\nvan,\"48.15, 11.55\",70\n";
+        string orders = Write("my orders.csv", """
+            order_id,lat,lon,delivery_date
+            1,48.1,11.5,2026-03-06
+            2,48.2,11.5,2026-03-06
+            1,48.1,11.6,2026-03-09
+            """);
+
+        JsonNode report = Json(
+            "compare", orders, "--vehicles", Write("near.csv", Near), Write("far.csv", Near + "far,\"48.4, 11.9\",5"),
+            "--days", "2", "--effort", "0.01");
+
+        JsonNode far = report["days"]!["fleets"]![1]!;
+        Mean(far, "costDifference").ShouldBe(5, 1e-6);
+        IEnumerable<string> words = Word().Matches($"{far["worstDay"]!["reproduce"]}").Select(w => w.Groups[1].Value);
+        $"{Json([.. words.Skip(1), "--store", "none"])["digest"]}".ShouldBe($"{report["runs"]![2]!["digest"]}");
+    }
+
+    [Fact]
+    public void A_van_breaks_down_at_the_same_times_in_fleets_of_any_size()
+    {
+        const string Faults =
+            "variation: { day: 3, breakdowns: 100% }\nfaults: [{ mtbf: 2h, mttr: 9min, agents: van-* }]";
+        static Fault.Crash[] OfFirstVan(int count) =>
+        [
+            .. Load(Day + Faults, "sampleDay=3", $"vehicles[0].count={count}").Faults.OfType<Fault.Crash>()
+                .Where(crash => crash.Agent.Index == 1),
+        ];
+
+        OfFirstVan(1).Length.ShouldBeGreaterThan(2);
+        OfFirstVan(2).ShouldBe(OfFirstVan(1));
+        OfFirstVan(10).ShouldBe(OfFirstVan(1));
+    }
+
+    [Fact]
+    public void The_faults_of_absent_vehicles_are_left_out_but_a_misspelt_name_is_refused()
+    {
+        const string None = "vehicles[1].count=0";
+
+        Load(Day + "faults: [{ at: 1h, crash: [truck-2, van] }]", None).Faults.Count.ShouldBe(1);
+        Do(ExitCode.Usage, "sweep", Write("a.yaml", Day + "faults: [{ at: 1h, crash: truk }]"), "--set", None)
+            .ShouldContain("no agent is called");
+    }
+
+    [Fact]
+    public void Resampled_days_have_as_many_orders_on_average_and_no_two_at_one_door()
+    {
+        IReadOnlyList<RequestDeclaration>[] days =
+        [
+            .. from day in Enumerable.Range(1, 100)
+               select ((FleetDays)Load(Day, $"sampleDay={day}").Days!).Sections.Requests!,
+        ];
+
+        days.Average(day => day.Count).ShouldBe(4, tolerance: 0.6);
+        days.Max(day => day.Count).ShouldBeGreaterThan(6);
+        days.ShouldAllBe(day => day.DistinctBy(order => order.Delivery!.At).Count() == day.Count);
+    }
+
+    [Fact]
+    public void Resampled_orders_keep_their_rows_of_a_matrix()
+    {
+        IEnumerable<int> places = Enumerable.Range(0, 5);
+        string rows =
+            string.Join(',', places.Select(a => $"[{string.Join(',', places.Select(b => a == b ? 0 : 1000))}]"));
+        string matrix = Write("ways.json", $$"""{ "durations": [{{rows}}], "distances": [{{rows}}] }""");
+
+        JsonNode report = Json("compare", Write("day.yaml", Day), "--matrix", matrix, "--days", "6");
+
+        foreach (JsonNode metrics in report["runs"]!.AsArray().Select(run => run!["metrics"]!))
+        {
+            ((double)metrics["distance.km"]!).ShouldBe(1 + Math.Min(4, (double)metrics["requests.total"]!), 1e-6);
+        }
+    }
+
+    [Theory]
+    [InlineData(0.03, 10)]
+    [InlineData(0.1, 25)]
+    [InlineData(0.5, 1)]
+    public void The_interval_of_a_share_holds_its_mean_although_bad_days_are_rare(double chance, int lost)
+    {
+        var random = new RandomStream(1, 1);
+        double[] orders = [.. Enumerable.Repeat(50.0, 30)];
+        double mean = 1 - (chance * lost / 50);
+        int held = 0;
+        for (int repetition = 0; repetition < 1000; repetition++)
+        {
+            double[] onTime = Array.ConvertAll(orders, all => random.NextDouble() < chance ? all - lost : all);
+            ConfidenceInterval share = RatioEstimate.Of(onTime, orders).AsShare();
+            held += share.Low <= mean && mean <= share.High ? 1 : 0;
+        }
+
+        held.ShouldBeGreaterThan(930);
+    }
+
+    [Fact]
+    public void Results_without_days_say_so_and_are_not_taken_for_those_of_days()
+    {
+        string[] sweep =
+        [
+            "sweep", Write("day.yaml", Day), "--set", "vehicles[0].count=1", "--seeds", "1,2", "--results",
+            Path.Combine(_folder, "runs.jsonl"),
+        ];
+
+        $"{Json(sweep)["note"]}".ShouldStartWith("These results are of one day");
+        Do(ExitCode.Usage, [.. sweep, "--days", "2"]).ShouldContain("contains results of other runs");
+    }
+
+    [Fact]
+    public void Days_need_orders_and_the_same_in_all_files()
+    {
+        Do(ExitCode.Usage, "compare", Write("w.yaml", Shipped.Kind("workflow").Template), "--days", "2")
+            .ShouldContain("use --seeds");
+        Do(ExitCode.Usage, "compare", Write("a.yaml", Day), Write("b.yaml", Day + "cancelled: [a]"), "--days", "2")
+            .ShouldContain("b.yaml differs from the first fleet in its orders");
+    }
+
+    [Theory]
+    [InlineData("cbaa")]
+    [InlineData("pi")]
+    public void A_plan_of_peers_is_driven_through_days(string protocol) =>
+        Do(ExitCode.Done, "robustness", Write("a.yaml", Day), "--set", $"allocation.strategy={protocol}", "--days", "2")
+            .ShouldContain("4 stops");
+
+    [Fact]
+    public void The_line_of_a_breakdown_is_dashed_in_SVG()
+    {
+        string plot = Path.Combine(_folder, "day.svg");
+        string day = Write("day.yaml", Day + "faults: [{ at: 08:02, crash: van, repair: 5min }]");
+
+        Do(ExitCode.Done, "run", day, "--store", "none", "--plot", plot);
+
+        File.ReadAllText(plot).ShouldMatch("fill=\"#D55E00\" fill-opacity=\"0.8\\d*\" d=\"(M[^M\"]+){3}");
+    }
+
+    private static double Mean(JsonNode fleet, string figure) => (double)fleet[figure]!["mean"]!;
+
+    private static Simulation Load(string text, params string[] set) =>
+        Shipped.Catalog.Loader.LoadText("day.yaml", text, new() { Set = set }).Simulation.ShouldNotBeNull();
+
+    [GeneratedRegex("""['"](?<1>[^'"]*)['"]|(?<1>\S+)""")]
+    private static partial Regex Word();
+
+    private string Write(string name, string text)
+    {
+        string path = Path.Combine(_folder, name);
+        File.WriteAllText(path, text);
+        return path;
+    }
+
+    private string Do(int code, params string[] args)
+    {
+        _out.GetStringBuilder().Clear();
+        Call(Shipped.Catalog, args).ShouldBe(code, $"{_error}");
+        return code == ExitCode.Done ? $"{_out}" : $"{_error}";
+    }
+
+    private JsonNode Json(params string[] args) => JsonNode.Parse(Do(ExitCode.Done, [.. args, "--format", "json"]))!;
+}
