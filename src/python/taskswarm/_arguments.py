@@ -17,13 +17,15 @@ Scenario = Location | pd.DataFrame | Mapping[str, object]
 
 
 @contextmanager
-def command_line(scenario: Scenario | None, values: Mapping[str, object]) -> Iterator[list[str]]:
+def command_line(scenario: Scenario | list[Location] | None, values: Mapping[str, object]) -> Iterator[list[str]]:
     """A scenario and options as arguments. Tables and dictionaries get files for the time being.
 
     `budget` and `prices`, which only the command `run` has, become the settings that they stand for.
     """
     with tempfile.TemporaryDirectory() as folder, ExitStack() as cleanup:
         chosen = {name: _filed(value, Path(folder), name) for name, value in values.items()}
+        if isinstance(fleets := values.get("vehicles"), Mapping):
+            chosen["vehicles"] = [_filed(table, Path(folder), str(name)) for name, table in fleets.items()]
         budget = chosen.pop("budget", None)
         prices = chosen.pop("prices", None)
         taken = [] if budget is None else [f"outcomes.budget={str(budget).lstrip('$')}"]
@@ -43,6 +45,8 @@ def _operands(scenario: object) -> list[str]:
     """The name of a scenario, such that it cannot be taken for an option."""
     if scenario is None:
         return []
+    if isinstance(scenario, list):
+        return [name for each in scenario for name in _operands(each)]
     name = str(os.fspath(scenario) if isinstance(scenario, os.PathLike) else scenario)
     return [f"./{name}" if name.startswith(("-", "@")) else name]
 
@@ -51,6 +55,8 @@ def _filed(value: object, folder: Path, name: str) -> object:
     """A value with the path of a file in place of each table."""
     if isinstance(value, Mapping):
         return {key: _filed(each, folder, f"{name}-{place}") for place, (key, each) in enumerate(value.items())}
+    if isinstance(value, list | tuple):
+        return [_filed(each, folder, f"{name}-{place}") for place, each in enumerate(value, start=1)]
     if not isinstance(value, pd.DataFrame):
         return value
     if value.columns.nlevels > 1:

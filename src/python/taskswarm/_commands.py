@@ -20,6 +20,7 @@ from ._rules import AwardRule, BidFunction, Rules
 # From `_warn` up to the user's code.
 _CALLER = 4
 
+_FAILED = 1
 _STRATEGY = "allocation.strategy"
 
 
@@ -76,7 +77,7 @@ def fork(
 
 
 def compare(
-    scenario: Scenario,
+    scenario: Scenario | list[Location],
     strategies: Iterable[str] | str | None = None,
     *,
     seeds: Iterable[int] | str | None = None,
@@ -88,6 +89,9 @@ def compare(
 ) -> Comparison:
     """Runs a scenario with each strategy and each seed; by default with the seeds 1 to 10.
 
+    A list of scenario files is compared too, and so are `vehicles`: a list of tables, or a dictionary of data frames.
+    With `days=30`, fleets are compared over many days; see `Comparison.fleets`.
+    Warns if some runs fail, and raises `TaskSwarmError` if none has a result.
     `protocol` adds a class, a list of them, or a dictionary by name. Results list each as in `outside:Nearest`.
     """
     rules = Rules(bid, award, protocol)
@@ -177,7 +181,7 @@ def _run(arguments: list[str], rules: Rules, store: Location | None) -> Run:
     return Run(report, ended.notes, None if store is None else str(store))
 
 
-def _compare(command: str, scenario: Scenario, options: dict[str, object], rules: Rules) -> Comparison:
+def _compare(command: str, scenario: Scenario | list[Location], options: dict[str, object], rules: Rules) -> Comparison:
     """The second call only prints the runs that the first has saved."""
     if rules.are_given and options.get("results"):
         raise TypeError("results= cannot tell whether its runs were made with the same functions and protocol")
@@ -186,11 +190,24 @@ def _compare(command: str, scenario: Scenario, options: dict[str, object], rules
         arguments = [command, *given, *results, *_asking(rules)]
         summary = _program.call([*arguments, "--format=json"], rules)
         _warn(summary)
-        report = _report(summary, rules)
+        report = _with_failed_runs(summary, rules) or _report(summary, rules)
         runs = _program.call([*arguments, "--format=csv"], rules)
-    if runs.code != 0:
+    if runs.code not in (0, summary.code) or not runs.output:
         raise TaskSwarmError(runs.notes)
     return Comparison(report, runs.output, summary.notes)
+
+
+def _with_failed_runs(ended: _program.Ended, rules: Rules) -> dict[str, Any] | None:
+    """The JSON of a comparison that has means although runs have failed, after a warning; else None."""
+    if rules.failure is not None or ended.code != _FAILED or not ended.output.startswith("{"):
+        return None
+    report: dict[str, Any] = json.loads(ended.output)
+    failed = sum(each["outcome"] == "failed" for each in report["runs"])
+    if not failed or not any(row["runs"] for metric in report["metrics"] for row in metric["results"]):
+        return None
+    message = f"{failed} of {len(report['runs'])} runs failed:\n{ended.notes}"
+    warnings.warn(message, TaskSwarmWarning, stacklevel=_CALLER)
+    return report
 
 
 def _report(ended: _program.Ended, rules: Rules) -> dict[str, Any]:

@@ -131,11 +131,18 @@ class Comparison:
         """A row for each main metric and strategy or setting: the mean over the seeds, and its 95 % interval."""
         self.differences = self._rows("differences")
         """The differences between them, paired by seed."""
+        days = report.get("days", {})
+        self.fleets = pd.json_normalize(days.get("fleets", []))
+        """With `days`, a row for each fleet: its service, its cost and its worst day."""
+        self.verdict: str = days.get("verdict", "")
+        """With `days`, which fleet is the cheapest that meets the level of service, or why none is named."""
 
     def __repr__(self) -> str:
-        return repr(self.summary)
+        return f"{self.verdict}\n{self.fleets!r}" if self.verdict else repr(self.summary)
 
     def _repr_html_(self) -> str:
+        if self.verdict:
+            return f"<p>{html.escape(self.verdict)}</p>{self.fleets.to_html(index=False)}"
         return self.summary.to_html(index=False)
 
     def _rows(self, part: str) -> pd.DataFrame:

@@ -84,3 +84,23 @@ def test_an_exception_ends_a_sweep_with_its_cause(line):
         taskswarm.sweep(line, {"network.latency": ["1ms", "2ms"]}, bid=lambda call: call.nothing)
 
     assert isinstance(stopped.value.__cause__, AttributeError)
+
+
+def test_a_failed_run_leaves_the_results_of_the_others():
+    fall = {"at": "1s", "crash": "drone-*", "permanent": True, "then": "fall"}
+
+    with pytest.warns(taskswarm.TaskSwarmWarning, match="1 of 2 runs failed"):
+        sweep = taskswarm.sweep("consensus-ring", {"faults": [[], [fall]]}, seeds=[1])
+
+    assert list(sweep.runs.outcome) == ["completed", "failed"]
+
+
+def test_tables_of_vehicles_are_compared_over_days():
+    orders = pd.DataFrame({"order": ["a", "b"], "lat": [48.1, 48.2], "lon": [11.5, 11.6]})
+    van = pd.DataFrame({"vehicle": ["van"], "start": ["48.15, 11.55"], "cost_per_day": [100]})
+    fleets = {"one": van, "two": van.assign(count=2)}
+
+    comparison = taskswarm.compare(orders, vehicles=fleets, days=6, service_level="10%", effort=0.01)
+
+    assert list(comparison.fleets["costDifference.mean"]) == pytest.approx([0, 100])
+    assert comparison.verdict.startswith("one.csv is the cheapest")
