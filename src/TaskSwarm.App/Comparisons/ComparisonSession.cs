@@ -3,7 +3,6 @@ using System.Globalization;
 using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Fleets;
 using TaskSwarm.App.Output;
-using TaskSwarm.App.Runs;
 using TaskSwarm.App.Scenarios;
 using TaskSwarm.Cluster.Jobs;
 using TaskSwarm.Experiments.Comparison;
