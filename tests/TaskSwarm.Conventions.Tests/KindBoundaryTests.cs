@@ -22,6 +22,7 @@ public sealed partial class KindBoundaryTests
         "TaskSwarmApp",
         "ModelCommand", // model
         "OnTimeOptions", // run --on-time
+        "DaySampler", // compare and sweep --days
         "LearningDisplay", "TrainedPolicies", // train
     ];
 

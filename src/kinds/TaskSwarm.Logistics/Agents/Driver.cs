@@ -165,7 +165,7 @@ internal sealed partial class Driver(
     /// <summary>When it leaves for its next stop: as the route allows, or as a plan that was taken over says.</summary>
     public long DepartureAt(long now)
     {
-        long own = Math.Max(Steps.DepartureAt(now), Wait.WaitsUntil(now));
+        long own = Math.Max(Wait.WithMargin(Steps.DepartureAt(now), now), Wait.WaitsUntil(now));
         return plan.Kept?.Times?.DepartureOf(Route, own, plan.Kept.IsAsIs) ?? own;
     }
 

@@ -104,6 +104,10 @@ internal sealed record FleetPlan
     /// <summary>What drivers meet and no plan knows; null if all goes as planned.</summary>
     public DrawnDay? Day { get; init; }
 
+    /// <summary>Whether even the morning's plan keeps margins. In a comparison of fleets, plans without them would be
+    /// equally late for every size.</summary>
+    public bool ExpectsDelays => Day is { PairsFleets: true, HasSpread: true };
+
     public TrafficModel Traffic { get; init; } = TrafficModel.Free;
 
     /// <summary>The names of the skills that requests require; the index is the number of the bit.</summary>
@@ -113,12 +117,14 @@ internal sealed record FleetPlan
     public double? RadioReach { get; init; }
 
     /// <summary>The terms of routes that take effect at a time, in microseconds. During the day they pay for a missing
-    /// margin, unless futures decide on them, which keep a reserve of their own.</summary>
+    /// margin, unless futures decide on them, which keep a reserve of their own; before it, if delays are expected.
+    /// </summary>
     public PlanTerms TermsFor(RoutingProblem problem, long micros, bool isDisrupted)
     {
         IEnumerable<TransportRequest> known =
             problem.Requests.Concat(problem.Vehicles.SelectMany(own => own.Stops, (_, stop) => stop.Request));
-        if (micros <= PlanningEndMicros || Outlook is not null || !known.Any(HasDeadline))
+        bool needsMargin = micros > PlanningEndMicros ? Outlook is null : ExpectsDelays;
+        if (!needsMargin || !known.Any(HasDeadline))
         {
             return Terms;
         }

@@ -33,6 +33,9 @@ internal sealed class DrawnDay(VariationSection section, FleetPlan plan, long st
     /// they are one vehicle.</summary>
     public bool PairsFleets { get; init; }
 
+    /// <summary>Whether trips or services vary from day to day.</summary>
+    public bool HasSpread => section.Travel + section.Service + section.DayJam + section.AreaJam > 0;
+
     public IEnumerable<Fault.Crash> Breakdowns =>
         from van in plan.Fleet.Index()
         let random = Stream("breakdown", KeyOf(van.Item))
