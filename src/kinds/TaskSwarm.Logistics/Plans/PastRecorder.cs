@@ -117,8 +117,10 @@ internal sealed class PastRecorder(VehicleSpec van, int index)
         Work(begin, end, isDriving: false);
     }
 
-    /// <summary>Whether a pause would count as one of the breaks with windows.</summary>
-    public bool MayRest(long begin, long length) => BreakFor(begin, length) != BreakBegan.ByRule;
+    /// <summary>Whether a gap in the times may be one of the breaks with windows. Well before its window, it is more
+    /// likely a delay.</summary>
+    public bool MayRest(long begin, long length) => BreakFor(begin, length) is not BreakBegan.ByRule and int number
+        && begin >= van.Duty!.Breaks![number].Window.Ready - BreakTolerance;
 
     public void Rest(long begin, long end)
     {
@@ -274,15 +276,16 @@ internal sealed class PastRecorder(VehicleSpec van, int index)
             : van.StraightTrip(State.Place, place);
     }
 
-    /// <summary>The open break that a pause stands for: one whose window is near, or else one that is overdue.
-    /// </summary>
-    private int BreakFor(long begin, long length) => (van.Duty?.Breaks ?? []).Index()
-        .Where(rest => !HasHad(rest.Index))
-        .Where(rest => begin >= rest.Item.Window.Ready - BreakTolerance)
-        .Select(rest => (rest.Index, rest.Item, IsOverdue: begin > rest.Item.Window.Due + BreakTolerance))
-        .Where(rest => !rest.IsOverdue || length >= rest.Item.DurationMicros - PauseTolerance)
-        .OrderBy(rest => rest.IsOverdue)
-        .Select(rest => rest.Index).FirstOrDefault(BreakBegan.ByRule);
+    /// <summary>The open break that a pause stands for: the first whose window is near, or else the nearest for which
+    /// it is long enough. A pause well before a window may be that of a <see cref="BreakRule"/> instead.</summary>
+    private int BreakFor(long begin, long length) => (
+        from rest in (van.Duty?.Breaks ?? []).Index()
+        let window = rest.Item.Window
+        let off = Math.Max(0, Math.Max(window.Ready - begin, begin - window.Due) - BreakTolerance)
+        let isWhole = length >= rest.Item.DurationMicros - PauseTolerance
+        where !HasHad(rest.Index) && (off == 0 || (isWhole && (begin > window.Due || van.Duty!.BreakAfter is null)))
+        orderby off
+        select rest.Index).FirstOrDefault(BreakBegan.ByRule);
 
     private bool HasHad(int number) => (((State.Duty?.Rested ?? 0) >> number) & 1) != 0;
 

@@ -97,6 +97,25 @@ public sealed class DelayedVehicleTests : DispatcherTest
         Sheet().Where(row => row["what"] is "break" or "end").Select(row => row["arrival"]).ShouldBe([lunch, back]);
     }
 
+    [Theory]
+    [InlineData("10:15-10:30")]
+    [InlineData("12:45-13:00")]
+    public void A_lunch_with_actual_times_counts_however_far_from_its_window(string window)
+    {
+        string sheet = Save("sheet.csv", """
+            vehicle,what,order,actual_arrival,actual_departure
+            van,visit,a,11:23,11:33
+            van,break,,11:33,12:03
+            van,visit,b,,
+            van,visit,c,,
+            """);
+
+        Run(LunchDay.Replace("11:30-13:30", window, StringComparison.Ordinal)
+            .Replace("11:00-17:00", "10:00-17:00", StringComparison.Ordinal), "--from-plan", sheet, "--now", "12:05");
+
+        Sheet("what arrival").Last(row => row.StartsWith("break", StringComparison.Ordinal)).ShouldBe("break 11:33");
+    }
+
     /// <summary>Both directions round the triangle are 60 km long. One reaches b a minute before its window ends.
     /// </summary>
     [Theory]
