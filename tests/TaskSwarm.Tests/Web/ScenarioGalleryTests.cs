@@ -39,12 +39,12 @@ public sealed class ScenarioGalleryTests
             ignoreOrder: true);
 
     [Fact]
-    public void A_fleet_keeps_the_vehicle_that_a_fault_names()
+    public void A_fleet_can_do_without_the_vehicle_that_a_fault_names()
     {
         Slider vans = Gallery.ChoicesOf("city-couriers").Sliders.Single(slider => slider.Label == "vehicles: van");
 
-        vans.Steps.Select(step => step.Text).ShouldBe(["2", "3", "4", "5", "6"]);
-        vans.Own.ShouldBe(0);
+        vans.Steps.Select(step => step.Text).ShouldBe(["1", "2", "3", "4", "5", "6"]);
+        vans.Own.ShouldBe(1);
     }
 
     [Fact]
