@@ -89,7 +89,7 @@ internal sealed record PartitionFault(
 [Section("a slow-down")]
 internal sealed record SlowFault(
     [Instant("start time")] Located<SimDuration> At,
-    [Agents("agents that move and work slower")] Names Slow,
+    [Agents("agents that move and work slower; in logistics, service at a stop takes as long as before")] Names Slow,
     [Field("factor on their speed", Above = 0, Max = 10)] double Factor,
     [Duration("duration (default: until the end)", Above = "0s")] SimDuration? For) : FaultDeclaration
 {
