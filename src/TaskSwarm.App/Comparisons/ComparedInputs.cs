@@ -3,6 +3,7 @@ using System.Globalization;
 using TaskSwarm.App.Output;
 using TaskSwarm.App.Scenarios;
 using TaskSwarm.Experiments.Comparison;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
@@ -77,7 +78,7 @@ internal sealed class ComparedInputs
     /// <exception cref="UsageException">It cannot be read.</exception>
     public (TrialScenario Scenario, ImportResult? Import) Read(
         ParseResult parsed, ScenarioCatalog catalog, ComparedInput input, ScenarioOverrides overrides,
-        List<string> notes)
+        List<string> notes, List<Assumption> assumptions)
     {
         var file = new InputFile(catalog, input.File)
         {
@@ -101,6 +102,8 @@ internal sealed class ComparedInputs
         {
             throw new UsageException(ScenarioCommands.Problems(loaded));
         }
+
+        assumptions.AddRange(loaded.Simulation.Assumptions);
 
         // Once a mapping is confirmed, the runs of --results are still the same.
         var companions = loaded.Companions

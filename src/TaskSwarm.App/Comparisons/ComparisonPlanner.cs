@@ -27,6 +27,7 @@ internal sealed class ComparisonPlanner(
 
     private readonly DaySampler? _days = options.Days.SamplerOf(parsed, seeds);
     private readonly List<string> _notes = [];
+    private readonly List<Assumption> _assumptions = [];
     private readonly List<ComparisonColumn> _columns = [];
 
     /// <summary>Nothing is kept of the other simulations: there may be a thousand.</summary>
@@ -50,7 +51,9 @@ internal sealed class ComparisonPlanner(
         }
         finally
         {
-            terminal.Error.WriteLines(_notes.Distinct().SelectMany(note => note.Split(Environment.NewLine)));
+            IEnumerable<string> needless = _assumptions.Where(one => _days is not null && DaySampler.Confirms(one))
+                .Select(one => one.ToWarning());
+            terminal.Error.WriteLines(_notes.Except(needless).SelectMany(note => note.Split(Environment.NewLine)));
         }
 
         Simulation simulation = _first!.Simulation!;
@@ -64,7 +67,7 @@ internal sealed class ComparisonPlanner(
             Hash = _first.Hash,
             Goals = simulation.MetricGoals,
             Vocabulary = simulation.Vocabulary,
-            Sample = _days?.Sample(_first),
+            Sample = _days?.Sample(_first, _assumptions),
             Note = _days is null ? DaySampler.NoteWithoutDays(simulation) : null,
         };
     }
@@ -101,7 +104,7 @@ internal sealed class ComparisonPlanner(
     private TrialScenario Add(ComparedInput input, string columnWord, ComparisonColumn[] columns)
     {
         (TrialScenario scenario, ImportResult? import) =
-            options.Inputs.Read(parsed, catalog, input, OverridesOf(columns[0]), _notes);
+            options.Inputs.Read(parsed, catalog, input, OverridesOf(columns[0]), _notes, _assumptions);
         var companions = scenario.Companions.ToDictionary();
         ScenarioResult Load(ComparisonColumn column) => catalog.Loader.LoadText(
             input.File, scenario.Text, OverridesOf(column) with { Rows = import?.Rows }, companions);
@@ -110,6 +113,7 @@ internal sealed class ComparisonPlanner(
         ScenarioResult first = MissingData.Load(terminal, () => Load(columns[0]));
         _first ??= first;
         RequireSameKind(input, first);
+        _assumptions.AddRange(first.Simulation?.Assumptions ?? []);
         List<Problem[]> problems = [];
         foreach (ComparisonColumn column in columns)
         {

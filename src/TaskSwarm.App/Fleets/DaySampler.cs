@@ -15,14 +15,16 @@ namespace TaskSwarm.App.Fleets;
 /// <summary>Decides which days a comparison of fleets has, and checks that all its columns meet the same.</summary>
 internal sealed class DaySampler(IReadOnlyList<ulong> seeds, double level)
 {
+    private const string ReadingOfDates = "each row is planned for this day";
+
     private static readonly string[] SetByDays = ["sampleDay=", "variation.day=", "arrivals.day="];
 
-    private readonly List<int> _vehicles = [];
+    private readonly List<ComparedFleet> _fleets = [];
     private readonly HashSet<int> _inputs = [];
     private readonly SortedSet<string> _unequal = new(StringComparer.Ordinal);
     private (string Section, ulong Hash)[]? _conditions;
     private GeoPoint? _origin;
-    private bool _hasDailyCosts;
+    private Dictionary<string, Vec3?>? _loads;
     private bool _hasTimedFaults;
 
     /// <summary>What the seeds of a comparison do not show; null for a scenario without orders.</summary>
@@ -37,6 +39,9 @@ internal sealed class DaySampler(IReadOnlyList<ulong> seeds, double level)
         return $"These results are of {period}: every seed has the same orders."
             + (sections is { Instance: null, FromPlan: null } ? " Add --days 30 to compare over many days." : "");
     }
+
+    /// <summary>Whether an assumption says only what <c>--days</c> asks for.</summary>
+    public static bool Confirms(Assumption assumption) => assumption.Reading == ReadingOfDates;
 
     /// <summary>Takes note of a column, and returns it with what it needs to meet the days of the first.</summary>
     /// <exception cref="UsageException">It has no days, or its file has other days than the first.</exception>
@@ -60,14 +65,13 @@ internal sealed class DaySampler(IReadOnlyList<ulong> seeds, double level)
 
         FleetDays days = DaysOf(loaded);
         Compare(column, [.. days.Conditions, ("dates", StableHash.Of(string.Join(' ', loaded.Dates)))]);
-        _vehicles.Add(days.Vehicles);
-        _hasDailyCosts |= days.Sections.DailyCosts > 0;
+        _fleets.Add(FleetOf(column, days, loaded.Simulation!.Faults));
         _hasTimedFaults |= loaded.Simulation!.Faults.Any(fault => fault is not Fault.RandomCrashes);
         return column;
     }
 
     /// <summary>The days, once all columns are added.</summary>
-    public SampledDays Sample(ScenarioResult first)
+    public SampledDays Sample(ScenarioResult first, IEnumerable<Assumption> assumptions)
     {
         FleetDays days = DaysOf(first);
         LogisticsSections sections = days.Sections;
@@ -89,14 +93,15 @@ internal sealed class DaySampler(IReadOnlyList<ulong> seeds, double level)
             notes.Add("Faults at a time of day recur on every day; --set 'faults=[]' removes them.");
         }
 
-        if (!_hasDailyCosts)
+        if (!_fleets.Exists(fleet => fleet.HasDailyCosts))
         {
             notes.Add("A vehicle that stays in its depot costs nothing: give it a costPerDay (column cost_per_day).");
         }
 
         return new SampledDays(source, SampledDays.Choose(dates, seeds.Count, seeds[0]), level, notes)
         {
-            Vehicles = _vehicles,
+            Fleets = _fleets,
+            AssumedFiles = [.. assumptions.Where(one => !Confirms(one)).Select(one => one.File).Distinct()],
             Unequal = [.. _unequal],
         };
     }
@@ -127,6 +132,18 @@ internal sealed class DaySampler(IReadOnlyList<ulong> seeds, double level)
             + Invariant($"Their number varies by about {Math.Sqrt(count):0}: ")
             + $"a quiet day omits some, and a busy day repeats some {where}. "
             + "The intervals do not cover how your real days differ from this one.";
+    }
+
+    private ComparedFleet FleetOf(ComparisonColumn column, FleetDays days, IEnumerable<Fault> faults)
+    {
+        Dictionary<string, Vec3?> loads = days.PlacesOfLoads();
+        _loads ??= loads;
+        return new ComparedFleet(
+            FleetLabel.Of(column.Name, [.. days.Sections.Vehicles!.Select(group => (group.Name.Value, group.Count))]),
+            days.Vehicles,
+            HasDailyCosts: days.Sections.DailyCosts > 0,
+            HasLoadsElsewhere: _loads.Any(first => loads.TryGetValue(first.Key, out Vec3? own) && own != first.Value),
+            MayBreakDown: days.Sections.Variation.Breakdowns > 0 || faults.Any(fault => fault is Fault.RandomCrashes));
     }
 
     private string OfDates(IReadOnlyList<string> dates)

@@ -16,7 +16,7 @@ internal sealed class FleetReport(ComparisonResult result)
 {
     private const string Gap = "  ";
 
-    private readonly FleetSummary _summary = new(result);
+    private readonly FleetSummary _summary = new(result, usesLabels: true);
     private readonly SampledDays _sample = result.Plan.Sample!;
 
     private FleetChoice Choice => _summary.Choice;
@@ -30,8 +30,13 @@ internal sealed class FleetReport(ComparisonResult result)
             console.WriteLine(result.Note is null ? _summary.Title : $"{_summary.Title}. {result.Note}");
             console.WriteLine();
             console.MarkupLine($"[bold]{Markup.Escape(_summary.Verdict)}[/]");
+            foreach (string caveat in _summary.Caveats())
+            {
+                console.WriteLine();
+                console.MarkupLine($"[yellow]{Markup.Escape(caveat)}[/]");
+            }
         });
-        if (Choice.Reference is not { } fleet)
+        if (Choice.Reference is null)
         {
             return;
         }
@@ -47,20 +52,24 @@ internal sealed class FleetReport(ComparisonResult result)
         });
 
         // A command must not be wrapped.
-        terminal.Out.WriteLines(
-            ["", _summary.WorstDayTitle(fleet), $"  {ShellCommand.AsStarted(terminal, WorstDayOf(fleet))} --view"]);
+        foreach (FleetRecord fleet in Choice.WithWorstDays())
+        {
+            string command = ShellCommand.AsStarted(terminal, WorstDayOf(fleet));
+            terminal.Out.WriteLines(["", _summary.WorstDayTitle(fleet), $"  {command} --view"]);
+        }
     }
 
     public string Markdown()
     {
-        List<string> paragraphs = [$"{_summary.Title}. {result.Note}".Trim(), _summary.Verdict];
-        if (Choice.Reference is { } fleet)
+        List<string> paragraphs = [$"{_summary.Title}. {result.Note}".Trim(), _summary.Verdict, .. _summary.Caveats()];
+        if (Choice.Reference is not null)
         {
             string[] heads = [.. FleetSummary.Heads.Select(head => head.Replace('\n', ' '))];
             paragraphs.Add($"{ComparisonReport.Table(heads, 1, _summary.Rows)}\n{FleetSummary.Legend}");
             paragraphs.AddRange(_summary.Lists.Where(list => list.Lines.Any())
                 .Select(list => $"{list.Title}:\n\n- {string.Join("\n- ", list.Lines)}"));
-            paragraphs.Add($"{_summary.WorstDayTitle(fleet)}\n\n    {WorstDayOf(fleet)} --view");
+            paragraphs.AddRange(Choice.WithWorstDays()
+                .Select(fleet => $"{_summary.WorstDayTitle(fleet)}\n\n    {WorstDayOf(fleet)} --view"));
         }
 
         return string.Join("\n\n", paragraphs) + "\n";
@@ -74,7 +83,7 @@ internal sealed class FleetReport(ComparisonResult result)
         serviceLevel = _sample.Level,
         decided = Choice.IsDecided,
         cheapest = Cheapest?.Name,
-        verdict = _summary.Verdict,
+        verdict = VerdictWithCaveats(new FleetSummary(result, usesLabels: false)),
         reference = Choice.Reference?.Name,
         fleets = Choice.Fleets.Select(fleet => new
         {
@@ -109,10 +118,13 @@ internal sealed class FleetReport(ComparisonResult result)
             where double.IsFinite(fleet.CostPerOrder.Value)
             let share = fleet.OnTimeShare.AsShare()
             select new ServicePoint(
-                fleet.Name, fleet.CostPerOrder.Value, share.Mean, Finite(share.Low) ?? 0, Finite(share.High) ?? 1,
-                fleet == Cheapest);
+                _summary.NameOf(fleet), fleet.CostPerOrder.Value, share.Mean, Finite(share.Low) ?? 0,
+                Finite(share.High) ?? 1, fleet == Cheapest);
         return new RunPlot(_summary.Title, [new ServicePanel("Service over cost", _sample.Level, [.. points])]);
     }
+
+    private static string VerdictWithCaveats(FleetSummary summary) =>
+        string.Join(' ', summary.Caveats().Prepend(summary.Verdict));
 
     private static object Json(ConfidenceInterval estimate) =>
         new { mean = Finite(estimate.Mean), low = Finite(estimate.Low), high = Finite(estimate.High) };

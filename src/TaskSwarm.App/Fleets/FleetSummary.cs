@@ -8,7 +8,9 @@ using static System.FormattableString;
 namespace TaskSwarm.App.Fleets;
 
 /// <summary>The findings of a comparison over days, in the wording that all formats share.</summary>
-internal sealed class FleetSummary(ComparisonResult result)
+/// <param name="result">The runs.</param>
+/// <param name="usesLabels">Whether fleets have their labels for people, or else the names of their columns.</param>
+internal sealed class FleetSummary(ComparisonResult result, bool usesLabels)
 {
     public const string Legend = "Shares are of all orders: one that is not served is not on time. Fleets are ranked "
         + "by their cost per served order. Ranges and ± are 95 % confidence intervals.";
@@ -34,7 +36,7 @@ internal sealed class FleetSummary(ComparisonResult result)
         let range = double.IsNaN(onTime.Low) ? "" : $" ({Percent(onTime.Low)}-{Percent(onTime.High)})"
         select new[]
         {
-            fleet.Name, Invariant($"{fleet.MeanUsed:0.0}/{fleet.Vehicles}"), Percent(fleet.ServedShare.Value) + " %",
+            NameOf(fleet), Invariant($"{fleet.MeanUsed:0.0}/{fleet.Vehicles}"), Percent(fleet.ServedShare.Value) + " %",
             $"{Percent(onTime.Mean)} %{range}", Percent(fleet.WorstShare) + " %", Cost(fleet.CostPerDay.AsMean()),
             double.IsFinite(fleet.CostPerOrder.Value) ? Invariant($"{fleet.CostPerOrder.Value:0.00}") : "-",
         };
@@ -42,10 +44,10 @@ internal sealed class FleetSummary(ComparisonResult result)
     /// <summary>The lists below the table, by their titles. Some may be empty.</summary>
     public (string Title, IEnumerable<string> Lines)[] Lists =>
     [
-        ($"Against {Choice.Reference?.Name}, day by day", Choice.Fleets.Where(IsOther).Select(Difference)),
+        ($"Against {NameOf(Choice.Reference!)}, day by day", Choice.Fleets.Where(IsOther).Select(Difference)),
         .. result.Metrics.Take(result.Plan.Metrics.Count).Select(metric => (
             metric.Label.Title,
-            Choice.Fleets.Select(fleet => $"{fleet.Name}: {ComparisonSummary.Mean(metric, fleet.Column)}"))),
+            Choice.Fleets.Select(fleet => $"{NameOf(fleet)}: {ComparisonSummary.Mean(metric, fleet.Column)}"))),
         (ComparisonSummary.WithFindingsTitle, ComparisonSummary.WithFindings(result)),
         ("The days", result.Plan.Sample!.Notes),
     ];
@@ -59,14 +61,44 @@ internal sealed class FleetSummary(ComparisonResult result)
             {
                 { Obstacle: string obstacle } => $"The days do not decide: {obstacle}.",
                 { IsDecided: false } => $"The days do not decide which is the cheapest fleet with {level}. {Doubts()}",
-                { Candidate: { } best } => $"{best.Name} is the cheapest fleet with at least {level}.{Unserved(best)}",
-                _ => $"No fleet has {level}. The nearest is {Choice.Reference!.Name}, with "
+                { Candidate: { } best } =>
+                    $"{NameOf(best)} is the cheapest fleet with at least {level}.{Unserved(best)}",
+                _ => $"No fleet has {level}. The nearest is {NameOf(Choice.Reference!)}, with "
                     + $"{Percent(Choice.Reference.OnTimeShare.Value)} %.{Idle(Choice.Reference)}",
             };
         }
     }
 
-    public string WorstDayTitle(FleetRecord fleet) => $"Open the worst day of {fleet.Name}, "
+    /// <summary>What may make the verdict wrong, whatever the days show.</summary>
+    public IEnumerable<string> Caveats()
+    {
+        SampledDays sample = result.Plan.Sample!;
+        string[] Those(Func<ComparedFleet, bool> isMeant) =>
+            [.. Choice.Fleets.Where(fleet => isMeant(sample.Fleets[fleet.Column])).Select(NameOf)];
+        if (Those(fleet => fleet.HasLoadsElsewhere) is [_, ..] moved)
+        {
+            yield return $"The loads lie at other places for {Readable.List(moved)} than for "
+                + $"{NameOf(Choice.Fleets[0])}, which changes costs and times. By default they lie in the first depot "
+                + "where vehicles start. If that is not meant, give the orders a depot that all fleets share. With "
+                + "tables, --depot LAT,LON puts the loads and the vehicles at one place.";
+        }
+
+        if (Those(fleet => !fleet.HasDailyCosts) is [_, ..] free && free.Length < sample.Fleets.Count)
+        {
+            yield return $"Some fleets have daily costs, but not {Readable.List(free)}, whose cost may be too low. "
+                + "Give all vehicles a costPerDay (column cost_per_day).";
+        }
+
+        if (sample.AssumedFiles is not [])
+        {
+            yield return $"Assumptions about {Readable.List(sample.AssumedFiles)} could change this result; "
+                + "the warnings name them.";
+        }
+    }
+
+    public string NameOf(FleetRecord fleet) => usesLabels ? result.Plan.Sample!.Fleets[fleet.Column].Label : fleet.Name;
+
+    public string WorstDayTitle(FleetRecord fleet) => $"Open the worst day of {NameOf(fleet)}, "
         + $"{result.Plan.Sample!.DateOf(fleet.WorstDay) ?? Invariant($"day {result.Seeds[fleet.WorstDay]}")}:";
 
     /// <summary>Only all orders are 100 %.</summary>
@@ -102,19 +134,19 @@ internal sealed class FleetSummary(ComparisonResult result)
         static string Sign(ConfidenceInterval difference) => difference.Mean >= 0 ? "+" : "";
         ConfidenceInterval onTime = fleet.OnTimeShare.ShareAbove(Choice.Reference!.OnTimeShare);
         ConfidenceInterval cost = fleet.CostPerDay.CostAbove(Choice.Reference.CostPerDay);
-        return $"{fleet.Name}: on time {Sign(onTime)}{Written(onTime, 100, "0.0")} points, "
+        return $"{NameOf(fleet)}: on time {Sign(onTime)}{Written(onTime, 100, "0.0")} points, "
             + $"cost per day {Sign(cost)}{Cost(cost)}";
     }
 
     private string Doubts()
     {
-        string[] RivalsThat(bool? meet) => [.. Choice.Rivals.Where(f => f.MeetsLevel == meet).Select(f => f.Name)];
+        string[] RivalsThat(bool? meet) => [.. Choice.Rivals.Where(f => f.MeetsLevel == meet).Select(NameOf)];
         List<string> sentences = [];
         if (Choice.Candidate is { } safe)
         {
             sentences.Add(RivalsThat(meet: true) is [_, ..] equals
-                ? $"{Readable.List([safe.Name, .. equals])} meet that level, at costs that may differ by chance."
-                : $"{safe.Name} meets that level.");
+                ? $"{Readable.List([NameOf(safe), .. equals])} meet that level, at costs that may differ by chance."
+                : $"{NameOf(safe)} meets that level.");
         }
 
         if (RivalsThat(meet: null) is [_, ..] open)

@@ -202,7 +202,11 @@ internal sealed class ResultsFile : IDisposable
         {
             if (!isShipped || version == _version)
             {
-                return $"contains results of {found.Scenario} before it was changed";
+                bool isOneFile =
+                    _plan is { OtherScenarios: [], Companions.Count: 0, Columns: [{ TableWords: null }, ..] };
+                return isOneFile
+                    ? $"contains results of {found.Scenario} before it was changed"
+                    : "contains results from before one of the input files was changed";
             }
 
             FormerRelease = ResultsLine.ReleaseOf(version);

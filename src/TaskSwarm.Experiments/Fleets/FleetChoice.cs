@@ -13,13 +13,16 @@ internal sealed class FleetRecord
         double On(int day, string metric) => result.Runs[column][day].Metrics.GetValueOrDefault(metric);
         double[] Of(string metric) => [.. observations.Select(same => same.Average(day => On(day, metric)))];
         double ShareOn(int day) => On(day, Orders) == 0 ? 1 : On(day, OnTime) / On(day, Orders);
+        double unseen = sample.Fleets[column] is { Vehicles: 1, MayBreakDown: true }
+            ? RatioEstimate.LoneBreakdownLoss
+            : RatioEstimate.UsualLoss;
 
         Column = column;
         Name = result.Columns[column].Name;
-        Vehicles = sample.Vehicles[column];
+        Vehicles = sample.Fleets[column].Vehicles;
         MeanUsed = Of(Used).Average();
-        ServedShare = RatioEstimate.Of(Of(Served), Of(Orders));
-        OnTimeShare = RatioEstimate.Of(Of(OnTime), Of(Orders));
+        ServedShare = RatioEstimate.Of(Of(Served), Of(Orders)) with { UnseenLoss = unseen };
+        OnTimeShare = RatioEstimate.Of(Of(OnTime), Of(Orders)) with { UnseenLoss = unseen };
         CostPerDay = RatioEstimate.Of(Of(Cost), [.. observations.Select(_ => 1.0)]);
         CostPerOrder = RatioEstimate.Of(Of(Cost), Of(Served));
         WorstDay = days.MinBy(day => (ShareOn(day), -On(day, Orders)));
@@ -66,8 +69,8 @@ internal sealed class FleetRecord
 /// </summary>
 internal sealed class FleetChoice
 {
-    /// <summary>Costs that agree to so many decimals differ only in the order of their sums.</summary>
-    private const int CostDecimals = 9;
+    /// <summary>Figures that agree to so many decimals differ only in the order of their sums.</summary>
+    private const int Decimals = 9;
 
     public FleetChoice(ComparisonResult result)
     {
@@ -77,6 +80,7 @@ internal sealed class FleetChoice
         FleetRecord[] byCost = [.. Fleets.OrderBy(CostOf).ThenBy(fleet => fleet.Vehicles)];
         Candidate = Array.Find(byCost, fleet => fleet.MeetsLevel == true);
         Rivals = Array.FindAll(byCost, fleet => fleet != Candidate && fleet.MeetsLevel != false && MayBeCheaper(fleet));
+        Reference = Candidate ?? byCost.MaxBy(fleet => Math.Round(fleet.OnTimeShare.Value, Decimals));
     }
 
     /// <summary>The indices of the days that count.</summary>
@@ -97,10 +101,23 @@ internal sealed class FleetChoice
     /// <summary>Whether the answer is known, which may be that no fleet will do.</summary>
     public bool IsDecided => Obstacle is null && Rivals is [];
 
-    /// <summary>The fleet with which the others are compared; null if no day counts.</summary>
-    public FleetRecord? Reference => Candidate ?? Fleets.MaxBy(fleet => fleet.OnTimeShare.Value);
+    /// <summary>The fleet with which the others are compared: the candidate, or else the cheapest of the most punctual.
+    /// Null if no day counts.</summary>
+    public FleetRecord? Reference { get; }
 
-    private static double CostOf(FleetRecord fleet) => Math.Round(fleet.CostPerOrder.Value, CostDecimals);
+    /// <summary>The fleets whose worst day is worth opening: the reference, and the next cheaper by the day that is not
+    /// shown to meet the level. A fleet that is never late has no such day.</summary>
+    public FleetRecord[] WithWorstDays()
+    {
+        FleetRecord[] late = Array.FindAll(Fleets, fleet => fleet.WorstShare < 1);
+        IEnumerable<FleetRecord> cheaper = late
+            .Where(fleet => fleet.MeetsLevel != true && fleet.CostPerDay.Value < Reference!.CostPerDay.Value)
+            .OrderByDescending(fleet => fleet.CostPerDay.Value);
+        return [.. late.Where(fleet => fleet == Reference), .. cheaper.Take(1)];
+    }
+
+    private static double CostOf(FleetRecord fleet) =>
+        fleet.ServedShare.Value > 0 ? Math.Round(fleet.CostPerOrder.Value, Decimals) : double.PositiveInfinity;
 
     /// <summary>At the very same cost, a fleet has only added vehicles that are never used.</summary>
     private bool MayBeCheaper(FleetRecord fleet) => Candidate is null

@@ -12,10 +12,18 @@ internal readonly record struct ConfidenceInterval(double Mean, double Low, doub
 /// <param name="Total">The sum in the denominator.</param>
 internal sealed record RatioEstimate(double Value, double[] Residuals, double Total)
 {
-    /// <summary>The least share of a day's orders that is lost on a bad day which the sample has missed.</summary>
-    private const double UnseenLoss = 0.25;
+    public const double UsualLoss = 0.25;
+
+    /// <summary>The only vehicle breaks down in the middle of its day on average, and no other takes over.</summary>
+    public const double LoneBreakdownLoss = 0.5;
 
     private const double Quantile = 1 - (Estimate.Error / 2);
+
+    /// <summary>The least share of a day's orders that is lost on a bad day which the sample has missed.</summary>
+    public double UnseenLoss { get; init; } = UsualLoss;
+
+    /// <summary>Of a sort of day that was never seen, -ln(2.5%) = 3.7 may be due.</summary>
+    private static double MostUnseen => -Math.Log(1 - Quantile);
 
     private bool HasInterval => Residuals.Length > 1 && double.IsFinite(Value);
 
@@ -45,7 +53,8 @@ internal sealed record RatioEstimate(double Value, double[] Residuals, double To
     public ConfidenceInterval AsMean() => Widened(unseenDay: 0);
 
     /// <summary>The difference from another share of the same days.</summary>
-    public ConfidenceInterval ShareAbove(RatioEstimate other) => Minus(other).Widened(UnseenDay);
+    public ConfidenceInterval ShareAbove(RatioEstimate other) =>
+        Minus(other).Widened(Math.Max(UnseenDay, other.UnseenDay));
 
     /// <summary>The difference from another cost of the same days. On an unseen day, they differ by as much as days do.
     /// </summary>
@@ -55,7 +64,8 @@ internal sealed record RatioEstimate(double Value, double[] Residuals, double To
     /// <summary>
     /// The interval of a share near 1. Its losses come on a few bad days, and Student's interval is too narrow just
     /// when the sample lacks them. So the lower end is that of a gamma distribution of the losses with one more bad
-    /// day, after Fay and Feuer (1997).
+    /// day, after Fay and Feuer (1997). The upper end allows for unseen good days, which save as large a part of the
+    /// losses: days that all lose the same have no variance.
     /// </summary>
     public ConfidenceInterval AsShare()
     {
@@ -72,7 +82,8 @@ internal sealed record RatioEstimate(double Value, double[] Residuals, double To
         // The quantile by Wilson and Hilferty's cube, which needs no search however large the shape is.
         double spread = variance / (9 * loss * loss);
         double most = loss * Math.Pow(1 - spread + (Normal.InvCDF(0, 1, Quantile) * Math.Sqrt(spread)), 3);
-        return new(Value, Math.Max(0, Math.Min(usual.Low, 1 - most)), Math.Min(1, usual.High));
+        double high = Math.Max(usual.High, Value + (MostUnseen * UnseenDay * (1 - Value)));
+        return new(Value, Math.Max(0, Math.Min(usual.Low, 1 - most)), Math.Min(1, high));
     }
 
     /// <summary>Pairs the days.</summary>
@@ -80,10 +91,10 @@ internal sealed record RatioEstimate(double Value, double[] Residuals, double To
         new(Value - other.Value, [.. Residuals.Zip(other.Residuals, (own, its) => own - its)], Total);
 
     /// <summary>Student's interval, with room for days that the sample has missed: two fleets may differ only on the
-    /// few days that need the spare van. Of a sort of day that was never seen, -ln(2.5%) = 3.7 may be due.</summary>
+    /// few days that need the spare van.</summary>
     private ConfidenceInterval Widened(double unseenDay)
     {
-        double half = double.Hypot(StudentFactor * Math.Sqrt(Variance), -Math.Log(1 - Quantile) * unseenDay);
+        double half = double.Hypot(StudentFactor * Math.Sqrt(Variance), MostUnseen * unseenDay);
         return new(Value, Value - half, Value + half);
     }
 }

@@ -11,6 +11,15 @@ internal enum DaySource
     Resampled,
 }
 
+/// <summary>What is known of a fleet before it runs.</summary>
+/// <param name="Label">Its name for people, such as <c>3 × van</c>.</param>
+/// <param name="Vehicles">The number of its vehicles.</param>
+/// <param name="HasDailyCosts">Whether any of them has a cost per day.</param>
+/// <param name="HasLoadsElsewhere">Whether a load lies at another place than for the first fleet.</param>
+/// <param name="MayBreakDown">Whether its vehicles break down at random.</param>
+internal sealed record ComparedFleet(
+    string Label, int Vehicles, bool HasDailyCosts, bool HasLoadsElsewhere, bool MayBreakDown);
+
 /// <summary>The days of a comparison of fleets. Each has one of its seeds.</summary>
 /// <param name="Source">Where their orders come from.</param>
 /// <param name="Dates">The dates, which the days take in turn; empty for other sources.</param>
@@ -29,8 +38,11 @@ internal sealed record SampledDays(
     /// <summary>What is kept of each run, beside the metrics that are asked for.</summary>
     public static IReadOnlyList<string> Metrics => [Orders, Served, OnTime, Cost, DailyCost, Used, "distance.km"];
 
-    /// <summary>The number of vehicles of each column.</summary>
-    public IReadOnlyList<int> Vehicles { get; init; } = [];
+    /// <summary>The fleet of each column.</summary>
+    public IReadOnlyList<ComparedFleet> Fleets { get; init; } = [];
+
+    /// <summary>The files that were read with assumptions.</summary>
+    public IReadOnlyList<string> AssumedFiles { get; init; } = [];
 
     /// <summary>The sections in which the columns' settings make the days differ.</summary>
     public IReadOnlyList<string> Unequal { get; init; } = [];

@@ -20,6 +20,9 @@ internal static class ServiceDrawing
     private const float PointSize = 11;
     private const double Percent = 100;
     private const double Margin = 0.08;
+    private const int MaxSteps = 8;
+
+    private static double[] PercentSteps => [0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20];
 
     private static Color Chosen => Palette.Colour(2);
 
@@ -44,6 +47,7 @@ internal static class ServiceDrawing
         var limits = new AxisLimits(left, right, low, high);
         AddNames(plot, [.. panel.Points.Where(point => point.IsChosen || panel.Points.Count <= MaxLabels)], limits);
         plot.Axes.SetLimits(limits);
+        plot.Axes.Left.TickGenerator = Ticks(PercentTicks(Math.Max(0, low)));
         plot.XLabel("cost per served order");
         plot.YLabel("orders on time (%)");
         List<LegendItem> legend = [Item("95 % interval", Other), Item("level of service", Palette.Alarm)];
@@ -54,6 +58,15 @@ internal static class ServiceDrawing
 
         ShowLegend(plot, legend);
         return DataHeight;
+    }
+
+    /// <summary>The axis has a margin above 100 %, where no tick belongs.</summary>
+    private static IEnumerable<(double At, string Label)> PercentTicks(double lowest)
+    {
+        double span = Percent - lowest;
+        double step = PercentSteps.First(size => span <= MaxSteps * size);
+        return Enumerable.Range(0, (int)(span / step) + 1).Select(steps => Percent - (steps * step))
+            .Select(at => (at, FormattableString.Invariant($"{at:0.##}")));
     }
 
     private static LegendItem Item(string text, Color colour) =>

@@ -150,8 +150,7 @@ internal sealed class DeclaredFleet(ScenarioReading<LogisticsSections> scenario)
     {
         List<TransportRequest> requests = [];
         var names = new HashSet<string>(StringComparer.Ordinal);
-        Vec3 first = Sections.Depots!.Select(d => d.Value)
-            .FirstOrDefault(starts.ToHashSet().Contains, Sections.Depots![0].Value);
+        Vec3 first = Sections.DefaultDepot(starts);
         foreach (RequestDeclaration declared in all)
         {
             if (!names.Add(declared.Name.Value))

@@ -104,6 +104,10 @@ internal sealed record LogisticsSections(
     public PastOrders? Past { get; } =
         PastOrders.Of(History ?? (Arrivals is { Expected: true } ? Arrivals.Past() : null));
 
+    /// <summary>Where the loads of orders lie that name no depot: in the first at which vehicles start.</summary>
+    public Vec3 DefaultDepot(IEnumerable<Vec3> starts) =>
+        Depots!.Select(depot => depot.Value).FirstOrDefault(starts.ToHashSet().Contains, Depots![0].Value);
+
     public void Check(SectionProblems problems)
     {
         if (Vehicles?.All(group => group.Count == 0) == true)

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Shouldly;
 using TaskSwarm.App;
+using TaskSwarm.App.Fleets;
 using TaskSwarm.Experiments.Fleets;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Random;
@@ -77,9 +78,139 @@ public sealed partial class FleetDayTests : CommandLineTest
             ExitCode.Done, "sweep", Write("day.yaml", Day), "--set", "vehicles[1].count=1,0", "--days", "10",
             "--service-level", "80%", "--format", "markdown");
 
-        report.ShouldContain("vehicles[1].count=0 is the cheapest fleet with at least 80 % of the orders on time.");
+        report.ShouldContain("1 × van + 0 × truck is the cheapest fleet with at least 80 % of the orders on time.");
         report.ShouldContain("resampled from one day of 4 orders");
         report.ShouldNotContain("audit");
+        report.ShouldNotContain("Open the worst day");
+        report.ShouldNotContain("daily costs");
+    }
+
+    [Theory]
+    [InlineData("vehicles[1].count=0", "0 × drone + 9 others")]
+    [InlineData("vehicles[0].count=2 vehicles[1].count=0", "2 × van + 0 × drone + 7 others")]
+    [InlineData("vehicles[0].count=2 balance=1", "vehicles[0].count=2 balance=1")]
+    public void A_fleet_of_many_groups_is_named_by_the_counts_that_are_set(string column, string label) =>
+        FleetLabel.Of(column, [("van", 2), ("drone", 0), ("bike", 3), ("truck", 4)]).ShouldBe(label);
+
+    [Fact]
+    public void The_cheapest_of_the_punctual_is_the_reference_and_the_next_cheaper_shows_its_worst_day()
+    {
+        string report = Do(
+            ExitCode.Done, "sweep", Write("week.yaml", Week), "--set", "vehicles[1].count=2,1,0", "--days", "3");
+
+        report.ShouldContain("Against 1 × van + 1 × truck");
+        report.ShouldContain("Open the worst day of 1 × van + 0 × truck, 2026-03-10");
+        report.ShouldNotContain("Open the worst day of 1 × van + 1 × truck");
+    }
+
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("depot: hub,", false)]
+    [InlineData("depot: any,", false)]
+    public void The_verdict_says_if_the_loads_move_with_the_first_group(string depot, bool isSaid)
+    {
+        string file =
+            Write("day.yaml", Day + $"  - {{ name: e, {depot} load: {{ kg: 1 }}, delivery: {{ at: [1km, 1km] }} }}");
+
+        JsonNode report = Json(
+            "sweep", file, "--set", "depots.east=[5km, 0km]", "--set", "vehicles[1].depot=east", "--set",
+            "vehicles[0].count=1,0", "--days", "1");
+
+        $"{report["days"]!["verdict"]}".Contains("other places for vehicles[0].count=0", StringComparison.Ordinal)
+            .ShouldBe(isSaid);
+    }
+
+    [Fact]
+    public void What_makes_tables_of_vehicles_unequal_follows_the_verdict()
+    {
+        const string Owned = "vehicle,start,max_kg,cost_per_day\nvan,\"48.15, 11.55\",90,70";
+        string[] compare =
+        [
+            "compare", Write("o.csv", "order,lat,lon,kg,date\na,48.1,11.5,5,2026-03-06\nb,48.1,11.6,5,2026-03-09"),
+            "--vehicles", Write("owned.csv", Owned),
+            Write("leased.csv", "vehicle,start,max_kg,lease_per_month\nvan,\"48.2, 11.55\",90,900"),
+            "--days", "2", "--effort", "0.01", "--format", "markdown",
+        ];
+        string[] kept = [.. compare, "--results", Path.Combine(_folder, "runs.jsonl")];
+
+        string[] paragraphs = Do(ExitCode.Done, kept).Split("\n\n");
+
+        paragraphs[2].ShouldStartWith("The loads lie at other places for leased.csv than for owned.csv");
+        paragraphs[3].ShouldStartWith("Some fleets have daily costs, but not leased.csv,");
+        paragraphs[4].ShouldStartWith("Assumptions about leased.csv could");
+        $"{_error}".ShouldNotContain("warning: date");
+        Do(ExitCode.Done, [.. compare, "--depot", "48.15,11.55"]).ShouldNotContain("The loads lie");
+        Write("owned.csv", Owned + "0");
+        Do(ExitCode.Usage, kept).ShouldContain("one of the input files was changed");
+    }
+
+    [Fact]
+    public void A_fleet_that_was_always_late_may_be_on_time_on_other_days()
+    {
+        ConfidenceInterval share = RatioEstimate.Of(new double[20], [.. Enumerable.Repeat(2.0, 20)]).AsShare();
+
+        // Poisson's upper limit for no event is 3.689, here of 40 orders.
+        share.High.ShouldBe(3.689 / 40, 1e-4);
+    }
+
+    [Theory]
+    [InlineData(4, 19)]
+    [InlineData(3, 25)]
+    [InlineData(1, 74)]
+    public void A_fleet_that_is_never_late_needs_19_days_and_74_orders_to_show_95_percent(double orders, int days)
+    {
+        double[] all = [.. Enumerable.Repeat(orders, days)];
+
+        RatioEstimate.Of(all, all).AsShare().Low.ShouldBeGreaterThan(0.95);
+        RatioEstimate.Of(all[1..], all[1..]).AsShare().Low.ShouldBeLessThan(0.95);
+    }
+
+    [Fact]
+    public void A_lone_van_that_may_break_down_is_allowed_an_unseen_day_that_loses_half()
+    {
+        JsonNode report = Json(
+            "sweep", Write("day.yaml", Day + "variation: { breakdowns: 0.1% }"), "--set", "vehicles[1].count=0,1",
+            "--days", "10");
+
+        double Low(int fleet) => (double)report["days"]!["fleets"]![fleet]!["onTime"]!["low"]!;
+        Low(0).ShouldBe(1 - (3.689 * 0.5 / 10), 0.002);
+        Low(1).ShouldBeGreaterThan(0.85);
+    }
+
+    [Fact]
+    public void At_least_90_of_100_intervals_hold_the_mean_of_the_simulated_days_that_they_are_drawn_from()
+    {
+        string file = Write("small.yaml", """
+            taskswarm: 1
+            kind: logistics
+            name: small
+            duration: 8h
+            depots: { hub: [0km, 0km] }
+            vehicles: [{ name: van, depot: hub, speed: 30km/h, shift: [0h, 6h] }]
+            arrivals: { every: 20min, during: [0h, 4h], area: { centre: [0km, 0km], radius: 6km }, load: { kg: 5 },
+                        within: 90min, service: 5min, expected: false }
+            allocation: { heartbeat: 10min }
+            reauction: { enabled: false }
+            variation: { breakdowns: 5%, repair: 3h }
+            """);
+        JsonNode[] days =
+            [.. Json("compare", file, "--days", "200")["runs"]!.AsArray().Select(run => run!["metrics"]!)];
+        var random = new RandomStream(1, 1);
+        JsonNode[] Month() => [.. Enumerable.Range(0, 30).Select(_ => days[(int)(random.NextDouble() * days.Length)])];
+        static double[] Of(JsonNode[] some, string metric) => Array.ConvertAll(some, day => (double?)day[metric] ?? 0);
+        static ConfidenceInterval OfLoneVan(RatioEstimate share) =>
+            (share with { UnseenLoss = RatioEstimate.LoneBreakdownLoss }).AsShare();
+        int Held(string part, string whole, Func<RatioEstimate, ConfidenceInterval> intervalOf)
+        {
+            double mean = Of(days, part).Sum() / Of(days, whole).Sum();
+            return Enumerable.Range(0, 100).Select(_ => Month())
+                .Select(month => intervalOf(RatioEstimate.Of(Of(month, part), Of(month, whole))))
+                .Count(interval => interval.Low <= mean && mean <= interval.High);
+        }
+
+        Of(days, SampledDays.OnTime).Sum().ShouldBeLessThan(Of(days, SampledDays.Orders).Sum());
+        Held(SampledDays.OnTime, SampledDays.Orders, OfLoneVan).ShouldBeGreaterThanOrEqualTo(90);
+        Held(SampledDays.Cost, SampledDays.Served, cost => cost.AsMean()).ShouldBeGreaterThanOrEqualTo(90);
     }
 
     [Fact]

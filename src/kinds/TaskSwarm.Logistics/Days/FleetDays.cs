@@ -1,6 +1,7 @@
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Agents;
 using TaskSwarm.Scenarios.Format;
 using static System.FormattableString;
@@ -34,6 +35,16 @@ internal sealed class FleetDays(
         ("use of streets or matrices", Sections is { HasRoads: true, Arrivals: null, Date: null } ? 1UL : 0),
         ("traffic", HashOf(Sections.Traffic.Where(jam => jam.Vehicles is null).Select(jam => $"{jam}"))),
     ];
+
+    /// <summary>By order, the place of each load that lies in a depot; null if every depot has it.</summary>
+    public Dictionary<string, Vec3?> PlacesOfLoads()
+    {
+        var depots = Sections.Depots!.ToDictionary(depot => depot.Key, depot => (Vec3?)depot.Value);
+        Vec3 usual = Sections.DefaultDepot(Fleet.Select(vehicle => vehicle.Depot));
+        return Sections.Requests!.Where(order => order is { Pickup: null, IsVisit: false }).ToDictionary(
+            order => order.Name.Value,
+            order => order.Depot is { } named ? depots.GetValueOrDefault(named.Value) : usual);
+    }
 
     /// <summary>Null if problems were reported.</summary>
     public Simulation? Simulate(int day)
