@@ -358,7 +358,7 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
         problems.Places.Check(setting);
         var found = new SectionProblems(fields, map, NodePath.Root, problems);
         var source = new ScenarioContext(
-            kind, known, found, problems, companions, setting, new UnusedFields(map, setting.Notes));
+            kind, known, found, problems, companions, setting, new UnusedFields(map, setting.Notes, problems.Rows));
         ScenarioReading reading = ((IScenarioFields)read).ReadFrom(source);
         return kind.Build(reading) is { } simulation ? new(read, Describe(simulation, kind)) : null;
     }

@@ -5,7 +5,8 @@ namespace TaskSwarm.Scenarios.Format;
 /// <summary>Warns of fields that a scenario gives and that have no effect in it, once for each field.</summary>
 /// <param name="scenario">The scenario as it is written, with its overrides.</param>
 /// <param name="notes">Receives the warnings.</param>
-internal sealed class UnusedFields(MapNode scenario, List<string> notes)
+/// <param name="rows">The rows of the tables from which its items were imported; null if there are none.</param>
+internal sealed class UnusedFields(MapNode scenario, List<string> notes, IReadOnlyDictionary<string, SourcePlace>? rows)
 {
     /// <summary>The fields of <c>allocation</c> that only some strategies read.</summary>
     public static readonly IReadOnlyList<string> OfStrategies =
@@ -26,7 +27,8 @@ internal sealed class UnusedFields(MapNode scenario, List<string> notes)
             {
                 if (_named.Add(path))
                 {
-                    notes.Add($"{value.Place}: {path}: warning: has no effect, because {reason}");
+                    SourcePlace place = rows?.GetValueOrDefault(path.Split('.')[0], value.Place) ?? value.Place;
+                    notes.Add($"{place}: {path}: warning: has no effect, because {reason}");
                 }
             }
         }

@@ -27,6 +27,9 @@ internal sealed record CellNotation(string Unit, WritingHabits Locale)
     /// <summary>What the pieces of a count are called, such as <c>crates</c>.</summary>
     public string? Pieces { get; init; }
 
+    /// <summary>The sizes of the folded units in cells that the user has translated to multiples.</summary>
+    public ILookup<string, double?>? LocalUnits { get; init; }
+
     /// <summary>The word that a yes stands for in a column of yes and no.</summary>
     public string? Flag { get; init; }
 }
@@ -94,6 +97,8 @@ internal sealed partial class CellConverter(TableColumn column, CellNotation not
 
     private static CellValue Or(JsonNode? value, string expected) => new(value, value is null ? expected : null);
 
+    private double? SizeOf(string unit) => notation.LocalUnits?[unit].FirstOrDefault() ?? column.SizeOf(unit);
+
     private CellValue Duration(string text)
     {
         if (notation.HasMinutesFirst && text.Count(':') == 1)
@@ -102,7 +107,7 @@ internal sealed partial class CellConverter(TableColumn column, CellNotation not
         }
 
         string unit = ColumnReader.Split(text).Unit;
-        bool isAmount = unit == "" ? !text.Any(c => c == ':' || char.IsLetter(c)) : column.SizeOf(unit) is not null;
+        bool isAmount = unit == "" ? !text.Any(c => c == ':' || char.IsLetter(c)) : SizeOf(unit) is not null;
         return isAmount ? Amount(text) : Or(ClockCell.Duration(text), "a time such as 5min or 0:05");
     }
 
@@ -122,7 +127,7 @@ internal sealed partial class CellConverter(TableColumn column, CellNotation not
             return new(null, isPlace ? "metres, such as -12.5" : Invariant($"a number from 0 to {MaxNumber}"));
         }
 
-        return (column.Form, unit == "" ? _bareSize : column.SizeOf(unit)) switch
+        return (column.Form, unit == "" ? _bareSize : SizeOf(unit)) switch
         {
             (_, null) when unit == "" => WithoutUnit,
             (_, null) when Quantity.Of(unit) is null =>

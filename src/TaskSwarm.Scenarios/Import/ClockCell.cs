@@ -40,10 +40,15 @@ public static partial class ClockCell
     /// for <c>9-5</c>, which may be a day or a night.</summary>
     public static string? Period(string text)
     {
-        text = After().Replace(Before().Replace(text, "00:00-"), "$1-24:00");
-        if (Between().Split(text) is not [var begin, var end] || Read(begin) is not { } from || Read(end) is not { } to)
+        text = After().Replace(Before().Replace(FromUntil().Replace(text, "$1-$2"), "00:00-"), "$1-24:00");
+        if (Between().Split(text) is not [var begin, var end] || Read(begin) is not { } from)
         {
             return null;
+        }
+
+        if (Read(end) is not { } to)
+        {
+            return EndOnNextDay(from, end) is { } next ? $"{from}-{next}" : null;
         }
 
         static bool IsCertain(string time) => Clock().Match(time).Groups[4].Success || time.Trim() is ['0', ..];
@@ -61,6 +66,20 @@ public static partial class ClockCell
         return string.CompareOrdinal(from, to) <= 0 || string.CompareOrdinal(from, "13") > 0 || IsCertain(end)
             ? $"{from}-{to}"
             : null;
+    }
+
+    /// <summary><c>01:00</c> for the end <c>25:00</c>. Null unless that is before the start, which is how a scenario
+    /// tells the next day.</summary>
+    internal static string? EndOnNextDay(string from, string end)
+    {
+        if (AfterMidnight().Match(end) is not { Success: true } late)
+        {
+            return null;
+        }
+
+        string to = Invariant($"{ColumnReader.NumberOf(late.Groups[1].Value) - TimeSpan.HoursPerDay:00}")
+            + late.Groups[2].Value;
+        return string.CompareOrdinal(to, from) < 0 ? to : null;
     }
 
     /// <summary>The number of a cell such as <c>480</c>, or both of <c>480-720</c> or <c>(480, 720)</c>.</summary>
@@ -87,7 +106,7 @@ public static partial class ClockCell
         };
     }
 
-    /// <summary>A length of time such as <c>5 min</c>, <c>PT5M</c>, or <c>0:05</c> in hours and minutes.</summary>
+    /// <summary>A length of time such as <c>5 min</c>, <c>PT5M</c>, <c>1h15</c> or <c>1:15</c>.</summary>
     public static string? Duration(string text)
     {
         ArgumentNullException.ThrowIfNull(text);
@@ -97,7 +116,7 @@ public static partial class ClockCell
         }
 
         string plain = Minutes().Replace(text, "min").Replace(" ", "", StringComparison.Ordinal);
-        if (ClockTimes.ClockOf(text) is { } length)
+        if (ClockTimes.ClockOf(HoursAndMinutes().Replace(text, "$1:$2")) is { } length)
         {
             return Invariant($"{length.TotalSeconds}s");
         }
@@ -118,7 +137,7 @@ public static partial class ClockCell
     };
 
     [GeneratedRegex(
-        @"\A\s*([01]?[0-9]|2[0-4])(?:[:.h]?([0-5][0-9])(?::([0-5][0-9]))?)?\s*(?:([ap])\.?m\.?|uhr|h)?\s*\z",
+        @"\A\s*([01]?[0-9]|2[0-4])(?:[:.h]?([0-5][0-9])(?::([0-5][0-9]))?)?\s*(?:([ap])\.? ?m\.?|uhr|h)?\s*\z",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Clock();
 
@@ -134,6 +153,17 @@ public static partial class ClockCell
     [GeneratedRegex(
         @"\A(?:after|not before|from|ab|nach|>)(.+)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex After();
+
+    [GeneratedRegex(
+        @"\A(?:after|from|ab|von)\s*([0-9].*?)(?:[-–]|before|until|till|to|bis)(.+)",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex FromUntil();
+
+    [GeneratedRegex(@"\A\s*(2[5-9]|3[0-9]|4[0-7])(:[0-5][0-9])(?::00)?\s*\z")]
+    private static partial Regex AfterMidnight();
+
+    [GeneratedRegex(@"\A([0-9]{1,2}) ?[hH] ?([0-5][0-9])\z")]
+    private static partial Regex HoursAndMinutes();
 
     [GeneratedRegex("[-–—~～〜]| to | bis ")]
     private static partial Regex Between();

@@ -63,12 +63,16 @@ public sealed partial class ColumnReader(TableReading table, int place, TableCol
     /// something else.</summary>
     internal bool IsLenient { get; init; } = how.Contains(NotationWords.Lenient);
 
+    /// <summary>Whether it has met a cell that it could not read.</summary>
+    internal bool HasFailed { get; private set; }
+
     internal string[] Words => how;
 
     /// <summary>Each different cell once.</summary>
     internal string[] Texts => field ??= [.. Cells.Distinct()];
 
-    internal string? DeclaredUnit => how.Select(ColumnTitle.Fold).FirstOrDefault(IsUnit);
+    internal string? DeclaredUnit =>
+        how.Where(word => !NotationWords.IsTranslation(word)).Select(LocalUnit.Fold).FirstOrDefault(IsUnit);
 
     /// <summary>Whether it has times of day in no certain unit: opening hours may be written as on a clock.</summary>
     internal bool HasOpenClocks =>
@@ -81,6 +85,8 @@ public sealed partial class ColumnReader(TableReading table, int place, TableCol
         .Concat(IsLenient && !Says(NotationWords.Lenient) ? [Choice.Proven(NotationWords.Lenient)] : []);
 
     private NotationInference Inferred => field ??= new NotationInference(table, this);
+
+    private PhraseTranslator Phrases => field ??= new PhraseTranslator(_translations);
 
     private CellConverter Converter => field ??= new CellConverter(column, Inferred.Notation);
 
@@ -103,6 +109,7 @@ public sealed partial class ColumnReader(TableReading table, int place, TableCol
     public JsonNode? Read(TableRow row)
     {
         CellValue cell = Convert(TextIn(row));
+        HasFailed |= cell.Expected is not null;
         if (cell.Lacks != Undecided.Nothing)
         {
             Ask(row, cell);
@@ -138,7 +145,7 @@ public sealed partial class ColumnReader(TableReading table, int place, TableCol
 
     /// <summary>The option that gives it another meaning, and keeps what the user has said of its notation.</summary>
     public string As(string key, params string[] more) => table.Option(key, string.Join(
-        ':', [table.NameOf(place), .. how.Where(word => column.SizeOf(ColumnTitle.Fold(word)) is null), .. more]));
+        ':', [table.NameOf(place), .. how.Where(word => column.SizeOf(LocalUnit.Fold(word)) is null), .. more]));
 
     /// <summary>A cell without the apostrophe that marks text in spreadsheets, and as the user translates it.</summary>
     public string TextIn(TableRow row)
@@ -160,7 +167,8 @@ public sealed partial class ColumnReader(TableReading table, int place, TableCol
             return cell;
         }
 
-        return ForeignCell.Rewrite(_translations is [] ? cell : NotationWords.TranslateWords(cell, _translations));
+        cell = ForeignCell.Rewrite(_translations is [] ? cell : Phrases.Translate(cell));
+        return EndOnNextDay(cell, row) ?? cell;
     }
 
     /// <summary>Whether a cell stands for an empty one, as <c>n/a</c> does.</summary>
@@ -207,6 +215,12 @@ public sealed partial class ColumnReader(TableReading table, int place, TableCol
         return SkipsRows && Peek(row) is null ? $"no {column.Key}" : null;
     }
 
+    private string? EndOnNextDay(string cell, TableRow row) =>
+        column is { Form: CellForm.Clock, Key: [.. var prefix, 't', 'o'] } && cell is ['2' or '3' or '4', ..]
+        && table[prefix + "from"] is { } start && ClockCell.Read(start.TextIn(row)) is { } from
+            ? ClockCell.EndOnNextDay(from, cell)
+            : null;
+
     private bool IsUnit(string word) =>
         column.SizeOf(word) is not null || (word == ClockCell.AsClock && column.HasClocks);
 
@@ -218,7 +232,7 @@ public sealed partial class ColumnReader(TableReading table, int place, TableCol
             return whole;
         }
 
-        if (cell.Split(' ') is [var number, var unit] && MeaningOf(unit) is { } meant)
+        if (!_hasNumbers && cell.Split(' ') is [var number, var unit] && MeaningOf(unit) is { } meant)
         {
             return $"{number} {meant}";
         }
@@ -258,7 +272,7 @@ public sealed partial class ColumnReader(TableReading table, int place, TableCol
         _errors = MaxErrors;
     }
 
-    [GeneratedRegex(@"\A(\p{Sc}?)\s?(-?[0-9.,'’ ]*[0-9])\s?([\p{L}\p{Sc}][\p{L}/ ]*[3³.]?)?\z")]
+    [GeneratedRegex(@"\A(\p{Sc}?)\s?(-?[0-9.,'’ ]*[0-9])\s?([\p{L}\p{Sc}](?:\.?\p{L}|[/ ])*[3³.]?)?\z")]
     private static partial Regex WithUnit();
 
     [GeneratedRegex(@"\A(?:[-–—]+|n/?a|nan|null|none)\z", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]

@@ -6,6 +6,9 @@ namespace TaskSwarm.Scenarios.Import;
 /// <summary>Reads degrees in table cells; null for other text.</summary>
 public static partial class PlaceCell
 {
+    private const string Lat = @"(?<lat>-?[0-9]+\.[0-9]+)";
+    private const string Lon = @"(?<lon>-?[0-9]+\.[0-9]+)";
+
     /// <summary><c>48.15</c>, <c>48,15 N</c>, <c>N 48° 9.0'</c> or <c>48°09'00"N</c>.</summary>
     internal static double? Degrees(string text)
     {
@@ -23,6 +26,12 @@ public static partial class PlaceCell
     /// <summary>Latitude and longitude, unless letters or <c>POINT(11.55 48.15)</c> give the other order.</summary>
     public static JsonObject? Read(string text)
     {
+        if (IsLink(text))
+        {
+            Match link = InLink().Match(Uri.UnescapeDataString(text));
+            return link.Success ? Read($"{link.Groups["lat"].Value}, {link.Groups["lon"].Value}") : null;
+        }
+
         bool isPoint = text.StartsWith("POINT", StringComparison.OrdinalIgnoreCase);
         string pair = text.Length > 80 ? "" : text[(isPoint ? 5 : 0)..].Trim(' ', '(', ')', '[', ']');
 
@@ -39,6 +48,18 @@ public static partial class PlaceCell
 
     /// <summary>The fields of a scenario for a place in degrees.</summary>
     public static JsonObject At(double lat, double lon) => new() { ["lat"] = lat, ["lon"] = lon };
+
+    internal static bool IsLink(string text) =>
+        text.StartsWith("http", StringComparison.Ordinal) || text.StartsWith("geo:", StringComparison.Ordinal);
+
+    /// <summary>A marker counts before the centre of the view, which says nothing of a route's end. Other maps than
+    /// those named have the longitude first in <c>ll</c>.</summary>
+    [GeneratedRegex($"""
+        \A(?:.*!3d{Lat}!4d{Lon} | .*[?&]mlat={Lat}&mlon={Lon}
+          | .*(?:[?&](?:q|query|destination|daddr)=|/place/|/search/){Lat},[+\ ]?{Lon}
+          | (?:geo: | (?=.*(?:google|apple|waze)\.)(?!.*/dir/).*(?:[?&]ll=|/@)){Lat},{Lon})
+        """, RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex InLink();
 
     [GeneratedRegex("""
         \A(?:(?<side>[NSEOW])\s?|[-−+])?(?<d>[0-9]+(?:[.,][0-9]+)?)

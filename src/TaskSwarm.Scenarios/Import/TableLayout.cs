@@ -202,7 +202,8 @@ public sealed partial record TableColumn(string Key, CellForm Form, params strin
 
     /// <summary>The size of a folded unit in that of its values; null if it does not fit.</summary>
     public double? SizeOf(string word) => Units.Select(unit => word == unit ? 1 : Quantity.SizeOf(word, unit))
-        .FirstOrDefault(size => Form == CellForm.Degrees ? size == 1 : size is not null);
+        .FirstOrDefault(size => Form == CellForm.Degrees ? size == 1 : size is not null)
+        ?? LocalUnit.SizeOf(word, this);
 
     [GeneratedRegex(@"[^\p{L}\p{N}]+")]
     private static partial Regex Others();

@@ -61,6 +61,9 @@ public sealed class TableMapper
 
     internal IReadOnlyList<IReadOnlyList<string>> FirstRows { get; set; } = [];
 
+    /// <summary>The sentences that confirm its totals and footers.</summary>
+    internal List<string> SkippedRows { get; } = [];
+
     internal IReadOnlyList<string> Titles => _titles;
 
     /// <summary>What reads the table by a layout; null if a kind reads it by itself.</summary>
@@ -241,6 +244,13 @@ public sealed class TableMapper
         _aboutCells[key].Rows.AddRange(assumption.Rows);
     }
 
+    /// <summary>Records that a row is taken for a total or a footer.</summary>
+    internal void AssumeSkipped(string label, string what, string alternative, int line)
+    {
+        SkippedRows.Add($"{InstanceText.Quoted(label)} is skipped as {what}");
+        Assume("", SkippedRows[^1], alternative, line);
+    }
+
     internal void Confirm(string title, string reading) => _confirmed.Add(SentenceOf(title, reading));
 
     /// <summary>Titles must differ. A declared one also counts in another case or spacing, or as it looked
@@ -302,8 +312,9 @@ public sealed class TableMapper
 
         bool needsHelp = Reading is not null && first.Field.Basis switch
         {
-            Basis.Proven => first.IsIgnored && Reading.Language.IsForeign(column),
-            var basis => basis == Basis.Assumed,
+            Basis.Assumed => true,
+            Basis.Proven when first.IsIgnored => !Reading.Layout.HarmlessTitles.Contains(first.Title),
+            _ => Reading.Readers.Exists(reader => reader.Place == column && reader.HasFailed),
         };
         return needsHelp ? [MappingDraft.WithHelp(first, this, column), .. others] : _columns[column];
     }

@@ -27,7 +27,9 @@ public sealed class TableReading
         _choices = choices;
         Rows = [.. table.Rows];
         choices?.Tables.Add(this);
-        _unitColumns = OtherRows.JoinUnits(table, Rows);
+        Mapper.SetTitles([.. table.Names.Select((_, place) => NameOf(place))]);
+        _declared = new DeclaredColumns(this);
+        _unitColumns = OtherRows.JoinUnits(table, Rows, _declared.HasUnits);
         TableRow? units = OtherRows.TakeUnits(Rows);
         if (units is { } row)
         {
@@ -36,17 +38,16 @@ public sealed class TableReading
 
         Titles = [.. table.Names.Select((name, place) => new ColumnTitle(
             name, units?.Cells[place] ?? "", Rows.Select(r => r.Cells[place]).FirstOrDefault(cell => cell != "", "")))];
-        Mapper.SetTitles([.. Free.Select(NameOf)]);
         Mapper.Fields = [.. layout.Columns.Select(column => column.Key).Union(layout.OtherFields)];
         Mapper.Reading = this;
         Mapper.Option = (key, title, words) => TakesOptions ? Option(key, string.Join(':', [title, .. words])) : null;
         Lookup = choices?.Streets is { } map ? layout.LookUp?.Invoke(this, map) : null;
 
         // A choice that no table takes is reported later.
-        _declared = new DeclaredColumns(this);
         choices?.Columns.RemoveAll(choice => _declared.TryTake(choice.Key, choice.Value));
         _declared.TakeMapping();
         Fit = InferFields();
+        _declared.TakeUnits();
     }
 
     /// <summary>The table as text.</summary>
@@ -84,6 +85,8 @@ public sealed class TableReading
 
     /// <summary>The columns of which the user is asked to choose one.</summary>
     internal HashSet<int> Questioned { get; } = [];
+
+    internal UnreadCells Unread => field ??= new UnreadCells(this);
 
     internal TitleLanguage Language => field ??= new TitleLanguage(this);
 
@@ -273,10 +276,11 @@ public sealed class TableReading
             Items.Merge(orders);
         }
 
-        _skipped.AddRange(OtherRows.Take(this, Readers));
+        _skipped.AddRange(new OtherRows(this, Readers).Take());
         Readers = Readers.ConvertAll(reader => reader.Renewed());
         _contents.Clear();
         new FieldInference(this).DropUnfitNames();
+        DatedVehicles.AssumeEveryDay(this);
         foreach (ColumnReader load in Layout.Loads.Select(key => this[key]).OfType<ColumnReader>())
         {
             if (inference.ShareOf(load, Items.Quantity, Items.Merged) is { } share)
@@ -328,10 +332,12 @@ public sealed class TableReading
                 : value;
             if (column.IsKey && !names.TryAdd(value.ToString(), row.Line))
             {
+                int first = names[value.ToString()];
+                string remedy = $"{reader.LeaveOut}, so that each row counts by itself, with all its amounts"
+                    + (Layout.Loads is [] ? "" : $"; {reader.With(NotationWords.Merge)} makes one order of such rows");
                 reader.Refuse(
-                    row, Invariant($"a name of its own; row {names[value.ToString()]} has the same"),
-                    $"{reader.LeaveOut}, so that each row counts by itself, with all its amounts"
-                    + (Layout.Loads is [] ? "" : $"; {reader.With(NotationWords.Merge)} makes one order of such rows"));
+                    row, Invariant($"a name of its own; row {first} has the same"),
+                    DatedVehicles.RemedyFor(this, row, first) ?? remedy);
             }
         }
 

@@ -51,7 +51,9 @@ internal sealed class TableSource(TableMapper mapper, List<Problem> problems)
             byte[] text = TextBytes.IsUnicode(bytes) ? bytes : Encoding.UTF8.GetBytes(mapper.Decode(bytes));
             if (mapper.Source.Encoding is null or { Basis: Basis.Proven } && TextBytes.Guess(bytes) is { } guess)
             {
-                mapper.Note($"{mapper.File}: {guess}");
+                bool canDeclare = mapper.CodePage is not null && mapper.Name != "";
+                string other = canDeclare ? ", or write a line such as \"encoding: windows-1250\" in a --mapping" : "";
+                mapper.Note($"{mapper.File}: {guess}{other}");
             }
 
             return start is ['{' or '[', ..]
@@ -120,7 +122,7 @@ internal sealed class TableSource(TableMapper mapper, List<Problem> problems)
             return OfNumbers(text, separator);
         }
 
-        mapper.Source = mapper.Source with { Format = TableMapping.TextFormats[separator] };
+        mapper.Source = mapper.Source with { Format = TableMapping.TextFormats.GetValueOrDefault(separator, "csv") };
         var table = TextTable.Of(mapper, () => CsvText.Rows(text, separator), Declared, problems);
         table?.Separator = separator;
         return table;

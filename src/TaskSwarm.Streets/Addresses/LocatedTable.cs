@@ -32,7 +32,7 @@ internal sealed class LocatedTable
             _titles[number.Place] = AddressColumns.Number;
         }
 
-        OtherRows.Take(table, [table[AddressColumns.Street]!]);
+        new OtherRows(table, [table[AddressColumns.Street]!]).Take();
         _rows = [.. table.Rows.Select(row => (row, new Dictionary<int, string>()))];
         foreach (string key in new[] { "", Pickup }.Where(key => table[key + AddressColumns.Street] is not null))
         {

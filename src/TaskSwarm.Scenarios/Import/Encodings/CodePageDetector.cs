@@ -10,6 +10,10 @@ internal static partial class CodePageDetector
 {
     private const int SampleBytes = 16 * 1024;
 
+    /// <summary>The number and the share of different common characters that show an East Asian code page.</summary>
+    private const int LeastCommon = 8;
+    private const double CommonShare = 0.8;
+
     /// <summary>A Western text may have one odd word among this many with accents.</summary>
     private const int WordsPerOddOne = 6;
 
@@ -39,7 +43,29 @@ internal static partial class CodePageDetector
 
         (CodePage? best, float confidence) = Ranked(sample).FirstOrDefault();
         bool isOtherScript = best is not null && (confidence >= Certain || best.IsLatin != related?.IsLatin);
-        return isOtherScript ? best : related ?? best;
+        return isOtherScript ? best : related ?? best ?? ByCommonCharacters(sample);
+    }
+
+    /// <summary>The library may give up on a short East Asian text with rare characters. Each of these code pages
+    /// has its common characters in one range, so the text is in the only one whose range holds most of it.</summary>
+    private static CodePage? ByCommonCharacters(byte[] sample)
+    {
+        (string Name, int FirstLead, int LastLead, int FirstTrail)[] ranges =
+        [
+            ("shift-jis", 0x81, 0x98, 0x40), ("gb18030", 0xB0, 0xD7, 0xA1), ("big5", 0xA4, 0xC6, 0x40),
+            ("euc-kr", 0xB0, 0xC8, 0xA1),
+        ];
+        CodePage[] fitting =
+        [
+            .. from range in ranges
+               let page = CodePage.Named(range.Name)!
+               let characters = page.Encoding.GetString(sample).Where(c => !char.IsAscii(c)).Distinct().ToArray()
+               let common = characters.Count(c => page.Encoding.GetBytes($"{c}") is [var lead, var trail]
+                   && lead >= range.FirstLead && lead <= range.LastLead && trail >= range.FirstTrail)
+               where common >= LeastCommon && common >= CommonShare * characters.Length && page.CanDecode(sample)
+               select page,
+        ];
+        return fitting is [var only] ? only : null;
     }
 
     private static IEnumerable<(CodePage? Page, float Confidence)> Ranked(byte[] sample)

@@ -40,6 +40,10 @@ internal sealed class CellProposals(TableReading table)
         {
             Propose(both, "at");
         }
+        else if (Array.FindAll(candidates, place => table.ContentOf(place).HasMapLinks) is [var links])
+        {
+            Propose(links, "at");
+        }
 
         return (table["lat"] ?? table["at"]) is not null;
     }

@@ -63,6 +63,10 @@ internal sealed partial class ColumnContent
     public bool HasDegrees => Kind == CellKind.Number && Texts.All(cell => PlaceCell.Degrees(cell) is not null)
         && Texts.Any(cell => PlaceCell.Degrees(cell) is { } x && Math.Abs(x) > 1 && Math.Round(x, 3) != x);
 
+    /// <summary>Whether it has links with degrees. They count as text, since most only repeat the row's place.
+    /// </summary>
+    public bool HasMapLinks => Texts.Any(cell => PlaceCell.IsLink(cell) && PlaceCell.Read(cell) is not null);
+
     /// <summary>Whether a field usually has such cells.</summary>
     public bool Fits(TableColumn field) => Kind switch
     {
@@ -81,7 +85,7 @@ internal sealed partial class ColumnContent
 
     private static CellKind KindOf(string cell)
     {
-        if (cell.Length > LongestValue)
+        if (cell.Length > LongestValue || PlaceCell.IsLink(cell))
         {
             return CellKind.Text;
         }

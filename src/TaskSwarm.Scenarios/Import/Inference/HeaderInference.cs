@@ -8,6 +8,11 @@ internal static class HeaderInference
     /// <summary>That of a declared format if it splits most rows, or else the one that gives the most cells.</summary>
     public static string SeparatorOf(string text, string? format)
     {
+        if (UnusualSeparatorOf(text) is { } unusual)
+        {
+            return unusual;
+        }
+
         RawRow[] HeadBy(string separator) => [.. CsvText.Rows(text, separator).Take(TextTable.TitleRows)];
         if (TableMapping.TextFormats.FirstOrDefault(known => known.Value == format).Key is { } declared
             && HasHeader(HeadBy(declared), cell => !cell.AsSpan().ContainsAny(";\t")))
@@ -41,6 +46,24 @@ internal static class HeaderInference
         int header = Array.FindLastIndex(first, wide, row => 2 * row.Filled > widest && HasOnlyWords(row));
         header = header < 0 ? wide : AboveData(first, header);
         return first[header].Cells.Any(cell => cell != "" && char.IsLetter(cell[0])) ? header : -1;
+    }
+
+    /// <summary>The one that a first line such as <c>sep=~</c> names, or a rare sign that splits the first two lines
+    /// alike where no usual one splits the first.</summary>
+    private static string? UnusualSeparatorOf(string text)
+    {
+        const string Rare = "~^¦§¬\u0001\u001F";
+        string[] lines = [.. TextBytes.Lines(() => new StringReader(text)).Take(2).Select(line => line.Text)];
+        if (lines is not [var first, var second]
+            || CsvText.Separators.Any(usual => first.Contains(usual, StringComparison.Ordinal)))
+        {
+            return null;
+        }
+
+        return first.Trim('"') is ['s', 'e', 'p', '=', not ' ' and var named]
+            ? $"{named}"
+            : Rare.Where(sign => first.Count(sign) > 0 && first.Count(sign) == second.Count(sign))
+                .Select(sign => $"{sign}").FirstOrDefault();
     }
 
     private static bool HasHeader(RawRow[] rows, Func<string, bool> isTitle) => rows.Zip(rows.Skip(1)).Any(

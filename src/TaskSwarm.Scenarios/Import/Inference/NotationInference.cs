@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.RegularExpressions;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import.Mappings;
@@ -33,6 +34,8 @@ internal sealed partial class NotationInference
             HasLonFirst = reader.Says(NotationWords.LonFirst, NotationWords.LatFirst),
             HasMinutesFirst = hasMinutesFirst,
             HasPaddedTimes = reader.Says(NotationWords.MinutesAndSeconds) && reader.Texts.All(Padded().IsMatch),
+            LocalUnits = reader.Words.Where(NotationWords.IsTranslation).Select(word => word.Split('=', 2))
+                .ToLookup(pair => ColumnTitle.Fold(pair[0]), pair => LocalUnit.SizeOf(pair[1], _column)),
             IsInUtc = Title.IsInUtc,
             IsInHundredths =
                 _column.Units is ["eur"] && reader.DeclaredUnit is null && Hundredths().IsMatch(reader.Title),
@@ -130,8 +133,18 @@ internal sealed partial class NotationInference
         return unit;
     }
 
-    private void Assume(string unit, string cell, IEnumerable<string> possible) =>
-        _decisions.Add(Choice.AssumedUnit(unit, InstanceText.Quoted(cell), possible.Except([unit]).Take(2)));
+    private void Assume(string unit, string cell, IEnumerable<string> possible)
+    {
+        var choice = Choice.AssumedUnit(unit, InstanceText.Quoted(cell), possible.Except([unit]).Take(2));
+        bool mayHaveUnknownUnit = _reader.Title is [.., ')' or ']'] || !Ascii.IsValid(_reader.Title);
+        if (mayHaveUnknownUnit && _column.Form == CellForm.Number)
+        {
+            (string, string) multiple = ($"100{unit}", "reads a local unit of that size, or of any other");
+            choice = Choice.Assumed(unit, choice.Reading, choice.Others.Append(multiple));
+        }
+
+        _decisions.Add(choice);
+    }
 
     private bool HasMinutesFirst()
     {

@@ -6,13 +6,28 @@ using TaskSwarm.Scenarios.Format;
 namespace TaskSwarm.Scenarios.Import.Inference;
 
 /// <summary>Finds the rows of a table that are no items: units, totals, footers and repeated headers.</summary>
-internal static partial class OtherRows
+internal sealed partial class OtherRows(TableReading table, List<ColumnReader> readers)
 {
     public const string Units = "units";
 
     private const string Header = "the header again";
     private const string Sum = "a total";
     private const string Foot = "a footer";
+
+    /// <summary>Only so many rows are tried as sums, or the time would grow with the square of their number.</summary>
+    private const int LastRows = 3;
+
+    private readonly List<ColumnReader> _choosers = readers.FindAll(reader => reader.Words is not []);
+    private readonly List<ColumnReader> _places =
+        readers.FindAll(reader => reader.Column.HasDegrees || reader.Column.Form == CellForm.Metres);
+
+    private readonly List<TableRow> _kept = [];
+
+    /// <summary>The kept rows and those that the user skips, which a total may count too.</summary>
+    private readonly List<TableRow> _items = [];
+    private bool _hasPlaces;
+
+    private List<TableRow> Rows => table.Rows;
 
     /// <summary>Whether such a row belongs to the form of an export, and so is there every day.</summary>
     public static bool IsRoutine(string what) => what is Units or Header or Sum or Foot;
@@ -22,12 +37,12 @@ internal static partial class OtherRows
     /// <summary>Joins each column of units to the numbers before it, unknown units too, so that these are asked about.
     /// </summary>
     /// <returns>The places of those columns.</returns>
-    public static int[] JoinUnits(TextTable table, List<TableRow> rows)
+    public static int[] JoinUnits(TextTable table, List<TableRow> rows, Func<int, bool> isDeclared)
     {
         // A unit can also be a flat or a department.
-        int[] places = [.. Enumerable.Range(0, table.Names.Count).Skip(1).Where(at =>
-            UnitTitle().Match(TableColumn.Fold(table.Names[at])) is { Success: true } title
-            && (title.Groups[1].Success || rows.Exists(row => IsUnit(row.Cells[at]))))];
+        int[] places = [.. Enumerable.Range(0, table.Names.Count).Skip(1).Where(at => isDeclared(at)
+            || (UnitTitle().Match(TableColumn.Fold(table.Names[at])) is { Success: true } title
+                && (title.Groups[1].Success || rows.Exists(row => IsUnit(row.Cells[at])))))];
         foreach ((string[] cells, int at) in rows.SelectMany(_ => places, (row, at) => ((string[])row.Cells, at)))
         {
             cells[at - 1] += IsNumber(cells[at - 1]) && cells[at] != "" ? " " + cells[at] : "";
@@ -50,40 +65,21 @@ internal static partial class OtherRows
     }
 
     /// <summary>Removes all others, and says what they are.</summary>
-    public static List<(int Line, string What)> Take(TableReading table, List<ColumnReader> readers)
+    public List<(int Line, string What)> Take()
     {
-        List<TableRow> rows = table.Rows;
-        List<ColumnReader> places = readers.FindAll(
-            r => r.Column.HasPlaces || r.Column.Form is CellForm.Degrees or CellForm.Metres);
         if (table.HasAddresses)
         {
-            places.Add(table[IAddressLookup.Address]!);
+            _places.Add(table[IAddressLookup.Address]!);
         }
 
-        List<ColumnReader> choosers = readers.FindAll(reader => reader.Words is not []);
-        bool hasPlaces = places.Exists(place => place.Cells.Any());
+        _hasPlaces = _places.Exists(place => place.Cells.Any());
         List<(int Line, string What)> taken = [];
-        List<TableRow> kept = [];
-        foreach (TableRow row in rows)
+        foreach (TableRow row in Rows)
         {
-            // Where the columns are a kind's fields, a task may well be called sum.
-            string? what;
-            if (row.Cells.SequenceEqual(table.Table.Names))
+            string? what = WhyTaken(row);
+            if (what is null || !IsRoutine(what))
             {
-                what = Header;
-            }
-            else if (choosers.Select(reader => reader.WhySkipped(row))
-                .FirstOrDefault(why => why is not null) is { } reason)
-            {
-                what = reason;
-            }
-            else if (table.Layout.KeepsOthers && !hasPlaces)
-            {
-                what = null;
-            }
-            else
-            {
-                what = KindOf(row, [.. row.Cells.Where(cell => cell != "")]);
+                _items.Add(row);
             }
 
             if (what is not null)
@@ -92,75 +88,113 @@ internal static partial class OtherRows
             }
             else
             {
-                kept.Add(row);
+                _kept.Add(row);
             }
         }
 
-        rows.Clear();
-        rows.AddRange(kept);
+        Rows.Clear();
+        Rows.AddRange(_kept);
         return taken;
+    }
 
-        string? KindOf(TableRow row, string[] cells)
+    private string? WhyTaken(TableRow row)
+    {
+        if (row.Cells.SequenceEqual(table.Table.Names))
         {
-            // Any first word passes for the name of a depot.
-            bool isPlaced = places.Exists(place => place.Peek(row) is { } value
-                && (value.GetValueKind() != JsonValueKind.String || row.Cells[place.Place] != cells.FirstOrDefault()));
-            Match total = Total().Match(cells.FirstOrDefault(""));
-            bool isNamed = cells.Any(cell => char.IsLetter(cell[0])) || table["name"]?.TextIn(row) is not (null or "");
-            if (total.Success
-                ? (!isPlaced && (hasPlaces || total.Length == cells[0].Length)) || IsSum(row) || SumsDegrees(row)
-                : !isPlaced && !isNamed && (hasPlaces || table["name"] is not null) && IsSum(row))
-            {
-                return Sum;
-            }
+            return Header;
+        }
 
-            if (isPlaced)
-            {
-                return null;
-            }
+        if (_choosers.Select(reader => reader.WhySkipped(row)).FirstOrDefault(why => why is not null) is { } reason)
+        {
+            return reason;
+        }
 
-            if (row == rows[^1] && cells is [var word, .. var sums] && !word.Any(char.IsDigit) && sums.All(IsNumber)
-                && IsSum(row) && table.Language.IsForeignTable)
-            {
-                table.Mapper.Assume(
-                    "", $"{InstanceText.Quoted(word)} is skipped as a total", "if it is none, move it up", row.Line);
-                return Sum;
-            }
+        // Where the columns are a kind's fields, a task may well be called sum.
+        return table.Layout.KeepsOthers && !_hasPlaces ? null : KindOf(row, [.. row.Cells.Where(cell => cell != "")]);
+    }
 
-            if (cells is [] || Footer().IsMatch(cells[0]))
-            {
-                return Foot;
-            }
+    private string? KindOf(TableRow row, string[] cells)
+    {
+        // Any first word passes for the name of a depot.
+        bool isPlaced = _places.Exists(place => place.Peek(row) is { } value
+            && (value.GetValueKind() != JsonValueKind.String || row.Cells[place.Place] != cells.FirstOrDefault()));
+        Match total = Total().Match(cells.FirstOrDefault(""));
+        bool isNamed = cells.Any(cell => char.IsLetter(cell[0])) || table["name"]?.TextIn(row) is not (null or "");
+        if (total.Success
+            ? (!isPlaced && (_hasPlaces || total.Length == cells[0].Length)) || IsSum(row) || SumsDegrees(row)
+            : !isPlaced && !isNamed && (_hasPlaces || table["name"] is not null) && IsSum(row))
+        {
+            return Sum;
+        }
 
-            // A name alone can be a vehicle, or an order that lacks its place.
-            bool isApart = kept is [.., var last] && cells is [{ Length: > 1 } text, ..]
-                && (row.Line > last.Line + 1 || (hasPlaces && text.Contains(' ', StringComparison.Ordinal)))
-                && !last.Cells.Any(cell => cell.StartsWith(text[..2], StringComparison.Ordinal));
-            bool isPlainList = readers.Count < 2 && !table.Language.IsForeignTable;
-            if (isPlainList || cells.Distinct().Count() > 1 || !(isApart || cells[0].Count(' ') > 3))
-            {
-                return null;
-            }
+        if (isPlaced)
+        {
+            return null;
+        }
 
-            table.Mapper.Assume(
-                "", $"{InstanceText.Quoted(cells[0])} is skipped as a footer", "if it is none, fill in its row",
-                row.Line);
+        if (IsUnknownTotal(row, cells))
+        {
+            string label = Array.Find(cells, cell => !IsNumber(cell)) ?? cells[0];
+            table.Mapper.AssumeSkipped(label, Sum, "if it is none, move it up", row.Line);
+            return Sum;
+        }
+
+        if (cells is [] || Footer().IsMatch(cells[0]))
+        {
             return Foot;
         }
 
-        // Among the last rows only, or the time would grow with the square of their number.
-        bool IsSum(TableRow row) => kept.Count > 1 && rows.TakeLast(3).Contains(row) && readers.Exists(reader =>
-            reader.Column.Form == CellForm.Number && (double?)(reader.Peek(row) as JsonValue) is > 0 and var sum
-            && Math.Abs(kept.Sum(other => (double?)reader.Peek(other) ?? 0) - sum) < 1e-6 * sum);
+        // A name alone can be a vehicle, or an order that lacks its place.
+        bool isApart = _kept is [.., var last] && cells is [{ Length: > 1 } text, ..]
+            && (row.Line > last.Line + 1 || (_hasPlaces && text.Contains(' ', StringComparison.Ordinal)))
+            && !last.Cells.Any(cell => cell.StartsWith(text[..2], StringComparison.Ordinal));
+        bool isPlainList = readers.Count < 2 && !table.Language.IsForeignTable;
+        if (isPlainList || cells.Distinct().Count() > 1 || !(isApart || cells[0].Count(' ') > 3))
+        {
+            return null;
+        }
 
-        // A spreadsheet adds up any column of numbers, and shows the sum with fewer digits.
-        bool SumsDegrees(TableRow row) => kept.Count > 1 && rows.TakeLast(3).Contains(row)
-            && places.FindAll(place => place.Column.Form == CellForm.Degrees) is [_, ..] degrees
-            && degrees.TrueForAll(reader => ColumnReader.NumberOf(row.Cells[reader.Place]) is { } sum
-                && Math.Abs(kept.Sum(other => (double?)reader.Peek(other) ?? 0) - sum) < 0.1);
+        table.Mapper.AssumeSkipped(cells[0], Foot, "if it is none, fill in its row", row.Line);
+        return Foot;
     }
 
-    private static bool IsUnit(string cell) => cell == "°" || Quantity.Of(ColumnTitle.Fold(cell)) is not null;
+    // A word with a digit is more likely the id of a row that lacks its place.
+    private bool IsUnknownTotal(TableRow row, string[] cells)
+    {
+        string[] labels = Array.FindAll(cells, cell => !IsNumber(cell));
+        if (!IsNearEnd(row) || labels.Any(label => label.Split(' ')[0].Any(char.IsDigit)))
+        {
+            return false;
+        }
+
+        // Until the places are known, only its empty cells tell a total from an order.
+        bool lacksPlace = _hasPlaces || (table.Table.HasProblems && cells.Length < row.Cells.Count);
+        bool isBelowPlaces = lacksPlace && table.Layout.Loads is not [] && !Rows.TakeLast(LastRows).Any(
+            other => other.Line > row.Line && _places.Exists(place => place.Peek(other) is not null));
+        if (isBelowPlaces && (ColumnSums.AreIn(row, _kept) || ColumnSums.AreIn(row, _items)))
+        {
+            return true;
+        }
+
+        return row == Rows[^1] && labels is [var word] && word == cells[0] && !word.Any(char.IsDigit)
+            && IsSum(row) && table.Language.IsForeignTable;
+    }
+
+    private bool IsSum(TableRow row) => IsNearEnd(row) && (IsSumOf(_kept, row) || IsSumOf(_items, row));
+
+    private bool IsSumOf(List<TableRow> parts, TableRow row) => parts.Count > 1 && readers.Exists(reader =>
+        reader.Column.Form == CellForm.Number && (double?)(reader.Peek(row) as JsonValue) is > 0 and var sum
+        && Math.Abs(parts.Sum(other => (double?)reader.Peek(other) ?? 0) - sum) < 1e-6 * sum);
+
+    // A spreadsheet adds up any column of numbers, and shows the sum with fewer digits.
+    private bool SumsDegrees(TableRow row) => _kept.Count > 1 && IsNearEnd(row)
+        && _places.FindAll(place => place.Column.Form == CellForm.Degrees) is [_, ..] degrees
+        && degrees.TrueForAll(reader => ColumnReader.NumberOf(row.Cells[reader.Place]) is { } sum
+            && Math.Abs(_kept.Sum(other => (double?)reader.Peek(other) ?? 0) - sum) < 0.1);
+
+    private bool IsNearEnd(TableRow row) => Rows.TakeLast(LastRows).Contains(row);
+
+    public static bool IsUnit(string cell) => cell == "°" || Quantity.Of(ColumnTitle.Fold(cell)) is not null;
 
     private static bool IsNumber(string cell) => cell.TrimStart('-') is [>= '0' and <= '9', ..];
 

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import.Mappings;
 
 namespace TaskSwarm.Scenarios.Import.Inference;
 
@@ -80,8 +81,13 @@ internal sealed class PossibleFields(TableReading table, int place)
 
     /// <summary>Every field that the cells could be, as they are or translated; the likeliest first.</summary>
     public IEnumerable<string> All() =>
+        place > 0 && _content.Texts.Any(OtherRows.IsUnit) && table.ContentOf(place - 1).Kind == CellKind.Number
+            ? FieldsOfLayout().Prepend(DeclaredColumns.Unit)
+            : FieldsOfLayout();
+
+    private IEnumerable<string> FieldsOfLayout() =>
         from field in table.Layout.Columns
-        let fits = _content.Fits(field)
+        let fits = _content.Fits(field) || (field.HasPlaces && _content.HasMapLinks)
         where fits || CouldBe(field)
         orderby !fits, field.Key.Contains('.', StringComparison.Ordinal),
             field.IsLabel != (_content.Kind == CellKind.Text)

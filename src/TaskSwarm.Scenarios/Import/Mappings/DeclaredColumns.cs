@@ -6,6 +6,9 @@ namespace TaskSwarm.Scenarios.Import.Mappings;
 /// <summary>Gives columns the meanings that the user has declared: by options, and then by a mapping.</summary>
 internal sealed partial class DeclaredColumns(TableReading table)
 {
+    /// <summary>The field of a column that has each row's unit for the column on its left.</summary>
+    public const string Unit = "unit";
+
     private readonly HashSet<string> _keys = [];
     private readonly HashSet<string> _ofOptions = [];
 
@@ -54,11 +57,31 @@ internal sealed partial class DeclaredColumns(TableReading table)
     /// <summary>Takes what the mapping says of the columns and meanings that no option names.</summary>
     public void TakeMapping()
     {
-        foreach (int place in table.Free.ToArray())
+        foreach (int place in table.Free.Where(place => !HasUnits(place)).ToArray())
         {
             foreach (ColumnMapping declared in table.Mapper.DeclaredAt(place).Where(declared => !declared.IsIgnored))
             {
                 Take(place, declared);
+            }
+        }
+    }
+
+    public bool HasUnits(int place) =>
+        table.Mapper.DeclaredAt(place) is [{ Field.Word: Unit }] && table.Layout.ColumnOf(Unit) is null;
+
+    /// <summary>Records the declared columns of units, once the other columns have their fields.</summary>
+    public void TakeUnits()
+    {
+        foreach (int place in table.Free.Where(HasUnits))
+        {
+            ColumnMapping declared = table.Mapper.DeclaredAt(place)[0];
+            table.Mapper.Record(place, declared.Field, []);
+            if (declared.Notation is not []
+                || !table.Readers.Exists(reader => reader.Place == place - 1 && LocalUnit.Suits(reader.Column)))
+            {
+                table.Table.Refuse(new Problem(
+                    declared.Place, declared.Title, $"\"{Unit}\"",
+                    "a column of amounts on its left, whose entry has any translations of the units"));
             }
         }
     }
@@ -75,10 +98,18 @@ internal sealed partial class DeclaredColumns(TableReading table)
 
     private static string? UnknownWord(TableColumn column, string[] words) => Array.Find(words, word =>
         !NotationWords.All.Contains(word) && !NotationWords.IsTranslation(word)
-        && column.SizeOf(ColumnTitle.Fold(word)) is null);
+        && column.SizeOf(LocalUnit.Fold(word)) is null);
 
-    private static string WordsFor(TableColumn column) =>
-        $"a unit of {column.Key}, WORD=MEANING, {string.Join(", ", NotationWords.All)}";
+    private static string WordsFor(TableColumn column)
+    {
+        string units = "";
+        if (LocalUnit.Suits(column) && column.Units is [var own] && Quantity.Of(TableColumn.Fold(own)) is { } quantity)
+        {
+            units = $" ({string.Join(", ", quantity.Units.Select(u => u.Symbol))}, or a multiple such as 0.5{own})";
+        }
+
+        return $"a unit of {column.Key}{units}, WORD=MEANING, {string.Join(", ", NotationWords.All)}";
+    }
 
     private static bool IsPriceBy(TableColumn column, string unit) =>
         column.Units is ["eur"] && column.Known().Any(name => name.Key.EndsWith(unit, StringComparison.Ordinal));
@@ -137,7 +168,7 @@ internal sealed partial class DeclaredColumns(TableReading table)
             && column.Units is [not ("pcs" or "eur") and var own])
         {
             table.Ask(title, $"the unit {unit}", Quantity.Of(TableColumn.Fold(own))!.Name,
-                $"say {reader.With(own)}, or another unit in its place");
+                $"say {reader.With(own)}, or another unit in its place, which may be a multiple such as 0.5{own}");
         }
         else if (isStrange && column.Units is ["eur"] && Quantity.Of(unit) == Quantity.Length
             && !IsPriceBy(column, unit))

@@ -11,6 +11,7 @@ internal static partial class MappingFile
 {
     public const string Introduction = """
         # How TaskSwarm reads your tables. Each column has a field, which its unit and locale may follow, or "ignore".
+        # Give bare numbers a unit, as in kg:kg, kg:0.5kg for a local unit, service:min, or from:clock for 8.30.
         # Check what is marked as assumed: from the next run on, everything here counts as confirmed.
 
         """;
@@ -97,25 +98,32 @@ internal static partial class MappingFile
         string[] values = [.. fields.Select(all => Scalar(string.Join(':', all.Select(one => one.Word))))];
         ColumnMapping first = column.First();
         string line = $"    {Scalar(column.Key)}: {(values is [var only] ? only : ImportText.List(values))}";
+        string basis = first switch
+        {
+            { IsToDo: true } => "",
+            { IsIgnored: true, Field.Basis: Basis.Proven, Samples: not "" } => "not read; check its cells",
+            _ => CommentOn([.. fields.SelectMany(all => all)]),
+        };
         string[] comments =
         [
-            first.IsToDo ? "" : CommentOn([.. fields.SelectMany(all => all)]), first.Samples,
-            .. Wrapped(first.Possible),
+            basis, first.Samples,
+            .. first.Unread is [] ? [] : Wrapped($"to translate for {first.Possible[0]}:", first.Unread),
+            .. Wrapped("could be:", first.Possible),
         ];
         return string.Join('\n', comments.Except([""]).Select((comment, i) => Commented(i == 0 ? line : "", comment)));
     }
 
-    private static List<string> Wrapped(IReadOnlyList<string> possible)
+    private static List<string> Wrapped(string heading, IReadOnlyList<string> items)
     {
-        List<string> lines = possible is [] ? [] : ["could be:"];
-        foreach (string field in possible)
+        List<string> lines = items is [] ? [] : [heading];
+        foreach (string item in items)
         {
-            if (lines[^1].Length + field.Length >= CommentWidth)
+            if (lines[^1].Length + item.Length >= CommentWidth)
             {
                 lines.Add(" ");
             }
 
-            lines[^1] += " " + field;
+            lines[^1] += " " + item;
         }
 
         return lines;

@@ -44,17 +44,6 @@ internal static partial class NotationWords
     public static string? MeaningOf(string cell, IEnumerable<string> translations) => translations
         .FirstOrDefault(one => one.StartsWith(cell + "=", StringComparison.OrdinalIgnoreCase))?[(cell.Length + 1)..];
 
-    /// <summary>A cell such as <c>avant 11h</c> with each of its words translated. A meaning with a time in it is that
-    /// of a whole cell.</summary>
-    public static string TranslateWords(string cell, string[] translations) => WordInCell().Replace(
-        cell,
-        word => MeaningOf(word.Value, translations) is { } meant and not (Skip or [>= '0' and <= '9', ..])
-            ? meant
-            : word.Value).Trim();
-
-    [GeneratedRegex(@"\p{L}[\p{L}\p{M}.]*")]
-    private static partial Regex WordInCell();
-
     /// <summary>In <c>a=09:00-11:00:14h=14:00-15:00</c>, a colon after a whole time is one too.</summary>
     [GeneratedRegex(@"(?<![0-9]):|:(?![0-9]{2})|(?<==[^=]*[0-9]:[0-9]{2}):(?=[^:]*=)")]
     private static partial Regex ColonOutsideTimes();

@@ -51,6 +51,9 @@ internal sealed record ColumnMapping(string Title, Choice Field, IReadOnlyList<C
     /// <summary>Every field that its cells could be; none if its own is certain.</summary>
     public IReadOnlyList<string> Possible { get; init; } = [];
 
+    /// <summary>The cells that the first of these fields cannot read, in quotation marks.</summary>
+    public IReadOnlyList<string> Unread { get; init; } = [];
+
     public bool IsToDo => Field.Word == TableMapper.ToDo;
 
     public bool IsIgnored => Field.Word == TableMapper.Ignored;

@@ -48,7 +48,7 @@ internal static partial class OrderCells
     public static JsonNode? Periods(string text) =>
         TableColumn.Fold(text) is "all_day" or "any" or "anytime" or "any_time" or "24h" or "24_7" or "ganztags"
             or "ganztagig" or MidnightToMidnight ? []
-        : All(Listed().Replace(text, "$1-$2"), part => ClockCell.Period(part));
+        : All(Listed().Replace(text, "$1-$2"), part => ClockCell.Period(WithBothEnds(part)));
 
     /// <summary><c>12:00-13:00 30min</c> begins within that hour; <c>12:00-12:30</c> is the break itself.</summary>
     public static JsonNode? Breaks(string text) => All(text, part =>
@@ -114,6 +114,14 @@ internal static partial class OrderCells
         DateTime end = day.AddDays(Clock(to) < Clock(from) ? 1 : 0) + Clock(to);
         return new JsonArray(Invariant($"{begin:yyyy-MM-dd HH:mm}"), Invariant($"{end:yyyy-MM-dd HH:mm}"));
     }
+
+    /// <summary><c>-12:00</c> and <c>14:00-</c> are open at one end, but <c>-1</c> is a number.</summary>
+    private static string WithBothEnds(string period) => period switch
+    {
+        ['-' or '–', _, ..] when ColumnReader.NumberOf(period) is null => "00:00" + period,
+        [.., _, '-' or '–'] => period + "24:00",
+        _ => period,
+    };
 
     private static JsonArray? All(string text, Func<string, JsonNode?> read)
     {

@@ -68,7 +68,8 @@ public sealed class TableTests : IDisposable
         TableImport.IsTable(path).ShouldBeTrue();
         RequestsOf(loaded).ShouldBe(Order);
         loaded.Notes.ShouldContain(
-            "orders.zip: not UTF-8, so read as Windows-1252; if \"Längengrad\" in line 1 is wrong, save it as UTF-8");
+            "orders.zip: not UTF-8, so read as Windows-1252; if \"Längengrad\" in line 1 is wrong, save it as UTF-8, "
+            + "or write a line such as \"encoding: windows-1250\" in a --mapping");
     }
 
     [Fact]

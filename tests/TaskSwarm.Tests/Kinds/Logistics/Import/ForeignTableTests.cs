@@ -55,6 +55,13 @@ public sealed class ForeignTableTests : DispatcherTest
     [InlineData("１４～１６時", "window", "14:00-16:00")]
     [InlineData("오전 11시까지", "window", "00:00-11:00")]
     [InlineData("с 9:00 до 12:00", "window:с=:до=-", "09:00-12:00")]
+    [InlineData("до 12:00", "window:с=:до=-", "00:00-12:00")]
+    [InlineData("с 9 до 13", "window:с=from:до=until", "09:00-13:00")]
+    [InlineData("14:00-", "window", "14:00-24:00")]
+    [InlineData("18:00-25:00", "window", "18:00-01:00")]
+    [InlineData("9:00 a. m. - 1:00 p. m.", "window", "09:00-13:00")]
+    [InlineData("08.00 s/d 12.00 WIB", "window:s/d=-:WIB=", "08:00-12:00")]
+    [InlineData("8:00-12:00", "window:-=:0=", "08:00-12:00")]
     [InlineData("avant 11h", "window:avant=before", "00:00-11:00")]
     [InlineData("14 ish", "window:a=08:00-09:00:14 ish=13:30-14:30", "13:30-14:30")]
     [InlineData("Note: late", "window\n  cells: { T: { 'Note: late': 15:00-17:00 } }", "15:00-17:00")]
@@ -63,6 +70,75 @@ public sealed class ForeignTableTests : DispatcherTest
         Save("mapping.yaml", $"orders:\n  columns:\n    T: {entry}");
 
         Import($"lat,lon,T\n48.16,11.54,{cell}", Van, Mapping).ShouldContain($"window: {window}");
+    }
+
+    [Theory]
+    [InlineData("30,", "A: kg:0.5kg", "kg: 15 ")]
+    [InlineData("2.5 q.li,", "A: kg:q.li=100kg", "kg: 250 ")]
+    [InlineData("1.2,t", "A: kg, B: unit", "kg: 1200 ")]
+    [InlineData("1h15,", "A: service", "service: 4500s")]
+    [InlineData("18:00,25:30", "A: from, B: to", "18:00-01:30")]
+    public void A_mapping_settles_local_units_and_times(string cells, string entries, string read)
+    {
+        Save("mapping.yaml", $"orders:\n  columns: {{ {entries} }}");
+
+        Import($"lat,lon,A,B\n48.16,11.54,{cells}", Van, Mapping).ShouldContain(read);
+    }
+
+    [Theory]
+    [InlineData("https://maps.example/?q=48.16%2C11.54")]
+    [InlineData("https://maps.example/place/Shop/@48.1,11.5,17z/data=!3d48.16!4d11.54")]
+    [InlineData("https://maps.example/?mlat=48.16&mlon=11.54")]
+    public void A_link_to_a_map_gives_the_place_of_its_marker(string link) =>
+        Import($"order;location\nA;{link}").ShouldContain("lat: 48.16, lon: 11.54");
+
+    [Fact]
+    public void A_mapping_shows_the_cells_to_translate_and_the_remarks_that_are_not_read()
+    {
+        string usual = string.Concat(Enumerable.Range(10, 9).Select(hour => $"48.1,11.5,08:00-{hour}:00,\n"));
+        string orders = Save("o.csv", $"lat,lon,window,Notes\n{usual}48.1,11.5,matin,do not ship");
+
+        Try(["validate", orders, "--vehicles", Save("v.csv", Van), .. Mapping]).ShouldBe(ExitCode.Usage);
+
+        File.ReadAllText(Mapping[1]).ShouldMatch("(?s)translate for window: 'matin'.*not read.*'do not ship'.* status");
+    }
+
+    [Fact]
+    public void A_total_in_any_word_needs_no_second_edit_although_it_counts_a_cancelled_row()
+    {
+        string orders = "编号,东西,南北,重量,状态\n甲,3,0,10,新\n乙,3,4,20,新\n丙,9,9,40,取消\n合计,,,70,";
+        string[] command =
+            ["validate", Save("o.csv", orders), "--vehicles", Save("v.csv", "van,x_km,y_km,kg\nV,0,0,99"), .. Mapping];
+        Try(command).ShouldBe(ExitCode.Usage);
+
+        FillIn("编号: name", "东西: x:km", "南北: y:km", "重量: kg:0.5kg", "状态: status:取消=skip");
+        Do([.. command, "--no-assumptions"]);
+
+        Said.ShouldContain("2 rows of orders");
+    }
+
+    [Theory]
+    [InlineData("vehicle")]
+    [InlineData("remark")]
+    public void A_roster_is_told_that_vehicles_have_no_dates(string title)
+    {
+        string roster = Save("v.csv", $"{title},max_kg,date\nvan,500,2026-03-16\nvan,500,2026-03-17");
+
+        Try(["validate", Save("o.csv", "lat,lon\n48.1,11.5"), "--vehicles", roster]);
+
+        Said.ShouldContain("vehicles have no dates");
+    }
+
+    [Fact]
+    public void A_fixed_cost_per_day_is_a_daily_cost() =>
+        Import("lat,lon\n48.1,11.5", "vehicle,Fixed cost per day\nvan,100").ShouldContain("costPerDay: 100");
+
+    [Fact]
+    public void A_field_without_effect_is_reported_at_its_row()
+    {
+        Do("validate", Save("o.csv", "lat,lon\n48.1,11.5"), "--vehicles", Save("v.csv", "vehicle,gvw\nvan,3.5 t"));
+
+        Said.ShouldContain("v.csv:2:1: vehicles[0].tonnes");
     }
 
     [Fact]

@@ -138,7 +138,8 @@ public sealed class MappingLaws(ITestOutputHelper output) : CommandLineTest
         }
         else if (unedited is not null && inferred.Mappers.All(m => m.CodePage?.Encoding.Equals(day.Encoding) != false))
         {
-            Differing(day, unedited).Except(inferred.Assumptions.Select(one => one.Column)).ShouldBeEmpty($"{day}");
+            IEnumerable<string> wrong = day.Cancelling is { } state ? [state] : Differing(day, unedited);
+            wrong.Except(inferred.Assumptions.Select(one => one.Column)).ShouldBeEmpty($"{day}");
         }
 
         string mapping = Edited(sections[0], "orders", day.Orders, day.Encoding.WebName)

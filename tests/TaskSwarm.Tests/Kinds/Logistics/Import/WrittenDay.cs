@@ -24,6 +24,10 @@ internal sealed class WrittenDay
     private readonly bool _isUsual;
     private readonly bool _hasDecimalComma;
 
+    /// <summary>The rows of an invented language below the orders: a cancelled one, and a total.</summary>
+    private readonly List<string[]> _belowOrders = [];
+    private bool _hasRareSeparator;
+
     /// <param name="seed">The seed.</param>
     /// <param name="isUsual">Whether all titles are usual ones, and all units are stated.</param>
     public WrittenDay(int seed, bool isUsual)
@@ -41,6 +45,9 @@ internal sealed class WrittenDay
 
     public Encoding Encoding { get; private set; } = new UTF8Encoding();
 
+    /// <summary>The title of the column that cancels a further row; null if there is none.</summary>
+    public string? Cancelling { get; private set; }
+
     private string Mark => _hasDecimalComma ? "decimal-comma" : "decimal-point";
 
     public static void SaveWorkbook(string path, params (string Name, string[][] Rows)[] sheets) => MiniExcel.SaveAs(
@@ -49,7 +56,7 @@ internal sealed class WrittenDay
             .ToDictionary(i => $"c{i}", i => (object?)row.ElementAtOrDefault(i))).ToList()),
         printHeader: false, overwriteFile: true);
 
-    /// <summary>Replaces all titles, and the words for types and priorities, by those of an invented language.
+    /// <summary>Replaces all titles, words and some units and notations by those of an invented language.
     /// </summary>
     public WrittenDay InInventedLanguage()
     {
@@ -62,7 +69,7 @@ internal sealed class WrittenDay
             column = column with { Title = _random.GetString(letters, 7) };
             if (column.Entry is not ("type" or "priority"))
             {
-                return column;
+                return IsOdd() ? InLocalNotation(column, letters) : column;
             }
 
             string[] words = Many(2, () => _random.GetString(letters, 6));
@@ -76,6 +83,8 @@ internal sealed class WrittenDay
 
         Orders = Array.ConvertAll(Orders, Translated);
         Vehicles = Array.ConvertAll(Vehicles, Translated);
+        AddRowsBelowOrders(letters);
+        _hasRareSeparator = IsOdd();
         return this;
     }
 
@@ -92,10 +101,12 @@ internal sealed class WrittenDay
         }
 
         char separator = _hasDecimalComma ? Any(';', '\t') : Any(',', ',', ';', '\t');
+        separator = _hasRareSeparator ? '~' : separator;
         string Saved(string name, string[][] rows)
         {
             string Cell(string text) => text.Contains(separator, StringComparison.Ordinal) ? $"\"{text}\"" : text;
             IEnumerable<string> lines = rows.Select(row => string.Join(separator, row.Select(Cell)));
+            lines = _hasRareSeparator ? lines.Prepend("sep=~") : lines;
             File.WriteAllText(Path.Combine(folder, name), string.Join(Any("\n", "\r\n"), lines), Encoding);
             return Path.Combine(folder, name);
         }
@@ -107,6 +118,51 @@ internal sealed class WrittenDay
         '\n', Orders.Concat(Vehicles).Select(c => $"{c.Title} [{c.UnitBelow}]: {string.Join(" | ", c.Cells)}"));
 
     private static T[] Many<T>(int count, Func<T> one) => [.. Enumerable.Range(0, count).Select(_ => one())];
+
+    private WrittenColumn InLocalNotation(WrittenColumn column, string letters)
+    {
+        string word = _random.GetString(letters, 4);
+        string phrase = _random.GetString(letters, 2) + Any("/", ". ", " ", "-") + _random.GetString(letters, 3);
+        double size = Any(0.5, 100);
+        string field = column.Entry.Split(':')[0];
+        string Clock(double minutes) => Invariant($"{(int)minutes / 60:00}:{minutes % 60:00}");
+        WrittenColumn Written(string entry, Func<double, string> cell) =>
+            column with { Entry = entry, UnitBelow = "", Cells = [.. column.Truth!.Select(cell)] };
+        return (field, column.Field) switch
+        {
+            ("kg", _) => Any(
+                Written(Invariant($"kg:{size}kg:{Mark}"), kg => Number(kg / size)),
+                Written(Invariant($"kg:{word}={size}kg:{Mark}"), kg => $"{Number(kg / size)} {word}")),
+            ("service", _) => Written(field, minutes => Invariant($"0h{minutes:00}")),
+            ("at", "lat") => Written(field, lat => Invariant($"https://maps.example/?q={lat:0.0000},11.5")),
+            ("from", _) => Written($"from:{phrase}=AM", time => $"{Clock(time)} {phrase}"),
+            ("window" or "shift", "from") =>
+                Written($"{field}:{word}=:{phrase}=-", time => $"{word} {Clock(time)} {phrase} {Any("25:00", "")}"),
+            ("window" or "shift", "to") =>
+                Written($"{field}:{phrase}=-", time => $"{Any("06:00 ", "")}{phrase} {Clock(time)}"),
+            _ => column,
+        };
+    }
+
+    private void AddRowsBelowOrders(string letters)
+    {
+        int rows = Orders[0].Cells.Length;
+        string[] words = Many(5, () => _random.GetString(letters, 7));
+        var crates = new WrittenColumn(words[0], Many(rows, () => "2"));
+        Orders = [.. Orders, crates];
+        if (IsOdd())
+        {
+            Cancelling = words[1];
+            _belowOrders.Add([.. Orders.Select(column => column.Entry == "name" ? "A99" : column.Cells[0]), words[2]]);
+            Orders = [.. Orders, new(Cancelling, Many(rows, () => words[3])) { Entry = $"status:{words[2]}=skip" }];
+        }
+
+        if (IsOdd())
+        {
+            string sum = Invariant($"{2 * (rows + _belowOrders.Count)}");
+            _belowOrders.Add([words[4], .. Orders.Skip(1).Select(column => column == crates ? sum : "")]);
+        }
+    }
 
     private IEnumerable<WrittenColumn> OrderColumns(int rows) =>
     [
@@ -279,6 +335,7 @@ internal sealed class WrittenDay
         .. Any<string[][]>([], [["Tours of Monday"], []], [["Branch", "Munich"]]),
         [.. columns.Select(column => column.Title)], [.. columns.Select(column => column.UnitBelow)],
         .. columns[0].Cells.Select((_, row) => Array.ConvertAll(columns, column => column.Cells[row])),
+        .. columns == Orders ? _belowOrders : [],
         .. Any<string[][]>([], [[Any("Total", "Summe:", "Grand total")]]),
         .. Any<string[][]>([], [[], [IsOdd() ? "Müller GmbH" : Any("Exported on 2026-03-01", "Page 1 of 1")]]),
     ];
