@@ -8,11 +8,13 @@ namespace TaskSwarm.Scenarios.Import.Encodings;
 /// <param name="Aliases">Its other names, and those of encodings with the same letters, separated by spaces.</param>
 internal sealed record CodePage(string Name, int Number, string Aliases = "")
 {
+    private const int ShiftJis = 932;
+
     public static CodePage Western { get; } = new("windows-1252", 1252, "iso-8859-1 latin1");
 
     public static IReadOnlyList<CodePage> All => field ??=
     [
-        new("gb18030", 54936, "gbk gb2312 cp936"), new("shift-jis", 932, "sjis"), new("big5", 950),
+        new("gb18030", 54936, "gbk gb2312 cp936"), new("shift-jis", ShiftJis, "sjis"), new("big5", 950),
         new("euc-kr", 949), new("windows-874", 874, "tis-620 iso-8859-11"), new("windows-1250", 1250),
         new("windows-1251", 1251), Western, new("windows-1253", 1253, "iso-8859-7"),
         new("windows-1254", 1254, "iso-8859-9"), new("windows-1255", 1255, "iso-8859-8"), new("windows-1256", 1256),
@@ -33,7 +35,16 @@ internal sealed record CodePage(string Name, int Number, string Aliases = "")
     {
         Encoding marking = CodePagesEncodingProvider.Instance.GetEncoding(
             Number, EncoderFallback.ReplacementFallback, new DecoderReplacementFallback("\uFFFD"))!;
-        return !marking.GetString(bytes).Any(c => c is '\uFFFD' or (>= '\u0080' and <= '\u009F'));
+        string text = marking.GetString(bytes);
+
+        // Shift-JIS has two codes for characters such as 髙. Only the default decoder knows both, and it marks
+        // invalid bytes with a middle dot.
+        if (Number == ShiftJis && Encoding.GetString(bytes) is var full && full.Count('・') == text.Count('・'))
+        {
+            text = full;
+        }
+
+        return !text.Any(c => c is '\uFFFD' or (>= '\u0080' and <= '\u009F'));
     }
 
     /// <summary>What a text in this code page looks like if it is read in each of the others.</summary>

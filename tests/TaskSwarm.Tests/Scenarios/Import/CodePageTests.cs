@@ -52,6 +52,14 @@ public sealed class CodePageTests
         mappings.Begin("plan", "p.csv").Decode(Bytes(1251, "Широта;Долгота")).ShouldBe(text);
     }
 
+    [Fact]
+    public void The_second_code_of_a_character_does_not_rule_out_Shift_JIS()
+    {
+        const string Titles = "車両,最大積載量,車庫緯度,車庫経度,始業,終業,";
+
+        new TableMappings().Begin("orders", "o.csv").Decode([.. Bytes(932, Titles), 0xEE, 0xE0]).ShouldBe(Titles + "髙");
+    }
+
     private static byte[] Bytes(int page, string text) =>
         CodePagesEncodingProvider.Instance.GetEncoding(page)!.GetBytes(text);
 }
