@@ -47,7 +47,9 @@ internal sealed class CompareCommand(Terminal terminal, ScenarioCatalog catalog)
         bool hasStrategies = parsed.GetValue(_strategies) is not null || initiators.Length > 0;
 
         // The id of a run has no ending and no hyphen, but it can look like the name c101.
-        if (subjects.Length > 1 && !subjects.Any(word => Path.HasExtension(word.Contains('-') ? FileOf(word) : word)))
+        bool IsFile(string word) =>
+            Path.HasExtension(word.Contains('-', StringComparison.Ordinal) ? FileOf(word) : word);
+        if (subjects.Length > 1 && !subjects.Any(IsFile))
         {
             return CompareRuns(parsed, session, subjects);
         }

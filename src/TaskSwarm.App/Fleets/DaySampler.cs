@@ -8,6 +8,7 @@ using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics;
 using TaskSwarm.Logistics.Days;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import.Inference;
 using static System.FormattableString;
 
 namespace TaskSwarm.App.Fleets;
@@ -15,8 +16,6 @@ namespace TaskSwarm.App.Fleets;
 /// <summary>Decides which days a comparison of fleets has, and checks that all its columns meet the same.</summary>
 internal sealed class DaySampler(IReadOnlyList<ulong> seeds, double level)
 {
-    private const string ReadingOfDates = "each row is planned for this day";
-
     private static readonly string[] SetByDays = ["sampleDay=", "variation.day=", "arrivals.day="];
 
     private readonly List<ComparedFleet> _fleets = [];
@@ -41,7 +40,7 @@ internal sealed class DaySampler(IReadOnlyList<ulong> seeds, double level)
     }
 
     /// <summary>Whether an assumption says only what <c>--days</c> asks for.</summary>
-    public static bool Confirms(Assumption assumption) => assumption.Reading == ReadingOfDates;
+    public static bool Confirms(Assumption assumption) => assumption.Reading == FieldInference.ReadingOfDates;
 
     /// <summary>Takes note of a column, and returns it with what it needs to meet the days of the first.</summary>
     /// <exception cref="UsageException">It has no days, or its file has other days than the first.</exception>

@@ -64,7 +64,7 @@ internal sealed class FleetSummary(ComparisonResult result, bool usesLabels)
                 { Candidate: { } best } =>
                     $"{NameOf(best)} is the cheapest fleet with at least {level}.{Unserved(best)}",
                 _ => $"No fleet has {level}. The nearest is {NameOf(Choice.Reference!)}, with "
-                    + $"{Percent(Choice.Reference.OnTimeShare.Value)} %.{Idle(Choice.Reference)}",
+                    + $"{Percent(Choice.Reference!.OnTimeShare.Value)} %.{Idle(Choice.Reference)}",
             };
         }
     }

@@ -47,7 +47,7 @@ internal static class SvgDashes
             path.MoveTo(center.X - (width / 2), center.Y);
             path.LineTo(center.X + (width / 2), center.Y);
             Drawing.DrawPath(canvas, paint, path, style);
-            paint.SKPathEffect = null;
+            paint.SKPathEffect = null!;
         }
     }
 
@@ -62,6 +62,6 @@ internal static class SvgDashes
 
         public AxisLimits GetAxisLimits() => AxisLimits.NoLimits;
 
-        public void Render(RenderPack rp) => rp.Paint.SKPathEffect = null;
+        public void Render(RenderPack rp) => rp.Paint.SKPathEffect = null!;
     }
 }

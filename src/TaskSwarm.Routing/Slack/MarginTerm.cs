@@ -12,7 +12,7 @@ namespace TaskSwarm.Routing.Slack;
 /// <param name="requests">By number, with the windows that the customers have asked for. Those of a route may be
 /// extended, and would make further lateness free.</param>
 /// <param name="costOfSecond">Of driving, in the unit of a route's cost.</param>
-/// <param name="isDisrupted">Whether the day has had a breakdown or a serious delay. The wider margin for such days
+/// <param name="isDisrupted">Whether the day has had breakdowns or a serious delay. The wider margin for such days
 /// would cost 4 % on a calm one with pickups, where the narrow one costs under 1 %.</param>
 /// <remarks>The constants were chosen on the seeds 101 to 124 of <c>city-couriers</c> and of the benchmark
 /// <c>hindsight</c>.</remarks>

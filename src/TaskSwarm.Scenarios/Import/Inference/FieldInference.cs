@@ -6,6 +6,8 @@ namespace TaskSwarm.Scenarios.Import.Inference;
 /// <summary>Infers what the columns of a table mean, by their titles and their cells.</summary>
 internal sealed class FieldInference(TableReading table)
 {
+    public const string ReadingOfDates = "each row is planned for this day";
+
     /// <summary>Gives each meaning that is still open its likeliest column, the surest titles first.</summary>
     public void FindAll(params IReadOnlyList<TableColumn> columns)
     {
@@ -148,7 +150,7 @@ internal sealed class FieldInference(TableReading table)
         if (column.Form == CellForm.Date && (title.Is("date") || title.Is("datum")) && table.Layout.Columns[0].IsKey
             && table.ContentOf(place).Texts.Length > 1)
         {
-            return Choice.AssumedField(column.Key, "each row is planned for this day", TableMapper.Ignored);
+            return Choice.AssumedField(column.Key, ReadingOfDates, TableMapper.Ignored);
         }
 
         // The weight of a vehicle is its payload or its own.

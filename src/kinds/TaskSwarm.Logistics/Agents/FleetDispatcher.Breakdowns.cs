@@ -15,7 +15,7 @@ internal partial class FleetDispatcher
 {
     public void OnFailureDetected(AgentContext context, AgentId failed)
     {
-        _fleet.IsDisrupted = true;
+        _fleet.Failures++;
         Note(AllocationChange.Lost);
     }
 

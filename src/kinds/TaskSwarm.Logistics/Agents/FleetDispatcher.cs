@@ -299,7 +299,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
     {
         Note(AllocationChange.Again);
         _fleet.Track(task.Id);
-        _fleet.IsDisrupted |= reason.Code is ReasonCode.WindowMissed or ReasonCode.HolderBrokeDown;
+        _fleet.HasMissedWindow |= reason.Code == ReasonCode.WindowMissed;
         _requests.AnnounceAgain(task.Id.Number);
         bool isReturned = lastHolder != AgentId.None || _changedByFork.ContainsKey(task.Id.Number);
         if (AwaitsSession || (isReturned && !_callsTogether && ContractNet.IsCalling))

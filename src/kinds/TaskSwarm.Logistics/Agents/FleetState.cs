@@ -40,8 +40,14 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
     /// <summary>The vehicles that a directory has named since the last session, and the winners.</summary>
     public SortedSet<AgentId> Called { get; } = [];
 
-    /// <summary>Whether a vehicle has failed so far, or has given up a request after a delay.</summary>
-    public bool IsDisrupted { get; set; }
+    /// <summary>The failures of vehicles that the dispatcher has noticed.</summary>
+    public int Failures { get; set; }
+
+    /// <summary>Whether a vehicle has given up a request after a delay.</summary>
+    public bool HasMissedWindow { get; set; }
+
+    /// <summary>Whether further delays are likely. A single breakdown says nothing about the rest of the day.</summary>
+    public bool IsDisrupted => Failures > 1 || HasMissedWindow;
 
     public bool HasOpenRequests => contractNet.OpenCount > 0;
 

@@ -109,16 +109,28 @@ internal sealed class Resequencing
             return _best;
         }
 
-        // After each gain the search returns to the late stops, since moving those helps most often.
         bool hasGained = true;
         while (hasGained && LateStopsOf(_best) > 0)
         {
-            int[] lateFirst = [.. Enumerable.Range(0, _tour.Length).OrderBy(k => LateAt(_best, k) == 0)];
-            hasGained = lateFirst.TakeWhile(_ => _work < MaxWork).Any(k => TryEach(SequenceMoves.MovesAt(k, _sequence)))
-                || TryEach([[.. _sequence.OrderBy(k => DueOf(_tour[k]))]]);
+            hasGained = TryMoves() || TryEach([[.. _sequence.OrderBy(k => DueOf(_tour[k]))]]);
         }
 
         return _best;
+    }
+
+    /// <summary>Tries the moves of each stop until one gains; first those of the late stops, which help most often.
+    /// </summary>
+    private bool TryMoves()
+    {
+        foreach (int index in Enumerable.Range(0, _tour.Length).OrderBy(k => LateAt(_best, k) == 0))
+        {
+            if (TryEach(SequenceMoves.MovesAt(index, _sequence)))
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     /// <summary>Takes the best of some sequences; false if none is better than the best so far.</summary>
