@@ -1,5 +1,4 @@
 using Serilog.Core;
-using Shouldly;
 using TaskSwarm.Cluster.Messages;
 using Xunit;
 
