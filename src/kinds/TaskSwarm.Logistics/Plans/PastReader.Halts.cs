@@ -105,6 +105,14 @@ internal sealed partial class PastReader
 
     private void Pass(PlanRow halt, Vec3 goal, long? arrival)
     {
+        if (halt is { What: "break", IsDone: true, Arrival: { } began, Departure: null })
+        {
+            // A break that is under way takes as long as planned.
+            long? length = _past.OpenBreaks().OrderBy(rest => Math.Abs(rest.Window.Ready - began))
+                .Select(rest => (long?)rest.DurationMicros).FirstOrDefault(van.Duty?.BreakAfter?.Takes);
+            halt = halt with { Departure = began + length };
+        }
+
         if (halt is not { Arrival: { } begin, Departure: { } end })
         {
             return;

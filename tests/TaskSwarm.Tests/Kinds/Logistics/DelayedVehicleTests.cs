@@ -116,6 +116,22 @@ public sealed class DelayedVehicleTests : DispatcherTest
         Sheet("what arrival").Last(row => row.StartsWith("break", StringComparison.Ordinal)).ShouldBe("break 11:33");
     }
 
+    [Fact]
+    public void A_late_lunch_that_is_under_way_takes_as_long_as_planned()
+    {
+        string sheet = Save("sheet.csv", """
+            vehicle,what,order,actual_arrival,actual_departure
+            van,visit,a,11:23,13:40
+            van,break,,13:40,
+            van,visit,b,,
+            van,visit,c,,
+            """);
+
+        Run(LunchDay, "--from-plan", sheet, "--now", "13:50");
+
+        Deliveries[1].ShouldBe("b 14:22:24");
+    }
+
     /// <summary>Both directions round the triangle are 60 km long. One reaches b a minute before its window ends.
     /// </summary>
     [Theory]
