@@ -8,21 +8,21 @@ using static Microsoft.Playwright.Assertions;
 namespace TaskSwarm.Browser.Tests;
 
 /// <summary>What the page says. In city-couriers van-1 crashes for good after 265 minutes, which are 15,900 s.
-/// </summary>
+/// At 22,800 s bike-2 crashes, which has three orders.</summary>
 public sealed class WordsTests(WatchedStore store) : PageTest(store)
 {
     private const string Jargon = @"holder|unheard|awarded|\blost:|\b1 others|in the scenario|\d:\d\d|\d(\.\d+)?s\b";
 
     [SkippableFact]
     public async Task Setbacks_and_events_are_told_in_plain_sentences() =>
-        await ExpectPlainWordsAsync(await ShowAsync(Store.Run, "t=15900"), 1280);
+        await ExpectPlainWordsAsync(await ShowAsync(Store.Run, "t=22800"), 1280);
 
     [SkippableTheory]
     [Trait("Category", "Exhaustive")]
     [InlineData(1920)]
     [InlineData(WatchedStore.Phone)]
     public async Task Events_are_shown_as_plain_sentences_on_a_desktop_and_a_phone(int width) =>
-        await ExpectPlainWordsAsync(await ShowAsync(Store.Run, "t=15900", width), width);
+        await ExpectPlainWordsAsync(await ShowAsync(Store.Run, "t=22800", width), width);
 
     /// <summary>The run begins with ten minutes of planning, so 03:00 is after 11,400 s.</summary>
     [SkippableFact]
@@ -89,22 +89,22 @@ public sealed class WordsTests(WatchedStore store) : PageTest(store)
     {
         await OpenTabAsync(page, "Events");
         ILocator events = page.Locator(".events");
-        await Expect(events).ToContainTextAsync("4 h 25 minvan-1 crashes and does not come back");
+        await Expect(events).ToContainTextAsync("6 h 20 minbike-2 crashes and is down until 7 h 05 min");
         (await events.InnerTextAsync()).ShouldNotMatch(Jargon);
 
-        // The recorded events say which tasks were taken from van-1.
+        // The recorded events say which tasks were taken from bike-2.
         string[] taken = await page.EvaluateAsync<string[]>("""
-            async () => (await taskswarm.session.backend.events(taskswarm.session.wanted[0], 15900, 60))
+            async () => (await taskswarm.session.backend.events(taskswarm.session.wanted[0], 22800, 60))
               .map(({ text }) => /^TaskReannounced +task (\S+), reason holder unheard/.exec(text)?.[1]).filter(Boolean)
             """);
         taken.Length.ShouldBeGreaterThan(2);
-        await Expect(events).ToContainTextAsync($"{taken[0]} is taken back: van-1 stopped answering");
+        await Expect(events).ToContainTextAsync($"{taken[0]} is taken back: bike-2 stopped answering");
         await PressAsync(page, "Raw");
         await Expect(events).ToContainTextAsync($"TaskReannounced  task {taken[0]}, reason holder unheard");
 
         await OpenTabAsync(page, "Story");
         ILocator troubles = page.GetByRole(AriaRole.List, new() { Name = "What went wrong" });
-        string sentence = $"{taken.Distinct().Count()} orders taken back: van-1 stopped answering";
+        string sentence = $"{taken.Distinct().Count()} orders taken back: bike-2 stopped answering";
         await troubles.GetByRole(AriaRole.Listitem).Filter(new() { HasText = sentence }).Locator(".time").ClickAsync();
         await Expect(page.Locator(".lines")).ToContainTextAsync(sentence);
         (await troubles.InnerTextAsync()).ShouldNotMatch(Jargon);
