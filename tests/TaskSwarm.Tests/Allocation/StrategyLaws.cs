@@ -64,6 +64,7 @@ public sealed class StrategyLaws
     });
 
     [Theory]
+    [Trait("Category", "Long")]
     [MemberData(nameof(Strategies))]
     public void Nothing_is_left_out_that_an_agent_could_still_take(string name) => ForProblems(
         name, Quick, (problem, answer) =>
@@ -86,6 +87,7 @@ public sealed class StrategyLaws
         });
 
     [Theory]
+    [Trait("Category", "Long")]
     [MemberData(nameof(Strategies))]
     public void Searching_is_never_worse_than_what_is_fixed_beforehand(string name) => ForProblems(
         name, Quick, (problem, answer) =>

@@ -119,6 +119,7 @@ public sealed class DataSetTests : CommandLineTest
             .Problems.ShouldHaveSingleItem().ToString().ShouldContain(message);
 
     [SkippableTheory]
+    [Trait("Category", "Long")]
     [MemberData(nameof(Names))]
     public void Each_data_set_serves_a_shipped_scenario_whose_run_then_needs_no_file(string name)
     {

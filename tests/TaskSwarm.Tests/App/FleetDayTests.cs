@@ -52,6 +52,7 @@ public sealed class FleetDayTests : FleetCommandTest
         """;
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("3")]
     [InlineData("4")]
     public void Each_date_counts_once_and_an_unserved_order_is_not_on_time(string days)
@@ -71,6 +72,7 @@ public sealed class FleetDayTests : FleetCommandTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void The_cheapest_fleet_that_meets_the_level_is_named()
     {
         string report = Do(
@@ -92,6 +94,7 @@ public sealed class FleetDayTests : FleetCommandTest
         FleetLabel.Of(column, [("van", 2), ("drone", 0), ("bike", 3), ("truck", 4)]).ShouldBe(label);
 
     [Fact]
+    [Trait("Category", "Long")]
     public void The_cheapest_of_the_punctual_is_the_reference_and_the_next_cheaper_shows_its_worst_day()
     {
         string report = Do(
@@ -103,6 +106,7 @@ public sealed class FleetDayTests : FleetCommandTest
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("", true)]
     [InlineData("depot: hub,", false)]
     [InlineData("depot: any,", false)]
@@ -120,6 +124,7 @@ public sealed class FleetDayTests : FleetCommandTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void What_makes_tables_of_vehicles_unequal_follows_the_verdict()
     {
         const string Owned = "vehicle,start,max_kg,cost_per_day\nvan,\"48.15, 11.55\",90,70";
@@ -215,6 +220,7 @@ public sealed class FleetDayTests : FleetCommandTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void The_command_of_the_worst_day_repeats_it_from_tables_whose_ids_repeat()
     {
         const string Near = "vehicle,start,cost_per_day\nvan,\"48.15, 11.55\",70\n";
@@ -276,6 +282,7 @@ public sealed class FleetDayTests : FleetCommandTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Resampled_orders_keep_their_rows_of_a_matrix()
     {
         IEnumerable<int> places = Enumerable.Range(0, 5);
@@ -312,6 +319,7 @@ public sealed class FleetDayTests : FleetCommandTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Results_without_days_say_so_and_are_not_taken_for_those_of_days()
     {
         string[] sweep =
@@ -334,6 +342,7 @@ public sealed class FleetDayTests : FleetCommandTest
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("cbaa")]
     [InlineData("pi")]
     public void A_plan_of_peers_is_driven_through_days(string protocol) =>
@@ -341,6 +350,7 @@ public sealed class FleetDayTests : FleetCommandTest
             .ShouldContain("4 stops");
 
     [Fact]
+    [Trait("Category", "Long")]
     public void The_line_of_a_breakdown_is_dashed_in_SVG()
     {
         string plot = Path.Combine(_folder, "day.svg");

@@ -23,6 +23,7 @@ public sealed class OneOutcomeTests : CommandLineTest
     private string Store => Path.Combine(_folder, "runs.db");
 
     [Fact]
+    [Trait("Category", "Long")]
     public void A_failed_mission_has_failed_in_every_command_and_still_counts_in_the_means()
     {
         string file = Write("""

@@ -59,6 +59,7 @@ public sealed class PictureTests : IDisposable
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [MemberData(nameof(Empty))]
     public void Panels_without_data_are_drawn_too(string panel)
     {

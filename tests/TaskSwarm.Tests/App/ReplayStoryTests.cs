@@ -49,6 +49,7 @@ public sealed class ReplayStoryTests : TwoRobotsTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void A_task_that_returns_to_its_holder_after_a_false_alarm_is_a_recovery()
     {
         Run();
@@ -59,6 +60,7 @@ public sealed class ReplayStoryTests : TwoRobotsTest
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("--agent ana", "--agent: the run has no agent \"ana\"; did you mean \"anna\"?")]
     [InlineData("--task boiler", "--task: the run has no task \"boiler\"; it has pump")]
     [InlineData("--story --events", "expected either --story or --events")]

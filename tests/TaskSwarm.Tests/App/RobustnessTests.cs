@@ -78,6 +78,7 @@ public sealed class RobustnessTests : CommandLineTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void No_late_day_in_a_hundred_leaves_a_doubt_of_almost_four_percent() =>
         ((double)Drive("seed=1", "--days", "100")["stops"]![0]!["interval"]![0]!).ShouldBe(100 / 103.8415, 1e-5);
 
@@ -106,6 +107,7 @@ public sealed class RobustnessTests : CommandLineTest
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("vehicle,what,order,departure\nvan-1,start,,00:04\nvan-1,,a,\nvan-1,break,,\nvan-1,,b,", 34, 89)]
     [InlineData("vehicle,order\nvan-1,a\nvan-1,b", 30, 85)]
     [InlineData("""

@@ -144,6 +144,7 @@ public sealed class StoredRunTests : CommandLineTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void The_store_may_be_named_by_a_file_of_settings()
     {
         string run = Make();

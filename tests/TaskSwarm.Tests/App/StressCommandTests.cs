@@ -104,6 +104,7 @@ public sealed class StressCommandTests : CommandLineTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void The_report_keeps_to_the_limit_on_runs_and_does_not_depend_on_the_workers()
     {
         JsonNode alone = Json("stress", "--runs", "12", "--workers", "1");
@@ -126,6 +127,7 @@ public sealed class StressCommandTests : CommandLineTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void A_task_that_is_split_into_fewer_parts_is_not_lost()
     {
         string file = Path.Combine(_folder, "split.yaml");

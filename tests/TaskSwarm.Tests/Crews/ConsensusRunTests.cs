@@ -93,6 +93,7 @@ public sealed class ConsensusRunTests
 
     /// <summary>Message loss makes the leases of one task expire eleven times.</summary>
     [Fact]
+    [Trait("Category", "Long")]
     public void A_task_that_may_be_announced_again_without_end_is_done_in_the_end() =>
         UnderFaults(new Case(1036459612, 4, 12, 0.15)).Done.ShouldContain(d => d.Task == 11);
 

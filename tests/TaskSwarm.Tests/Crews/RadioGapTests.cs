@@ -113,6 +113,7 @@ public sealed class RadioGapTests
 
     /// <summary>Anna leads. The work would end at 1,810 s; a gap over that end delays only its report.</summary>
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("at: 25min, cut: { between: anna }, for: 1min", 1810)]
     [InlineData("at: 25min, cut: { between: ben }, for: 1min", 1810)]
     [InlineData("at: 25min, cut: { between: [anna, ben] }, for: 1min", 1810)]

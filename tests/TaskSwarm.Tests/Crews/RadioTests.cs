@@ -67,6 +67,7 @@ public sealed class RadioTests
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void All_models_together_give_one_digest_on_any_regions_and_after_a_snapshot()
     {
         Simulation simulation = TextRuns.Load(Hall(

@@ -41,6 +41,7 @@ public sealed class ReservationTests
 
     /// <summary>In the cloud, the longest job takes 75 ms and three messages of 70 ms.</summary>
     [Fact]
+    [Trait("Category", "Long")]
     public void A_job_waits_at_the_edge_little_longer_than_it_takes_in_the_cloud() => TextRuns.RunWithoutOptimum("""
         taskswarm: 1
         kind: workflow

@@ -54,6 +54,7 @@ public sealed class SharedLinkTests
 
     /// <summary>Copies arrive after 5, 9 and 13 s. By 12 s, the units have done 11, 7 and 3 tasks.</summary>
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("contract-net, effort: 0.05")]
     [InlineData("contract-net, rule: plain")]
     public void Bids_count_one_copy_of_an_output_for_each_unit_and_its_wait_for_the_link(string strategy) =>

@@ -10,6 +10,7 @@ namespace TaskSwarm.Tests.Kernel;
 public sealed class WorkshopLaws
 {
     [Law(60)]
+    [Trait("Category", "Long")]
     public Property No_task_is_lost_or_done_twice_under_any_fault() => Prop.ForAll(
         RandomWorkshops.Any().ToArbitrary(),
         shop =>

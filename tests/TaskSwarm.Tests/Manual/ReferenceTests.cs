@@ -34,6 +34,7 @@ public sealed class ReferenceTests
         .ShouldBeEmpty();
 
     [Fact]
+    [Trait("Category", "Long")]
     public void The_fields_are_those_of_the_schema() =>
         ManualPage.ShouldHave("reference/fields.md", "fields", Fields.Value);
 

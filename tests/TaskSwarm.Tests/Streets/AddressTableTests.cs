@@ -94,6 +94,7 @@ public sealed class AddressTableTests : StreetTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void A_table_of_a_scenario_is_looked_up_in_its_map_and_the_run_needs_neither_again()
     {
         string orders = Csv("orders.csv", "order,address|a,Mühlenstraße 22");

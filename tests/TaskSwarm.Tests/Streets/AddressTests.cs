@@ -9,6 +9,7 @@ namespace TaskSwarm.Tests.Streets;
 public sealed class AddressTests : StreetTest
 {
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("Mühlenstraße 12, 1111 Westdorf", 120, 20)]
     [InlineData("MÜHLENSTRASSE 12 WESTDORF", 120, 20)]
     [InlineData("muehlenstr. 12, 1111", 120, 20)]

@@ -49,6 +49,7 @@ public sealed class ScenarioGalleryTests
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Twice_the_load_halves_the_intervals_of_products_but_not_that_of_shifts() =>
         Gallery.Choose("factory-day", new RunChoice(new Dictionary<string, string> { ["load"] = "200 %" })).Command
             .ShouldBe("taskswarm run factory-day --set 'products[0].every=11min' --set 'products[1].every=25min' "

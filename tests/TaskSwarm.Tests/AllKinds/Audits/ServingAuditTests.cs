@@ -28,6 +28,7 @@ public sealed class ServingAuditTests
         """;
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("context: 8000", "context: 1099", "context: q-1 has 1100 tokens, but g holds 1099")]
     [InlineData("model: m,", "model: m, cacheTokens: 512,", "context: q-2 has 1100 tokens, but g holds 512")]
     [InlineData("output: 10 ", "output: 20 ", "totals: cost.usd is 0.006, but the events give 0.008")]

@@ -255,6 +255,7 @@ public sealed class ElectionTests
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Gossip_of_which_nothing_gets_through_is_no_success() => TextRuns.Run("""
         taskswarm: 1
         kind: model-collaboration

@@ -72,6 +72,7 @@ public sealed class PeerTests
 
     /// <summary>b sets out at about 104 s and is told at 130 s that a has begun long ago.</summary>
     [Theory]
+    [Trait("Category", "Long")]
     [MemberData(nameof(Strategies))]
     public void After_a_cut_the_holder_that_has_begun_keeps_the_task(string strategy)
     {

@@ -45,6 +45,7 @@ public sealed class StormLaws
         File.ReadAllText(WorkingCopy.PathOf("scenarios", "assignment", "two-halls.yaml")), TestExtent.Of(3, 100));
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Storms_have_one_to_six_faults_and_use_every_kind()
     {
         StormSearch search = StormScenarios.SearchOf(new StormScenarios("serving", 1).Draw());

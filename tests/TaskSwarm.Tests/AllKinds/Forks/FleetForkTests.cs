@@ -117,6 +117,7 @@ public sealed class FleetForkTests
         Forked.Of(Road).At(300, set).End().Metrics.Find("cost.total")!.Value.ShouldBe(cost, 0.01);
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("requests[0].delivery.service=1min", "changes near, which is done")]
     [InlineData("requests[1].load.kg=5", "changes more than the delivery of far, which is aboard van")]
     [InlineData("requests[1]=null", "removes far, which is aboard van")]
@@ -161,6 +162,7 @@ public sealed class FleetForkTests
 
     /// <summary>The van stands 1.9 km out from 290 s to 320 s, and needs 220 s for the other 1.1 km.</summary>
     [Fact]
+    [Trait("Category", "Long")]
     public void A_vehicle_in_repair_finds_the_change_in_its_journal() => Forked
         .Of(Road, "onError=restart", "faults=[{ at: 290s, crash: van, repair: 30s }]")
         .At(300, "vehicles[0].speed=5m/s").End().TaskNamed("far").EndedAt.Seconds.ShouldBeInRange(540, 543);
@@ -175,6 +177,7 @@ public sealed class FleetForkTests
         .ShouldContain("dispatcher is down then");
 
     [Fact]
+    [Trait("Category", "Long")]
     public void A_fork_without_changes_is_its_parent() => Array.ForEach(
         Ways, way => Forked.Of(Road, way).At(0).At(300).End().Digest.ShouldBe(Forked.Of(Road, way).End().Digest));
 }

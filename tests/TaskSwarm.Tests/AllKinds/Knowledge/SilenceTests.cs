@@ -82,6 +82,7 @@ public sealed class SilenceTests
     /// <summary>A training takes about a second, and slowed down 50 times as long. So the default deadline of some 7 s
     /// is long enough after three doublings.</summary>
     [Fact]
+    [Trait("Category", "Long")]
     public void A_server_learns_from_empty_rounds_to_wait_for_members_that_a_fault_has_slowed()
     {
         var run = CollaborationRun.Run(

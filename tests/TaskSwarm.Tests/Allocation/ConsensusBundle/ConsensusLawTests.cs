@@ -14,6 +14,7 @@ namespace TaskSwarm.Tests.Allocation.ConsensusBundle;
 public sealed class ConsensusLawTests
 {
     [Property(MaxTest = 300)]
+    [Trait("Category", "Long")]
     public Property Any_connected_graph_agrees_in_time_on_what_sequential_greedy_choice_gives() => Prop.ForAll(
         Problems().ToArbitrary(), Gen.Choose(0, 1 << 20).ToArbitrary(),
         (problem, seed) =>

@@ -15,6 +15,7 @@ public sealed class AgentDirectoryTests
     private static readonly string[] Trades = ["weld", "paint", "lift", "drill"];
 
     [Law(60)]
+    [Trait("Category", "Long")]
     public void A_search_finds_what_comparing_all_agents_finds(int seed)
     {
         var fleet = new Fleet(seed);

@@ -39,6 +39,7 @@ public sealed class PeerWatchLaws
     }
 
     [Property(MaxTest = 30)]
+    [Trait("Category", "Long")]
     public void Every_crash_is_noticed_once_however_short(int seed)
     {
         var random = new RandomNetwork(seed);

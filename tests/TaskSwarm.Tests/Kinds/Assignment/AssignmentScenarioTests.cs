@@ -58,6 +58,7 @@ public sealed class AssignmentScenarioTests
 
     /// <summary>Greedy allocation spends a's budget on the first two tasks; no agent can take the third.</summary>
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("contract-net", 3)]
     [InlineData("iterated-contract-net", 3)]
     [InlineData("lp", 3)]

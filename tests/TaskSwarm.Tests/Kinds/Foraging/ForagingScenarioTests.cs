@@ -55,6 +55,7 @@ public sealed class ForagingScenarioTests
 
     /// <summary>Among eight players, one often stands beside the only load from the start.</summary>
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("size: 7\nplayers: 8\nfoods: 1")]
     [InlineData("size: 9\nplayers: 5\nfoods: 5")]
     public void Bidding_costs_no_steps_and_each_collected_load_is_a_task_done(string field)

@@ -165,6 +165,7 @@ public sealed partial class ConsensusTruthTests
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Second_order_agreement_decays_at_its_abscissa()
     {
         InteractionGraph graph = GraphShapes.Star(6);

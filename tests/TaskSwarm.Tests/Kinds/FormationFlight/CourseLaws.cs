@@ -41,6 +41,7 @@ public sealed class CourseLaws
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void No_slot_exceeds_the_speed_descent_airspeed_or_acceleration_of_its_drone()
     {
         // Nine tenths of the airspeed at which the default drone's drag equals its weight.

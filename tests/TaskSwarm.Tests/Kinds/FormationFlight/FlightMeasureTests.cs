@@ -41,6 +41,7 @@ public sealed class FlightMeasureTests
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Drones_that_are_called_back_from_just_above_their_pads_keep_their_clearance()
     {
         var flown = FlownMission.Of(

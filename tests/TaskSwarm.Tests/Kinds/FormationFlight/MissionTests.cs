@@ -130,6 +130,7 @@ public sealed class MissionTests
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Those_behind_a_drone_whose_computer_crashes_at_speed_keep_their_distance()
     {
         var flown = FlownMission.Of("""
@@ -160,6 +161,7 @@ public sealed class MissionTests
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void The_formation_error_does_not_depend_on_the_control_period()
     {
         const string Vee = """
@@ -173,6 +175,7 @@ public sealed class MissionTests
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("off", 0, 0.005)]
     [InlineData("{ noise: 0.2m, rate: 2, delay: 300ms }", 0.25, 0.42)]
     public void Drones_hold_their_slots_as_well_as_they_know_where_they_are(string gps, double least, double most)

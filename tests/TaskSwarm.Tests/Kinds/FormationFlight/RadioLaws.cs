@@ -29,6 +29,7 @@ public sealed class RadioLaws
     public static TheoryData<int> Many => [.. LawSeeds.From(6, 194)];
 
     [Theory]
+    [Trait("Category", "Long")]
     [MemberData(nameof(Few))]
     public void A_cut_and_total_loss_on_the_same_links_give_the_same_tracks(int seed)
     {

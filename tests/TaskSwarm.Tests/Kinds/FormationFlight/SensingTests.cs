@@ -26,6 +26,7 @@ public sealed class SensingTests
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("sensing=exact")]
     [InlineData("formations.grid.spacing=8.8m")]
     public void Exact_sensing_or_the_safe_spacing_keeps_the_separation(string setting)
@@ -37,6 +38,7 @@ public sealed class SensingTests
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Drones_miss_slots_in_which_their_noise_would_make_them_collide()
     {
         var flown = FlownMission.Of(Grid, "drones.gps={ noise: 2m }", "drones.start.spacing=15m");

@@ -73,6 +73,7 @@ public sealed class HistoryTests : DispatcherTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void An_order_that_is_not_released_yet_changes_no_decision()
     {
         string afternoon = Later.Replace("10:00", "12:30", StringComparison.Ordinal);

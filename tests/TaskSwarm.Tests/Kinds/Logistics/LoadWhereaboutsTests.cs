@@ -123,6 +123,7 @@ public sealed class LoadWhereaboutsTests : DispatcherTest
     /// <summary>The cut begins when all know of the box, and ends after its delivery. The second van has driven in
     /// vain, unless the box lay in the depot.</summary>
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData(Box, 0)]
     [InlineData("{ name: box, load: { kg: 10 }, pickup: { at: [2km, 0km] }, delivery: { at: [6km, 0km] } }", 1)]
     [InlineData("{ name: box, load: { kg: 1 }, pickup: { at: [2km, 0], service: 9s }, delivery: { at: [6km, 0] } }", 1)]

@@ -37,6 +37,7 @@ public sealed class SameDayTests : DispatcherTest
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData(Bids)]
     [InlineData(Central)]
     public void A_van_on_its_way_home_turns_for_a_call(string strategy)
@@ -108,6 +109,7 @@ public sealed class SameDayTests : DispatcherTest
     /// <summary>The first van is back at 09:20, and takes b and c together: 20 km and 24 km. If the idle van leaves
     /// with b at once, c needs a third tour.</summary>
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("allocation.objective.cost=1", "van-1 b 09:31")]
     [InlineData("allocation.objective={ cost: 1, response: 0.000001 }", "van-2 b 09:23")]
     [InlineData("vehicles[0].capacity={ kg: 9 }", "van-2 b 09:23")]
@@ -176,6 +178,7 @@ public sealed class SameDayTests : DispatcherTest
 
     /// <summary>The second van costs 20 km, and spares b an hour of waiting.</summary>
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData(0.005, 1)]
     [InlineData(0.006, 2)]
     public void A_weight_of_response_is_a_price_for_each_second(double weight, int vans)
@@ -190,6 +193,7 @@ public sealed class SameDayTests : DispatcherTest
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData(Bids)]
     [InlineData(Central)]
     public void An_idle_robot_wins_over_one_that_charges_at_the_same_cost(string strategy)
@@ -206,6 +210,7 @@ public sealed class SameDayTests : DispatcherTest
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("", 5)]
     [InlineData("handover: 12min", 12)]
     public void All_loads_of_a_broken_van_are_moved_in_one_handover(string field, int minutes)

@@ -99,6 +99,7 @@ public sealed class ManufacturingScenarioTests
     /// short operation before a maintenance, the long one after it; a set-up late in a shift of 20 s, whose operation
     /// has to wait for the next one.</summary>
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData(
         "shifts: { open: [{ from: 8h, for: 8h }] }\njobs: [{ name: a, operations: [{ on: m, takes: 1h }] }]", 9 * 3600)]
     [InlineData(
@@ -286,6 +287,7 @@ public sealed class ManufacturingScenarioTests
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("contract-net")]
     [InlineData("genetic")]
     [InlineData("atc")]

@@ -93,6 +93,7 @@ public sealed class DataSharingTests
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void An_early_learnAt_trains_on_the_records_received_so_far()
     {
         var run = CollaborationRun.RunShipped(Stations, Quick, "collaboration.learnAt=30s");
@@ -104,6 +105,7 @@ public sealed class DataSharingTests
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void The_other_members_finish_training_after_a_permanent_crash()
     {
         var run = CollaborationRun.RunShipped(

@@ -56,6 +56,7 @@ public sealed class EdgeTests
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void A_lost_edge_is_noticed_by_the_cloud_and_the_others_go_on()
     {
         var run = CollaborationRun.Run(

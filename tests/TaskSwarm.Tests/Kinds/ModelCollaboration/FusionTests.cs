@@ -43,6 +43,7 @@ public sealed class FusionTests
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void A_liar_gets_no_weight()
     {
         var run = CollaborationRun.RunProtocol(
@@ -91,6 +92,7 @@ public sealed class FusionTests
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Every_order_is_carried_out_or_dropped()
     {
         var run = CollaborationRun.RunProtocol(

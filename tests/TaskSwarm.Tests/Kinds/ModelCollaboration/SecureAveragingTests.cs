@@ -66,6 +66,7 @@ public sealed class SecureAveragingTests
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void No_message_to_the_server_holds_a_single_update()
     {
         var recorder = new MessageRecorder("server");
@@ -138,6 +139,7 @@ public sealed class SecureAveragingTests
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Lost_messages_are_sent_again_until_the_deadline()
     {
         var run = CollaborationRun.Run(
@@ -149,6 +151,7 @@ public sealed class SecureAveragingTests
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void A_member_that_crashes_in_a_round_is_left_out_of_it_and_takes_part_in_the_next()
     {
         var run = CollaborationRun.Run(

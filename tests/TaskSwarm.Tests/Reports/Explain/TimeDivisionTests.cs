@@ -37,6 +37,7 @@ public sealed class TimeDivisionTests
         Check(scenario, SimTime.Never);
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Work_that_goes_on_through_a_radio_gap_is_not_lost() => Explain("late", """
         kind: assignment
         duration: 1h

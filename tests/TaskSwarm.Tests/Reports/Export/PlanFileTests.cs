@@ -78,6 +78,7 @@ public sealed class PlanFileTests
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Each_plan_counts_its_heights_from_the_roof_or_the_street_on_which_it_starts()
     {
         TrajectorySet set = Fly("""

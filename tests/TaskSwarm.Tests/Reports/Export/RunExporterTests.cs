@@ -142,6 +142,7 @@ public sealed class RunExporterTests(StoredRun store) : IClassFixture<StoredRun>
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task A_run_that_was_cut_off_is_exported_without_metrics_and_tasks()
     {
         (string folder, ExportResult export) = await store.ExportAsync(

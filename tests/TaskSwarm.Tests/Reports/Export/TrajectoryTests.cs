@@ -66,6 +66,7 @@ public sealed class TrajectoryTests : CommandLineTest
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("skybrush", 25, true)]
     [InlineData("ulog-csv", 25, true)]
     [InlineData("geojson", 25, true)]

@@ -101,6 +101,7 @@ public class FuzzTests
         ShouldBeReadOrRefused(TextBytes.Decode(bytes, "f", []));
 
     [Law(1000)]
+    [Trait("Category", "Long")]
     public void Random_texts_are_read_or_refused(string? text) => ShouldBeReadOrRefused(text ?? "");
 
     [Law(1000)]
@@ -116,6 +117,7 @@ public class FuzzTests
     }
 
     [Property(MaxTest = 1500)]
+    [Trait("Category", "Long")]
     public void Changed_instances_are_read_or_refused(DoNotSize<int> seed)
     {
         ShouldBeInstanceOrRefused(Mutation.Of(LiLim, seed.Item));

@@ -125,6 +125,7 @@ public sealed class CrewTableTests : DispatcherTest
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("Arrival Window", "8:00-9:00", "")]
     [InlineData("Arrival Window Start,Arrival Window End", "8:00 AM,9:00 AM", "")]
     [InlineData("From,Arrival End", "2026-03-02 08:00,2026-03-02 09:00", ", columns: { to: Arrival End }")]

@@ -43,6 +43,7 @@ public sealed class FlightImportTests : CommandLineTest
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("paddock.csv", "waypoints")]
     [InlineData("NorthPaddock.csv", "waypoints")]
     [InlineData("rice-paddy.csv", "waypoints")]

@@ -311,6 +311,7 @@ public sealed class ForeignTableTests : DispatcherTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void A_refusal_ends_in_one_mapping_for_all_tables_whose_questions_stay_open_until_it_is_edited()
     {
         string[] command =

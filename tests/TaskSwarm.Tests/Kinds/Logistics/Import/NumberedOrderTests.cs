@@ -204,6 +204,7 @@ public sealed class NumberedOrderTests : DispatcherTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void A_table_may_get_its_ids_after_the_plan_was_made()
     {
         PlanMorning(Morning);
@@ -214,6 +215,7 @@ public sealed class NumberedOrderTests : DispatcherTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public void Numbered_vehicles_keep_their_routes_when_their_rows_are_sorted()
     {
         const string Columns = "Callsign,lat,lon,max_kg,shift|";

@@ -49,6 +49,7 @@ public sealed class OrderTableTests : DispatcherTest
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("break", "12:00-12:45", "{ window: 12:00-12:00, duration: 45min }")]
     [InlineData("break", "9:00-10:00 15 min, 12:00-13:00 (30 Min.)", "15min }, { window: 12:00-13:00, duration: 30min")]
     [InlineData("shift_start;shift_end", "7:30;16:00", "shift: 07:30-16:00")]

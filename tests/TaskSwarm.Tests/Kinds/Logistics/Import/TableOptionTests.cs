@@ -55,6 +55,7 @@ public sealed partial class TableOptionTests : DispatcherTest
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("X;Y\n48.1;11.5", "lat=X lon=Y", "at: { lat: 48.1, lon: 11.5 }")]
     [InlineData("X;Y\n11;48", "lon=X lat=Y", "at: { lat: 48, lon: 11 }")]
     [InlineData("X;Y\n11.512;48.123", "x=X:m y=Y:m", "at: [11.512, 48.123]")]
@@ -106,6 +107,7 @@ public sealed partial class TableOptionTests : DispatcherTest
     }
 
     [Theory]
+    [Trait("Category", "Long")]
     [InlineData("Weight;UoM", "1,1;TO", "kg=Weight:TO=t", "{ kg: 1100 }")]
     [InlineData("window", "Mo-Fr 09:00-17:00", "window=window:Mo-Fr 09:00-17:00=09:00-17:00", "window: 09:00-17:00")]
     [InlineData("from;;service", "08:00;12:00;0:15", "to=#4", "window: 08:00-12:00")]

@@ -10,6 +10,7 @@ namespace TaskSwarm.Tests.Kinds.Logistics.Reauction;
 public sealed class ReauctioneerTests
 {
     [Property(MaxTest = 40)]
+    [Trait("Category", "Long")]
     public void Re_auction_never_loses_or_doubles_a_request_and_never_ends_worse(int seed)
     {
         (ReauctionInitiator market, VehicleBidder[] planners) = Planned(seed, vehicles: 4, requests: 12);
@@ -27,6 +28,7 @@ public sealed class ReauctioneerTests
     }
 
     [Property(MaxTest = 40)]
+    [Trait("Category", "Long")]
     public void The_initiator_and_the_vehicles_agree_on_holders_after_every_round(int seed)
     {
         (ReauctionInitiator market, VehicleBidder[] planners) = Planned(seed, vehicles: 3, requests: 9);
@@ -50,6 +52,7 @@ public sealed class ReauctioneerTests
     }
 
     [Property(MaxTest = 20)]
+    [Trait("Category", "Long")]
     public void Calls_that_are_heard_twice_change_nothing(int seed)
     {
         (ReauctionInitiator once, VehicleBidder[] planners) = Planned(seed, vehicles: 3, requests: 9);
