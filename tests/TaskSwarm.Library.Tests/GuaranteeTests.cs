@@ -259,14 +259,16 @@ public sealed class GuaranteeTests
         Ends().ShouldBe([failsAfter + 60]);
     }
 
-    [Fact]
-    public void A_task_that_everybody_fails_is_given_up_with_their_reason()
+    [Theory]
+    [InlineData("broke")]
+    [InlineData("the part is bent")]
+    public void A_task_that_everybody_fails_is_given_up_with_their_reason(string reason)
     {
-        _swarm.AddTasks([Job(1)], _swarm.Add("cheap", 2, _ => new Unreliable(0)));
+        _swarm.AddTasks([Job(1)], _swarm.Add("cheap", 2, _ => new Unreliable(0, reason)));
 
         TaskRecord task = Run().Tasks.Single();
 
-        (task.State, task.Reason, task.Attempts).ShouldBe((TaskState.Failed, "broke", 11));
+        (task.State, task.Reason, task.Attempts).ShouldBe((TaskState.Failed, reason, 11));
     }
 
     [Theory]
@@ -428,7 +430,7 @@ public sealed class GuaranteeTests
             ContractNet.Complete(context, new TaskId(1));
     }
 
-    private sealed class Unreliable(int failsAfter) : Participant
+    private sealed class Unreliable(int failsAfter, string reason = "broke") : Participant
     {
         protected override BidDecision Bid(AgentContext context, TaskSpec task) => BidDecision.Propose(1);
 
@@ -439,7 +441,7 @@ public sealed class GuaranteeTests
         }
 
         protected override void OnOtherTimer(AgentContext context, IMessage tag) =>
-            ContractNet.Fail(context, new TaskId(1), "broke");
+            ContractNet.Fail(context, new TaskId(1), reason);
     }
 
     private sealed class Manager(IReadOnlyList<AgentId> workers, IReadOnlyList<TaskSpec> tasks) : Initiator(workers)

@@ -119,6 +119,7 @@ public readonly record struct Reason(ReasonCode Code, string? Detail = null) : I
     internal const string ParentEnded = "its contractor no longer needs it";
 
     private const string PartPrefix = "the part ";
+    private const string PartFailed = " has failed: ";
 
     /// <summary>The holder has not found the task's load where it was said to be. It has no code, since a new one
     /// changes the stored layout, and interrupted runs of earlier versions could not go on under their own id.
@@ -136,12 +137,14 @@ public readonly record struct Reason(ReasonCode Code, string? Detail = null) : I
     /// <summary>Whether a task that its holder returns for this reason has failed for good.</summary>
     internal bool IsFinal => Code == ReasonCode.Scrapped || Detail == NoRetriesLeft;
 
-    /// <summary>Whether a contractor returns a task because one of its parts has failed.</summary>
-    internal bool IsOfPart => Code == ReasonCode.Other && Text.StartsWith(PartPrefix, StringComparison.Ordinal);
+    /// <summary>Whether a contractor returns a task because one of its parts has failed. It has no code, for the reason
+    /// given at <see cref="LoadMissing"/>.</summary>
+    internal bool IsOfPart => Code == ReasonCode.Other && Text.StartsWith(PartPrefix, StringComparison.Ordinal)
+        && Text.Contains(PartFailed, StringComparison.Ordinal);
 
     /// <summary>Why a task fails with one of its parts; it names the lowest part that has failed.</summary>
     internal static Reason OfPart(string name, Reason cause) =>
-        cause.IsOfPart ? cause : $"{PartPrefix}{name} has failed: {cause}";
+        cause.IsOfPart ? cause : $"{PartPrefix}{name}{PartFailed}{cause}";
 
     /// <summary>A reason without details.</summary>
     public static implicit operator Reason(ReasonCode code) => new(code);
