@@ -443,7 +443,6 @@ public sealed class ContractNetInitiator
         ExpiryTag expiry => _tasks.Find(expiry.Task) is OpenTask open ? [_awards.Expire(context, open)] : [],
         ConcurrentCalls.SettledTag => _calls!.Resume(),
         WatchTag => _holders.CheckLeases(context),
-        ResendTimer { Subject: Awards.SentAward sent } timer => _awards.Insist(context, sent, timer),
         ResendTimer { Subject: AwardQuery query } timer => _awards.Ask(context, query, timer),
         _ => _returns?.OnTimer(context, tag),
     });

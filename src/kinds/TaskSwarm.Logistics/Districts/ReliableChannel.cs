@@ -22,13 +22,7 @@ internal sealed class ReliableChannel(SimDuration timeout)
         _sender.Send(context, to, to, _unacknowledged[to], _policy);
     }
 
-    public void OnRestart(AgentContext context)
-    {
-        foreach (AgentId to in _sender.Unconfirmed.ToArray())
-        {
-            _sender.Send(context, to, to, _unacknowledged[to], _policy);
-        }
-    }
+    public void OnRestart(AgentContext context) => _sender.OnRestart(context);
 
     /// <summary>Handles its own messages and timers, and returns what has newly arrived.</summary>
     public IEnumerable<IMessage> Receive(AgentContext context, AgentId sender, IMessage message)

@@ -88,23 +88,6 @@ internal sealed class Awards(
         }
     }
 
-    /// <summary>On a bad network, repeats an award a few times until a heartbeat lists it.</summary>
-    public IEnumerable<Outcome> Insist(AgentContext context, SentAward sent, ResendTimer timer)
-    {
-        if (tasks.Find(sent.Task) is { State: TaskState.Awarded, AskedBack: null } open && open.Attempt == sent.Attempt
-            && open.UnconfirmedSince <= context.Now)
-        {
-            open.Round = Direct;
-            Send(context, open, open.HeardAt);
-            if (peers.IsLossHeavy)
-            {
-                timer.Set(context);
-            }
-        }
-
-        return [];
-    }
-
     /// <summary>Asks whether an award has arrived, unless that is known. A blind repeat could arrive after the end of a
     /// short task, which would then be done twice.</summary>
     public IEnumerable<Outcome> Ask(AgentContext context, AwardQuery query, ResendTimer timer)
@@ -179,9 +162,11 @@ internal sealed class Awards(
 
         SimDuration wait = open.UnconfirmedSince - context.Now + context.TimeToSend([], 0)
             + times.TimeoutOf(context, open.Holder);
-        var query = new AwardQuery(open.ConversationOf(context), open.Attempt);
-        new ResendTimer(query, ResendPolicy.BeforeHeartbeat(wait, options.Heartbeat)).Set(context);
+        KeepAsking(context, open, ResendPolicy.BeforeHeartbeat(wait, options.Heartbeat));
     }
+
+    private static void KeepAsking(AgentContext context, OpenTask open, ResendPolicy policy) =>
+        new ResendTimer(new AwardQuery(open.ConversationOf(context), open.Attempt), policy).Set(context);
 
     private OpenTask? FindUnconfirmed(AgentContext context, AwardQuery query) =>
         tasks.Find(query.Conversation.Task) is { State: TaskState.Awarded, AskedBack: null } open
@@ -228,7 +213,7 @@ internal sealed class Awards(
         context.Emit(new TaskAwarded(open.Task.Id, open.Attempt, winner.Bidder, winner.Cost));
         if (peers.IsLossHeavy && options.Heartbeat > options.ReplyWithinAt(context.LongestDelay))
         {
-            new ResendTimer(new SentAward(open.Task.Id, open.Attempt), _resends).Set(context);
+            KeepAsking(context, open, _resends);
         }
     }
 
@@ -239,6 +224,4 @@ internal sealed class Awards(
         && SimTime.Max(since, peers.LastSentBy(open.Holder)) + peers.GraceOf(open.Holder) < now - options.Lease
             ? heard
             : peers.Trust(open.Holder, now);
-
-    internal sealed record SentAward(TaskId Task, int Attempt) : IUnrecordedMessage;
 }
