@@ -70,34 +70,43 @@ internal sealed class TwinWorkload
     public double AsScenario(string rule)
     {
         var overrides = new ScenarioOverrides { Set = [$"allocation.rule={rule}"] };
-        return EndOf(Shipped.Loader.LoadText("twin.yaml", Scenario, overrides).Simulation!) - PlanningSeconds;
+        return EndOf(Run(Shipped.Loader.LoadText("twin.yaml", Scenario, overrides).Simulation!)) - PlanningSeconds;
     }
 
     /// <summary>The makespan of the program in seconds.</summary>
-    public double AsProgram() => EndOfProgram((swarm, workers) => swarm.AddTasks(_tasks, workers));
+    public double AsProgram() => EndOf(RunProgram((swarm, workers) => swarm.AddTasks(_tasks, workers)));
 
     /// <summary>The same with the tasks dealt out in turn to managers that announce them in their order.</summary>
-    public double WithManagers(int managers)
+    public double WithManagers(int managers) => EndOf(RunWith(managers, _tasks));
+
+    /// <summary>The same with one manager, which announces the tasks as several have got them begun.</summary>
+    public double InTheOrderOf(int managers)
     {
-        ILookup<int, TaskSpec> shares = _tasks.ToLookup(task => task.Id.Number % managers);
-        return EndOfProgram(
+        TaskLedger shared = RunWith(managers, _tasks);
+        return EndOf(RunWith(1, _tasks.OrderBy(task => shared.Find(task.Id)!.StartedAt)));
+    }
+
+    private TaskLedger RunWith(int managers, IEnumerable<TaskSpec> tasks)
+    {
+        ILookup<int, TaskSpec> shares = tasks.ToLookup(task => task.Id.Number % managers);
+        return RunProgram(
             (swarm, workers) => swarm.Add("manager", managers, manager => new Manager(workers, [.. shares[manager]])));
     }
 
-    private double EndOfProgram(Action<Swarm, IReadOnlyList<AgentId>> addTasks)
+    private TaskLedger RunProgram(Action<Swarm, IReadOnlyList<AgentId>> addTasks)
     {
         var swarm = new Swarm((ulong)_seed, _latencyMillis.Milliseconds());
         double[] speeds = _speeds;
         IReadOnlyList<AgentId> workers = swarm.Add("worker", speeds.Length, unit => new Worker(speeds[unit]));
         addTasks(swarm, workers);
-        return EndOf(swarm.Simulate(Duration));
+        return Run(swarm.Simulate(Duration));
     }
 
-    private double EndOf(Simulation simulation)
-    {
-        TaskLedger ledger = SequentialHost.Run(simulation with { CreateReaders = () => [] }).Ledger;
-        return ledger.Done == _tasks.Count ? ledger.Tasks.Max(task => task.EndedAt.Seconds) : double.NaN;
-    }
+    private static TaskLedger Run(Simulation simulation) =>
+        SequentialHost.Run(simulation with { CreateReaders = () => [] }).Ledger;
+
+    private double EndOf(TaskLedger ledger) =>
+        ledger.Done == _tasks.Count ? ledger.Tasks.Max(task => task.EndedAt.Seconds) : double.NaN;
 
     private static string LineOf(TaskSpec task)
     {
