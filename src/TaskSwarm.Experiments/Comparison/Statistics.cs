@@ -10,19 +10,24 @@ internal sealed record Estimate(int Count, double Mean, double Deviation, double
     /// <summary>Significance level: one minus the confidence level.</summary>
     public const double Error = 0.05;
 
+    /// <summary>Values that differ by at most this share are equal.</summary>
+    private const double Rounding = 1e-12;
+
     /// <summary>The estimate of a metric from its values in several runs, in a fixed order.</summary>
     public static Estimate Of(IReadOnlyList<double> values)
     {
         int n = values.Count;
         double mean = n == 0 ? double.NaN : values.Sum() / n;
 
-        // The deviation of equal values must be exactly zero, despite rounding in the sum.
-        if (n > 0 && values.All(v => v == values[0]))
+        // The deviation of equal values must be exactly zero, despite rounding in them or in their sum.
+        bool areEqual = n > 0 && values.All(v => Math.Abs(v - values[0]) <= Rounding * Math.Abs(values[0]));
+        if (areEqual)
         {
             mean = values[0];
         }
 
-        double deviation = n < 2 ? double.NaN : Math.Sqrt(values.Sum(v => (v - mean) * (v - mean)) / (n - 1));
+        double squares = areEqual ? 0 : values.Sum(v => (v - mean) * (v - mean));
+        double deviation = n < 2 ? double.NaN : Math.Sqrt(squares / (n - 1));
         double half = n < 2 ? double.NaN : StudentT.InvCDF(0, 1, n - 1, 1 - (Error / 2)) * deviation / Math.Sqrt(n);
         return new Estimate(n, mean, deviation, half);
     }

@@ -42,6 +42,7 @@ public sealed class StatisticsTests
         Estimate.Of([3]).HalfWidth.ShouldBe(double.NaN);
         Estimate.Of([]).Mean.ShouldBe(double.NaN);
         Estimate.Of([0.1, 0.1, 0.1]).ShouldBe(new Estimate(3, 0.1, 0, 0));
+        Estimate.Of([0.3, 0.1 + 0.2]).ShouldBe(new Estimate(2, 0.3, 0, 0));
     }
 
     /// <summary>Wilcoxon signed-rank test: 25 of the 1024 subsets of the ranks 1 to 10 have a sum of at most 8, the 5%
