@@ -144,6 +144,33 @@ internal sealed class QueueBoard
         }).Where(award => award.Team.Count > 0).OrderBy(award => award.Order).ThenBy(award => award.Task.Number);
     }
 
+    /// <summary>The plan in which tasks that are alike for their agent have swapped their places, so that the oldest
+    /// comes first; null if it does already, or if it does not matter which task waits.</summary>
+    public QueuePlan? InOrderOfArrival(QueuePlan plan)
+    {
+        Reservations reservations = _tasks.Reservations;
+        if (!reservations.AreMade)
+        {
+            return null;
+        }
+
+        int[] order = [.. plan.Order];
+        foreach (var alike in plan.Order.Index().Where(entry => plan.LeaderOf(entry.Item) >= 0)
+            .GroupBy(entry => SortOf(entry.Item, plan.LeaderOf(entry.Item))))
+        {
+            var oldestFirst = alike.OrderBy(entry => reservations.ArrivalOf(_entries[entry.Item].Task));
+            foreach (((int place, _), (_, int task)) in alike.Zip(oldestFirst))
+            {
+                order[place] = task;
+            }
+        }
+
+        return order.SequenceEqual(plan.Order) ? null : QueuePlan.Of(Problem, order, plan.Teams);
+    }
+
+    private (int Agent, double Micros, int Slots, long Memory) SortOf(int task, int agent) =>
+        (agent, Problem.Duration[agent, task], Problem.Tasks[task].Slots, Problem.Tasks[task].Memory);
+
     /// <summary>Limits the delay of each task after which others have arrived, from its end in the present plan.
     /// </summary>
     private void Reserve()

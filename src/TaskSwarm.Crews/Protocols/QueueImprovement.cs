@@ -9,13 +9,20 @@ namespace TaskSwarm.Crews.Protocols;
 /// </summary>
 internal sealed class QueueImprovement(CrewPlan plan, QueueBoard board, RandomStream random, long tries)
 {
+    /// <summary>Prices that differ by less than this share are equal.</summary>
+    private const double Rounding = 1e-9;
+
     private static readonly string[] Rules = ["edd", "atc", "heft", "spt", "fifo", "longest-path", "priority"];
 
     private long _planned;
+    private bool _hasRestoredOrder;
 
     public QueuePlan Best { get; private set; } = board.Present;
 
     public double Price { get; private set; } = board.PresentPrice;
+
+    /// <summary>Whether <see cref="Best"/> is cheaper than the present awards, or fairer at the same price.</summary>
+    public bool IsBetter => _hasRestoredOrder || Price < board.PresentPrice - (Rounding * Math.Abs(board.PresentPrice));
 
     /// <summary>Placements tried.</summary>
     public long Effort => _planned + board.Tried;
@@ -47,6 +54,20 @@ internal sealed class QueueImprovement(CrewPlan plan, QueueBoard board, RandomSt
         if (searches && Effort < tries)
         {
             (Best, Price) = new QueueSearch(board, random).Improve(Best, tries - Effort);
+        }
+
+        RestoreOrderOfArrival();
+    }
+
+    /// <summary>Equal tasks cost the same in any order, so one of them could be passed again and again for no gain.
+    /// </summary>
+    private void RestoreOrderOfArrival()
+    {
+        if (board.InOrderOfArrival(Best) is QueuePlan sorted && board.Price(sorted) is double price
+            && price <= Price + (Rounding * Math.Abs(Price)))
+        {
+            (Best, Price) = (sorted, price);
+            _hasRestoredOrder = true;
         }
     }
 

@@ -66,6 +66,9 @@ internal sealed class Reauction(CrewState crew)
     /// <summary>Before the opening, an agent takes part if so many round trips to it fit in.</summary>
     private const int RoundTripsToOpening = 10;
 
+    /// <summary>At a loss of 40 %, all of so many calls to an agent are in vain in 3 % of the re-auctions.</summary>
+    private const int MaxCalls = 8;
+
     private readonly List<int> _tasks = [];
     private readonly Inquiry<IReadOnlyList<TaskCost>> _costs = new("re-auction");
     private int _awards;
@@ -144,11 +147,13 @@ internal sealed class Reauction(CrewState crew)
         Reset();
         IsOpen = true;
         _tasks.AddRange(tasks);
-        (int Task, int Parts)[] asked = [.. tasks.Select(t => (t, crew.PartCountOf(t)))];
         AgentId[] bidders = [.. agents.Select(AgentOf)];
         int bytes = CostCall.BytesFor(tasks.Length) + CostAnswer.BytesFor(tasks.Length);
         SimDuration wait = Plan.ContractNet.WaitFor(context, bidders, bytes);
-        _costs.Ask(context, bidders, _ => new CostCall(_costs.Number, asked), wait);
+        int calls = CallsFor(context, wait);
+        CostCall call = CallNumbered(_costs.Number + 1);
+        _costs.Ask(context, bidders, _ => call, wait * calls);
+        _costs.KeepAsking(context, new ResendPolicy(wait) { MaxRepeats = calls - 1 });
     }
 
     /// <summary>Aborts the current re-auction.</summary>
@@ -173,15 +178,28 @@ internal sealed class Reauction(CrewState crew)
             return Close(context, thought.Moves);
         }
 
+        _costs.RepeatIfDue(context, tag, _ => CallNumbered(_costs.Number));
         return _costs.OnTimer(tag) ? Think(context) : null;
     }
+
+    private CostCall CallNumbered(int round) => new(round, [.. _tasks.Select(task => (task, crew.PartCountOf(task)))]);
+
+    /// <summary>How often an agent is asked that does not answer. If its answer is only lost, it may be the one that
+    /// has too much work, or too little.</summary>
+    private int CallsFor(AgentContext context, SimDuration wait) =>
+        context.IsNetworkLossy && Plan.ContractNet.StatedReplyWithin is null
+            ? (int)Math.Clamp(SpareSeconds(context.Now) / wait.Seconds, 1, MaxCalls)
+            : 1;
+
+    /// <summary>The time that a re-auction can spend on waiting for answers.</summary>
+    private double SpareSeconds(SimTime now) =>
+        Math.Max(Haste * crew.Tasks.Objective.MeanSeconds, (Plan.Opening - now).Seconds / RoundTripsToOpening);
 
     /// <summary>The agents that are up, without those that are so far away that waiting for them would cost more than
     /// the re-auction gains. They keep their tasks.</summary>
     private int[] NearAgents(SimTime now)
     {
-        double spare = Math.Max(
-            Haste * crew.Tasks.Objective.MeanSeconds, (Plan.Opening - now).Seconds / RoundTripsToOpening);
+        double spare = SpareSeconds(now);
         return [.. crew.Up.Where(agent => crew.Tasks.Links.IsNear(agent) || Plan.RoundTripTo(agent).Seconds <= spare)];
     }
 
@@ -240,12 +258,11 @@ internal sealed class Reauction(CrewState crew)
         _awards = 0;
         double present = board.PresentPrice;
         SimDuration thinking = Plan.ThinkingStep * found.Effort;
-        bool falls = found.Price < present - (1e-9 * Math.Abs(present));
-        Move[] moves = falls
+        Move[] moves = found.IsBetter
             ? [.. board.AwardsOf(found.Best).Select(award => new Move([.. crew[award.Task.Number].Team], award))]
             : [];
         context.Emit(new ReauctionDecided(
-            _costs.Number, snapshot.Tasks.Count, silent, present, falls ? found.Price : present,
+            _costs.Number, snapshot.Tasks.Count, silent, present, found.IsBetter ? found.Price : present,
             moves.Count(m => !m.Award.Team.SequenceEqual(m.Held)), thinking));
         if (moves.Length == 0 || thinking.Micros == 0)
         {

@@ -192,6 +192,17 @@ public sealed class CrewLoadTests
         Stream("{ name: u, count: 32 }", work: 0.05, every: 0.003, "network: { latency: 0.5ms, loss: 1% }")
             .Metrics.Values["tasks.response.seconds.mean"].ShouldBeLessThan(0.06);
 
+    /// <summary>A lost bid gives one unit three of the six tasks, unless the re-auction hears all units.</summary>
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    [InlineData(4)]
+    public void A_reauction_asks_again_for_lost_answers(int seed) => Run(
+        Invariant($"seed: {seed}"), "network: { loss: 20% }", "units: [{ name: u, count: 3 }]",
+        $"tasks: [{string.Join(", ", "abcdef".Select(name => $"{{ name: {name}, work: 60 }}"))}]")
+        .Metrics.Values["crew.makespan.seconds"].ShouldBe(120, tolerance: 1);
+
     [Fact]
     public void A_latency_of_seconds_needs_no_other_setting() =>
         Stream("{ name: u, count: 16 }", work: 5, every: 2.5, "network: { latency: 3s }")

@@ -54,6 +54,31 @@ public sealed class ReservationTests
           phases: [{ name: p, for: 800ms, arrivals: [{ job: call, every: 4ms, scale: [0.5, 1.5] }] }]
         """).Metrics.Values["jobs.response.seconds.max"].ShouldBeLessThan(1.2 * 0.285);
 
+    /// <summary>The node is overloaded by half. A job that is put behind the wide one is as short as those that arrive
+    /// later, so nothing is gained if they pass it.</summary>
+    [Fact]
+    [Trait("Category", "Long")]
+    public void Equal_jobs_begin_in_the_order_of_their_arrivals()
+    {
+        string times = string.Join(", ", Enumerable.Range(0, 40).Select(n => Invariant($"{10 * n}s")));
+
+        RunResult run = TextRuns.RunWithoutOptimum($$"""
+            taskswarm: 1
+            kind: workflow
+            name: node
+            duration: 1h
+            units: [{ name: node, cores: 4 }]
+            jobs:
+              templates:
+                small: { tasks: [{ name: small, work: 60 }] }
+                big: { tasks: [{ name: big, work: 100, cores: 4 }] }
+              phases: [{ name: day, for: 10min, arrivals: [{ job: big, at: [125s] }, { job: small, at: [{{times}}] }] }]
+            """);
+
+        run.Ledger.Tasks.Where(task => task.Name.Contains("small", StringComparison.Ordinal))
+            .OrderBy(task => task.Release).Select(task => task.StartedAt).ShouldBeInOrder();
+    }
+
     /// <summary>Seconds from the opening.</summary>
     private static double EndOf(string job, RunResult run) =>
         run.Ledger.Tasks.Single(task => task.Name.Contains(job, StringComparison.Ordinal)).EndedAt.Seconds - 10;
