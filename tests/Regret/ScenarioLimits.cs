@@ -52,7 +52,7 @@ internal sealed record ScenarioLimits(int MaxAgents, int MaxTasks, double MaxSec
     public bool IsHarsh { get; init; }
 
     /// <summary>Gives a crew a steady stream of <see cref="MaxTasks"/> with this load, above 0. It has no travel,
-    /// set-ups, transfers or shifts, which would add to the load.</summary>
+    /// set-ups, transfers, shifts, stragglers or <see cref="TaskExtras"/>, which would add to the load.</summary>
     public double? StreamLoad { get; init; }
 
     /// <summary>The share of that stream after which nothing more arrives, up to 1.</summary>

@@ -12,13 +12,13 @@ internal sealed class TaskExtras
     private readonly RandomStream _random;
     private readonly double _bytesPerSecond;
 
-    public TaskExtras(int seed, double bytesPerSecond)
+    public TaskExtras(int seed, double bytesPerSecond, bool areAllowed)
     {
         _random = new RandomStream((ulong)seed, "workflow", "extras");
         _bytesPerSecond = bytesPerSecond;
-        HasMemory = _random.OneIn(4);
-        HasCheckpoints = _random.OneIn(4);
-        HasFailures = _random.OneIn(8);
+        HasMemory = _random.OneIn(4) && areAllowed;
+        HasCheckpoints = _random.OneIn(4) && areAllowed;
+        HasFailures = _random.OneIn(8) && areAllowed;
     }
 
     public bool HasMemory { get; }

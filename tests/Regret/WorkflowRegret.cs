@@ -34,7 +34,7 @@ internal sealed class WorkflowRegret : CrewRegret
         double seconds = work / shape.Groups.Sum(units.CapacityOf);
         double[] times = shape.DrawTimes(count, seconds / count);
         string body = shape.IsStatic ? DrawTasks(shape, graphs, seconds) : DrawJobs(shape, jobs, times, seconds);
-        bool hasStragglers = random.OneIn(8);
+        bool hasStragglers = random.OneIn(8) && shape.Limits.StreamLoad is null;
         bool isBilled = units.HasPrices && !shape.Sort.HasDueTimes && random.OneIn(2);
 
         // The bill at a price of 1 is a third to three times the time that counts.
@@ -121,7 +121,8 @@ internal sealed class WorkflowRegret : CrewRegret
             arrivals.Add(Text($"job: j{j}, {when}{scale}"));
         }
 
-        return $"jobs:\n  templates:\n{string.Concat(shape.Listed(templates))}"
+        string most = shape.Limits.StreamLoad is null ? "" : Text($"  most: {2 * jobs.Length}\n");
+        return $"jobs:\n{most}  templates:\n{string.Concat(shape.Listed(templates))}"
             + $"  phases:\n    - name: day\n      for: {Exact(span * shape.Limits.StreamShare)}\n"
             + $"      arrivals:\n{Lines(arrivals, indent: 8)}";
     }
@@ -143,7 +144,7 @@ internal sealed class WorkflowRegret : CrewRegret
             HasSharedLinks = shape.Sort.HasFeature && (random.OneIn(4) || shape.Harsh.HasLargeOutputs);
             _cores = [.. shape.Groups.Select(group => DrawCores(shape, group))];
             _prices = [.. shape.Groups.Select(group => Digits(group.Speed * random.LogUniform(0.3, 3)))];
-            Extras = new TaskExtras(shape.Seed, BitsPerSecond / 8);
+            Extras = new TaskExtras(shape.Seed, BitsPerSecond / 8, areAllowed: shape.Limits.StreamLoad is null);
         }
 
         public TaskExtras Extras { get; }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using TaskSwarm.Regret;
 using static System.FormattableString;
 
@@ -30,29 +31,52 @@ internal static class StreamsWorkload
             MaxTasks = Math.Max(200, number("--tasks", 2000)),
             StreamLoad = Math.Max(1, number("--load", 80)) / 100.0,
         };
+        if (option("--print") is not null)
+        {
+            Console.WriteLine(all.First(kind => names.Contains(kind.Name)).Draw(number("--print", 1), limits).Text);
+            return 0;
+        }
+
         int[] seeds = [.. Enumerable.Range(number("--first", 1001), Math.Max(1, number("--count", 40)))];
-        Console.WriteLine("| kind | streams | worst response at most doubles | under fifo | seeds of the others |");
-        Console.WriteLine("|---|---:|---:|---:|---|");
+        Console.WriteLine("| kind | streams | worst response at most doubles | under fifo |");
+        Console.WriteLine("|---|---:|---:|---:|");
         bool holds = true;
         foreach (CrewRegret kind in all.Where(kind => names.Contains(kind.Name)))
         {
-            int[] Growing(Func<RegretTrial, RegretRun> run) =>
-                [.. seeds.Where(seed => GrowthOf(kind, seed, limits, run) > MaxGrowth)];
-            int[] growing = Growing(trial => trial.RunDefault());
-            double bounded = 1 - ((double)growing.Length / seeds.Length);
-            double byFifo = 1 - ((double)Growing(trial => trial.RunRule("fifo")).Length / seeds.Length);
-            Console.WriteLine(Invariant(
-                $"| {kind.Name} | {seeds.Length} | {bounded:0.# %} | {byFifo:0.# %} | {string.Join(", ", growing)} |"));
+            (Worst Default, Worst Fifo)[] measured =
+            [
+                .. Partitioner.Create(seeds, loadBalance: true).AsParallel()
+                    .Select(seed => Measure(kind, seed, limits)),
+            ];
+            double bounded = measured.Average(one => one.Default.IsBounded ? 1.0 : 0);
+            double byFifo = measured.Average(one => one.Fifo.IsBounded ? 1.0 : 0);
+            Console.WriteLine(Invariant($"| {kind.Name} | {seeds.Length} | {bounded:0.# %} | {byFifo:0.# %} |"));
             holds &= bounded >= MinBounded;
         }
 
         return holds ? 0 : 1;
     }
 
-    private static double GrowthOf(CrewRegret kind, int seed, ScenarioLimits limits, Func<RegretTrial, RegretRun> run)
+    /// <summary>Lists a stream on the standard error if its worst response grows too much.</summary>
+    private static (Worst Default, Worst Fifo) Measure(CrewRegret kind, int seed, ScenarioLimits limits)
     {
-        double whole = run(kind.TrialOf(seed, limits)).Longest;
-        double beginning = run(kind.TrialOf(seed, limits with { StreamShare = ShortShare })).Longest;
-        return double.IsFinite(beginning) ? whole / beginning : double.PositiveInfinity;
+        RegretTrial whole = kind.TrialOf(seed, limits);
+        RegretTrial beginning = kind.TrialOf(seed, limits with { StreamShare = ShortShare });
+        var bidding = new Worst(beginning.RunDefault().Longest, whole.RunDefault().Longest);
+        var fifo = new Worst(beginning.RunRule("fifo").Longest, whole.RunRule("fifo").Longest);
+        if (!bidding.IsBounded)
+        {
+            Console.Error.WriteLine(Invariant($"{kind.Name} {seed}: {bidding}, under fifo {fifo} ({whole.Traits})"));
+        }
+
+        return (bidding, fifo);
+    }
+
+    /// <summary>The worst response times in the beginning of a stream and in all of it, in seconds.</summary>
+    private readonly record struct Worst(double Beginning, double Whole)
+    {
+        public bool IsBounded => double.IsFinite(Beginning) && Whole <= MaxGrowth * Beginning;
+
+        public override string ToString() => Invariant($"from {Beginning:G3} s to {Whole:G3} s");
     }
 }
