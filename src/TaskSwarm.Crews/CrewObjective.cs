@@ -49,9 +49,11 @@ internal sealed class CrewObjective
         _stakes = new Stakes[plan.Whole.Tasks.Count];
         Pace = _weights.Makespan + _weights.Response + (Slight * (_weights.Tardiness + _weights.Worth));
         int lowest = plan.Whole.Tasks.Select(static task => task.Priority).DefaultIfEmpty().Min();
+        double shortest =
+            tasks.SuccessorsFirst.Select(tasks.Abilities.MeanSeconds).Where(static s => s > 0).DefaultIfEmpty(1).Min();
         foreach (int whole in tasks.SuccessorsFirst)
         {
-            _stakes[whole] = StakesOf(whole, lowest);
+            _stakes[whole] = StakesOf(whole, lowest, shortest);
         }
 
         HasPriorities = plan.Whole.Tasks.Any(task => task.Priority != lowest);
@@ -173,7 +175,7 @@ internal sealed class CrewObjective
         return _caution * lacking * lacking / (2 * _margin);
     }
 
-    private Stakes StakesOf(int whole, int lowestPriority)
+    private Stakes StakesOf(int whole, int lowestPriority, double shortestSeconds)
     {
         AllocationTask task = _tasks.Plan.Whole.Tasks[whole];
         double tail = 0;
@@ -192,10 +194,15 @@ internal sealed class CrewObjective
 
         int priority = _tasks.SuccessorsOf(whole).Where(next => _tasks.KnownFrom(next) <= _tasks.KnownFrom(whole))
             .Select(next => _stakes[next].Priority).Append(task.Priority).Max();
+
+        // The sum of response times is least in the order of weight over size (Smith's rule, NRLQ 3, 1956). So a large
+        // urgent task needs a weight in proportion, or it would wait for all small ones.
+        double seconds = _tasks.Abilities.MeanSeconds(whole);
+        double size = Math.Max(1, seconds * task.Slots / shortestSeconds);
         return new Stakes(
-            _tasks.Abilities.MeanSeconds(whole), tail, due, weight, priority,
+            seconds, tail, due, weight, priority,
             Response: _weights.Response * (isLast || !_tasks.Plan.HasDefaultObjective ? 1 : WithinJob),
-            Urgency: Math.Max(_weights.Response, 100 * Slight * Pace) * (task.Priority - lowestPriority));
+            Urgency: Math.Max(size * _weights.Response, 100 * Slight * Pace) * (task.Priority - lowestPriority));
     }
 
     /// <param name="Seconds">The task's mean duration.</param>

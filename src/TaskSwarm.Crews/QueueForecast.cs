@@ -202,7 +202,6 @@ internal sealed class QueueForecast
             task, _begun.Agent, _begun.Now, TurnOf(place), _times[place].End,
             HasInputs: ready <= _begun.Now + Tasks.Plan.RoundTripTo(_begun.Agent),
             AwaitsRoom: place == _awaitingRoom,
-            Others: (Waiting.Count - 1.0) / _begun.Slots,
             OtherSeconds: (_work - WorkAt(place)) / _begun.Slots);
     }
 

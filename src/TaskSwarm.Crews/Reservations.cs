@@ -12,11 +12,9 @@ namespace TaskSwarm.Crews;
 /// <param name="End">Its expected end.</param>
 /// <param name="HasInputs">Whether it waits for its holder only.</param>
 /// <param name="AwaitsRoom">Whether its turn has come, and it needs more slots or memory than are free.</param>
-/// <param name="Others">The number of other waiting tasks, for each slot.</param>
-/// <param name="OtherSeconds">Their work, for each slot.</param>
+/// <param name="OtherSeconds">The work of the other waiting tasks, for each slot.</param>
 internal readonly record struct WaitingTask(
-    int Task, int Agent, SimTime Now, SimTime Start, SimTime End, bool HasInputs, bool AwaitsRoom, double Others,
-    double OtherSeconds);
+    int Task, int Agent, SimTime Now, SimTime Start, SimTime End, bool HasInputs, bool AwaitsRoom, double OtherSeconds);
 
 /// <summary>The highest priority of some tasks, and the earliest <see cref="CrewObjective.DueOf"/> that one of
 /// them is about to miss; infinity if all are in time.</summary>
@@ -43,11 +41,8 @@ internal sealed class Reservations
     /// a queue of several times that length shows that they have none.</summary>
     private const double MaxDetoursOfBacklog = 3;
 
-    /// <summary>With more other tasks than this for each slot, patience grows with the square of the queue. Tuned on
-    /// the benchmark of regret, as is the next.</summary>
-    private const double ShortQueue = 2;
-
-    /// <summary>A factor on patience where a free order also saves ways or set-ups.</summary>
+    /// <summary>A factor on patience where a free order also saves ways or set-ups. Tuned on the benchmark of regret.
+    /// </summary>
     private const double PatienceWithTravel = 4;
 
     /// <summary>A task without a due time makes another late only after it has waited so many times its patience.
@@ -131,7 +126,7 @@ internal sealed class Reservations
         }
 
         // Under overload some tasks must wait, and the mean gains most if the long ones do.
-        double patience = own + (wait.OtherSeconds * Math.Max(1, wait.Others / ShortQueue));
+        double patience = own + wait.OtherSeconds;
         return Math.Min(_tasks.HasTravel ? PatienceWithTravel * patience : patience, WaitElsewhere(wait));
     }
 

@@ -12,9 +12,6 @@ public sealed class ReservationTests
     private const string Wide = "tasks: [{ name: big, work: 300, cores: 8 }]";
     private const string Narrow = "tasks: [{ name: t, work: 200, memory: 1GB }]";
 
-    private static readonly string Every90Seconds =
-        string.Join(", ", Enumerable.Range(0, 20).Select(n => Invariant($"{90 * n}s")));
-
     /// <summary>The last small job before the big one runs from 450 s to 650 s.</summary>
     [Theory]
     [InlineData(Wide)]
@@ -54,30 +51,57 @@ public sealed class ReservationTests
           phases: [{ name: p, for: 800ms, arrivals: [{ job: call, every: 4ms, scale: [0.5, 1.5] }] }]
         """).Metrics.Values["jobs.response.seconds.max"].ShouldBeLessThan(1.2 * 0.285);
 
-    /// <summary>The node is overloaded by half. A job that is put behind the wide one is as short as those that arrive
-    /// later, so nothing is gained if they pass it.</summary>
+    /// <summary>Jobs that are put behind the wide one are as short as those that arrive later, so nothing is gained if
+    /// these pass them.</summary>
     [Fact]
     [Trait("Category", "Long")]
-    public void Equal_jobs_begin_in_the_order_of_their_arrivals()
-    {
-        string times = string.Join(", ", Enumerable.Range(0, 40).Select(n => Invariant($"{10 * n}s")));
-
-        RunResult run = TextRuns.RunWithoutOptimum($$"""
-            taskswarm: 1
-            kind: workflow
-            name: node
-            duration: 1h
-            units: [{ name: node, cores: 4 }]
-            jobs:
-              templates:
-                small: { tasks: [{ name: small, work: 60 }] }
-                big: { tasks: [{ name: big, work: 100, cores: 4 }] }
-              phases: [{ name: day, for: 10min, arrivals: [{ job: big, at: [125s] }, { job: small, at: [{{times}}] }] }]
-            """);
-
-        run.Ledger.Tasks.Where(task => task.Name.Contains("small", StringComparison.Ordinal))
+    public void Equal_jobs_begin_in_the_order_of_their_arrivals() =>
+        RunOverloaded().Ledger.Tasks.Where(task => task.Name.Contains("small", StringComparison.Ordinal))
             .OrderBy(task => task.Release).Select(task => task.StartedAt).ShouldBeInOrder();
-    }
+
+    /// <summary>The queue at time t takes t / 2 to drain. So the job is reserved when t - 125 s = 100 s + t / 2, at
+    /// 450 s. The small jobs that are running then end within 60 s.</summary>
+    [Fact]
+    [Trait("Category", "Long")]
+    public void An_overload_by_half_does_not_outrun_a_reservation() =>
+        EndOf("big", RunOverloaded()).ShouldBeLessThan(450 + 60 + 100);
+
+    /// <summary>Four of the 40 small jobs run from 0 s to 20 s.</summary>
+    [Fact]
+    public void A_large_urgent_job_goes_before_a_queue_of_small_ones() => EndOf("big", TextRuns.RunWithoutOptimum($$"""
+        taskswarm: 1
+        kind: workflow
+        name: node
+        duration: 1h
+        units: [{ name: node, cores: 4 }]
+        jobs:
+          templates:
+            small: { tasks: [{ name: small, work: 20 }] }
+            big: { tasks: [{ name: big, work: 600, cores: 4, priority: 1 }] }
+          phases:
+            - name: day
+              for: 1min
+              arrivals: [{ job: big, at: [10s] }, { job: small, at: [{{Every(0, count: 40)}}] }]
+        """)).ShouldBe(20 + 600, tolerance: 1);
+
+    private static RunResult RunOverloaded() => TextRuns.RunWithoutOptimum($$"""
+        taskswarm: 1
+        kind: workflow
+        name: node
+        duration: 1h
+        units: [{ name: node, cores: 4 }]
+        jobs:
+          templates:
+            small: { tasks: [{ name: small, work: 60 }] }
+            big: { tasks: [{ name: big, work: 100, cores: 4 }] }
+          phases:
+            - name: day
+              for: 15min
+              arrivals: [{ job: big, at: [125s] }, { job: small, at: [{{Every(10, count: 70)}}] }]
+        """);
+
+    private static string Every(int seconds, int count) =>
+        string.Join(", ", Enumerable.Range(0, count).Select(n => Invariant($"{seconds * n}s")));
 
     /// <summary>Seconds from the opening.</summary>
     private static double EndOf(string job, RunResult run) =>
@@ -101,6 +125,6 @@ public sealed class ReservationTests
               arrivals:
                 - { job: big, at: [500s] }
                 - { job: quick, at: [600s] }
-                - { job: small, at: [{{Every90Seconds}}] }
+                - { job: small, at: [{{Every(90, count: 20)}}] }
         """);
 }
