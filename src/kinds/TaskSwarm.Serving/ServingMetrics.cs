@@ -91,7 +91,7 @@ internal static class ServingMetrics
         [
             TeamMetrics.CorrectShare, TeamMetrics.CostPerTaskUsd, TeamMetrics.CallsPerTask, RequestsWithinLevelShare,
             RequestsRightShare, TtftSeconds.Median, LatencySeconds.Median, CostPerThousandUsd,
-            LearningMetrics.ReturnMean,
+            CostUsd with { Matters = IsBillForNothing }, LearningMetrics.ReturnMean,
         ],
         Compared =
         [
@@ -111,4 +111,9 @@ internal static class ServingMetrics
             CommonMetrics.TasksTardinessTotalSeconds, CommonMetrics.TasksSatisfaction,
         ],
     };
+
+    /// <summary>Whether requests have cost money although none was answered, so that there is no cost for each.
+    /// </summary>
+    private static bool IsBillForNothing(double usd, MetricSet metrics) =>
+        usd > 0 && metrics.Find(CostPerThousandUsd) is null && metrics.Find(TeamMetrics.CostPerTaskUsd) is null;
 }

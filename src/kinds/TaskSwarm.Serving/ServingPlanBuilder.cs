@@ -115,13 +115,15 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
     }
 
     /// <summary>Adds the links of the assembled agents to a plan. Unless the scenario says how long to wait for bids, a
-    /// lost bid or a crashed instance holds up a request no longer than the links require.</summary>
+    /// crashed instance holds up a request no longer than the links require. With losses, the contract net's own timing
+    /// sees to that, and also follows up awards and results.</summary>
     public ServingPlan Connect(ServingPlan plan, Simulation simulation)
     {
         var links = new FleetLinks(plan, simulation);
         plan = plan with { NeedsAllBids = plan.HasOutsideRules && (simulation.AsksOutside || links.HasDistant) };
         ContractNetOptions net = plan.Allocation.ContractNet;
-        if (plan.PredictsBids && links.LongestCall is { } call && !scenario.States("allocation", "replyWithin"))
+        if (plan.PredictsBids && links is { IsLossy: false, LongestCall: { } call }
+            && !scenario.States("allocation", "replyWithin"))
         {
             net = net with { ReplyWithin = call * RoundTripsForBids };
         }

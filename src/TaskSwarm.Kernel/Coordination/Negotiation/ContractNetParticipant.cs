@@ -582,7 +582,7 @@ public sealed class ContractNetParticipant(ContractNetOptions options, IParticip
     private void RepeatSoon(AgentContext context, ContractNetMessage report)
     {
         AgentId initiator = report.Conversation.Initiator;
-        if (_bids is not null && options.StatedReplyWithin is null && context.IsNetworkLossy)
+        if (options.StatedReplyWithin is null && context.IsNetworkLossy)
         {
             SimDuration wait = options.WaitFor(context, [initiator], report.SizeBytes);
             var policy = ResendPolicy.BeforeHeartbeat(wait, options.Heartbeat);

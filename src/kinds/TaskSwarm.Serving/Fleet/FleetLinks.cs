@@ -47,6 +47,7 @@ internal sealed class FleetLinks
             _nearUpTo[from] = Math.Max(NearFactor * shortest, shortest + NegligibleSeconds);
             int[] near = [.. groups.Where(to => RoundTrip(from, to) <= _nearUpTo[from])];
             HasDistant |= near.Length < groups.Length;
+            IsLossy |= Array.Exists(near, to => LosesSome(from, to) || LosesSome(to, from));
             longest = Math.Max(longest, near.Max(to => RoundTrip(from, to)));
 
             // A narrow link to any instance can hold up the router's other messages.
@@ -57,6 +58,9 @@ internal sealed class FleetLinks
     }
 
     public bool HasDistant { get; }
+
+    /// <summary>Whether a link between a router and a near instance loses some of its messages.</summary>
+    public bool IsLossy { get; }
 
     /// <summary>The longest round trip between a router and a near instance; null if messages may wait or be relayed.
     /// </summary>
@@ -85,6 +89,8 @@ internal sealed class FleetLinks
 
     private (double RoundTrip, SimDuration There, long Bandwidth) SpeedOf(int from, int to) =>
         (RoundTrip(from, to), LongestDelay(from, to), _network.Link(from, to).BitsPerSecond);
+
+    private bool LosesSome(int from, int to) => _network.Link(from, to).Loss is > 0 and < 1;
 
     private bool IsUnlimited(int from, int to) => _network.Link(from, to).BitsPerSecond == 0;
 

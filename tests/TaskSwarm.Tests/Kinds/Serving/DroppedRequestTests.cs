@@ -1,4 +1,6 @@
 using Shouldly;
+using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Serving;
 using TaskSwarm.Tests.AllKinds;
 using Xunit;
 
@@ -21,7 +23,36 @@ public sealed class DroppedRequestTests
     public void A_request_that_a_crash_loses_costs_its_tokens_so_far(string how, double cost) =>
         CostOf(1, deadline: "5min", $"faults: [{{ at: 1050ms, crash: g, {how} }}]").ShouldBe(cost, tolerance: 1e-6);
 
-    private static double CostOf(int count, string deadline, string more) => TextRuns.Run($$"""
+    [Theory]
+    [InlineData("1050ms", true)]
+    [InlineData("5min", false)]
+    public void The_summary_has_the_whole_bill_if_no_request_was_answered(string deadline, bool isShown)
+    {
+        MetricSet metrics = Run(1, deadline, "");
+
+        MetricDefinition bill = ServingMetrics.Vocabulary.Summary!.Single(metric => metric.Key == "cost.usd");
+
+        bill.Matters!(metrics.Values["cost.usd"], metrics).ShouldBe(isShown);
+    }
+
+    /// <summary>The first token takes one step, and a few messages of 2 ms. A heartbeat takes a second.</summary>
+    [Fact]
+    [Trait("Category", "Long")]
+    public void A_lost_award_costs_round_trips_rather_than_a_lease() => TextRuns.Run("""
+        taskswarm: 1
+        kind: serving
+        name: lossy
+        duration: 10min
+        network: { latency: 2ms, loss: 3% }
+        models: [{ name: m, architecture: Llama-3.1-8B }]
+        instances: [{ name: g, count: 2, model: m, accelerator: L40S }]
+        requests: [{ name: q, arrivals: { every: 500ms, count: 200, prompt: 500, output: 100, spread: 0 } }]
+        """).Metrics.Values["ttft.seconds.p99"].ShouldBeLessThan(0.3);
+
+    private static double CostOf(int count, string deadline, string more) =>
+        Run(count, deadline, more).Values["cost.usd"];
+
+    private static MetricSet Run(int count, string deadline, string more) => TextRuns.Run($$"""
         taskswarm: 1
         kind: serving
         name: bill
@@ -39,5 +70,5 @@ public sealed class DroppedRequestTests
             arrivals: { every: 1us, count: {{count}}, prompt: 50, output: 100, spread: 0 }
             deadline: {{deadline}}
         {{more}}
-        """).Metrics.Find("cost.usd")!.Value;
+        """).Metrics;
 }

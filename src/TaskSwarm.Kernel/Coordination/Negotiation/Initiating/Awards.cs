@@ -152,10 +152,10 @@ internal sealed class Awards(
         return new Outcome.Closed(open.Task, final, failure);
     }
 
-    /// <summary>A host that trusts stale bids follows up its awards itself.</summary>
+    /// <summary>The work should not have to wait until a heartbeat shows that its award is lost.</summary>
     private void AskSoon(AgentContext context, OpenTask open)
     {
-        if (times is null || bidders is null || !context.IsNetworkLossy)
+        if (times is null || !context.IsNetworkLossy)
         {
             return;
         }
