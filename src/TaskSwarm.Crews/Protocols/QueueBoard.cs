@@ -155,11 +155,12 @@ internal sealed class QueueBoard
         }
 
         int[] order = [.. plan.Order];
-        foreach (var alike in plan.Order.Index().Where(entry => plan.LeaderOf(entry.Item) >= 0)
-            .GroupBy(entry => SortOf(entry.Item, plan.LeaderOf(entry.Item))))
+        IEnumerable<int> placed = Enumerable.Range(0, order.Length).Where(place => plan.LeaderOf(order[place]) >= 0);
+        foreach (IEnumerable<int> places in placed.ToLookup(place => SortOf(order[place], plan.LeaderOf(order[place]))))
         {
-            var oldestFirst = alike.OrderBy(entry => reservations.ArrivalOf(_entries[entry.Item].Task));
-            foreach (((int place, _), (_, int task)) in alike.Zip(oldestFirst))
+            IEnumerable<int> oldestFirst =
+                places.Select(place => plan.Order[place]).OrderBy(task => reservations.ArrivalOf(_entries[task].Task));
+            foreach ((int place, int task) in places.Zip(oldestFirst))
             {
                 order[place] = task;
             }

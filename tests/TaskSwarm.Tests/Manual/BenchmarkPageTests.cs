@@ -9,6 +9,7 @@ public sealed class BenchmarkPageTests
 {
     private const string Page = "reference/benchmarks.md";
     private const string FurtherResults = "../tests/TaskSwarm.Benchmarks/Results/README.md";
+    private const string ShortTails = "worst response at most twice";
 
     /// <summary>The parts that the manual shows. The others are shown beside the saved results.</summary>
     private static readonly string[] Headlines =
@@ -20,6 +21,7 @@ public sealed class BenchmarkPageTests
     private static readonly (string Name, Func<JsonObject[], string> Show)[] Parts =
     [
         ("regret", Regret),
+        ("streams", Without()),
         ("storms", Without()),
         ("gaps", Without()),
         ("routing", Without("goal", "seconds", "MB")),
@@ -93,6 +95,14 @@ public sealed class BenchmarkPageTests
         [
             Cell(row, "kind"), Cell(row, "scenarios"), Cell(row, "within 5 % of the best rule"), Cell(row, "worst"),
             Cell(row, "rules against the default").Split(',')[0],
+        ])) + "\n" + WorstResponses([.. rows.Where(row => (string?)row[ShortTails] is { Length: > 0 })]);
+
+    private static string WorstResponses(JsonObject[] rows) => Table(
+        ["crews", "within 5% without allowance", ShortTails, "without allowance"],
+        rows.Select(row => (string[])
+        [
+            Cell(row, "kind"), Cell(row, "without allowance"), Cell(row, ShortTails),
+            Cell(row, "worst response without allowance"),
         ]));
 
     private static string Quality(JsonObject[] rows)

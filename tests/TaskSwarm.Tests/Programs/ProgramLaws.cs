@@ -46,7 +46,7 @@ public sealed class ProgramLaws
         (TwinWorkload Twin, double Eight, double One)[] runs =
             [.. Workloads(200).Select(twin => (twin, twin.WithManagers(8), twin.WithManagers(1)))];
 
-        var slow = runs.Where(run => run.Eight > 1.15 * run.One).ToArray();
+        (TwinWorkload Twin, double Eight, double One)[] slow = Array.FindAll(runs, run => run.Eight > 1.15 * run.One);
 
         runs.Average(run => run.Eight / run.One).ShouldBeLessThan(1.02);
         slow.Length.ShouldBeLessThanOrEqualTo(runs.Length / 20);
