@@ -196,9 +196,10 @@ internal sealed class CrewObjective
             .Select(next => _stakes[next].Priority).Append(task.Priority).Max();
 
         // The sum of response times is least in the order of weight over size (Smith's rule, NRLQ 3, 1956). So a large
-        // urgent task needs a weight in proportion, or it would wait for all small ones.
+        // urgent task needs a weight in proportion, or it would wait for all small ones. Twice that also outweighs
+        // their eagerness.
         double seconds = _tasks.Abilities.MeanSeconds(whole);
-        double size = Math.Max(1, seconds * task.Slots / shortestSeconds);
+        double size = Math.Max(1, 2 * seconds * task.Slots / shortestSeconds);
         return new Stakes(
             seconds, tail, due, weight, priority,
             Response: _weights.Response * (isLast || !_tasks.Plan.HasDefaultObjective ? 1 : WithinJob),
