@@ -259,7 +259,8 @@ public sealed class AgentContext
     }
 
     /// <inheritdoc cref="NetworkModel.IsLossy"/>
-    internal bool IsNetworkLossy => Reading.Run.Simulation.Network.IsLossy;
+    internal bool IsNetworkLossy =>
+        Reading.Run.Simulation.Network is var network && (network.IsLossy || (network.Fades && World.HasBody(Self)));
 
     /// <summary>Whether the stated link to an agent, or that back, has a limited bandwidth.</summary>
     internal bool MayQueueTo(AgentId other) =>

@@ -61,6 +61,7 @@ public sealed class NetworkModel
         FixedDelay = plain ? first.Latency : null;
         LongestDelay = _links.Max(static link => link.LongestDelay);
         IsLossy = _links.Any(static link => link.IsLossy);
+        Fades = _links.Any(static link => link.Fading is not null);
     }
 
     /// <summary>The maximum length of a window: the smallest latency of any link, or half of it if all agents share one
@@ -76,6 +77,9 @@ public sealed class NetworkModel
 
     /// <summary>Whether any link loses messages by chance. Agents may know that, but not which links do.</summary>
     internal bool IsLossy { get; }
+
+    /// <summary>Whether any link loses messages by their distance, which only agents with a place have.</summary>
+    internal bool Fades { get; }
 
     /// <summary>The number of agent groups.</summary>
     public int Groups => _groups;
@@ -250,7 +254,7 @@ public sealed record LinkSpec(SimDuration Latency)
     internal SimDuration LongestDelay => (Latency + Jitter) * Hops;
 
     /// <summary>Whether it loses messages by chance. Total loss is a cut, which no agent may know of.</summary>
-    internal bool IsLossy => Loss is > 0 and < 1 || Fading is not null;
+    internal bool IsLossy => Loss is > 0 and < 1;
 
     /// <summary>How long a message of some bytes occupies the link.</summary>
     internal SimDuration AirtimeOf(long bytes) =>
