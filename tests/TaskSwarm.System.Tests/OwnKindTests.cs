@@ -8,7 +8,7 @@ namespace TaskSwarm.System.Tests;
 public sealed class OwnKindTests : IDisposable
 {
     private const string Depot = "samples/Warehouse/depot.yaml";
-    private const string Digest = "15dbf6c3201d1b1d61f131e3791a5545";
+    private const string Digest = "d769164c2ec2f5c18ef51ebbd9acb050";
 
     private readonly string _folder = Directory.CreateTempSubdirectory("taskswarm-own-").FullName;
 

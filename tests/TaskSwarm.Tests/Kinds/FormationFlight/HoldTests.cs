@@ -21,7 +21,6 @@ public sealed class HoldTests
     [Theory]
     [Trait("Category", "Long")]
     [InlineData("faults=[]", 63)]
-    [InlineData("network.loss=60%", 75)]
     [InlineData("faults=[{ at: 30s, silence: '*', for: 100s }]", 80)]
     [InlineData("faults=[{ at: 68s, silence: '*', for: 100s }]", 80)]
     [InlineData("faults=[{ at: 30s, cut: { between: ground }, for: 100s }]", 80)]
@@ -32,6 +31,21 @@ public sealed class HoldTests
         SecondsInSlots(flown, slots: 3).ShouldBeInRange(59, most + 4);
         flown.Metric("formation.time.on.station.seconds").ShouldBeInRange(59, most);
         flown.Result.EndReason.ShouldBe("the mission is flown");
+    }
+
+    /// <summary>By chance, the station may miss a drone for long enough to pause the hold.</summary>
+    [Fact]
+    [Trait("Category", "Long")]
+    public void Under_heavy_loss_every_hold_is_flown_in_full_and_few_take_much_longer()
+    {
+        FlownMission[] flights =
+            [.. Enumerable.Range(1, 10).Select(seed => FlownMission.Of($"seed: {seed}\n{Watch}", "network.loss=60%"))];
+
+        flights.ShouldAllBe(flown => flown.Result.EndReason == "the mission is flown");
+        flights.Min(flown => SecondsInSlots(flown, slots: 3)).ShouldBeGreaterThanOrEqualTo(59);
+        flights.Min(flown => flown.Metric("formation.time.on.station.seconds")).ShouldBeGreaterThanOrEqualTo(59);
+        flights.Average(flown => SecondsInSlots(flown, slots: 3)).ShouldBeLessThan(70);
+        flights.Count(flown => SecondsInSlots(flown, slots: 3) > 75).ShouldBeLessThanOrEqualTo(1);
     }
 
     [Fact]
