@@ -90,7 +90,8 @@ internal static class WarmStart
         IAllocator[] quick = [new Heft(), new LpAllocator(), new StaticAllocator(new StrategyOptions())];
 
         // CP-SAT proves the optimum of a job shop much faster if it only has to refute a shorter makespan.
-        if (CriticalPathSearch.Fits(problem))
+        // List schedules make poor routes.
+        if (CriticalPathSearch.Fits(problem) || problem.HasTravel)
         {
             quick = [.. quick, new GeneticAllocator(new StrategyOptions { Effort = 0.3 })];
         }

@@ -110,6 +110,12 @@ internal sealed partial class MipModel
         for (int g = 0; g < _groups.Count && !_problem.Tasks.Any(t => t.IsCoalition); g++)
         {
             _model.Add((makespan * _groups[g].Count * _problem.Agents[_groups[g][0]].Slots) >= WorkOf(g));
+
+            // This follows from the times, but the linear relaxation knows no travel without it.
+            if (_arcs.TryGetValue(g, out List<(BoolVar Arc, long Time)>? arcs))
+            {
+                _model.Add(makespan >= LinearExpr.WeightedSum(arcs.Select(a => a.Arc), arcs.Select(a => a.Time)));
+            }
         }
 
         Objective.Add(weight * SecondsPerUnit, makespan, 0, _horizon);

@@ -1,6 +1,7 @@
 using Google.OrTools.Sat;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Allocation.LinearProgramming;
 
@@ -9,6 +10,9 @@ namespace TaskSwarm.Allocation.LinearProgramming;
 internal sealed partial class MipModel
 {
     private readonly List<(int Agent, int Last, BoolVar Arc)> _ways = [];
+
+    /// <summary>For each travelling agent, the time that each of its arcs takes with the task at its end.</summary>
+    private readonly SortedDictionary<int, List<(BoolVar Arc, long Time)>> _arcs = [];
     private IntVar[]? _begin;
     private IntVar[]? _finish;
     private long _unit = 1;
@@ -305,7 +309,24 @@ internal sealed partial class MipModel
         int ahead = at > 0 ? planned[at - 1] : -1;
         bool follows = to < 0 && planned.Count == 0 ? from < 0 : ahead == from && (to < 0 || at < planned.Count);
         _model.AddHint(arc, follows);
+        _arcs.TryAdd(agent, []);
+        long work = to < 0 ? 0 : Length(agent, to) + (from < 0 ? FreeAt(agent) : 0);
+        _arcs[agent].Add((arc, TravelTime(agent, from, to) + work));
+        if (_problem.Objective.Distance > 0)
+        {
+            Objective.Add(_problem.Objective.Distance * MetresOf(_problem.Agents[agent], from, to), arc, 0, 1);
+        }
+
         return arc;
+    }
+
+    /// <summary>As in a <see cref="Timetable"/>, a way home counts only as far as the tasks make it longer.</summary>
+    private double MetresOf(AllocationAgent agent, int from, int to)
+    {
+        Vec3 start = from < 0 ? agent.Place : _problem.Tasks[from].Place!.Value;
+        return to < 0
+            ? agent.MetresBetween(start, agent.Home) - agent.MetresBetween(agent.Place, agent.Home)
+            : agent.MetresBetween(start, _problem.Tasks[to].Place);
     }
 
     private long LongestTravel(List<long> amounts)

@@ -67,9 +67,9 @@ internal sealed partial class MipModel
     /// <summary>Why the model cannot represent a problem; null if it can.</summary>
     public static string? Objection(AllocationProblem problem)
     {
-        if (problem.Objective.Distance > 0 && problem.HasPlaces)
+        if (problem.Objective.Distance > 0 && problem.HasTravel && problem.Tasks.Any(t => t.Place is null))
         {
-            return "mip has no model of the distance; contract-net, genetic and the auctions minimise it";
+            return "mip minimises the distance only if every task has a place";
         }
 
         if (problem.SizeObjection("mip", MaxPairs) is { } tooLarge)
@@ -115,7 +115,7 @@ internal sealed partial class MipModel
         bool isLoadAlone = !problem.HasPrecedence && !problem.HasTravel && problem.Agents.All(a => a.Slots == 1)
             && problem.Tasks.All(t => !t.IsCoalition && t.KnownInputs.Count == 0 && t.Release <= problem.Now);
         return o.Tardiness > 0 || o.Response > 0 || decays || problem.HasWindows() || (o.Makespan > 0 && !isLoadAlone)
-            || (o.Imbalance > 0 && problem.Tasks.Any(t => t.IsCoalition));
+            || (o.Imbalance > 0 && problem.Tasks.Any(t => t.IsCoalition)) || (o.Distance > 0 && problem.HasTravel);
     }
 
     /// <summary>Rebuilds the schedule from CP-SAT's solution: each task starts as early as the order allows.</summary>
