@@ -1,7 +1,6 @@
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Time;
-using static System.FormattableString;
 
 namespace TaskSwarm.Crews;
 
@@ -12,12 +11,6 @@ namespace TaskSwarm.Crews;
 [Immutable]
 internal sealed class CrewObjective
 {
-    /// <summary>A term with less than this share of the greatest weight only breaks ties.</summary>
-    public const double LeastShare = 1e-5;
-
-    /// <summary>The name of that term in <see cref="TextOf"/>.</summary>
-    public const string ResponseTime = "response time";
-
     /// <summary>The weight of a tie-break beside the objective's own.</summary>
     private const double Slight = 1e-4;
 
@@ -96,24 +89,6 @@ internal sealed class CrewObjective
 
     /// <summary>Whether the order of a queue without idle time matters.</summary>
     public bool IsOrderOfInterest { get; }
-
-    /// <summary>The objective of a problem in words, such as <c>tardiness + 0.01 x makespan</c>.</summary>
-    public static string TextOf(AllocationProblem problem)
-    {
-        AllocationObjective o = problem.Objective;
-        bool hasDue = problem.Tasks.Any(static task => task.Due < SimTime.Never);
-        bool isWeighted = problem.Tasks.Any(static task => task.Weight != 1);
-        (string Name, double Weight)[] terms =
-        [
-            (isWeighted ? "weighted tardiness" : "tardiness", o.Tardiness), ("cost", o.Cost), ("makespan", o.Makespan),
-            (ResponseTime, o.Response), ("imbalance", o.Imbalance), ("lost worth", o.Worth),
-            ("distance", o.Distance),
-        ];
-        terms = [.. terms.Skip(hasDue || terms.Count(term => term.Weight > 0) == 1 ? 0 : 1)];
-        double least = LeastShare * terms.Max(term => term.Weight);
-        return string.Join(" + ", terms.Where(term => term.Weight > least).OrderByDescending(t => t.Weight)
-            .Select(term => term.Weight == 1 ? term.Name : Invariant($"{term.Weight} x {term.Name}")));
-    }
 
     /// <summary>Seconds from the start of a task to the end of all that waits for it, by mean durations: its upward
     /// rank (Topcuoglu, Hariri and Wu, IEEE TPDS 13(3), 2002).</summary>

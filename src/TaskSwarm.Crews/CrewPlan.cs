@@ -186,7 +186,9 @@ public sealed partial record CrewPlan
         ArgumentNullException.ThrowIfNull(scenario);
         ArgumentNullException.ThrowIfNull(whole);
         AllocationSettings allocation = WithHeartbeat(scenario, whole);
-        scenario.ObjectiveText = CrewObjective.TextOf(whole);
+        scenario.ObjectiveText = ObjectiveWords.Of(
+            whole.Objective, hasDue: whole.Tasks.Any(static task => task.Due < SimTime.Never),
+            isWeighted: whole.Tasks.Any(static task => task.Weight != 1));
         LinkLatencies? latencies =
             scenario.LatenciesOf([CrewAgents.DispatcherName, .. whole.Agents.Select(a => a.Name)]);
         return new CrewPlan

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Scenarios.Format;
 using static TaskSwarm.Kernel.Metrics.MetricDirection;
 
 namespace TaskSwarm.Crews.Runs;
@@ -139,7 +140,8 @@ public static class CrewMetrics
     /// their time is shown instead.</summary>
     internal static MetricDefinition ResponseIfObjective => CommonMetrics.TasksResponseSeconds.Mean with
     {
-        AppliesTo = static run => run.Objective?.Contains(CrewObjective.ResponseTime, StringComparison.Ordinal) == true,
+        AppliesTo = static run =>
+            run.Objective?.Contains(ObjectiveWords.ResponseTime, StringComparison.Ordinal) == true,
         Matters = static (_, metrics) => metrics.Find(CrewKindMetrics.JobsTotal) is null,
     };
 

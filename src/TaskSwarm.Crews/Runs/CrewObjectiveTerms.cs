@@ -2,6 +2,7 @@ using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Crews.Runs;
 
@@ -34,7 +35,7 @@ internal static class CrewObjectiveTerms
             (new(CrewMetrics.Worth) { IsMaximised = true }, weights.Worth, 1),
             (new(CommonMetrics.DistanceKm), weights.Distance, MetresPerKilometre),
         ];
-        double least = CrewObjective.LeastShare * terms.Max(static term => term.Weight);
+        double least = ObjectiveWords.LeastShare * terms.Max(static term => term.Weight);
         return
         [
             .. terms.Where(term => term.Weight > least).OrderByDescending(static term => term.Weight)

@@ -14,6 +14,9 @@ namespace TaskSwarm.Routing.Lots;
 /// <param name="tasks">The tasks of the present auction.</param>
 internal sealed class LotAuction(ILotTasks tasks) : Market(tasks)
 {
+    /// <summary>A round takes about so many round trips.</summary>
+    public const int StepsOfRound = 15;
+
     /// <summary>So often an agent is not asked for a bid, which varies the auctions of equal lots.</summary>
     private const double BlinkRate = 0.01;
 

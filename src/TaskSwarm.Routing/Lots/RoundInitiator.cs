@@ -1,13 +1,20 @@
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Protocols;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Routing.Lots;
 
 /// <summary>
-/// The dispatcher's side of a negotiation in rounds: keeps the unanswered calls for retransmission. Pure: replies
+/// The initiator's side of a negotiation in rounds: keeps the unanswered calls for retransmission. Pure: replies
 /// arrive through methods, calls leave through <see cref="Outbox"/>.
 /// </summary>
 internal abstract class RoundInitiator
 {
+    private const int MaxChecksPerReplyTime = 20;
+
+    /// <summary>Reply times for which a call is repeated before its agent is excluded.</summary>
+    private const int MaxReplyTimes = 3;
+
     private RoundStep _watched;
     private int _repeats;
 
@@ -30,6 +37,24 @@ internal abstract class RoundInitiator
 
     /// <summary>Numbers the next round after one of another initiator.</summary>
     public void GoOnAfter(RoundStep last) => Current = last;
+
+    /// <summary>How often to <see cref="CheckProgress"/>. Where messages get lost, a call is repeated as soon as its
+    /// answer is overdue. Waiting a reply time for each would stretch a session to minutes, in which nobody can be
+    /// called.</summary>
+    /// <param name="replyWithin">The usual deadline of a call.</param>
+    /// <param name="talkTime">The longest delay of a message.</param>
+    public ResendPolicy ResendsFor(SimDuration replyWithin, SimDuration talkTime)
+    {
+        long roundTrip = (2 * talkTime.Micros) + 1;
+        int checks = HasSeenLoss ? (int)Math.Clamp(replyWithin.Micros / roundTrip, 1, MaxChecksPerReplyTime) : 1;
+        return new ResendPolicy(new SimDuration(replyWithin.Micros / checks)) { MaxRepeats = MaxReplyTimes * checks };
+    }
+
+    /// <summary>The longest time for a message to each of some agents: its delay, its airtime and that of the messages
+    /// that the radio has queued.</summary>
+    public static SimDuration TalkTimeTo(
+        AgentContext context, IReadOnlyList<AgentId> agents, int bytes, SimDuration delay) =>
+        delay + context.TimeToSend(agents, bytes);
 
     public void WatchProgress()
     {

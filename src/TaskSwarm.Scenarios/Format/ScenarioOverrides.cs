@@ -123,6 +123,10 @@ internal static partial class OverrideApplier
         return map.With("faults", new ListNode(faults.Place, [.. faults.Items.Where((_, i) => !late.Contains(i))]));
     }
 
+    /// <summary>The key of a list in <c>startedWith</c>: the steps of its path, with hyphens between them.</summary>
+    public static string KeyOfList(string path) =>
+        string.Join('-', StepPattern().Matches(path).Select(step => step.Value.Trim('[', ']')));
+
     private static ScalarNode? AtOf(SourceNode fault) => (fault as MapNode)?.Find("at")?.Value as ScalarNode;
 
     private static bool IsOverride(ScalarNode node) => node.Place.Line == 0;
@@ -144,17 +148,23 @@ internal static partial class OverrideApplier
     /// run.</summary>
     private static SourceNode CountItems(SourceNode root, string assignment)
     {
-        string name = AppendPattern().Match(assignment).Groups["name"].Value;
-        if (name.Length == 0 || root is not MapNode map)
+        string path = AppendPattern().Match(assignment).Groups["path"].Value;
+        if (path.Length == 0 || root is not MapNode map)
         {
             return root;
         }
+        string name = KeyOfList(path);
+        SourceNode? list = StepPattern().Matches(path).Select(match => match.Value).Aggregate((SourceNode?)root, Step);
         var place = new SourcePlace("fork", 0, 0);
-        string count = Invariant($"{map.ItemsOf(name).Count}");
+        string count = Invariant($"{(list as ListNode)?.Items.Count ?? 0}");
         MapNode known = map.Find(StartedWith)?.Value as MapNode ?? new MapNode(place, []);
         return known.Find(name) is not null ? root : map.Without(key => key == StartedWith).With(
             StartedWith, new MapNode(place, known.Entries).With(name, new ScalarNode(place, count, isQuoted: false)));
     }
+
+    private static SourceNode? Step(SourceNode? node, string step) => step is ['[', .. var index, ']']
+        ? (node as ListNode)?.Items.ElementAtOrDefault(int.Parse(index, CultureInfo.InvariantCulture))
+        : (node as MapNode)?.Find(step)?.Value;
 
     private static SourceNode ApplyOption(
         SourceNode root, string option, string path, string? value, Problems problems) =>
@@ -237,7 +247,7 @@ internal static partial class OverrideApplier
     [GeneratedRegex(@"\A\p{L}[\w-]{0,63}(\.[\w-]{1,64}|\[[0-9]{1,7}\]){0,31}(\[\])?\z")]
     private static partial Regex PathPattern();
 
-    [GeneratedRegex(@"\A(?<name>[A-Za-z][A-Za-z0-9_-]*)\[\]=")]
+    [GeneratedRegex(@"\A(?<path>[A-Za-z][A-Za-z0-9_-]*(\.[\w-]+|\[[0-9]{1,7}\])*)\[\]=")]
     private static partial Regex AppendPattern();
 
     [GeneratedRegex(@"[\w-]+|\[[0-9]*\]")]

@@ -192,14 +192,18 @@ public abstract partial class ScenarioReading
 
     /// <summary>How many items of a list the run started with. Forks have added the others: number their tasks after
     /// all that the run knew before.</summary>
-    /// <param name="member">The parameter or property of the kind's record, by <c>nameof</c>.</param>
+    /// <param name="member">The parameter or property of the kind's record, by <c>nameof</c>; or the path of a
+    /// list within one, such as <c>mission.legs[0].visit</c>.</param>
     /// <param name="count">The present number of items.</param>
     public int CountAtStart(string member, int count) => _common.StartedWith
-        .Where(list => string.Equals(list.Key, member, StringComparison.OrdinalIgnoreCase))
+        .Where(list => string.Equals(list.Key, OverrideApplier.KeyOfList(member), StringComparison.OrdinalIgnoreCase))
         .Select(list => Math.Min(list.Value, count)).DefaultIfEmpty(count).First();
 
     /// <summary>The default link, for agents in no entry of <c>network.links</c>.</summary>
     public LinkSpec Link => _common.Network.Base;
+
+    /// <summary>The most links that a message crosses: <c>network.hops</c>.</summary>
+    public int Hops => Link.Hops;
 
     /// <summary>Takes from a program's link what the scenario does not say about <see cref="Link"/>.</summary>
     internal void UseLinkAsDefault(LinkSpec link) =>
@@ -325,7 +329,7 @@ public abstract partial class ScenarioReading
 
         if (Allocation.Options.Rule == StrategyOptions.CentralRule && !readByKind.Contains("rule"))
         {
-            WarnIfGiven("only the vehicles of the kind logistics have the rule central", "allocation.rule");
+            WarnIfGiven("only vehicles, and drones in a visit, have the rule central", "allocation.rule");
         }
 
         if (strategy.Name == "static" && Allocation.Options.Rule != "table")

@@ -3,6 +3,7 @@ using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Logistics.Agents;
 using TaskSwarm.Logistics.Reauction;
+using TaskSwarm.Routing.Lots;
 using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Logistics;
@@ -64,13 +65,9 @@ internal sealed class FleetStrategy(ScenarioReading<LogisticsSections> scenario)
             return null;
         }
 
-        (StrategyCatalog catalog, string name) = (scenario.Strategies, Strategy.Name);
-        StrategyOptions options = scenario.Allocation.Options;
-        return Strategy.Family == StrategyFamily.Auction
-            ? new BundleProtocol(() => catalog.CreateAuctionRule(name, options), Consensus: null, Links: null)
-            : new BundleProtocol(
-                Rule: null, (self, limit) => catalog.CreateConsensus(name, self, limit),
-                scenario.Allocation.Topology.LinksOf(scenario, [.. fleet.Select(vehicle => vehicle.Name)]));
+        return BundleProtocol.Of(
+            scenario.Strategies, Strategy, scenario.Allocation.Options,
+            () => scenario.Allocation.Topology.LinksOf(scenario, [.. fleet.Select(vehicle => vehicle.Name)]));
     }
 
     public void Warn()

@@ -126,7 +126,7 @@ public sealed class PeerAgent(PeerWork work) : Agent, IStopsAtCrash
         }
         else
         {
-            work.Worker.OnMessage(context, sender, message);
+            work.OnMessage(context, sender, message);
             work.Listen(context);
         }
 

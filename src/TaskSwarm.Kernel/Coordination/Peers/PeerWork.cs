@@ -87,6 +87,10 @@ public abstract partial class PeerWork
     /// <summary>Called when the worker has stopped at a crash.</summary>
     public virtual void OnCrash(AgentContext context) => Locate(context);
 
+    /// <summary>Handles a message that is neither the world's nor a protocol's; by default, the worker does.</summary>
+    public virtual void OnMessage(AgentContext context, AgentId sender, IMessage message) =>
+        Worker.OnMessage(context, sender, message);
+
     /// <summary>Handles what a vehicle sees of loads.</summary>
     public virtual void See(AgentContext context, LoadsSeen seen)
     {
@@ -114,15 +118,14 @@ public abstract partial class PeerWork
     private BidDecision Reconsider(AgentContext context, TaskSpec task, BidDecision own) =>
         IsMandatory(task.Id) ? own : OutsideRules.Reconsider(context, task, own, Worker as IParticipantHost);
 
-    /// <summary>Tells all of the vacant tasks that the worker cannot do although it is idle.</summary>
+    /// <summary>The vacancies that the worker will never take if it refuses them now; by default all, once it is idle.
+    /// </summary>
+    protected virtual IEnumerable<Vacancy> VacanciesToJudge(AgentContext context) => IsIdle ? Board.Vacancies : [];
+
+    /// <summary>Tells all of the vacant tasks that the worker will never do.</summary>
     internal void RefuseWhatIsImpossible(AgentContext context)
     {
-        if (!IsIdle)
-        {
-            return;
-        }
-
-        foreach (Vacancy vacancy in Board.Vacancies)
+        foreach (Vacancy vacancy in VacanciesToJudge(context))
         {
             KnownTask known = Board.Find(vacancy.Task)!;
             if (known.Refusal is null && Quote(context, Board.SpecOf(vacancy.Task)).Refusal is string reason)

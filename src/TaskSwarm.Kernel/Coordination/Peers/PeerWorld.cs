@@ -185,7 +185,8 @@ public class PeerWorld(SwarmPlan plan) : Agent
 
     private bool IsUndone(TaskId task) => _closed.TryGetValue(task, out Completion end) && end.By == AgentId.None;
 
-    private bool IsUp(AgentContext context, AgentId peer) =>
+    /// <summary>Whether a peer has neither crashed, broken down nor left.</summary>
+    protected bool IsUp(AgentContext context, AgentId peer) =>
         !context.World.HasLeft(peer) && context.World.DownSince(peer) == SimTime.Never && !_broken.Contains(peer);
 
     private void Arrive(AgentContext context, IEnumerable<TaskId> tasks)
@@ -396,7 +397,7 @@ public class PeerWorld(SwarmPlan plan) : Agent
     }
 
     /// <summary>Closes a task as not done, and all that need its output.</summary>
-    private void CloseUndone(AgentContext context, TaskEvent end)
+    protected void CloseUndone(AgentContext context, TaskEvent end)
     {
         var ends = new Queue<TaskEvent>([end]);
         while (ends.TryDequeue(out TaskEvent? next))

@@ -11,6 +11,7 @@ using TaskSwarm.Logistics.Plans;
 using TaskSwarm.Logistics.Reauction;
 using TaskSwarm.Logistics.Routing;
 using TaskSwarm.Routing;
+using TaskSwarm.Routing.Lots;
 using TaskSwarm.Routing.Slack;
 
 namespace TaskSwarm.Logistics.Agents;

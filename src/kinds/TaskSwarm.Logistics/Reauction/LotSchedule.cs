@@ -12,9 +12,6 @@ namespace TaskSwarm.Logistics.Reauction;
 /// <param name="IsBeforeDay">Whether it is the long one before the day.</param>
 internal sealed record LotSchedule(int Rounds, int Lots, long From, long Until, bool IsBeforeDay)
 {
-    /// <summary>A round takes about so many round trips.</summary>
-    public const int StepsOfRound = 15;
-
     /// <summary>Before the day: the lots for each request, of which problems below so many requests get fewer.
     /// </summary>
     private const double LotsPerRequest = 360;
@@ -77,7 +74,7 @@ internal sealed record LotSchedule(int Rounds, int Lots, long From, long Until, 
     }
 
     /// <summary>About how long a round takes without losses.</summary>
-    public static long RoundMicros(FleetPlan plan) => Math.Max(1, StepsOfRound * 2 * plan.TalkTime.Micros);
+    public static long RoundMicros(FleetPlan plan) => Math.Max(1, LotAuction.StepsOfRound * 2 * plan.TalkTime.Micros);
 
     /// <summary>From 0 to 1, after so many rounds.</summary>
     public double ProgressAt(int rounds, long now) =>

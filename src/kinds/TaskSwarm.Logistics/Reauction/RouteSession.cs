@@ -25,11 +25,6 @@ internal abstract class RouteSession(FleetPlan plan, FleetState fleet) : IAlloca
     protected const AllocationChange News = AllocationChange.NewTasks | AllocationChange.Awarded
         | AllocationChange.Lost | AllocationChange.Again | AllocationChange.Back;
 
-    private const int MaxChecksPerReplyTime = 20;
-
-    /// <summary>Reply times for which a call is repeated before its vehicle is excluded.</summary>
-    private const int MaxReplyTimes = 3;
-
     private bool _isWatching;
     private SimTime _began;
 
@@ -54,15 +49,7 @@ internal abstract class RouteSession(FleetPlan plan, FleetState fleet) : IAlloca
 
     protected virtual bool HasWork => fleet.HasOpenRequests;
 
-    /// <summary>Where messages get lost, a call is repeated as soon as its answer is overdue. Waiting a reply time for
-    /// each would stretch a session to minutes, in which nobody can be called.</summary>
-    private int ChecksPerReplyTime => !Rounds.HasSeenLoss ? 1 : (int)Math.Clamp(
-        plan.ContractNet.ReplyWithin.Micros / ((2 * plan.TalkTime.Micros) + 1), 1, MaxChecksPerReplyTime);
-
-    private ResendPolicy Resends => new(new SimDuration(plan.ContractNet.ReplyWithin.Micros / ChecksPerReplyTime))
-    {
-        MaxRepeats = MaxReplyTimes * ChecksPerReplyTime,
-    };
+    private ResendPolicy Resends => Rounds.ResendsFor(plan.ContractNet.ReplyWithin, plan.TalkTime);
 
     /// <summary>The session for the plan's strategy. A re-auction ends early for requests that are waiting to be
     /// announced.</summary>
