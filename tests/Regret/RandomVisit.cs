@@ -37,28 +37,6 @@ internal sealed class RandomVisit
         mission: { legs: [{{LegOver(points)}}] }
         """;
 
-    /// <summary>A whole scenario, in which the drones may fly a formation before and after, and then land.</summary>
-    public string Scenario(int seed)
-    {
-        string[] formation = _random.OneIn(2) ? ["{ formation: vee }"] : [];
-        return Invariant($$"""
-            taskswarm: 1
-            kind: formation-flight
-            name: visit
-            seed: {{seed}}
-            duration: 15min
-            allocation: { strategy: {{_random.Pick("contract-net", "contract-net", "priority")}} }
-            drones: { start: { pads: [{{string.Join(", ", Pads.Select(TextOf))}}] } }
-            control: { tick: 100ms }
-            wind: { mean: [{{_random.Between(-5, 5)}}, 0, 0], gust: {{_random.Between(0, 2)}}m/s }
-            formations: { vee: { shape: vee } }
-            mission:
-              at: [10, 0, 25]
-              legs: [{{string.Join(", ", [.. formation, LegOver(Points), .. formation, "{ land: home }"])}}]
-
-            """);
-    }
-
     private static string TextOf(Vec3 place) => Invariant($"[{place.X}, {place.Y}, {place.Z}]");
 
     private static string LegOver(IEnumerable<VisitedPoint> points) =>

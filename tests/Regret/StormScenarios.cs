@@ -53,7 +53,7 @@ internal sealed class StormScenarios(string family, int seed)
         "formations" => new FormationRegret()
             .Draw((3 * seed) + 1, With() with { MaxAgents = MaxDrones, HasFlightSite = true }).Text,
         "searches" => new FormationRegret().Draw(3 * seed, seed % 3 == 0 ? With(ScenarioLimits.Peers) : With()).Text,
-        "visits" => new RandomVisit(seed, maxDrones: 6, maxPoints: 16).Scenario(seed),
+        "visits" => new RandomInspection(seed).Scenario(),
         "groups" => new RandomGroups(seed, maxDrones: 7).Scenario(),
         "fleets" => Fleet(With(Strategy("contract-net", "contract-net", "sequential-auction", "load-balancing"))),
         "crews" => From(new AssignmentRegret(), Crew() with { HasSquads = _random.OneIn(3) }),

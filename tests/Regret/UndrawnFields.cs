@@ -23,7 +23,6 @@ internal sealed record UndrawnFields(string Kind, string Reason, params string[]
         new(FieldCoverage.AllKinds, "needs a bug in an agent", "onError"),
         new(FieldCoverage.AllKinds, "needs a program outside the run", "allocation.outside"),
         new(FieldCoverage.AllKinds, "needs a program with a bid of its own", "allocation.bidders"),
-        new(FieldCoverage.AllKinds, "regret sets it to choose the rule plain", "allocation.rule"),
         new("assignment", Text, "tasks.address"),
         new("assignment", Storms, "ignoreDeadlines"),
         new("assignment", Known, "bestKnown"),

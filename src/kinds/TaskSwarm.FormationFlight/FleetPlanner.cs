@@ -36,6 +36,7 @@ internal static class FleetPlanner
         GpsSection gps = type.Dynamics == Dynamics.Ideal ? GpsSection.Off : type.Gps;
         return new DroneType(first, model, gps, type.Sensor ?? 0)
         {
+            Skills = type.Skills,
             Payload = type.Payload,
             MaxTakeOffMass = type.MaxTakeOffMass,
             Figures = [.. fit?.FiguresOf(bare) ?? []],

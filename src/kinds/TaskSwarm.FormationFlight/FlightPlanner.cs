@@ -4,6 +4,7 @@ using TaskSwarm.FormationFlight.LostLinks;
 using TaskSwarm.FormationFlight.Metrics;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Format;
@@ -81,6 +82,10 @@ internal static class FlightPlanner
             Pads = [.. pads.Select(pad => pad with { Z = Math.Max(roofs.LevelAt(pad) ?? 0, pad.Z) })],
             Station = sections.Ground.At ?? VectorMath.Horizontal(pads.Aggregate((a, b) => a + b) / pads.Count),
             RadioRange = scenario.Link.Range,
+            SureRadioRange = scenario.ShortestReach ?? double.PositiveInfinity,
+            LongestRadioRange = scenario is { Link.Range: > 0, HasPeers: false } && !scenario.States("network", "links")
+                ? scenario.Link.Range * scenario.Hops
+                : double.PositiveInfinity,
             TalkTime = scenario.TalkTime,
             Call = control.Call ?? (pads.Count <= (scenario.IsByAwardRule ? MaxCalled : MaxCalledInBatches)
                 ? SlotCall.All
@@ -106,6 +111,12 @@ internal static class FlightPlanner
             Findings = show is null ? []
                 : new ShowCheck(plan, show, scenario.States("drones", "maxClimb")).Findings(),
         };
+        if (legs.Any(leg => leg is VisitLeg))
+        {
+            plan = plan with { Visits = VisitSettings.Of(scenario, plan) };
+            plan = plan with { VisitForecast = new VisitForecast(plan) };
+        }
+
         foreach (string sentence in plan.Findings)
         {
             scenario.Note(sentence);

@@ -1,6 +1,7 @@
 using System.Globalization;
 using TaskSwarm.FormationFlight;
 using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.Events;
 
 [assembly: FlightWording]
@@ -20,12 +21,14 @@ internal sealed class FlightWordingAttribute : EventWordingAttribute
         FormationShrank e => $"shrinks the formation; slots left: {e.Slots}",
         DronesCollided e => $"collides with {e.Other}",
         SlotMissed e => $"gives up waiting for {e.Drone}, which is {e.Metres} m from its slot",
+        PointsNegotiated e => $"ends a negotiation that began at {e.Began}; points awarded: {e.Awarded}",
         _ => null,
     };
 
     public override EventImportance ImportanceOf(DomainEvent domainEvent) => domainEvent switch
     {
         LeadershipTaken { Term: > 1 } or FormationShrank => EventImportance.Recovery,
+        PointsNegotiated => EventImportance.Routine,
         _ => base.ImportanceOf(domainEvent),
     };
 }

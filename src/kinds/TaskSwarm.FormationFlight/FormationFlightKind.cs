@@ -7,6 +7,7 @@ using TaskSwarm.FormationFlight.Import;
 using TaskSwarm.FormationFlight.Metrics;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Peers;
+using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Faults;
@@ -110,13 +111,13 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
 
         UnusedFlightFields.Warn(scenario, plan);
         scenario.HasFlyingAgents = true;
+        scenario.ObjectiveText = plan.Legs.OfType<VisitLeg>().FirstOrDefault()?.ObjectiveText;
         bool hasOwnClimb = scenario.States("drones", "maxClimb");
         bool hasStation = !scenario.HasPeers;
         Simulation? simulation = hasStation ? AssembleAround(scenario, plan) : AssemblePeers(scenario, plan);
-        if (hasStation && plan.Legs.Any(leg => leg is RouteLeg)
-            && simulation?.Faults.OfType<Fault.Lie>().Any() == true)
+        if (hasStation && simulation?.Faults.OfType<Fault.Lie>().Any() == true)
         {
-            scenario.Note("warning: the ground station plans strips and visits by true distances, which undoes a lie");
+            NoteUndoneLies(scenario, plan);
         }
 
         return simulation is null ? null : simulation with
@@ -134,9 +135,26 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
         };
     }
 
+    private static void NoteUndoneLies(ScenarioReading scenario, FlightPlan plan)
+    {
+        if (plan.Legs.Any(leg => leg is SearchLeg))
+        {
+            scenario.Note("warning: the ground station plans strips by true distances, which undoes a lie");
+        }
+
+        if (plan.Visits is { IsCentral: true })
+        {
+            scenario.Note("warning: the ground station plans visits by the drones' true states, which undoes a lie");
+        }
+    }
+
+    /// <summary>The terms of a bid on a point would tell of the drone's route. Only a user's rules get them.</summary>
+    private static ContractNetOptions OptionsOf(ScenarioReading scenario, FlightPlan plan) =>
+        scenario.Allocation.ContractNet with { HidesBidTerms = plan.Visits is not null && !scenario.HasOutsideRules };
+
     private static Simulation AssembleAround(ScenarioReading scenario, FlightPlan plan)
     {
-        ContractNetOptions options = scenario.Allocation.ContractNet with
+        ContractNetOptions options = OptionsOf(scenario, plan) with
         {
             Directory = plan.CanUseDirectory ? scenario.Allocation.ContractNet.Directory : null,
             StaleBids = StaleBidPolicy.Trust,
@@ -161,22 +179,30 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
 
     private static Simulation? AssemblePeers(ScenarioReading scenario, FlightPlan plan)
     {
-        if (!SearchPeers.CanFly(plan))
+        bool isSearch = SearchPeers.CanFly(plan);
+        if (!isSearch && MissionPeers.Objection(plan) is string objection)
         {
-            scenario.RefusePeers("drones are peers in a search only, not in formations, shows or flocks");
+            scenario.RefusePeers(objection);
             return null;
         }
 
         string[] names = [.. plan.Drones.Select(drone => FlightPlan.NameOf(drone.Index, plan.Drones.Count))];
-        if (scenario.PeersOf(plan.Ground, names, scenario.Allocation.ContractNet) is not { } settings)
+        if (scenario.PeersOf(plan.Ground, names, OptionsOf(scenario, plan)) is not { } settings)
         {
             return null;
         }
 
-        var peers = new SearchPeers(settings, plan);
-        var world = new AgentBlueprint(GroundName, () => new SearchWorld(peers));
-        return scenario.AssemblePeers(
-            [.. DronesOf(plan, number => new PeerAgent(new DroneWork(peers, number))), world], plan.Ground);
+        Simulation? Assemble(Func<int, PeerWork> work, Func<Agent> world) => scenario.AssemblePeers(
+            [.. DronesOf(plan, number => new PeerAgent(work(number))), new AgentBlueprint(GroundName, world)],
+            plan.Ground);
+        if (isSearch)
+        {
+            var search = new SearchPeers(settings, plan);
+            return Assemble(number => new DroneWork(search, number), () => new SearchWorld(search));
+        }
+
+        var mission = new MissionPeers(settings, plan);
+        return Assemble(number => new MissionWork(mission, number), () => new MissionWorld(mission));
     }
 
     private static List<AgentBlueprint> DronesOf(FlightPlan plan, Func<int, Agent> create) =>
@@ -202,6 +228,13 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
         {
             IAwardRule rule = scenario.AwardRule;
             return () => new GroundAgent(plan, options, rule);
+        }
+
+        // Points are not allocated in batches, and a landing is for one drone.
+        if (plan.Visits is { HasCalls: false } or { Method: VisitMethod.Reauction }
+            && plan.Legs.All(leg => leg is VisitLeg or LandingLeg))
+        {
+            return () => new GroundAgent(plan, options, new LowestCost());
         }
 
         if (plan.Call == SlotCall.Matched)

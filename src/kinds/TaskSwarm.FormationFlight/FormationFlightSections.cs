@@ -65,6 +65,8 @@ internal sealed record DronesSection(
     [Field("positioning accuracy: rtk, standard, off, or a receiver", Default = "rtk")] GpsSection Gps,
     [Field("range of a sensor that sees other drones without radio (default: none)", Above = "0m", Max = "10km")]
     double? Sensor,
+    [Name("skills that points may ask for, such as a camera", MaxItems = 64, Default = "[]")]
+    IReadOnlyList<string> Skills,
     [Field("start positions", Default = "{}")] StartSection Start,
     [Field("show file with a timed path for each drone, instead of a mission")] Located<string>? Paths)
     : ICheckedSection, IShaped<DronesSection>

@@ -82,11 +82,11 @@ internal static class PadPlanner
             foreach ((MissionLeg leg, Vec3 place) in plan.Legs.Where(leg => OutOfRange(plan, leg).Any())
                 .SelectMany(leg => OutOfRange(plan, Unplanned(plan, leg)).Select(place => (leg, place))).Take(1))
             {
-                double stay = Math.Max(PadRange.ShortestStint, (leg as VisitLeg)?.Strips.Min(point => point.Stay) ?? 0);
+                const double Stay = PadRange.ShortestStint;
                 string drones = leg.Group is { } group ? $"the drones of {group.Name}" : "the drones";
                 scenario.Problem(
                     Field, Invariant($"none in range of [{place.X:0}, {place.Y:0}] in leg {leg.Number + 1}"),
-                    Invariant($"a pad from which {drones} get there, stay {stay:0.#} s, and return with their reserve"),
+                    Invariant($"a pad from which {drones} get there, stay {Stay:0.#} s, and return with their reserve"),
                     "add a nearer pad, or enlarge drones.battery");
             }
         }
@@ -115,7 +115,6 @@ internal static class PadPlanner
         (IEnumerable<(Vec3 From, Vec3 To)> lines, int needed, double stay) = leg switch
         {
             SearchLeg search => (search.Strips.Select(one => (one.From, one.To)), 1, search.Search.Inspect.Seconds),
-            VisitLeg visit => (visit.Strips.Select(one => (one.From, one.To)), 1, visit.Strips.Min(one => one.Stay)),
             FormationLeg flown => (
                 flown.Route.Waypoints.Prepend(flown.Course.At(0).Origin)
                     .Zip(flown.Route.Waypoints.Append(flown.Course.End.Origin)),
@@ -129,9 +128,6 @@ internal static class PadPlanner
                group drone by plan.TypeOf(drone).First into type
                select (new PadRange(plan.For(type.Last()), type.Last()), type.Count()),
         ];
-        bool Reaches(PadRange range, Vec3 place) =>
-            range.ForStint(plan.Pads[range.Drone], place, stay) <= range.Plan.Model.Battery || range.Towards(
-                plan.Pads[range.Drone], range.Plan.Model.Battery, from => range.ForStint(from, place, stay)) is not [];
         Vec3[] places =
         [
             .. lines.SelectMany(line => Enumerable.Range(0, Steps + 1)
@@ -139,6 +135,6 @@ internal static class PadPlanner
         ];
         return places.Chunk(1 + (places.Length / MaxSamples)).Select(some => some.MaxBy(plan.Station.DistanceTo))
             .Where(place => plan.Airspace.IsFree(place)
-                && types.Sum(type => Reaches(type.Range, place) ? type.Count : 0) < needed);
+                && types.Sum(type => type.Range.Reaches(place, stay) ? type.Count : 0) < needed);
     }
 }

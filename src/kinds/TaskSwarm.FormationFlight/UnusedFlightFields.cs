@@ -1,7 +1,9 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.FormationFlight;
@@ -13,6 +15,11 @@ internal static class UnusedFlightFields
     {
         WarnOfStart(scenario);
         WarnOfSensor(scenario, plan);
+        if (plan.Visits is null)
+        {
+            scenario.WarnIfGiven("only the points of a visit ask for skills", "drones.skills");
+        }
+
         if (plan is { Control.Law: LawFamily.Own, IsFlock: false } && !plan.Legs.Any(leg => leg is FormationLeg))
         {
             scenario.WarnIfGiven("a control law steers only in formations and flocks", "control.law");
@@ -51,13 +58,37 @@ internal static class UnusedFlightFields
             scenario.WarnIfGiven("in a show each drone has its own path", "allocation.rule", "faults.lie");
         }
 
-        scenario.WarnIfGiven("drones bid their distance to a slot or strip", "allocation.objective");
         scenario.WarnIfGiven("a ground station decides without delay", "allocation.thinking");
         if (scenario.Allocation.Strategy.Name == "contract-net")
         {
-            scenario.WarnIfGiven("drones do not re-auction their slots", "allocation.maxRounds");
+            scenario.WarnIfGiven(
+                plan.Visits is null ? "drones do not re-auction their slots" : "allocation.effort sets the rounds",
+                "allocation.maxRounds");
         }
 
+        if (plan.Visits is null)
+        {
+            WarnWithoutVisits(scenario);
+        }
+        else
+        {
+            WarnWithVisits(scenario, plan);
+        }
+
+        NoteLimitsOfOwnBids(scenario, plan);
+        bool readsRule = plan.Visits is { Method: VisitMethod.Search }
+            || (plan.Visits is { Method: VisitMethod.Calls }
+                && scenario.Allocation.Options.Rule == StrategyOptions.PlainRule);
+        scenario.WarnOfOtherStrategies(readsRule ? ["rule"] : []);
+        if (!plan.CanUseDirectory && scenario.Allocation.ContractNet.Directory is not null)
+        {
+            scenario.WarnIfGiven("the ground station knows which drones to call", "allocation.directory");
+        }
+    }
+
+    private static void WarnWithoutVisits(ScenarioReading scenario)
+    {
+        scenario.WarnIfGiven("drones bid their distance to a slot or strip", "allocation.objective");
         if (scenario.IsByAwardRule)
         {
             scenario.WarnIfGiven("drones do not re-auction their slots", "allocation.effort");
@@ -67,12 +98,16 @@ internal static class UnusedFlightFields
         {
             scenario.WarnIfGiven("only peers talk along a graph", "allocation.topology");
         }
+    }
 
-        NoteLimitsOfOwnBids(scenario, plan);
-        scenario.WarnOfOtherStrategies();
-        if (!plan.CanUseDirectory && scenario.Allocation.ContractNet.Directory is not null)
+    private static void WarnWithVisits(ScenarioReading scenario, FlightPlan plan)
+    {
+        scenario.WarnIfGiven(
+            "points have no cost and no worth, and each is visited that can be", "allocation.objective.cost",
+            "allocation.objective.worth", "allocation.objective.unplaced");
+        if (plan.Legs.All(leg => leg is VisitLeg or LandingLeg))
         {
-            scenario.WarnIfGiven("the ground station knows which drones to call", "allocation.directory");
+            scenario.WarnIfGiven("drones bid for points by allocation.objective", "control.bid");
         }
     }
 

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Random;
+
 using static System.FormattableString;
 
 namespace TaskSwarm.Benchmarks.Growth;
@@ -9,6 +11,7 @@ internal static class FlightCases
     [
         new("formation", "60 drones take off, fly 150 m, lose one, land", Formation),
         new("search", "10 drones sweep 20 strips for 2 targets", Search),
+        new("visits", "20 drones bid for 200 points", Visits),
         new("flocking", "300 drones for a minute", Flock),
     ];
 
@@ -59,6 +62,29 @@ internal static class FlightCases
               swath: 23m
               speed: 8m/s
               targets: [{{Places(2 * size, i => ((200 * i) + 70, 50 + (i * 137 % 500)))}}]
+
+            """);
+    }
+
+    /// <summary>Fields of 400 by 400 m side by side, with the pads along their edge.</summary>
+    private static string Visits(int size)
+    {
+        var random = new RandomStream(1, "visits", "growth");
+        string Between(int low, int high) => Invariant($"{random.NextUniform(low, high):0.0}");
+        string Point(int _) => $"{{ at: [{Between(0, 400 * size)}, {Between(0, 400)}, {Between(15, 45)}] }}";
+        string pads = string.Join(", ", Enumerable.Range(0, 20 * size).Select(i => Invariant($"[{20 * i}, -20, 0]")));
+        return Invariant($$"""
+            taskswarm: 1
+            kind: formation-flight
+            name: visits
+            duration: 30min
+            network: { latency: 20ms, jitter: 5ms }
+            drones: { start: { pads: [{{pads}}] } }
+            control: { tick: 100ms }
+            mission:
+              legs:
+                - { hold: 5s, visit: [{{string.Join(", ", Enumerable.Range(0, 200 * size).Select(Point))}}] }
+                - { land: home }
 
             """);
     }

@@ -4,6 +4,7 @@ using TaskSwarm.FormationFlight.LostLinks;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.FormationFlight.Piloting;
+using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
@@ -11,12 +12,14 @@ using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
+using TaskSwarm.Routing.Lots;
 
 namespace TaskSwarm.FormationFlight.Agents;
 
 /// <summary>
-/// A drone: flies in fixed control ticks, bids for tasks that it can fly home from, holds one task at a time, leads the
-/// formation when elected, and goes home when its battery runs low or the ground station falls silent.
+/// A drone: flies in fixed control ticks, bids for tasks that it can fly home from, holds one task at a time or a route
+/// of points, leads the formation when elected, and goes home when its battery runs low or the ground station falls
+/// silent.
 /// </summary>
 /// <remarks>While it is down after a crash, its <see cref="FlightController"/> flies. It keeps the slot from its
 /// checkpoint until the ground station reports another holder.</remarks>
@@ -32,6 +35,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
     private readonly DronePilot _pilot;
     private readonly ContractNetParticipant _contracts;
     private readonly Failsafes _failsafes;
+    private readonly DroneBidder _bidder;
 
     /// <summary>The first tick that the body has not flown.</summary>
     private SimTime _nextTick;
@@ -45,7 +49,11 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         _pilot = new DronePilot(_plan, number);
         _failsafes = new Failsafes(_plan, number, this, _body, _pilot);
         _contracts = new ContractNetParticipant(options, this);
+        Route = new DroneRoute(_plan, number, _body, _pilot, _failsafes, _contracts);
+        _bidder = new DroneBidder(_plan, number, Route);
     }
+
+    public DroneRoute Route { get; }
 
     public ContractNetParticipant Participant => _contracts;
 
@@ -60,6 +68,9 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
 
     public bool HasTask => _contracts.Held.Count > 0;
 
+    /// <summary>Whether it flies a task. It keeps its points while it waits, or gets a battery for the next.</summary>
+    public bool IsAtWork => Route.Points.Count > 0 ? _pilot.Visit.Goal is not null : HasTask;
+
     /// <inheritdoc cref="Lookout.Found"/>
     public ImmutableArray<int> Found => _pilot.Lookout.Found;
 
@@ -68,6 +79,9 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
     private BatteryKeeper Battery => _failsafes.Battery;
 
     private Vec3 Pad => _plan.Pads[_number];
+
+    /// <inheritdoc cref="DronePilot.WaitAt"/>
+    public void WaitAt(Vec3 place) => _pilot.WaitAt(place);
 
     public override void OnStart(AgentContext context)
     {
@@ -81,9 +95,12 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         _pilot.Restart(context);
         Link.Restart(context.Now, missesDrone: _body.Missing.MissesAny(context.Now));
         _contracts.OnRestart(context);
+        _bidder.OnRestart();
         StartFlying(context);
         _failsafes.Restart(context);
     }
+
+    public override void OnSpeedChanged(AgentContext context) => Route.Review(context);
 
     public void OnDown(AgentContext context, Aftermath? loss)
     {
@@ -107,7 +124,10 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         }
         else if (IsLost || _body.FallCause is not null)
         {
-            context.Stop(_body.FallCause is string cause ? $"fell: {cause}" : "is on the ground");
+            string rest = _plan.Airspace.RoofUnder(_body.State.Position) is (var roof, _)
+                ? $"is on top of {roof.Name}"
+                : "is on the ground";
+            context.Stop(_body.FallCause is string cause ? $"fell: {cause}" : rest);
         }
     }
 
@@ -164,6 +184,12 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
             case ConsensusState state:
                 _pilot.Formation.Hear(state, context.Now);
                 break;
+            case SessionCall call:
+                _bidder.Answer(context, this, sender, call);
+                break;
+            case BeliefsShared beliefs:
+                _bidder.Hear(beliefs);
+                break;
             default:
                 _contracts.OnMessage(context, sender, message);
                 break;
@@ -197,8 +223,14 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
     /// With pads, only a formation that is out of range leaves it nothing to do. Points may lie anywhere.</summary>
     public BidDecision Evaluate(AgentContext context, CallForProposals call)
     {
+        if (_plan.LegOf(call.Task.Id) is VisitLeg visit)
+        {
+            RouteTerms now = Route.TermsNow(context, visit, context.Now);
+            return Route.Quote(now, Route.DraftOn(now), visit.IndexOf(call.Task.Id));
+        }
+
         BidDecision bid = Quote(context, call.Task, isLanding: false);
-        if (!HasWithdrawn && bid.UnmetConstraint?.Obstacle == Obstacle.Range && bid.Refusal != Searcher.TooFar
+        if (!HasWithdrawn && bid.UnmetConstraint?.Obstacle == Obstacle.Range
             && (!_failsafes.UsesPads || (bid.Refusal == PadRange.Beyond && _plan.LegOf(call.Task.Id) is FormationLeg)))
         {
             _failsafes.Withdraw(context, _failsafes.Shortage);
@@ -211,7 +243,8 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
 
     public double? BidderBattery(SimTime now) => _plan.Ideal ? null : _body.State.EnergyJoules / _plan.Model.Battery;
 
-    /// <summary>Its answer to a call, without consequences. A landing needs no energy for the way home.</summary>
+    /// <summary>Its answer to a call for any task but a point, without consequences. A landing needs no energy for the
+    /// way home.</summary>
     public BidDecision Quote(AgentContext context, TaskSpec task, bool isLanding)
     {
         if (HasTask)
@@ -219,7 +252,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
             return BidDecision.Refuse("has a slot", new UnmetConstraint(Obstacle.Room, "flies with another slot"));
         }
 
-        if (Link.IsLost)
+        if (Link.IsLost || (_failsafes.YieldsToPeer && !isLanding))
         {
             return BidDecision.Refuse("has not rejoined yet");
         }
@@ -232,9 +265,8 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         if (HasWithdrawn || (!isLanding && !_plan.Ideal && !_failsafes.UsesPads
             && _body.State.EnergyJoules < EnergyBudget.ForTask(_plan, task, Position, Pad, _pilot.Flown(context.Now))))
         {
-            string shortage = _plan.LegOf(task.Id) is VisitLeg ? Searcher.TooFar : _failsafes.Shortage.Text();
             return BidDecision.Refuse(
-                HasWithdrawn ? _failsafes.Withdrawal.Text() : shortage,
+                HasWithdrawn ? _failsafes.Withdrawal.Text() : _failsafes.Shortage.Text(),
                 new UnmetConstraint(Obstacle.Range, "could not fly it and get home"));
         }
 
@@ -245,6 +277,12 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
 
     public bool OnAwarded(AgentContext context, HeldTask held)
     {
+        if (_plan.LegOf(held.Task.Id) is VisitLeg visit)
+        {
+            return _contracts.Held.Count == Route.Points.Count + 1
+                && Route.TryTake(context, visit, visit.IndexOf(held.Task.Id));
+        }
+
         if (HasWithdrawn || _contracts.Held.Count > 1 || Battery.IsAway)
         {
             return false;
@@ -262,6 +300,12 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
 
     public bool OnCancelled(AgentContext context, HeldTask held, Reason reason)
     {
+        if (_plan.PointOf(held.Task.Id) is not null)
+        {
+            Route.Remove(context, held.Task.Id);
+            return true;
+        }
+
         _pilot.GiveBack();
         if (reason.Detail == ReliefRota.Relieved)
         {
@@ -271,9 +315,15 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         return true;
     }
 
-    /// <summary>Reports the task that it holds, if any, as done, or as failed for a reason.</summary>
+    /// <summary>Reports the task that it holds, if any, as done, or all that it holds as failed for a reason.</summary>
     public void Finish(AgentContext context, string? failure)
     {
+        if (failure is not null && Route.Points.Count > 0)
+        {
+            Route.GiveBackAll(context, failure);
+            return;
+        }
+
         _pilot.Drop();
         if (_contracts.Held is not [HeldTask held])
         {
@@ -302,7 +352,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         double? error = _pilot.SlotError(context.Now, body.Position);
         var status = new StatusReport(
             body, _body.IsAirborne, _failsafes.Withdrawal, error is null ? -1 : _contracts.Held[0].Task.Id.Number,
-            Math.Round(error ?? 0, 3), Found, _pilot.Search.Rest);
+            Math.Round(error ?? 0, 3), Found, _pilot.Visit.Rest ?? _pilot.Search.Rest);
         _body.Missing.SendNotice(context);
         IMessage report = _plan.HasPads ? Battery.Report(status) : status;
         context.Send(_plan.Ground, Link.Complete(context.Now, report, error, _body.Missing));
@@ -340,6 +390,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
     {
         _body.Sense(context);
         _failsafes.Review(context);
+        Route.Proceed(context);
         Setpoint? setpoint = _pilot.Steer(context, _body, _failsafes);
         bool isRecorded = _plan.IsSampledAt(context.Now);
         if (isRecorded)
@@ -364,6 +415,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         }
 
         Battery.Wait(context, _body, _pilot.Lander);
+        Route.Report(context);
         if (_pilot.Outcome(context, _body) is { } outcome)
         {
             if (outcome.Failure == Searcher.LeftGap)

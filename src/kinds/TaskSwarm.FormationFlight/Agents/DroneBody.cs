@@ -52,6 +52,10 @@ internal sealed class DroneBody(FlightPlan plan)
     private Vec3 _gpsError;
     private double _charged;
     private bool _isOutside;
+
+    /// <summary>Whether it sinks without a pilot, and whether that or a fall has ended on an obstacle.</summary>
+    private bool _sinks;
+    private bool _liesOnRoof;
     private int _light;
 
     /// <summary>The drone in the air of the layer in which it was last; worked out again after a snapshot.</summary>
@@ -71,7 +75,7 @@ internal sealed class DroneBody(FlightPlan plan)
 
     public MissingDrones Missing { get; } = new(plan);
 
-    public bool IsAirborne => Terrain.HeightOf(State.Position) > 0;
+    public bool IsAirborne => !_liesOnRoof && Terrain.HeightOf(State.Position) > 0;
 
     /// <summary>Whether the guard changed the last command.</summary>
     public bool IsHeldBack { get; private set; }
@@ -117,6 +121,7 @@ internal sealed class DroneBody(FlightPlan plan)
         FallCause = flown.FallCause;
         _charged = flown._charged;
         _isOutside = flown._isOutside;
+        _liesOnRoof = flown._liesOnRoof;
         _light = flown._light;
         _touching.Clear();
         _touching.AddRange(flown._touching);
@@ -159,7 +164,8 @@ internal sealed class DroneBody(FlightPlan plan)
     public void Move(AgentContext context, Setpoint? setpoint)
     {
         double seconds = plan.Tick.Seconds;
-        bool rests = !IsAirborne && (setpoint is not { } wanted || (!plan.Ideal && wanted.Velocity.Z <= 0)
+        bool rests = !IsAirborne && (_liesOnRoof || setpoint is not { } wanted
+            || (!plan.Ideal && wanted.Velocity.Z <= 0)
             || !Missing.Space.AllowsTakeOff(Reported.Position)
             || (plan.Guard is { } guard && !Around.AllowsTakeOff(context, guard, Reported)));
         if (rests)
@@ -188,12 +194,14 @@ internal sealed class DroneBody(FlightPlan plan)
     public void Coast(AgentContext context, double sinking)
     {
         double seconds = plan.Tick.Seconds;
+        _sinks = sinking > 0;
         if (FallCause is not null)
         {
             Fly(context, default);
         }
         else
         {
+            double height = State.Position.Z;
             Vec3 down = VectorMath.Up * -sinking;
             Body braked = plan.Ideal
                 ? Body.At(State.Position)
@@ -202,6 +210,7 @@ internal sealed class DroneBody(FlightPlan plan)
             Spend(
                 PowerModel.CruiseWatts(Model, next.Velocity, plan.Wind.Mean) * seconds,
                 Terrain.HeightOf(next.Position) > 0 ? next : Body.At(Terrain.Below(next.Position)));
+            RestOnRoof(fromHeight: _sinks ? height : double.NegativeInfinity);
         }
 
         context.Publish(State.Body);
@@ -245,6 +254,10 @@ internal sealed class DroneBody(FlightPlan plan)
         double speed = State.Velocity.Length;
         double height = State.Position.Z;
         State = DroneDynamics.Step(Model, State, thrust, wind, seconds, Terrain);
+        if (FallCause is not null)
+        {
+            RestOnRoof(height);
+        }
 
         // Ground that is higher than the drone was is a hillside. A landing on a slope may drift against that.
         bool hitsSide = State.Position.Z > height && (!Terrain.IsStated || speed > Terrain.Touchdown);
@@ -303,6 +316,17 @@ internal sealed class DroneBody(FlightPlan plan)
         return safe;
     }
 
+    /// <summary>Ends a descent without control on the top of an obstacle, if it has reached one in this tick.</summary>
+    private void RestOnRoof(double fromHeight)
+    {
+        if (plan.Airspace.RoofUnder(State.Position with { Z = fromHeight }) is (_, double top)
+            && State.Position.Z <= top)
+        {
+            _liesOnRoof = true;
+            Spend(0, Body.At(State.Position with { Z = top }));
+        }
+    }
+
     private void Fall(AgentContext context, string cause)
     {
         if (FallCause is null && !plan.Ideal)
@@ -348,7 +372,8 @@ internal sealed class DroneBody(FlightPlan plan)
         foreach (int index in Around.Hazards)
         {
             SolidObstacle solid = plan.Airspace.Hazards[index].Solid;
-            if (solid is FenceWall || Terrain.Roofs.IsBeneath(solid, from)
+            bool comesDownOnIt = (_sinks || _liesOnRoof || FallCause is not null) && solid.TopAt(to) <= from.Z;
+            if (solid is FenceWall || comesDownOnIt || Terrain.Roofs.IsBeneath(solid, from)
                 || solid.Distance(solid.NearestOn(from, to)) >= Airspace.Touching)
             {
                 _hit.Remove(index);

@@ -54,7 +54,7 @@ internal sealed record LeaderState(int Term, int Leg, SimTime Departure, Body Le
 /// <param name="Task">The number of its slot's task; -1 without one.</param>
 /// <param name="Error">Length of the way to that slot, m.</param>
 /// <param name="Found">The targets that it has found, by number.</param>
-/// <param name="Rest">What is left of the strip that it began last.</param>
+/// <param name="Rest">What is left of the strip that it began last, or the point that it is bound for.</param>
 internal sealed record StatusReport(
     Body Body, bool IsAirborne, Withdrawal Withdrawal, int Task, double Error, ImmutableArray<int> Found,
     StripRest? Rest) : IMessage

@@ -3,7 +3,7 @@ using TaskSwarm.FormationFlight.LostLinks;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.FormationFlight.Piloting;
-using TaskSwarm.FormationFlight.Surveys;
+using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -112,6 +112,19 @@ internal sealed record FlightPlan
     /// <summary>Range of the radio, m; 0 is unlimited.</summary>
     public double RadioRange { get; init; }
 
+    /// <summary>Up to this distance, every link works as well as nearby, m.</summary>
+    public double SureRadioRange { get; init; } = double.PositiveInfinity;
+
+    /// <summary>No drone beyond this distance from the ground station hears it, m; infinite if that is not known, and
+    /// for peers.</summary>
+    public double LongestRadioRange { get; init; } = double.PositiveInfinity;
+
+    /// <summary>How points are allocated; null without a visit.</summary>
+    public VisitSettings? Visits { get; init; }
+
+    /// <summary>Null without a visit.</summary>
+    public VisitForecast? VisitForecast { get; init; }
+
     /// <summary>The longest delay of a message.</summary>
     public SimDuration TalkTime { get; init; }
 
@@ -213,12 +226,14 @@ internal sealed record FlightPlan
     public ulong GroupsOf(int drone) =>
         Groups.Aggregate(0UL, (bits, group) => group.Has(new AgentId(drone)) ? bits | (1UL << group.Number) : bits);
 
-    /// <summary>The tasks of the legs that a flight has not begun, as planned for all drones.</summary>
+    /// <summary>The points that a flight has not announced, and the tasks of the other legs that it has not begun, as
+    /// planned for all drones.</summary>
     public IEnumerable<TaskSpec> Unannounced(Predicate<TaskId> isAnnounced) => Legs
-        .Where(leg => !Enumerable.Range(0, leg.Tasks).Any(task => isAnnounced(leg.TaskOf(task))))
+        .Where(leg => leg is VisitLeg || !Enumerable.Range(0, leg.Tasks).Any(task => isAnnounced(leg.TaskOf(task))))
         .SelectMany(leg => leg switch
         {
-            RouteLeg route => route.StripTasks(SimTime.Zero),
+            SearchLeg search => search.StripTasks(SimTime.Zero),
+            VisitLeg visit => visit.Points.Select((_, i) => visit.TaskAt(i)).Where(task => !isAnnounced(task.Id)),
             FormationLeg => Enumerable.Range(0, leg.Tasks)
                 .Select(slot => leg.MakeTask(slot, Invariant($"slot-{slot:00}"), SimTime.Zero)),
             _ => OwnTasks(leg),
@@ -229,15 +244,27 @@ internal sealed record FlightPlan
         drone.Index, NameOf(drone.Index, Pads.Count), SimTime.Zero, VectorMath.Horizontal(Pads[drone.Index])));
 
     /// <summary>The point that a task visits; null for any other task.</summary>
-    public Strip? PointOf(TaskId task) => LegOf(task) is VisitLeg leg ? leg.Strips[leg.IndexOf(task)] : null;
+    public VisitPoint? PointOf(TaskId task) => LegOf(task) is VisitLeg leg ? leg.Points[leg.IndexOf(task)] : null;
 
-    public MissionLeg LegOf(TaskId task) =>
-        Legs[Sorted.LastUpTo(Legs, MissionLeg.PlannedNumberOf(task), static leg => leg.FirstTask)];
+    public MissionLeg LegOf(TaskId task)
+    {
+        int number = MissionLeg.PlannedNumberOf(task);
+        return number >= Legs[^1].FirstTask + Legs[^1].Tasks
+            && Legs.OfType<VisitLeg>().FirstOrDefault(leg => leg.IsAdded(task)) is { } added
+            ? added
+            : Legs[Sorted.LastUpTo(Legs, number, static leg => leg.FirstTask)];
+    }
+
+    /// <summary>Whether no chain of relays could link a place with the ground station.</summary>
+    public bool IsBeyondRadio(Vec3 place) => place.DistanceTo(Station) > LongestRadioRange;
 }
 
 /// <summary>Drones that are alike, numbered from <paramref name="First"/>.</summary>
 internal sealed record DroneType(int First, DroneModel Model, GpsSection Gps, double SensorRange)
 {
+    /// <summary>What points may ask for, such as a camera.</summary>
+    public IReadOnlyList<string> Skills { get; init; } = [];
+
     /// <summary>The part of the model's mass that is payload, kg.</summary>
     public double Payload { get; init; }
 

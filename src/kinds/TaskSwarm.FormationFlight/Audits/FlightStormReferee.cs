@@ -1,6 +1,7 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.LostLinks;
 using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Events;
@@ -76,6 +77,9 @@ internal sealed class FlightStormReferee(FlightPlan plan, Simulation simulation)
         {
             SearchLeg leg when leg.IsStrip(task) && core.All(drone => leg.Detection[drone.Index] <= 0) =>
                 "no drone of the core has a sensor",
+            VisitLeg leg when leg.Points[leg.IndexOf(task)] is var point
+                && !core.Any(drone => leg.IsFlownBy(drone) && point.LackOf(plan.TypeOf(drone.Index)) is null) =>
+                "no drone of the core may visit it",
             { Group: { } group } when !group.Drones.Any(core.Contains) => "no drone of its group is in the core",
             (ShowLeg or LandingLeg) and var leg when !core.Contains(new AgentId(leg.IndexOf(task))) =>
                 "the task is that of a drone outside the core",

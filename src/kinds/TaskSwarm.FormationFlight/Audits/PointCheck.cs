@@ -1,8 +1,6 @@
 using TaskSwarm.FormationFlight.Agents;
-using TaskSwarm.FormationFlight.Ground;
 using TaskSwarm.FormationFlight.Metrics;
-using TaskSwarm.FormationFlight.Missions;
-using TaskSwarm.FormationFlight.Surveys;
+using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Events;
@@ -12,53 +10,95 @@ using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Audits;
 
-/// <summary>Checks on the tracks that a drone has stayed at each point that counts as visited.</summary>
+/// <summary>Checks on the tracks that a drone has stayed at each point that counts as visited, within the point's
+/// window, and that it has the skills.</summary>
 internal sealed class PointCheck(FlightPlan plan)
 {
     public const string Rule = "points";
 
-    private readonly Dictionary<AgentId, TaskId> _begun = [];
+    /// <summary>Samples are rounded, m.</summary>
+    private const double Rounding = 0.01;
 
-    /// <summary>For how long each drone has been sampled at each point that it has begun.</summary>
-    private readonly Dictionary<(AgentId Drone, TaskId Point), SimDuration> _stays = [];
+    /// <summary>For each drone, the points that it has begun and not done.</summary>
+    private readonly Dictionary<AgentId, SortedDictionary<TaskId, Watch>> _begun = [];
     private readonly List<AuditFinding> _findings = [];
 
-    public bool Applies => plan.Legs.Any(leg => leg is VisitLeg);
+    public bool Applies => plan.Visits is not null;
 
     public IReadOnlyList<AuditFinding> Findings => _findings;
 
     /// <summary>The distance within which a drone is at its point, m.</summary>
-    private double Reach => (SlotArrivals.Hysteresis * Math.Max(plan.Control.Tolerance, 2 * plan.Gps.Noise))
-        + (MissionVerdict.GpsDeviations * plan.Gps.Noise);
+    private double Reach => VisitPilot.ReachIn(plan) + (MissionVerdict.GpsDeviations * plan.Gps.Noise) + Rounding;
 
     public void OnEvent(in EventRecord record)
     {
         switch (record.Event)
         {
-            case TaskStarted started when plan.PointOf(started.Task) is not null:
-                _begun[record.Agent] = started.Task;
+            case TaskStarted started when plan.PointOf(started.Task) is { } point:
+                Begin(record.Agent, started.Task, point, record.Time);
                 break;
-            case DroneSampled sample when _begun.TryGetValue(record.Agent, out TaskId task)
-                && plan.PointOf(task)?.From.DistanceTo(sample.Position) <= Reach:
-                _stays[(record.Agent, task)] = _stays.GetValueOrDefault((record.Agent, task)) + plan.Control.Sample;
+            case DroneSampled sample when _begun.TryGetValue(record.Agent, out SortedDictionary<TaskId, Watch>? points):
+                foreach ((TaskId task, Watch watch) in points)
+                {
+                    watch.Add(plan.PointOf(task)!.At.DistanceTo(sample.Position) <= Reach);
+                }
+
                 break;
-            case TaskCompleted done when plan.PointOf(done.Task) is Strip point:
+            case TaskCompleted done when plan.PointOf(done.Task) is { } point:
                 Check(done, point);
                 break;
         }
     }
 
-    private void Check(TaskCompleted done, Strip point)
+    private void Begin(AgentId drone, TaskId task, VisitPoint point, SimTime now)
     {
-        // A stay may begin just after one sample, and end just before another.
-        SimDuration stayed = _stays.GetValueOrDefault((done.By, done.Task));
-        if ((stayed + plan.Control.Sample + plan.Tick).Seconds < point.Stay)
+        _begun.TryAdd(drone, []);
+        if (_begun[drone].TryAdd(task, new Watch()) && (now < point.Opens || now > point.LatestStart))
         {
-            int number = plan.LegOf(done.Task).IndexOf(done.Task) + 1;
-            _findings.Add(new AuditFinding(
-                Rule, FlightPlan.NameOf(done.By.Index, plan.Drones.Count),
-                Invariant($"stays at point {number} for {stayed.Seconds:0.#} s instead of {point.Stay:0.#} s"),
-                done.CompletedAt));
+            Find(drone, task, now, label => $"begins its stay at {label} outside the window");
+        }
+    }
+
+    private void Check(TaskCompleted done, VisitPoint point)
+    {
+        Watch watch = _begun.GetValueOrDefault(done.By)?.GetValueOrDefault(done.Task) ?? new Watch();
+        _begun.GetValueOrDefault(done.By)?.Remove(done.Task);
+
+        // Each part of a stay may begin just after one sample, and end just before another.
+        SimDuration stayed = plan.Control.Sample * watch.Samples;
+        if (stayed + ((plan.Control.Sample + plan.Tick) * (1 + watch.Absences)) < point.Stay)
+        {
+            Find(done.By, done.Task, done.CompletedAt, label =>
+                Invariant($"stays at {label} for {stayed.Seconds:0.#} s instead of {point.Stay.Seconds:0.#} s"));
+        }
+
+        if (point.LackOf(plan.TypeOf(done.By.Index)) is string skill)
+        {
+            Find(done.By, done.Task, done.CompletedAt, label => $"visits {label} without the skill {skill}");
+        }
+    }
+
+    private void Find(AgentId drone, TaskId task, SimTime at, Func<string, string> textFor)
+    {
+        var leg = (VisitLeg)plan.LegOf(task);
+        string name = FlightPlan.NameOf(drone.Index, plan.Drones.Count);
+        _findings.Add(new AuditFinding(Rule, name, textFor(leg.LabelOf(leg.IndexOf(task))), at));
+    }
+
+    /// <summary>How often a drone was sampled at a point, and how often it has left that.</summary>
+    private sealed class Watch
+    {
+        private bool _isThere = true;
+
+        public int Samples { get; private set; }
+
+        public int Absences { get; private set; }
+
+        public void Add(bool isThere)
+        {
+            Samples += isThere ? 1 : 0;
+            Absences += _isThere && !isThere ? 1 : 0;
+            _isThere = isThere;
         }
     }
 }

@@ -7,7 +7,7 @@ namespace TaskSwarm.FormationFlight.Ground;
 
 /// <summary>The strips that drones are flying. On strips that are nearer to each other than the distance that drones
 /// keep, m, two drones would push each other aside, and both leave gaps.</summary>
-internal sealed class BusyLanes(RouteLeg leg, double distance)
+internal sealed class BusyLanes(SearchLeg leg, double distance)
 {
     private readonly Vec3 _across = VectorMath.RightOf(leg.Strips[0].Direction);
 
@@ -16,7 +16,7 @@ internal sealed class BusyLanes(RouteLeg leg, double distance)
 
     public void Add(TaskId task)
     {
-        if (leg is SearchLeg search && leg.IsStrip(task) && search.Spacing < distance)
+        if (leg.IsStrip(task) && leg.Spacing < distance)
         {
             _taken.Add(PlaceOf(task));
         }

@@ -1,6 +1,8 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.LostLinks;
+using TaskSwarm.FormationFlight.Metrics;
 using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Random;
@@ -25,6 +27,7 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
 
     /// <summary>For how long each drone that counts as failed has not been heard while others were, s.</summary>
     private readonly double[] _silence = new double[plan.Drones.Count];
+    private readonly bool[] _isParked = new bool[plan.Drones.Count];
     private readonly Dictionary<TaskId, AgentId> _holders = [];
     private readonly Dictionary<AgentId, PadReport> _padReports = [];
 
@@ -63,6 +66,10 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
     /// <summary>Whether a drone is heard and takes tasks.</summary>
     public bool IsAble(AgentId drone) => WithdrawalOf(drone) == Withdrawal.None && !isUnheard(drone) && !IsAway(drone);
 
+    /// <summary>Whether a drone has failed on the ground, and broadcasts that it stands at its start with its computer
+    /// down.</summary>
+    public bool IsParked(AgentId drone) => _isParked[drone.Index];
+
     public bool IsFree(AgentId drone) => !_isBusy[drone.Index] && IsAble(drone);
 
     /// <summary>Whether a drone takes tasks, now or when it is heard again. One that has been silent for long is
@@ -83,7 +90,13 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
         bool hearsAny = plan.Drones.Any(drone => !isUnheard(drone));
         foreach (AgentId drone in plan.Drones)
         {
-            if (!isUnheard(drone) || IsStillExpected(context, drone))
+            Contact? heard = isUnheard(drone) ? BroadcastOf(context, drone) : null;
+            _isParked[drone.Index] = heard is { IsDown: true, IsAirborne: false, Body.Position: Vec3 place }
+                && !IsAirborne(drone)
+                && VectorMath.Horizontal(place - plan.Pads[drone.Index]).Length <= HomeLandings.Reach(plan);
+
+            // A drone that stands on the ground, is up and takes no orders will not hear any.
+            if (!isUnheard(drone) || heard is { IsAirborne: true } or { IsDown: true })
             {
                 _silence[drone.Index] = 0;
             }
@@ -124,10 +137,11 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
         }
     }
 
-    /// <summary>A drone that stands on the ground, is up and takes no orders will not hear any.</summary>
-    private bool IsStillExpected(AgentContext context, AgentId drone) =>
-        context.Broadcasts.DelayOf(drone, context.Self, context.Now, context.World) is not null
-        && Hearing.BroadcastOf(plan, drone, context) is { IsAirborne: true } or { IsDown: true };
+    /// <summary>Null if it does not arrive.</summary>
+    private Contact? BroadcastOf(AgentContext context, AgentId drone) =>
+        context.Broadcasts.DelayOf(drone, context.Self, context.Now, context.World) is null
+            ? null
+            : Hearing.BroadcastOf(plan, drone, context);
 
     /// <summary>The time in which a drone that has lost the station would turn home and be in range again, s.</summary>
     private double PatienceWith(AgentId drone)

@@ -20,7 +20,7 @@ internal sealed class FormationControl : ILegControl
     public static readonly SimDuration UsualFormWithin = SimDuration.FromMillis(40_000);
 
     /// <summary>After that time, a formation sets off when its drones have come no nearer for so long, s.</summary>
-    private const double FormingStallSeconds = 10;
+    public const double FormingStallSeconds = 10;
 
     private readonly FlightPlan _plan;
     private readonly Fleet _fleet;

@@ -1,6 +1,7 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Codec;
@@ -82,6 +83,7 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
 
     public override void OnRestart(AgentContext context, bool restored)
     {
+        _groups.ForEach(group => group.Visit.OnRestart());
         _contracts.OnRestart(context);
         _groups.ForEach(group => group.Formation.Excuse());
         context.Schedule(BroadcastEvery, new ReportTick());
@@ -104,38 +106,40 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
             _fleet.Note(sender, padReport);
             NoteSlot(context.Now, sender, padReport.Status);
         }
+        else if (message is SessionReply reply)
+        {
+            GroupOf(_plan.Legs[reply.Session.Leg]).Visit.Hear(context, sender, reply);
+        }
         else
         {
             if (message is Refuse refusal)
             {
-                GroupOf(refusal.Conversation.Task).Search.Note(sender, refusal);
+                Note(sender, refusal);
             }
 
             _contracts.OnMessage(context, sender, message);
         }
+
+        AllocatePoints(context);
     }
 
     public override void OnTimer(AgentContext context, IMessage tag)
     {
-        if (tag is not ReportTick)
+        if (tag is ReportTick)
+        {
+            context.Schedule(BroadcastEvery, tag);
+            Tick(context);
+        }
+        else if (tag is SessionTimer timer)
+        {
+            GroupOf(_plan.Legs[timer.Session.Leg]).Visit.OnTimer(context, timer);
+        }
+        else
         {
             _contracts.OnTimer(context, tag);
-            return;
         }
 
-        context.Schedule(BroadcastEvery, tag);
-        _fleet.Listen(context, BroadcastEvery);
-        _pads.Proceed(context.Now);
-        List<TaskSpec> begun = Proceed(context);
-
-        // The calls follow the state, so that a drone knows the leg for which it bids.
-        BroadcastState(context);
-        foreach (TaskSpec task in begun)
-        {
-            _contracts.Announce(context, task);
-        }
-
-        EndRunAtDeadEnd(context);
+        AllocatePoints(context);
     }
 
     public IReadOnlyList<AgentId> ParticipantsFor(AgentContext context, TaskSpec task) =>
@@ -153,6 +157,13 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
 
     public void OnAwarded(AgentContext context, TaskSpec task, Bid winner)
     {
+        if (VisitOf(task.Id) is { } visit)
+        {
+            visit.OnAwarded(task.Id, winner.Bidder);
+            _fleet.Links.OnAwarded(winner.Bidder);
+            return;
+        }
+
         _fleet.Assign(task.Id, winner.Bidder);
         GroupControl group = GroupOf(task.Id);
         group.Search.OnAwarded(task.Id, winner.Bidder);
@@ -160,13 +171,19 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
         group.Formation.Excuse();
     }
 
-    public void OnPutOff(AgentContext context, TaskSpec task, Reason reason) =>
+    public void OnPutOff(AgentContext context, TaskSpec task, Reason reason)
+    {
+        VisitOf(task.Id)?.OnPutOff(task.Id);
         GroupOf(task.Id).Formation.OnCallEnded(task.Id, reason);
+    }
 
     public TaskSpec Revise(AgentContext context, TaskSpec task, AgentId lastHolder, Reason reason)
     {
         _fleet.Release(task.Id);
-        if (reason.Code is ReasonCode.HolderUnheard or ReasonCode.AwardNotConfirmed && lastHolder != AgentId.None)
+
+        // Of its points, a silent drone can be only at the one for which it was bound.
+        if (reason.Code is ReasonCode.HolderUnheard or ReasonCode.AwardNotConfirmed && lastHolder != AgentId.None
+            && (VisitOf(task.Id) is null || _fleet.ReportOf(lastHolder)?.Rest?.Task == task.Id))
         {
             _fleet.Links.Keep(task.Id, lastHolder);
         }
@@ -177,7 +194,8 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
     public void OnClosed(AgentContext context, TaskSpec task, TaskState final)
     {
         _fleet.Release(task.Id);
-        _hasFailedTasks |= final == TaskState.Failed;
+        VisitOf(task.Id)?.OnClosed(task.Id);
+        _hasFailedTasks |= final is TaskState.Failed or TaskState.Expired;
     }
 
     private bool IsFree(AgentId drone) => _fleet.IsFree(drone);
@@ -185,6 +203,45 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
     private GroupControl GroupOf(MissionLeg leg) => _groups[leg.GroupNumber];
 
     private GroupControl GroupOf(TaskId task) => GroupOf(_plan.LegOf(task));
+
+    /// <summary>Null unless the task is a point.</summary>
+    private VisitControl? VisitOf(TaskId task) => _plan.LegOf(task) is VisitLeg leg ? GroupOf(leg).Visit : null;
+
+    private void Tick(AgentContext context)
+    {
+        _fleet.Listen(context, BroadcastEvery);
+        _pads.Proceed(context.Now);
+        List<TaskSpec> begun = Proceed(context);
+
+        // The calls follow the state, so that a drone knows the leg for which it bids.
+        BroadcastState(context);
+        foreach (TaskSpec task in begun)
+        {
+            _contracts.Announce(context, task);
+        }
+
+        EndRunAtDeadEnd(context);
+    }
+
+    private void AllocatePoints(AgentContext context)
+    {
+        for (int group = 0; _plan.Visits is not null && group < _groups.Count; group++)
+        {
+            _groups[group].Visit.GoOn(context);
+        }
+    }
+
+    private void Note(AgentId drone, Refuse refusal)
+    {
+        if (VisitOf(refusal.Conversation.Task) is { } visit)
+        {
+            visit.Note(drone, refusal);
+        }
+        else
+        {
+            GroupOf(refusal.Conversation.Task).Search.Note(drone, refusal);
+        }
+    }
 
     private void NoteSlot(SimTime now, AgentId drone, StatusReport report)
     {

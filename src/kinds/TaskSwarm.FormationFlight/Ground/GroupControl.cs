@@ -1,5 +1,6 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
@@ -40,6 +41,8 @@ internal sealed class GroupControl(FlightPlan plan, int number, Fleet fleet, Con
 
     public SearchControl Search { get; } = new(plan, fleet, contracts);
 
+    public VisitControl Visit { get; } = new(plan, fleet, contracts);
+
     /// <summary>Whether its last leg is over, though the holders may be yet to complete their tasks.</summary>
     public bool IsClosing { get; private set; } = true;
 
@@ -66,7 +69,8 @@ internal sealed class GroupControl(FlightPlan plan, int number, Fleet fleet, Con
     public ILegControl Control => Leg switch
     {
         FormationLeg => Formation,
-        RouteLeg => Search,
+        SearchLeg => Search,
+        VisitLeg => Visit,
         _ => _rollCall,
     };
 
@@ -88,7 +92,12 @@ internal sealed class GroupControl(FlightPlan plan, int number, Fleet fleet, Con
 
         if (!IsClosing)
         {
-            return Control == Formation ? Formation.Grow(context) : [];
+            return Leg switch
+            {
+                FormationLeg => Formation.Grow(context),
+                VisitLeg => Visit.NewPoints(context.Now),
+                _ => [],
+            };
         }
 
         foreach (TaskSpec task in OpenTasks.Where(task => contracts.HolderOf(task.Id) == AgentId.None).ToArray())
@@ -146,7 +155,7 @@ internal sealed class GroupControl(FlightPlan plan, int number, Fleet fleet, Con
         {
             bool isSpare = isFormation
                 ? hasReserve && fleet.IsFree(drone) && Formation.Wants(drone)
-                : Leg is not null && Search.IsDismissed(drone);
+                : Leg is not (null or VisitLeg) && Search.IsDismissed(drone);
             yield return (drone, isSpare ? state with { Reserve = rank++ } : state);
         }
     }

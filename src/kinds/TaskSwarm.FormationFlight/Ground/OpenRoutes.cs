@@ -17,11 +17,8 @@ internal sealed class OpenRoutes
     /// <summary>Routes are planned anew for up to so many strips and drones, in so many rounds.</summary>
     private const int MaxReplanned = 400, Rounds = 3;
 
-    /// <summary>The first routes over points have no plan to begin with.</summary>
-    private const int FirstRounds = 12;
-
     private readonly FlightPlan _plan;
-    private readonly RouteLeg _leg;
+    private readonly SearchLeg _leg;
     private readonly Fleet _fleet;
     private readonly RouteBook _book;
     private readonly Dictionary<int, Strip> _waiting;
@@ -29,7 +26,7 @@ internal sealed class OpenRoutes
     private readonly SortedDictionary<AgentId, int[]> _routes = [];
 
     public OpenRoutes(
-        FlightPlan plan, RouteLeg leg, Fleet fleet, TaskSpec[] waiting, RouteBook book,
+        FlightPlan plan, SearchLeg leg, Fleet fleet, TaskSpec[] waiting, RouteBook book,
         Func<AgentId, TaskId, bool> canDo)
     {
         _plan = plan;
@@ -130,9 +127,8 @@ internal sealed class OpenRoutes
             [.. drones.Select(drone => _routes.GetValueOrDefault(drone, []).Select(strip => _waiting[strip]).ToList())];
         routes.MinBy(route => route.Count)!.AddRange(_unclaimed.Select(strip => _waiting[strip]));
         ILookup<Vec3, int> numbers = _waiting.Keys.Order().ToLookup(strip => _waiting[strip].From + _waiting[strip].To);
-        var improver = new RouteImprover([.. drones.Select(TimesOf)], _leg.Sweep.Speed);
-        int rounds = _leg is VisitLeg && _waiting.Count == _leg.Strips.Count ? FirstRounds : Rounds;
-        foreach ((AgentId drone, List<Strip> route) in drones.Zip(improver.Improved(improver.Oriented(routes), rounds)))
+        var improver = new RouteImprover([.. drones.Select(TimesOf)], _leg.Search.Speed);
+        foreach ((AgentId drone, List<Strip> route) in drones.Zip(improver.Improved(improver.Oriented(routes), Rounds)))
         {
             _book.Set(drone, [.. route.SelectMany(strip => numbers[strip.From + strip.To]).Distinct()]);
             if (!_plan.HasPads)
@@ -153,8 +149,7 @@ internal sealed class OpenRoutes
         }
     }
 
-    private static Strip LineOf(TaskSpec task) =>
-        new(task.Locations[0], task.Locations[^1]) { Stay = task.Duration.Seconds };
+    private static Strip LineOf(TaskSpec task) => new(task.Locations[0], task.Locations[^1]);
 
     private bool KeepsRoute(AgentId drone) =>
         _fleet.IsAble(drone) || (_fleet.IsAway(drone) && _fleet.WithdrawalOf(drone) == Withdrawal.None);
@@ -181,7 +176,7 @@ internal sealed class OpenRoutes
         FlightPlan own = _plan.For(drone.Index);
         Vec3? home = _leg.EndsAtHome(_plan) ? _plan.Pads[drone.Index] : null;
         SurveyTimes From(Vec3 place, double after, double charge) =>
-            new(own, _leg.Sweep, place, home) { Drone = drone.Index, Delay = after, Charge = charge };
+            new(own, _leg.Search, place, home) { Drone = drone.Index, Delay = after, Charge = charge };
         var battery = new BatteryForecast(own, _fleet, drone);
         if (_fleet.IsAway(drone))
         {
@@ -197,7 +192,7 @@ internal sealed class OpenRoutes
         Strip left = _fleet.ReportOf(drone)?.Rest is { } rest && rest.Task == task.Id
             ? new Strip(times.Start, rest.To)
             : LineOf(task).SeenFrom(times.Start);
-        double delay = times.Through(times.Start, left);
+        double delay = times.Through(times.Start, left) + task.Duration.Seconds;
         return From(left.To, delay, battery.ChargeAfter(delay));
     }
 

@@ -21,7 +21,8 @@ internal sealed class RollCall(FlightPlan plan, Fleet fleet, ContractNetInitiato
     {
         _leg = leg.Number;
         _failures.Clear();
-        AgentId[] drones = [.. plan.DronesOf(leg).Where(drone => leg is ShowLeg || fleet.MayFly(drone))];
+        AgentId[] drones =
+            [.. plan.DronesOf(leg).Where(drone => leg is ShowLeg || (fleet.MayFly(drone) && !fleet.IsParked(drone)))];
         context.Emit(new LegBegan(_leg, leg.Name, leg is ShowLeg ? drones.Length : 0));
         return
         [
@@ -46,6 +47,10 @@ internal sealed class RollCall(FlightPlan plan, Fleet fleet, ContractNetInitiato
             else if (!fleet.MayFly(drone))
             {
                 contracts.CancelTask(context, task.Id, fleet.WithdrawalOf(drone).Text());
+            }
+            else if (Leg is LandingLeg && fleet.IsParked(drone))
+            {
+                contracts.CancelTask(context, task.Id, "stands at its start");
             }
             else if (fleet.IsFree(drone))
             {

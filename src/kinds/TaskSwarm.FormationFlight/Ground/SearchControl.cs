@@ -11,7 +11,7 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.FormationFlight.Ground;
 
 /// <summary>
-/// Runs a search, or a visit to points. Drones bid for the routes by their first strips, and the winner is then
+/// Runs a search. Drones bid for the routes by their first strips, and the winner is then
 /// called alone for each next one. What a drone has not seen of its strip, by its last report, is announced again. The
 /// finder's report calls other drones to a target. A drone keeps its route while it gets a fresh battery, unless
 /// another would end it sooner.
@@ -58,7 +58,7 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
     /// <summary>When the last task was closed; the leg waits for reports that are under way.</summary>
     private SimTime _idleSince;
 
-    private RouteLeg Leg => (RouteLeg)plan.Legs[_leg];
+    private SearchLeg Leg => (SearchLeg)plan.Legs[_leg];
 
     private IReadOnlyList<AgentId> Drones => plan.DronesOf(Leg);
 
@@ -86,11 +86,7 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
 
     public bool Proceed(AgentContext context)
     {
-        if (Leg is SearchLeg search)
-        {
-            CallToFinds(context, search);
-        }
-
+        CallToFinds(context, Leg);
         bool hasSensors = Drones.Any(drone => Leg.IsEquipped(drone.Index) && fleet.MaySearch(drone));
         foreach (TaskSpec task in Waiting.ToArray())
         {
@@ -105,7 +101,7 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
             }
             else if (_beyond.ContainsKey(task.Id) && !Drones.Any(d => CanDo(d, task.Id) && fleet.MaySearch(d)))
             {
-                why = plan.HasPads ? PadRange.Beyond : Searcher.TooFar;
+                why = PadRange.Beyond;
             }
 
             if (why is not null)
@@ -146,7 +142,7 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
         _called.Remove(task);
         _declining.Remove(drone);
         _idle.Remove(drone);
-        if (plan.LegOf(task) is RouteLeg leg && leg.IsStrip(task))
+        if (plan.LegOf(task) is SearchLeg leg && leg.IsStrip(task))
         {
             if (plan.HasPads)
             {
@@ -167,7 +163,7 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
 
     public void Note(AgentId drone, Refuse refusal)
     {
-        if (refusal is { Reason: PadRange.Beyond or Searcher.TooFar, Conversation.Task: var task })
+        if (refusal is { Reason: PadRange.Beyond, Conversation.Task: var task })
         {
             _beyond.TryAdd(task, []);
             _beyond[task].Add(drone);
@@ -177,7 +173,7 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
             _called.Remove(refusal.Conversation.Task);
         }
         else if (refusal.Reason.StartsWith(OutsideRules.Declines, StringComparison.Ordinal)
-            && plan.LegOf(refusal.Conversation.Task) is RouteLeg)
+            && plan.LegOf(refusal.Conversation.Task) is SearchLeg)
         {
             _declining.Add(drone);
         }
@@ -211,10 +207,10 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
         && contracts.Find(Leg.TaskOf(next)) is not null && fleet.HolderOf(Leg.TaskOf(next)) == AgentId.None;
 
     /// <summary>Routes that bids have only exchanged at the start need no new plan, and on narrow lanes each drone
-    /// keeps to its block. Points get their first routes from where the drones are when the leg begins.</summary>
+    /// keeps to its block.</summary>
     private bool NeedsNewRoutes(OpenRoutes routes) =>
         Leg.HasRoutes && _beyond.Count == 0 && (_isDiverted || routes.Unclaimed.Length > 0)
-        && (Leg is not SearchLeg search || (search.Spacing >= Margins.Separation(plan) && Free.Any(HasBegun)));
+        && Leg.Spacing >= Margins.Separation(plan) && Free.Any(HasBegun);
 
     private void Tender(AgentContext context)
     {

@@ -13,7 +13,7 @@ namespace TaskSwarm.FormationFlight.Ground;
 /// <remarks>In two cases there are no routes, and drones bid for one strip at a time: if they are peers without a
 /// ground station, and if some type of drone cannot reach all of the area.</remarks>
 internal sealed class SearchTender(
-    FlightPlan plan, RouteLeg leg, Fleet fleet, OpenRoutes routes, Func<AgentId, TaskId, bool> canDo, BusyLanes lanes)
+    FlightPlan plan, SearchLeg leg, Fleet fleet, OpenRoutes routes, Func<AgentId, TaskId, bool> canDo, BusyLanes lanes)
 {
     /// <summary>Up to so many drones, one that is free takes a task however far away it is.</summary>
     private const int MaxWithoutReach = 50;
@@ -31,7 +31,7 @@ internal sealed class SearchTender(
     /// </summary>
     public List<(TaskId Task, AgentId Drone)> Choose()
     {
-        double reach = plan.Drones.Count <= MaxWithoutReach || leg.HasRoutes || leg is VisitLeg
+        double reach = plan.Drones.Count <= MaxWithoutReach || leg.HasRoutes
             ? double.PositiveInfinity
             : ReachInStrips * leg.Strips.Max(strip => strip.Length);
         List<(TaskId, AgentId)> chosen = [];

@@ -1,6 +1,7 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.World;
 
@@ -89,8 +90,8 @@ internal sealed class ExitLayers
 
         foreach (VisitLeg leg in plan.Legs.OfType<VisitLeg>())
         {
-            Vec3 low = leg.Strips.Select(point => point.From).Aggregate(VectorMath.Min);
-            Vec3 high = leg.Strips.Select(point => point.From).Aggregate(VectorMath.Max);
+            Vec3 low = leg.Places.Aggregate(VectorMath.Min);
+            Vec3 high = leg.Places.Aggregate(VectorMath.Max);
             yield return new Work((low + high) / 2, VectorMath.Horizontal(high - low).Length / 2, low.Z, high.Z);
         }
 

@@ -55,7 +55,7 @@ internal sealed class FleetRoll(FlightPlan plan)
     private LostLinkPlan Procedure => plan.LostLink!;
 
     public static bool IsGrounded(FlightPlan plan, in Contact drone) =>
-        drone.IsDown && plan.Airspace.Terrain.HeightOf(drone.Body.Position) < Touchdown * plan.Scale;
+        drone.IsDown && plan.Airspace.HeightAboveRest(drone.Body.Position) < Touchdown * plan.Scale;
 
     public void TakeOver(FleetRoll flown)
     {

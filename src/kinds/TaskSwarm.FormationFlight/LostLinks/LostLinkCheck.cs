@@ -4,6 +4,7 @@ using TaskSwarm.FormationFlight.Metrics;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.FormationFlight.Piloting;
+using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.World;
 using static System.FormattableString;
 
@@ -25,7 +26,10 @@ internal sealed class LostLinkCheck(LostLinkPlan procedure)
             string after = Invariant($"after {_plan.Control.LinkTimeout.Seconds:0.#} s, ");
             if (procedure.Peers is { } peers)
             {
-                return $"{after}search on at {Range([.. _plan.Drones.Select(peers.Of)])}";
+                string own = Range([.. _plan.Drones.Select(peers.Of)]);
+                return procedure.Turns is null
+                    ? $"{after}search on at {own}"
+                    : $"{after}fly home at {own}, and take turns";
             }
 
             double[] heights = [.. Ways.Where(way => way is { Pad: not null, Track.Length: > 1 })
@@ -97,7 +101,12 @@ internal sealed class LostLinkCheck(LostLinkPlan procedure)
     private static IEnumerable<Vec3> PlacesOn(MissionLeg leg)
     {
         IEnumerable<int> steps = Enumerable.Range(0, PlacesOnLeg + 1);
-        if (leg is RouteLeg { Strips: [_, ..] strips })
+        if (leg is VisitLeg { Points: var points })
+        {
+            return steps.Select(step => points[(points.Count - 1) * step / PlacesOnLeg].At);
+        }
+
+        if (leg is SearchLeg { Strips: [_, ..] strips })
         {
             return steps.Select(step => strips[(strips.Count - 1) * step / PlacesOnLeg])
                 .SelectMany(strip => new[] { strip.From, strip.To });

@@ -47,6 +47,7 @@ internal sealed class LostLinkPlan
     {
         Flight = plan;
         Peers = hasStation ? null : new PeerHeights(plan);
+        Turns = Peers is not null && plan.Visits is not null ? new PeerTurns(plan, Peers) : null;
         Schedule = new WayOutSchedule(this);
         _layers = new Lazy<ExitLayers>(() => new ExitLayers(plan));
         RollPeriod = plan.Tick * Math.Max(1, (HasFullRoll ? RollMicros : LargeFleetRollMicros) / plan.Tick.Micros);
@@ -63,6 +64,9 @@ internal sealed class LostLinkPlan
 
     /// <summary>Null where there is a station.</summary>
     public PeerHeights? Peers { get; }
+
+    /// <summary>Null unless peers fly a mission with a visit.</summary>
+    public PeerTurns? Turns { get; }
 
     public WayOutSchedule Schedule { get; }
 

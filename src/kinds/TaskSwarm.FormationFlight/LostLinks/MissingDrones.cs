@@ -129,6 +129,13 @@ internal sealed class MissingDrones(FlightPlan plan)
         }
     }
 
+    /// <summary>Whether a peer has to leave the air to one that it has lost. One that was last heard to sink with its
+    /// computer down will not fly again.</summary>
+    public bool YieldsToPeer(AgentId self, SimTime now) => IsLostPeer && Procedure.Turns is { } turns
+        && _unheard.Exists(entry => StateOf(entry, now) == LinkState.Lost
+            && !(entry.Other.IsDown && entry.Other.Body.Velocity.Z < -plan.Model.LandingSpeed / 2)
+            && turns.Yields(self, entry.Other.Id, entry.KnownAt, now));
+
     public bool MissesAny(SimTime now) => _roll.Entries.Exists(entry => IsOverdue(entry, now));
 
     /// <summary>The drones for its periodic report to the station.</summary>

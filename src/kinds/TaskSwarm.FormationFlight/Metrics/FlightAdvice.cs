@@ -35,8 +35,15 @@ internal static class FlightAdvice
     {
         string Describe((int Drone, Vec3 At) one)
         {
-            double height = plan.Airspace.Terrain.HeightOf(one.At);
-            string where = height > 0 ? Invariant($"still {height:0} m above") : "on the ground at";
+            double height = plan.Airspace.HeightAboveRest(one.At);
+            string? roof = plan.Airspace.RoofUnder(one.At)?.Solid.Name;
+            string where = (height > 0, roof) switch
+            {
+                (true, null) => Invariant($"still {height:0} m above"),
+                (true, _) => Invariant($"still {height:0} m above {roof} at"),
+                (false, null) => "on the ground at",
+                (false, _) => $"on top of {roof} at",
+            };
             double metres = VectorMath.Horizontal(one.At - plan.Pads[one.Drone]).Length;
             string place = Invariant($"[{Math.Round(one.At.X) + 0.0}, {Math.Round(one.At.Y) + 0.0}]");
             return $"{FlightPlan.NameOf(one.Drone, plan.Drones.Count)} {ofOne}. It is {where} {place}, "

@@ -2,6 +2,7 @@ using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.World;
 using static System.FormattableString;
@@ -18,6 +19,9 @@ internal static class FlightPicture
     private const int MaxNamedHeights = 8;
     private const int MaxSideViews = 4;
     private const int Steps = 400;
+
+    /// <summary>After so many colours, the palette goes on with the next pattern of line.</summary>
+    private const int Colours = 8;
     private const int BlackInThePalette = 5;
     private const int DashedBlack = 13;
 
@@ -31,9 +35,11 @@ internal static class FlightPicture
     {
         (int Drone, IReadOnlyList<Vec3> Points)[] ways = [.. reader.Tracks];
         bool named = ways.Length <= MaxNamedTracks;
-        Track[] tracks =
+        Track TrackOf(int drone, IReadOnlyList<Vec3> points) => GroupOf(plan, drone) is { } group
+            ? new Track(named ? $"{agentNames[drone]}, {group.Name}" : "", points, StyleOf(drone, group))
+            : new Track(named ? agentNames[drone] : "", points, drone);
+        Track[] outlines =
         [
-            .. ways.Select((t, i) => new Track(named ? agentNames[t.Drone] : "", t.Points, i)),
             .. plan.Obstacles.OfType<BoxObstacle>().Select(b => new Track(
                 b.Name, [.. b.Outline(), b.Outline()[0]], BlackInThePalette)),
             .. (plan.Airspace.Fence?.Polygons ?? []).Select(p => new Track("fence", [.. p, p[0]], BlackInThePalette)),
@@ -41,10 +47,11 @@ internal static class FlightPicture
                 "search area", [.. leg.Search.Area, leg.Search.Area[0]], DashedBlack)),
             .. plan.Field is { } area ? [new Track("field", [.. area, area[0]], DashedBlack)] : Array.Empty<Track>(),
         ];
+        Mark[] obstacles = [.. plan.Obstacles.Where(o => o is not BoxObstacle).Select(MarkOf)];
         Mark[] marks =
         [
             .. ways.Select(t => new Mark("", t.Points[0], MarkKind.Start)),
-            .. plan.Obstacles.Where(o => o is not BoxObstacle).Select(MarkOf),
+            .. obstacles,
             .. FlightScene.MarksOf(plan),
             .. slots.Select(s => new Mark("", s, MarkKind.Slot)),
             .. failures,
@@ -55,12 +62,23 @@ internal static class FlightPicture
         double[] seconds = [.. Enumerable.Range(0, Steps + 1).Select(step => end * step / Steps)];
         return new RunPlot("Formation flight",
         [
-            new MapPanel("Tracks and last slots", tracks, marks) { Areas = [.. reader.Gaps] },
+            new MapPanel(
+                "Tracks and last slots", [.. ways.Select(way => TrackOf(way.Drone, way.Points)), .. outlines], marks)
+            {
+                Areas = [.. reader.Gaps],
+            },
+            .. VisitPicture.Panels(plan, reader.Visits, TrackOf, new MapPanel("", outlines, obstacles), moments),
             .. paths is [] ? [] : SideViews(plan, reader, paths, seconds).OfType<MapPanel>().Take(MaxSideViews),
             .. Charts(plan, reader, moments),
             new SeriesPanel("Height", "m", [.. Heights(paths, seconds)], moments) { Caption = "altitude" },
         ]);
     }
+
+    private static DroneGroup? GroupOf(FlightPlan plan, int drone) =>
+        plan.Groups.FirstOrDefault(group => group.Has(plan.Drones[drone]));
+
+    /// <summary>The drones of a group have one pattern of line.</summary>
+    private static int StyleOf(int drone, DroneGroup group) => (drone % Colours) + (Colours * (group.Number - 1));
 
     private static IEnumerable<Series> Heights(TimedPath[] paths, double[] seconds)
     {

@@ -4,7 +4,9 @@ using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Coverage;
 using TaskSwarm.FormationFlight.Ground;
 using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.FormationFlight.Peers;
 using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Codec;
@@ -105,7 +107,9 @@ internal sealed class FlightReader(FlightPlan plan, IReadOnlyList<Fault> faults)
     public IEnumerable<(int Drone, Vec3 At)> Down => PlacesOf(_down.Except(_verdict.Lost));
 
     /// <inheritdoc cref="MissionVerdict.MinorDelays"/>
-    public IEnumerable<string> MinorDelays => _verdict.MinorDelays;
+    public IEnumerable<string> MinorDelays => _verdict.MinorDelays.Concat(Visits.Delays);
+
+    public VisitLog Visits { get; } = new(plan);
 
     /// <summary>The legs that are over, and never had all drones within the tolerance at once.</summary>
     public IEnumerable<int> LegsNeverFormed => Progress.Beginnings
@@ -131,8 +135,12 @@ internal sealed class FlightReader(FlightPlan plan, IReadOnlyList<Fault> faults)
     /// <summary>Refuses a fork that changes what is flown, and settles the past by the plan before it.</summary>
     public void TakeOver(FlightPlan old, ForkPoint fork)
     {
-        SimTime DepartureIn(MissionLeg leg) =>
-            (fork.Parent.Cells[^1].Agent as GroundAgent)?.DepartureIn(leg) ?? SimTime.Never;
+        SimTime DepartureIn(MissionLeg leg) => fork.Parent.Cells[^1].Agent switch
+        {
+            GroundAgent station => station.DepartureIn(leg),
+            MissionWorld world => world.Departure,
+            _ => SimTime.Never,
+        };
         new FlownPart(Progress, [.. _verdict.Found], DepartureIn, fork.Now).RequireSame(old, plan);
         _verdict.SettleSeparation(old);
         if (old.Control.Tolerance != plan.Control.Tolerance)
@@ -167,6 +175,7 @@ internal sealed class FlightReader(FlightPlan plan, IReadOnlyList<Fault> faults)
         _verdict.OnEvent(record);
         _coverage.OnEvent(record);
         _clearance.OnEvent(record);
+        Visits.OnEvent(record);
         switch (record.Event)
         {
             case DroneSampled sample:
@@ -217,6 +226,7 @@ internal sealed class FlightReader(FlightPlan plan, IReadOnlyList<Fault> faults)
         _verdict.Report(metrics);
         _coverage.Report(metrics);
         _clearance.Report(metrics);
+        Visits.Report(metrics);
         metrics.Set(DroneMetrics.BatteryLowestShare, _battery.Share);
         metrics.Set(DroneMetrics.HeightHighestM, _highest);
         metrics.Set(DroneMetrics.SpeedHighestMetresPerSecond, Math.Round(_fastest, 3));
@@ -256,7 +266,7 @@ internal sealed class FlightReader(FlightPlan plan, IReadOnlyList<Fault> faults)
         .Where(drone => _last.ContainsKey(drone.Index)).Select(drone => (drone.Index, _last[drone.Index].Position));
 
     private bool IsAirborne(AgentId drone) =>
-        _last.TryGetValue(drone.Index, out DroneSampled? last) && plan.Airspace.Terrain.HeightOf(last.Position) > 0;
+        _last.TryGetValue(drone.Index, out DroneSampled? last) && plan.Airspace.HeightAboveRest(last.Position) > 0;
 
     private double ToleranceAt(SimTime at) =>
         _formerTolerances.Where(t => at < t.Until).Select(t => t.Metres).FirstOrDefault(plan.Control.Tolerance);

@@ -2,6 +2,7 @@ using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Coverage;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
@@ -37,7 +38,7 @@ internal static class FlightScene
         FormationLeg flown => flown.Route.Waypoints.Select(waypoint => new Mark("", waypoint, MarkKind.Waypoint)),
         SearchLeg search => search.Search.Targets.Select(
             (target, i) => new Mark(Invariant($"target {i + 1}"), target, MarkKind.Waypoint)),
-        VisitLeg visit => visit.Strips.Select(point => new Mark("", point.From, MarkKind.Waypoint)),
+        VisitLeg visit => visit.Places.Select(place => new Mark("", place, MarkKind.Waypoint)),
         _ => [],
     }).Concat(plan.BatteryPads.Select(
         (pad, i) => new Mark(Invariant($"pad {i + 1}"), pad.Section.At?.Value ?? pad.Spots[0], MarkKind.Waypoint)));
@@ -46,7 +47,7 @@ internal static class FlightScene
     {
         FormationLeg flown => flown.EndPlaces.Select((place, slot) => new TaskPlace(leg.TaskOf(slot), place)),
         SearchLeg search => search.Strips.Select((strip, i) => new TaskPlace(leg.TaskOf(i), strip.From, strip.To)),
-        VisitLeg visit => visit.Strips.Select((point, i) => new TaskPlace(leg.TaskOf(i), point.From)),
+        VisitLeg visit => visit.Places.Select((place, i) => new TaskPlace(leg.TaskOf(i), place)),
         LandingLeg { Place: LandingPlace.Home } =>
             plan.OwnTasks(leg).Select(task => new TaskPlace(task.Id, task.Locations[0])),
         _ => [],

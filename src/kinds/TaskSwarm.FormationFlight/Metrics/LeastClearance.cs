@@ -62,7 +62,7 @@ internal sealed class LeastClearance(FlightPlan plan)
                 _ground = 0;
                 break;
             case TaskStarted started when plan.PointOf(started.Task) is { } point:
-                _points[record.Agent.Index] = point.From;
+                _points[record.Agent.Index] = point.At;
                 break;
             case TaskCompleted done when plan.PointOf(done.Task) is not null:
                 _points.Remove(done.By.Index);

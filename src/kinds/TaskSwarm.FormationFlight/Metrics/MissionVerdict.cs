@@ -1,6 +1,7 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
@@ -193,7 +194,7 @@ internal sealed class MissionVerdict(FlightPlan plan, IReadOnlyList<Fault> fault
                 _collisions += record.Event is DronesCollided ? 1 : 0;
                 _breaches += record.Event is FenceBreached ? 1 : 0;
                 _pathsLeft += record.Event is PathLeft ? 1 : 0;
-                _failedTasks += record.Event is TaskFailed ? 1 : 0;
+                _failedTasks += record.Event is TaskFailed or TaskExpired ? 1 : 0;
                 break;
         }
     }
@@ -257,7 +258,7 @@ internal sealed class MissionVerdict(FlightPlan plan, IReadOnlyList<Fault> fault
         _unlinked.Add(drone);
         MissionLeg? leg = progress.Unflown.FirstOrDefault(unflown => unflown.IsFlownBy(drone));
         _isUnlinkedEarly |= leg is not null && leg.Number != plan.FinalLandingOf(drone.Index)?.Number;
-        if (leg is FormationLeg or RouteLeg)
+        if (leg is FormationLeg or SearchLeg or VisitLeg)
         {
             _interrupted.Add(drone);
         }

@@ -3,6 +3,7 @@ using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.FormationFlight.Piloting;
 using TaskSwarm.FormationFlight.Surveys;
+using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
@@ -31,6 +32,10 @@ internal sealed class EnergyEstimate
 
     /// <summary>The most that it has used at some place, together with what it must have left there.</summary>
     private double _peak;
+
+    /// <summary>The joules of its routes over points. These need no margin, since it takes only what it can fly.
+    /// </summary>
+    private double _chosen;
 
     /// <summary>The seconds that it has been in the air.</summary>
     private double _flown;
@@ -72,7 +77,7 @@ internal sealed class EnergyEstimate
                     AddSearch(search, from, way.Route);
                     break;
                 case VisitLeg visit:
-                    AddPoints(visit, from, way.Route);
+                    AddPoints(visit, from, way.Points);
                     break;
                 default:
                     AddLanding(from, to);
@@ -96,7 +101,9 @@ internal sealed class EnergyEstimate
     public double Seconds { get; private set; }
 
     /// <summary>What its battery must hold so that it does not turn back.</summary>
-    public double ToFinish => Math.Max(Joules * EnergyBudget.Margin, _peak);
+    public double ToFinish => Math.Max(WithMargin, _peak);
+
+    public double WithMargin => ((Joules - _chosen) * EnergyBudget.Margin) + _chosen;
 
     /// <summary>The metres of a one-way flight after which it cannot get home; null if it always can.</summary>
     public double? PointOfNoReturn { get; private set; }
@@ -107,7 +114,7 @@ internal sealed class EnergyEstimate
     public static EnergyEstimate Of(FlightPlan plan, DroneType type)
     {
         (double, double)[]? times = plan.Groups.Count > 0 ? TimesOfLegs(plan) : null;
-        return Itinerary.Of(plan, type).Select(itinerary => new EnergyEstimate(itinerary, times))
+        return Itinerary.WithVisits(plan, type).Select(itinerary => new EnergyEstimate(itinerary, times))
             .MaxBy(need => need.ToFinish)!;
     }
 
@@ -125,7 +132,10 @@ internal sealed class EnergyEstimate
     /// </summary>
     private static (double Begins, double Ends)[] TimesOfLegs(FlightPlan plan)
     {
-        EnergyEstimate[] alone = [.. Itinerary.OfGroups(plan).Select(itinerary => new EnergyEstimate(itinerary, null))];
+        IEnumerable<Itinerary> itineraries = plan.VisitForecast is null
+            ? Itinerary.OfGroups(plan)
+            : plan.Types.SelectMany(type => Itinerary.WithVisits(plan, type));
+        EnergyEstimate[] alone = [.. itineraries.Select(itinerary => new EnergyEstimate(itinerary, null))];
         var times = new (double Begins, double Ends)[plan.Legs.Count];
         foreach (MissionLeg leg in plan.Legs)
         {
@@ -164,6 +174,11 @@ internal sealed class EnergyEstimate
 
     private void AddLanding(Vec3 from, Vec3 above)
     {
+        if (_plan.VisitForecast is not null && from == _pad && _plan.Airspace.Terrain.HeightOf(from) <= 0)
+        {
+            return;
+        }
+
         if (OneWayFlight.Of(_plan) is not null
             && Joules + EnergyBudget.ForHome(_plan, from, _pad) > _plan.Model.Battery)
         {
@@ -287,14 +302,26 @@ internal sealed class EnergyEstimate
         }
     }
 
-    private void AddPoints(VisitLeg leg, Vec3 at, IReadOnlyList<Strip> route)
+    /// <summary>A drone that is done waits in the air for the others, unless it flies home.</summary>
+    private void AddPoints(VisitLeg leg, Vec3 at, IReadOnlyList<VisitPoint> route)
     {
-        foreach (Strip point in route)
+        ForeseenRoute[] all = [.. _plan.VisitForecast!.RoutesOf(leg)];
+        double ahead = all[0].Terms.Origin.Seconds - _flown;
+        double before = Joules;
+        foreach (VisitPoint point in route)
         {
-            Require(EnergyBudget.ForTask(_plan, leg.TaskAt(point), at, _pad, flown: 0));
-            Travel(at, point.From);
-            Hover(SurveyTimes.AwardSeconds + point.Stay);
-            at = point.From;
+            bool waitsOnGround = _plan.Airspace.Terrain.HeightOf(at) <= 0;
+            Travel(at, point.At);
+            double early = Math.Max(0, point.Opens.Seconds - ahead - _flown);
+            _flown += waitsOnGround ? early : 0;
+            Hover((waitsOnGround ? 0 : early) + RouteTerms.SettlingSeconds + point.Stay.Seconds);
+            at = point.At;
+        }
+
+        _chosen += _plan.HasPads ? 0 : Joules - before;
+        if (!leg.EndsAtHome(_plan) && _plan.Airspace.Terrain.HeightOf(at) > 0)
+        {
+            Hover(Math.Max(0, all.Max(static other => other.Forecast.End) - ahead - _flown));
         }
     }
 

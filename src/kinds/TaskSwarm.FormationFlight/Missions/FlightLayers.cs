@@ -1,6 +1,7 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Surveys;
+using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 
@@ -14,7 +15,8 @@ internal sealed class FlightLayers(FlightPlan plan)
     public double Asked => plan.Legs.Select(leg => leg switch
     {
         FormationLeg flown => TopOf(flown.Detoured) + flown.Shape.With(flown.Slots).Offsets.Max(offset => offset.Z),
-        RouteLeg route => route.Sweep.Height,
+        SearchLeg search => search.Search.Height,
+        VisitLeg visit => visit.Height,
         ShowLeg show => show.Paths.Max(path => path.Points.Max(point => point.Position.Z)),
         _ => 0,
     }).DefaultIfEmpty(plan.Flock.Height).Max();

@@ -1,6 +1,7 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Metrics;
+using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
@@ -29,7 +30,7 @@ internal sealed record FlownPart(
                 (_, { } now) when now.GroupNumber != leg.GroupNumber => "changes the group of",
                 (FormationLeg old, FormationLeg now) => ChangeOf(old, now, isOver),
                 (SearchLeg old, SearchLeg now) => ChangeOf(old, now, isOver),
-                (VisitLeg old, VisitLeg now) => old.Strips.SequenceEqual(now.Strips) ? null : "changes the points of",
+                (VisitLeg old, VisitLeg now) => ChangeOf(old, now, isOver),
                 (LandingLeg old, LandingLeg now) => isOver && old.Place != now.Place ? "changes" : null,
                 (ShowLeg old, ShowLeg now) =>
                     old.Paths.Zip(now.Paths, IsSameSoFar).Contains(false) ? "changes the paths flown in" : null,
@@ -42,6 +43,25 @@ internal sealed record FlownPart(
                     Invariant($"{change} leg {leg.Number + 1} ({leg.Name}), which is {state}"));
             }
         }
+    }
+
+    /// <summary>Points may be added while the leg is under way.</summary>
+    private static string? ChangeOf(VisitLeg old, VisitLeg now, bool isOver)
+    {
+        if (now.Points.Count < old.Points.Count
+            || !old.Points.Zip(now.Points).All(two => two.First.IsSameAs(two.Second)))
+        {
+            return "changes the points of";
+        }
+
+        if (isOver && now.Points.Count > old.Points.Count)
+        {
+            return "adds a point to";
+        }
+
+        bool keepsNumbers =
+            old.Tasks == now.Tasks && old.TaskOf(old.Points.Count - 1) == now.TaskOf(old.Points.Count - 1);
+        return keepsNumbers ? null : "renumbers the points (add one with visit[]=, and before any new leg) of";
     }
 
     private static bool IsSame(Reference old, Reference now) =>

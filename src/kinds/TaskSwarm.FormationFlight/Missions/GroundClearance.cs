@@ -2,6 +2,7 @@ using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Ground;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.FormationFlight.Piloting;
+using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.World;
 using static System.FormattableString;
 
@@ -88,7 +89,7 @@ internal readonly record struct GroundClearance(string Name, Vec3 At, double Met
         // On the way to a point, a drone avoids the ground by itself.
         if (way.Leg is VisitLeg visit)
         {
-            yield return visit.Strips.Select((point, i) => At(Invariant($"at point {i + 1}"), point.From));
+            yield return visit.Places.Select((place, i) => At($"at {visit.LabelOf(i)}", place));
             yield break;
         }
 

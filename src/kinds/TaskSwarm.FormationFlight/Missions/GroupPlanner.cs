@@ -1,6 +1,7 @@
 using System.Collections;
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Format;
@@ -93,7 +94,7 @@ internal sealed class GroupPlanner(FlightPlan plan)
     private static IEnumerable<Vec3> EndsOf(MissionLeg leg) => leg switch
     {
         FormationLeg flown => flown.EndPlaces,
-        VisitLeg visit => visit.Strips.Select(point => point.From),
+        VisitLeg visit => visit.Places,
         _ => [],
     };
 

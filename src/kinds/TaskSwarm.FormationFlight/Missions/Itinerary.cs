@@ -1,6 +1,7 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Piloting;
 using TaskSwarm.FormationFlight.Surveys;
+using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.World;
 using static System.FormattableString;
 
@@ -11,8 +12,11 @@ internal readonly record struct Approach(MissionLeg Leg, Vec3 From, Vec3 To)
 {
     public const string Home = "home";
 
-    /// <summary>The strips or points that the drone flies in the leg.</summary>
+    /// <summary>The strips that the drone flies in the leg.</summary>
     public IReadOnlyList<Strip> Route { get; init; } = [];
+
+    /// <summary>The points that it visits in the leg.</summary>
+    public IReadOnlyList<VisitPoint> Points { get; init; } = [];
 
     public string Name => Leg is LandingLeg ? Home : Invariant($"to the start of leg {Leg.Number + 1}");
 }
@@ -32,6 +36,30 @@ internal sealed record Itinerary(FlightPlan Plan, int Drone, IReadOnlyList<Strip
     /// <summary>Its place in the frame of a formation.</summary>
     public Func<FormationLeg, Vec3> OffsetIn { get; init; } = static _ => Vec3.Zero;
 
+    /// <summary>Its route in a visit. By default that is the highest point alone, which needs no forecast.</summary>
+    public Func<VisitLeg, IReadOnlyList<VisitPoint>> PointsIn { get; init; } =
+        static leg => [leg.Points.MaxBy(static point => point.At.Z)!];
+
+    /// <summary>As <see cref="Of"/>, with the routes that are foreseen in visits, and the drones that have the longest.
+    /// </summary>
+    public static IEnumerable<Itinerary> WithVisits(FlightPlan plan, DroneType type)
+    {
+        if (plan.VisitForecast is not { } forecast)
+        {
+            return Of(plan, type);
+        }
+
+        double SecondsOf(int drone) => plan.LegsOf(drone).OfType<VisitLeg>().Select(leg => forecast.RouteOf(leg, drone))
+            .Sum(static route => route.Forecast.Done - route.Terms.Origin.Seconds);
+        Itinerary[] usual = [.. Of(plan, type)];
+        IEnumerable<Itinerary> busiest = DronesOf(plan, type).OrderByDescending(SecondsOf).Take(MaxRoutes)
+            .Select(drone => new Itinerary(usual[0].Plan, drone, []));
+        return usual.UnionBy(busiest, static one => one.Drone).Select(one => one with
+        {
+            PointsIn = leg => [.. forecast.RouteOf(leg, one.Drone).Points.Select(point => leg.Points[point])],
+        });
+    }
+
     /// <summary>Those of the drones of a type that have most to do, and one for each other sequence of legs.
     /// </summary>
     public static IEnumerable<Itinerary> Of(FlightPlan plan, DroneType type)
@@ -42,9 +70,8 @@ internal sealed record Itinerary(FlightPlan Plan, int Drone, IReadOnlyList<Strip
             .. RoutesOf(own, type).OrderByDescending(route => route.Sum(strip => strip.Length)).Take(MaxRoutes)
                 .Select(route => new Itinerary(own, route.Key, [.. route])),
         ];
-        IEnumerable<int> others = Enumerable.Range(type.First, plan.Drones.Count - type.First)
-            .TakeWhile(drone => plan.TypeOf(drone).First == type.First)
-            .ExceptBy(searching.Select(known => plan.GroupsOf(known.Drone)), plan.GroupsOf);
+        IEnumerable<int> others =
+            DronesOf(plan, type).ExceptBy(searching.Select(known => plan.GroupsOf(known.Drone)), plan.GroupsOf);
         return searching.Concat(others.Select(drone => new Itinerary(own, drone, [])));
     }
 
@@ -60,49 +87,26 @@ internal sealed record Itinerary(FlightPlan Plan, int Drone, IReadOnlyList<Strip
         LandingLeg[] wayHome = Plan.FinalLandingOf(Drone) is null ? [new LandingLeg(LandingPlace.Home, 0)] : [];
         foreach (MissionLeg leg in Plan.LegsOf(Drone).Concat(wayHome))
         {
-            IReadOnlyList<Strip> route = leg switch
-            {
-                SearchLeg => Strips,
-                VisitLeg visit => RouteOver(visit, at),
-                _ => [],
-            };
+            IReadOnlyList<Strip> route = leg is SearchLeg ? Strips : [];
+            IReadOnlyList<VisitPoint> points = leg is VisitLeg visit ? PointsIn(visit) : [];
             (Vec3 start, Vec3 end) = leg switch
             {
                 FormationLeg flown =>
                     (flown.Course.At(0).Place(OffsetIn(flown)), flown.Course.End.Place(OffsetIn(flown))),
-                RouteLeg => route is [] ? (at, at) : (route[0].From, route[^1].To),
+                SearchLeg => route is [] ? (at, at) : (route[0].From, route[^1].To),
+                VisitLeg => points is [] ? (at, at) : (points[0].At, points[^1].At),
                 LandingLeg { Place: LandingPlace.Home } =>
                     (home with { Z = Lander.HeightOverHills(Plan, at, home) }, home),
                 _ => (at, Plan.Airspace.Terrain.Below(at)),
             };
-            yield return new Approach(leg, at, start) { Route = route };
+            yield return new Approach(leg, at, start) { Route = route, Points = points };
             at = end;
         }
     }
 
-    /// <summary>The longest of the first routes over some points that drones of its type get. They leave out the
-    /// points beyond their range, unless all drones are alike and have pads.</summary>
-    private List<Strip> RouteOver(VisitLeg leg, Vec3 from)
-    {
-        SurveyTimes[] drones =
-        [
-            .. Plan.DronesOf(leg).Select(drone => new SurveyTimes(
-                Plan.For(drone.Index), leg, from, leg.EndsAtHome(Plan) ? Pad : null)),
-        ];
-        bool Reaches(FlightPlan type, Strip point) => (Plan.HasPads && Plan.Types.Count == 1)
-            || EnergyBudget.ForTask(type, leg.TaskAt(point), from, Pad, flown: 0) <= type.Model.Battery;
-        FlightPlan[] types = [.. drones.Select(drone => drone.Plan).DistinctBy(type => type.Model)];
-        List<Strip> points = [.. leg.Strips.Where(point => Array.Exists(types, type => Reaches(type, point)))];
-        if (points is [])
-        {
-            return [];
-        }
-
-        List<Strip>[] routes = FirstRoutes.Divide([.. FirstRoutes.TourOver([.. points], from)], drones);
-        List<Strip> longest = drones.Zip(routes)
-            .MaxBy(drone => (drone.First.Plan.Model == Plan.Model, drone.First.Of(drone.Second))).Second;
-        return longest.FindAll(point => Reaches(Plan, point));
-    }
+    private static IEnumerable<int> DronesOf(FlightPlan plan, DroneType type) =>
+        Enumerable.Range(type.First, plan.Drones.Count - type.First)
+            .TakeWhile(drone => plan.TypeOf(drone).First == type.First);
 
     /// <summary>Without planned routes, the drones take the strips in turn.</summary>
     private static IEnumerable<IGrouping<int, Strip>> RoutesOf(FlightPlan plan, DroneType type)

@@ -38,11 +38,13 @@ internal abstract record MissionLeg(string Name, int Tasks)
 
     public bool IsFlownBy(AgentId drone) => Group?.Has(drone) != false;
 
-    public bool Has(TaskSpec task) => (uint)IndexOf(task.Id) < (uint)Tasks;
+    public bool EndsAtHome(FlightPlan plan) => plan.LegAt(Next) is LandingLeg { Place: LandingPlace.Home };
 
-    public TaskId TaskOf(int index) => new(FirstTask + index);
+    public virtual bool Has(TaskSpec task) => (uint)IndexOf(task.Id) < (uint)Tasks;
 
-    public int IndexOf(TaskId task) => PlannedNumberOf(task) - FirstTask;
+    public virtual TaskId TaskOf(int index) => new(FirstTask + index);
+
+    public virtual int IndexOf(TaskId task) => PlannedNumberOf(task) - FirstTask;
 
     /// <summary>The number of a task in the plan, however often it has been opened.</summary>
     public static int PlannedNumberOf(TaskId task) => task.Number % Reopening;

@@ -2,6 +2,7 @@ using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.FormationFlight.Surveys;
+using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Format;
 using static System.FormattableString;
@@ -14,6 +15,7 @@ namespace TaskSwarm.FormationFlight.Missions;
 internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> scenario, FlightPlan plan)
 {
     private readonly GroupPlanner _groups = new(plan);
+    private readonly VisitPlanner _visits = new(scenario, plan);
 
     /// <summary>Each shape is drawn for the number of drones in the group that flies it.</summary>
     private readonly Dictionary<(string Name, int Slots), FormationCache> _shapes = [];
@@ -53,6 +55,7 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
             legs[i] = legs[i] with { Number = i, FirstTask = legs[i - 1].FirstTask + legs[i - 1].Tasks };
         }
 
+        VisitPlanner.NumberAdded(legs);
         return _groups.Linked(legs);
     }
 
@@ -109,7 +112,7 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
 
         if (leg.Visit is not null)
         {
-            return new VisitPlanner(scenario, plan).Leg(leg);
+            return _visits.Leg(leg, earlier.Count, group);
         }
 
         int drones = group?.Drones.Count ?? Drones;

@@ -1,5 +1,4 @@
 using System.Globalization;
-using TaskSwarm.FormationFlight.Surveys;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Format;
@@ -172,7 +171,17 @@ internal sealed record LegSection(
 [Section("a point")]
 internal sealed record PointSection(
     [Place("position of the drone at the point")] Vec3 At,
-    [Duration("time for which the drone stays there (default: the leg's hold)")] SimDuration? Stay);
+    [Duration("time for which the drone stays there (default: the leg's hold)")] SimDuration? Stay,
+    [Name("name of its task (default: by the numbers of leg and point)")] Located<string>? Name,
+    [Name("skills that the drone needs", MaxItems = 64, Default = "[]")] IReadOnlyList<string> Skills,
+    [Instant("time of the run at which it becomes known", Max = "3650d", Default = "0s")] SimDuration Known,
+    [Instant("earliest start of the stay", Max = "3650d", Default = "0s")] SimDuration Release,
+    [Instant("latest start of the stay", Max = "3650d")] SimDuration? LatestStart,
+    [Instant("due time; a later end of the stay is tardy", Max = "3650d")] SimDuration? Due,
+    [Instant("time by which the drone should arrive; the point is then due at this time plus its stay", Max = "3650d")]
+    SimDuration? ArriveBy,
+    [Instant("deadline; a stay that ends later has no value", Max = "3650d")] SimDuration? Deadline,
+    [Field("higher is more urgent", Min = -1000, Max = 1000, Default = 0)] int Priority);
 
 internal enum LandingPlace
 {
@@ -198,7 +207,7 @@ internal sealed record SearchSection(
     [Place("positions of the targets", Dimensions = 2, MaxItems = 1000, Default = "[]")]
     IReadOnlyList<Vec3> Targets,
     [Field("number of drones called to each target that is found", Min = 0, Max = 12, Default = 1)] int Call,
-    [Duration("time that each called drone spends at the target", Default = "10s")] SimDuration Inspect) : ISweep;
+    [Duration("time that each called drone spends at the target", Default = "10s")] SimDuration Inspect);
 
 [Section("a sensor")]
 internal sealed record SensorSection(

@@ -2,6 +2,7 @@ using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Ground;
 using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Format;
 using static System.FormattableString;
@@ -40,11 +41,9 @@ internal static class PreflightCheck
                 "a fence around drones.start");
         }
 
-        double farthest = plan.RadioRange > 0 ? Places(plan).Select(plan.Station.DistanceTo).DefaultIfEmpty().Max() : 0;
-        if (farthest > plan.RadioRange && !scenario.HasPeers)
+        if (!scenario.HasPeers && RadioCoverage.Warning(plan, scenario.Hops) is string unheard)
         {
-            scenario.Note(Invariant($"the mission leads {farthest:0} m from the ground station, but network.range is ")
-                + Invariant($"{plan.RadioRange:0} m; drones that lose contact fly home"));
+            scenario.Note(unheard);
         }
 
         if (plan.Search?.Search is { } search
@@ -93,7 +92,8 @@ internal static class PreflightCheck
     public static IEnumerable<Vec3> Places(FlightPlan plan) => plan.Legs.SelectMany(leg => leg switch
     {
         FormationLeg flown => flown.EndPlaces.Concat(flown.Route.Waypoints),
-        RouteLeg route => route.Strips.SelectMany(strip => new[] { strip.From, strip.To }),
+        SearchLeg search => search.Strips.SelectMany(strip => new[] { strip.From, strip.To }),
+        VisitLeg visit => visit.Places.Where(place => !plan.IsBeyondRadio(place)),
         _ => [],
     });
 

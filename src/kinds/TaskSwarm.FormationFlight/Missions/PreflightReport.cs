@@ -6,6 +6,7 @@ using TaskSwarm.FormationFlight.Metrics;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.FormationFlight.Piloting;
 using TaskSwarm.FormationFlight.Surveys;
+using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
@@ -23,10 +24,13 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
     private const double WattHour = 3600;
 
     private readonly List<(string Topic, string Text)> _rows = [];
+    private readonly VisitReport[] _visits =
+        [.. plan.Legs.OfType<VisitLeg>().Select(leg => new VisitReport(plan, leg))];
 
     private IEnumerable<FormationLeg> Formations => plan.Legs.OfType<FormationLeg>();
 
-    private IEnumerable<Approach> Approaches => Itinerary.OfGroups(plan).SelectMany(one => one.Approaches());
+    private IEnumerable<Approach> Approaches => plan.Types.SelectMany(type => Itinerary.WithVisits(plan, type))
+        .DistinctBy(one => plan.GroupsOf(one.Drone)).SelectMany(one => one.Approaches());
 
     /// <summary>Warnings come first. A flock and a formation that is adrift have no plan to report on.</summary>
     public IEnumerable<string> Lines()
@@ -38,7 +42,7 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
 
         LostLinkCheck? lostLink = plan.LostLink is { } procedure ? new LostLinkCheck(procedure) : null;
         AddGroups();
-        AddSome("warning", plan.HasPads || plan.Ideal ? [] : plan.Legs.OfType<VisitLeg>().SelectMany(OutOfRange));
+        AddSome("warning", _visits.SelectMany(visit => visit.Warnings()));
         AddHeights();
         AddGround();
         AddRates();
@@ -96,19 +100,6 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
         {
             Add("warning", $"{MissionVerdict.NameOrCount(plan, [.. lands[false]])} will end in the air; add a landing");
         }
-    }
-
-    private IEnumerable<string> OutOfRange(VisitLeg leg)
-    {
-        (FlightPlan Own, Vec3 Pad)[] types =
-        [
-            .. plan.DronesOf(leg).DistinctBy(drone => plan.TypeOf(drone.Index).First)
-                .Select(drone => (plan.For(drone.Index), plan.Pads[drone.Index])),
-        ];
-        return leg.Strips.Index().Where(point => Array.TrueForAll(types, type => type.Own.Model.Battery
-                < EnergyBudget.ForTask(type.Own, leg.TaskAt(point.Item), type.Pad, type.Pad, flown: 0)))
-            .Select(point => Invariant($"point {point.Index + 1} of leg {leg.Number + 1} will not be visited: ")
-                + Searcher.TooFar);
     }
 
     private string Describe(DroneGroup group)
@@ -176,7 +167,6 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
         {
             FormationLeg flown => flown.Course.Lines.Select(line => line.Direction * line.Profile.Peak),
             SearchLeg search => [new Vec3(search.Search.Speed, 0, 0)],
-            VisitLeg => [new Vec3(plan.For(leg.Group).CruiseSpeed, 0, 0)],
             ShowLeg show => show.Paths.SelectMany(ShowCheck.Moves).Select(move => move.Velocity),
             _ => [],
         }))
@@ -188,9 +178,11 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
 
         DroneModel[] groups = [.. plan.Legs.Select(leg => leg.Group).Distinct().Select(group => plan.For(group).Model)];
         double maxClimb = plan.Show is null || hasOwnClimb ? groups.Max(model => model.MaxClimb) : ShowCheck.UsualClimb;
+        (double Speed, double Limit) fastest = _visits.Select(visit => visit.Fastest)
+            .Append((speed, groups.Max(model => model.MaxSpeed))).Max();
         (string Topic, double Value, double Limit)[] rates =
         [
-            ("speed", speed, groups.Max(model => model.MaxSpeed)),
+            ("speed", fastest.Speed, fastest.Limit),
             ("climb", climb, maxClimb),
             ("descent", descent, groups.Max(model => model.MaxDescent)),
         ];
@@ -421,7 +413,7 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
 
         string remedy =
             "raise drones.battery" + (plan.Show is null ? ", or add pads: [{ swap: 60s }] within reach" : "");
-        if (need.Joules * EnergyBudget.Margin <= usable)
+        if (need.WithMargin <= usable)
         {
             string goal = OneWayFlight.Of(plan) is null ? "home" : "home or to the destination";
             return $"drones may turn back or not start, since they keep enough to get {goal} from every "

@@ -53,10 +53,7 @@ internal sealed class SearchWorld(SearchPeers plan) : PeerWorld(plan)
 
     protected override bool Proceed(AgentContext context, bool isAllDone)
     {
-        // A drone that is down still owes its landing.
-        bool IsDown(AgentId drone) => context.World.HasBody(drone) && context.World.DownSince(drone) < SimTime.Never
-            && plan.Flight.Airspace.Terrain.HeightOf(context.World.BodyOf(drone).Position) > 0;
-        isAllDone = isAllDone && (plan.Landing is null || !plan.Flight.Drones.Any(IsDown));
+        isAllDone = isAllDone && (plan.Landing is null || !MissionWorld.OwesLanding(context, plan.Flight));
         if (_leg == 0 && OpenTasks.All(plan.IsLanding))
         {
             context.Emit(new LegEnded(_leg++));

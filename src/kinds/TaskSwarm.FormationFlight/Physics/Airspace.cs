@@ -165,6 +165,27 @@ internal sealed class Airspace(
         return null;
     }
 
+    /// <summary>The highest obstacle under a place that stands out of the ground, and the height of its top there, m.
+    /// Null if there is none.</summary>
+    public (SolidObstacle Solid, double Top)? RoofUnder(Vec3 place)
+    {
+        (SolidObstacle Solid, double Top)? highest = null;
+        foreach (SolidObstacle solid in obstacles)
+        {
+            if (solid.TopAt(place) is double top && top <= place.Z + Touching
+                && top > (highest?.Top ?? Terrain.LevelAt(place) + Touching))
+            {
+                highest = (solid, top);
+            }
+        }
+
+        return highest;
+    }
+
+    /// <summary>How far a drone would sink from a place until it rests on the ground or on an obstacle, m.</summary>
+    public double HeightAboveRest(Vec3 place) =>
+        RoofUnder(place) is (_, double top) ? Math.Round(place.Z - top, 2) : Terrain.HeightOf(place);
+
     /// <summary>Whether no hazard blocks the straight way between two places.</summary>
     public bool IsClear(Vec3 from, Vec3 to) => !Blocking(from, to).Any();
 

@@ -17,6 +17,11 @@ internal abstract record SolidObstacle
     /// <summary>Distance to the surface, m; zero inside.</summary>
     public double Distance(Vec3 position) => (position - Nearest(position)).Length;
 
+    /// <summary>The height of its top at a place of any height, m; null if the place is not over it or under it.
+    /// </summary>
+    public virtual double? TopAt(Vec3 place) =>
+        VectorMath.Horizontal(Nearest(place) - place).Length < Airspace.Touching ? Bounds.High.Z : null;
+
     /// <summary>The corners of the box around it with the smallest and the largest coordinates, m.</summary>
     public abstract (Vec3 Low, Vec3 High) Bounds { get; }
 
@@ -65,6 +70,11 @@ internal sealed record SphereObstacle(
     [Field("radius", Above = "0m", Max = "100km")] double Radius) : SolidObstacle
 {
     public override Vec3 Nearest(Vec3 position) => Centre + (position - Centre).ClampLength(Radius);
+
+    public override double? TopAt(Vec3 place) =>
+        (Radius * Radius) - VectorMath.Horizontal(place - Centre).LengthSquared is > 0 and var square
+            ? Centre.Z + Math.Sqrt(square)
+            : null;
 
     public override (Vec3 Low, Vec3 High) Bounds =>
         (Centre - new Vec3(Radius, Radius, Radius), Centre + new Vec3(Radius, Radius, Radius));

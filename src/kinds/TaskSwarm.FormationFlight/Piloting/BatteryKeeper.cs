@@ -1,5 +1,6 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
@@ -34,6 +35,7 @@ internal sealed class BatteryKeeper(FlightPlan plan, int number)
 
     /// <summary>A task that it has refused since, and could do with a fresh battery.</summary>
     private TaskSpec? _wanted;
+    private bool _isAwayForTask;
     private (Vec3 At, double Joules)? _return;
     private double _secondsLeft;
 
@@ -49,6 +51,10 @@ internal sealed class BatteryKeeper(FlightPlan plan, int number)
     public PadReport Report(StatusReport status) =>
         new(status, Math.Round(_secondsLeft), _bid, _landed < SimTime.Never ? _pad : null);
 
+    /// <summary>The pad of a drone that is away, and when its service ends, which is never until the station has said
+    /// so; null for any other drone.</summary>
+    public (int Pad, SimTime Until)? Stop => IsAway && _pad is int pad ? (pad, _award?.Until ?? SimTime.Never) : null;
+
     /// <summary>Why it cannot begin a task now; null if it can.</summary>
     public BidDecision? Refusal(SimTime now, DroneBody body, TaskSpec task)
     {
@@ -56,7 +62,8 @@ internal sealed class BatteryKeeper(FlightPlan plan, int number)
         double joules = body.State.EnergyJoules;
 
         // On a used battery, the way to a task pays only for work that lasts as long. A route has weighed that.
-        bool isRouted = plan.LegOf(task.Id) is RouteLeg { HasRoutes: true } leg && leg.IsStrip(task.Id);
+        MissionLeg leg = plan.LegOf(task.Id);
+        bool isRouted = leg is VisitLeg || (leg is SearchLeg { HasRoutes: true } search && search.IsStrip(task.Id));
         double worthwhile = isRouted || IsFull(body) ? 0 : task.Locations.Min(position.DistanceTo) / plan.CruiseSpeed;
         if (!IsAway && joules >= NeedFor(task)(position) + EnergyBudget.ForHover(plan, worthwhile))
         {
@@ -83,6 +90,16 @@ internal sealed class BatteryKeeper(FlightPlan plan, int number)
         _award = null;
         _wanted = null;
         _landed = SimTime.Never;
+    }
+
+    /// <summary>Turns back from the way to a pad that only a task has called for.</summary>
+    public void DropTask()
+    {
+        _wanted = null;
+        if (_isAwayForTask && IsAway && _landed == SimTime.Never && _secondsLeft > 0)
+        {
+            Resume();
+        }
     }
 
     /// <summary>Goes for a fresh battery, with which it could come back here.</summary>
@@ -163,7 +180,7 @@ internal sealed class BatteryKeeper(FlightPlan plan, int number)
         bool mayRenew = leg is null ? !IsAway : flies && leg is FormationLeg;
         if (_wanted is { } task && idle > AwardSeconds)
         {
-            TryBid(now, body, NeedFor(task));
+            _isAwayForTask = TryBid(now, body, NeedFor(task));
         }
         else if ((flies && _secondsLeft < 0) || (mayRenew && idle > IdleSeconds && !IsFull(body)))
         {
@@ -173,7 +190,7 @@ internal sealed class BatteryKeeper(FlightPlan plan, int number)
         {
             int atHome = _range.Nearest(plan.Pads[number]);
             bool goesHome = leg is not FormationLeg
-                && plan.LegsOf(number).OfType<RouteLeg>().LastOrDefault()?.EndsAtHome(plan) == true
+                && plan.LegsOf(number).LastOrDefault(own => own is SearchLeg or VisitLeg)?.EndsAtHome(plan) == true
                 && body.State.EnergyJoules >= _range.ForPad(position, atHome);
             _pad = goesHome ? atHome : _range.Nearest(position);
         }
@@ -228,6 +245,7 @@ internal sealed class BatteryKeeper(FlightPlan plan, int number)
                    pad, way / watts, plan.BatteryPads[pad].SecondsFor(used), need(_range.Spot(pad)) / watts),
         ];
         _wanted = null;
+        _isAwayForTask = false;
         if (offers.Length > 0)
         {
             _bid = new PadBid(now, [.. offers]);

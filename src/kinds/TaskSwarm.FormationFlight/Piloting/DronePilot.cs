@@ -3,6 +3,7 @@ using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.LostLinks;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Tasks;
@@ -18,6 +19,9 @@ internal readonly record struct TaskOutcome(string? Failure);
 /// <summary>Decides what a drone flies in each tick, from the leg of the mission and the task that it holds.</summary>
 internal sealed class DronePilot(FlightPlan plan, int number)
 {
+    /// <summary>A drone that is in the air when a visit begins waits so long for its first point.</summary>
+    private static readonly SimDuration FirstAwardWithin = SimDuration.FromMillis(5000);
+
     private readonly Navigator _navigator = new(plan);
     private readonly TakeOff _takeOff = new(plan);
     private readonly LawHost _flock = new(plan);
@@ -33,9 +37,16 @@ internal sealed class DronePilot(FlightPlan plan, int number)
     private MissionState _mission = MissionState.None;
     private TaskId? _task;
 
+    /// <summary>From then on it is done with the visit unless it has a point; never before its first tick in one.
+    /// </summary>
+    private SimTime _freeFrom = SimTime.Never;
+    private bool _isFree;
+
     public SlotKeeper Formation { get; } = new(plan);
 
     public Searcher Search { get; } = new(plan);
+
+    public VisitPilot Visit { get; } = new(plan);
 
     public Lookout Lookout { get; } = new(plan, number);
 
@@ -53,8 +64,10 @@ internal sealed class DronePilot(FlightPlan plan, int number)
 
     public bool IsInReserve => _mission.Reserve >= 0 && Leg is FormationLeg;
 
-    /// <summary>Whether the station has no more work for it before the landing.</summary>
-    private bool IsDismissed => Leg is RouteLeg && _mission.Reserve >= 0 && !Search.IsBusy;
+    /// <summary>Whether there is no more work for it before the landing. It is still called if some turns up.</summary>
+    private bool IsDismissed => Leg is VisitLeg visit
+        ? _isFree && visit.EndsAtHome(plan)
+        : Leg is SearchLeg && _mission.Reserve >= 0 && !Search.IsBusy;
 
     private LandingPlace? PlannedLanding => IsDismissed ? LandingPlace.Home : (Leg as LandingLeg)?.Place;
 
@@ -72,6 +85,7 @@ internal sealed class DronePilot(FlightPlan plan, int number)
         {
             // Another group may need the place where it waits.
             _hover.MakesWay |= mission.Leg < _mission.Leg;
+            _freeFrom = mission.Leg == _mission.Leg ? _freeFrom : SimTime.Never;
             _mission = mission;
             Formation.Halt = halt;
             Formation.Hear(mission);
@@ -90,19 +104,41 @@ internal sealed class DronePilot(FlightPlan plan, int number)
     public void Take(TaskSpec task, DroneBody body)
     {
         _task = task.Id;
-
-        // Its last point may be next to another drone's.
-        _hover.MakesWay = plan.LegOf(task.Id) is VisitLeg;
+        _hover.MakesWay = false;
+        _hover.Goal = null;
         _navigator.Reset();
         switch (plan.LegOf(task.Id))
         {
             case FormationLeg leg:
                 Formation.Take(leg.Number, leg.IndexOf(task.Id));
                 break;
-            case RouteLeg:
+            case SearchLeg:
                 Search.Take(task, body.Estimate.Position);
                 break;
         }
+    }
+
+    /// <summary>Flies to a point instead of any other.</summary>
+    public void SetOut(TaskId point, DroneBody body)
+    {
+        _hover.Goal = null;
+        _hover.MakesWay = true;
+        _freeFrom = SimTime.Zero;
+        _navigator.Reset();
+        Visit.Take(point, body.Estimate.Position);
+    }
+
+    /// <summary>Stops flying to its point, if it has one, and leaves the neighbouring points to others.</summary>
+    public void LeavePoint(DroneBody body) => _hover.Goal = Visit.Drop(body.Estimate.Position) ?? _hover.Goal;
+
+    /// <summary>Has it wait at a place while it has nothing to do in the air.</summary>
+    public void WaitAt(Vec3 place) => _hover.Goal = place;
+
+    /// <summary>Notes in each tick whether it holds any point.</summary>
+    public void NotePoints(SimTime now, bool hasAny)
+    {
+        _freeFrom = Leg is VisitLeg ? SimTime.Min(_freeFrom, now + FirstAwardWithin) : _freeFrom;
+        _isFree = !hasAny && now >= _freeFrom;
     }
 
     /// <summary>Lets go of an unfinished task, and makes way for the drone that gets it next.</summary>
@@ -133,8 +169,9 @@ internal sealed class DronePilot(FlightPlan plan, int number)
         bool followsProcedure = body.IsAirborne
             ? !landsAtOnce && !Lander.IsTouchingDown(body) && Exit.Demands(context.Now, body)
             : Exit.Way is not null || body.Missing.WaitingPlace is not null;
+        bool hasRoute = Search.IsBusy || Visit.Goal is not null;
         FlightMode mode = new FlightSituation(
-            body.IsAirborne, followsProcedure, IsLanding, _fixedMode, Search.IsBusy, Formation.HasPlace).Mode;
+            body.IsAirborne, followsProcedure, IsLanding, _fixedMode, hasRoute, Formation.HasPlace).Mode;
         _hover.MakesWay |= failsafes.Link.IsLost;
         if (mode != FlightMode.Hover)
         {
@@ -169,7 +206,7 @@ internal sealed class DronePilot(FlightPlan plan, int number)
         bool isCurrent = leg.Number == _mission.Leg;
         return leg switch
         {
-            RouteLeg => Search.Outcome,
+            SearchLeg => Search.Outcome,
             ShowLeg => Show!.Outcome(context.Now),
             LandingLeg when isCurrent && body.FallCause is null && Lander.StandsOn(plan.Pads[number], body) =>
                 new TaskOutcome(null),
@@ -204,7 +241,7 @@ internal sealed class DronePilot(FlightPlan plan, int number)
         FlightMode.Land => Lander,
         FlightMode.Show => Show,
         FlightMode.Flock => _flock,
-        FlightMode.Search => Search,
+        FlightMode.Search => Search.IsBusy ? Search : Visit,
         FlightMode.Formation => Formation,
         FlightMode.Hover => _hover,
         _ => null,

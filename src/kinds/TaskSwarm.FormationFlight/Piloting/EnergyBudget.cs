@@ -111,8 +111,8 @@ internal static class EnergyBudget
                     + (flown < leg.Course.Seconds ? course * (1 - (flown / leg.Course.Seconds)) : 0);
                 end = leg.Course.End.Place(leg.Shape.With(leg.Slots).Offsets[leg.IndexOf(task.Id)]);
                 break;
-            case RouteLeg leg:
-                joules += ForWay(plan, start, end, leg.Sweep.Speed) + ForHover(plan, task.Duration.Seconds);
+            case SearchLeg leg:
+                joules += ForWay(plan, start, end, leg.Search.Speed) + ForHover(plan, task.Duration.Seconds);
                 break;
         }
 

@@ -38,6 +38,9 @@ internal sealed class Failsafes(FlightPlan plan, int number, DroneAgent drone, D
 
     public bool HasWithdrawn => Withdrawal != Withdrawal.None;
 
+    /// <summary>Whether it is a peer that waits at home while one that it does not hear has its turn.</summary>
+    public bool YieldsToPeer { get; private set; }
+
     public bool UsesPads => plan.HasPads && !_isTooWindy;
 
     /// <summary>The reason to give if the energy does not suffice.</summary>
@@ -49,7 +52,7 @@ internal sealed class Failsafes(FlightPlan plan, int number, DroneAgent drone, D
         { IsEmergency: true } => LandingPlace.Here,
         { HasWithdrawn: true } when plan.IsFlock => LandingPlace.Here,
         { Link.IsLost: true } when plan.Control.WithoutStation == WithoutStation.Land => LandingPlace.Here,
-        { HasWithdrawn: true } or { Link.IsLost: true } => LandingPlace.Home,
+        { HasWithdrawn: true } or { Link.IsLost: true } or { YieldsToPeer: true } => LandingPlace.Home,
         _ => null,
     };
 
@@ -84,6 +87,12 @@ internal sealed class Failsafes(FlightPlan plan, int number, DroneAgent drone, D
 
         Link.IsDelayed |= body.Missing.Review(context, body, Link, pilot.IsLanding);
         Link.Rejoin(context.Now, body.Missing);
+        YieldsToPeer = body.Missing.YieldsToPeer(context.Self, context.Now);
+        if (YieldsToPeer && drone.HasTask && pilot.Leg is not LandingLeg)
+        {
+            drone.Finish(context, ContactLost);
+        }
+
         body.IsOffPlan |= Link.IsDelayed || HasWithdrawn || Battery.IsAway;
         body.MustLand = IsEmergency;
         if (Landing != LandingPlace.Home)
@@ -180,14 +189,14 @@ internal sealed class Failsafes(FlightPlan plan, int number, DroneAgent drone, D
         }
         else
         {
-            Battery.Work(context.Now, body, drone.HasTask || pilot.IsInReserve, pilot.Leg);
+            Battery.Work(context.Now, body, drone.IsAtWork || pilot.IsInReserve, pilot.Leg);
         }
 
         if (IsEmergency || Battery.IsCutOff)
         {
             Withdraw(context, Withdrawal.Battery);
         }
-        else if (Battery.IsAway && drone.HasTask)
+        else if (Battery.IsAway && drone.IsAtWork)
         {
             // The station should know how far the task has got when it is returned.
             drone.Report(context);
@@ -196,7 +205,7 @@ internal sealed class Failsafes(FlightPlan plan, int number, DroneAgent drone, D
     }
 
     /// <summary>Within range the station has failed, and the drone rejoins when it is back. Beyond range the mission
-    /// would lead it there again.</summary>
+    /// would lead it there again, unless it is only one point that lies so far.</summary>
     private void LoseLink(AgentContext context)
     {
         double metres = drone.Position.DistanceTo(plan.Station);
@@ -206,7 +215,7 @@ internal sealed class Failsafes(FlightPlan plan, int number, DroneAgent drone, D
             return;
         }
 
-        if (plan.RadioRange > 0 && metres > plan.RadioRange)
+        if (!drone.Route.BlamesPointForLostLink() && plan.RadioRange > 0 && metres > plan.RadioRange)
         {
             Withdraw(context, Withdrawal.Radio);
         }

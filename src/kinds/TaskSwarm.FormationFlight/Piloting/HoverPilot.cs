@@ -13,6 +13,9 @@ internal sealed class HoverPilot(FlightPlan plan) : IModePilot, ITrack
     /// <summary>Whether it has lost its last task, and so may hover where the next holder has to be.</summary>
     public bool MakesWay { get; set; }
 
+    /// <summary>Where it flies first; null to stay.</summary>
+    public Vec3? Goal { get; set; }
+
     public Body At(double seconds) => Body.At(_place!.Value);
 
     public void Reset() => _place = null;
@@ -20,6 +23,13 @@ internal sealed class HoverPilot(FlightPlan plan) : IModePilot, ITrack
     public Setpoint? Steer(AgentContext context, DroneBody body, Navigator navigator)
     {
         MakesWay |= body.Missing.KeepsClear;
+        if (Goal is Vec3 goal)
+        {
+            _place = goal;
+            Goal = goal.DistanceTo(body.Estimate.Position) > plan.Control.Separation + plan.Scale ? goal : null;
+            return navigator.Follow(context, body, this, plan.CruiseSpeed);
+        }
+
         if (MakesWay && plan.Guard is { } guard && body.Around.Repulsion(guard, body.Reported.Position) != Vec3.Zero)
         {
             Reset();

@@ -62,12 +62,14 @@ internal sealed class Navigator(FlightPlan plan)
         return plan.Ideal || plan.Control.Deceleration <= braking ? plan.Control.Deceleration : 0.8 * braking;
     }
 
-    /// <summary>About how a drone flies a straight way by itself, from rest to rest.</summary>
-    public static SpeedProfile ProfileOf(FlightPlan plan, Vec3 way)
+    /// <summary>About how a drone flies a straight way by itself, from rest to rest, by default at its cruise
+    /// speed.</summary>
+    public static SpeedProfile ProfileOf(FlightPlan plan, Vec3 way, double? speed = null)
     {
         Vec3 direction = way.Normalized();
         double ramps = (1 / plan.Model.BrakingIn(Math.Max(0, direction.Z))) + (1 / DecelerationOn(plan, way));
-        return SpeedProfile.Of(way.Length, EnergyBudget.OwnSpeedAlong(plan, direction, plan.CruiseSpeed), 2 / ramps);
+        double cruise = EnergyBudget.OwnSpeedAlong(plan, direction, speed ?? plan.CruiseSpeed);
+        return SpeedProfile.Of(way.Length, cruise, 2 / ramps);
     }
 
     /// <summary>Forgets the way, since there is another point to follow.</summary>

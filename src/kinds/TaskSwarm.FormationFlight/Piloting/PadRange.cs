@@ -44,6 +44,11 @@ internal sealed record PadRange(FlightPlan Plan, int Drone)
         * (EnergyBudget.ForWay(Plan, from, place, Plan.CruiseSpeed)
             + EnergyBudget.ForHover(Plan, Math.Max(ShortestStint, staySeconds))));
 
+    /// <summary>Whether it can work at a place for some seconds, from its start or by way of pads.</summary>
+    public bool Reaches(Vec3 place, double staySeconds) =>
+        ForStint(Plan.Pads[Drone], place, staySeconds) <= Plan.Model.Battery
+        || Towards(Plan.Pads[Drone], Plan.Model.Battery, from => ForStint(from, place, staySeconds)) is not [];
+
     /// <summary>The pads in reach from which the fewest further stops lead to a goal; none if no chain does.</summary>
     /// <param name="position">Where the drone is.</param>
     /// <param name="joules">What it has.</param>

@@ -1,6 +1,5 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
-using TaskSwarm.FormationFlight.Ground;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.FormationFlight.Surveys;
@@ -12,27 +11,26 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm.FormationFlight.Piloting;
 
 /// <summary>
-/// Flies a task of a route: to the start of a strip and along it, or to a point or a find, where it stays for the
-/// task's duration. A strip in which it has left a gap is returned, so that the gap is announced again.
+/// Flies a task of a search: to the start of a strip and along it, or to a find, where it stays for the task's
+/// duration. A strip in which it has left a gap is returned, so that the gap is announced again.
 /// </summary>
 internal sealed class Searcher(FlightPlan plan) : IModePilot, ITrack
 {
     /// <summary>The reason for which a drone returns a task that it gets no nearer to.</summary>
     public const string Unreachable = "cannot get there";
 
-    /// <summary>The reason for which it refuses a point, without pads.</summary>
-    public const string TooFar = "too little battery to get there, stay and fly home";
-
     /// <summary>The reason for which it returns a strip that it has not seen all of.</summary>
     public const string LeftGap = "left a gap";
 
-    /// <summary>It returns a strip so many times at most: where no drone can hold the line, the gap stays.</summary>
-    private const int MaxReturns = 2;
-    private const double MaxStallSeconds = 40;
+    /// <summary>It returns a task to which it gets no nearer for so long, s.</summary>
+    public const double MaxStallSeconds = 40;
 
     /// <summary>The same beside a drone that is down, at a point or a find. That one may hover there until its
     /// battery is empty.</summary>
-    private const double MaxBlockedSeconds = 120;
+    public const double MaxBlockedSeconds = 120;
+
+    /// <summary>It returns a strip so many times at most: where no drone can hold the line, the gap stays.</summary>
+    private const int MaxReturns = 2;
 
     private readonly Progress _progress = new(plan.Scale);
 
@@ -41,13 +39,11 @@ internal sealed class Searcher(FlightPlan plan) : IModePilot, ITrack
     /// <summary>The strips that it has returned for a gap, once for each time.</summary>
     private readonly List<TaskId> _returned = [];
     private TaskId? _task;
-    private TaskId? _lastTask;
     private Vec3 _from;
     private Vec3 _to;
     private SimDuration _stay;
     private SpeedProfile _profile;
     private SimTime _began;
-    private SimTime _steeredAt;
 
     /// <summary>The strip that it has taken last; -1 before the first.</summary>
     private int _lastStrip = -1;
@@ -70,11 +66,9 @@ internal sealed class Searcher(FlightPlan plan) : IModePilot, ITrack
 
     private Vec3 Lift => VectorMath.Up * (OwnHeight - _from.Z ?? 0);
 
-    private RouteLeg Route => (RouteLeg)plan.LegOf(_task!.Value);
+    private SearchLeg Leg => (SearchLeg)plan.LegOf(_task!.Value);
 
-    private SearchLeg Leg => (SearchLeg)Route;
-
-    private bool IsOnStrip => Route is SearchLeg leg && leg.IsStrip(_task!.Value);
+    private bool IsOnStrip => Leg.IsStrip(_task!.Value);
 
     /// <summary>The end of a task that is nearer to a position, and the other one.</summary>
     public static (Vec3 Start, Vec3 End) EndsOf(TaskSpec task, Vec3 position)
@@ -84,11 +78,10 @@ internal sealed class Searcher(FlightPlan plan) : IModePilot, ITrack
         return position.DistanceTo(first) <= position.DistanceTo(last) ? (first, last) : (last, first);
     }
 
-    public static SpeedProfile ProfileOf(FlightPlan plan, ISweep search, Strip strip) => SpeedProfile.Of(
+    public static SpeedProfile ProfileOf(FlightPlan plan, SearchSection search, Strip strip) => SpeedProfile.Of(
         strip.Length, EnergyBudget.SpeedAlong(plan, strip.Direction, search.Speed), 0.4 * plan.Model.Braking);
 
-    /// <summary>Nobody plans the way to a point, so the drone avoids the ground on it.</summary>
-    Vec3? ITrack.PlannedAt(double seconds) => Route is VisitLeg ? null : At(seconds).Position;
+    Vec3? ITrack.PlannedAt(double seconds) => At(seconds).Position;
 
     public Body At(double seconds)
     {
@@ -99,20 +92,16 @@ internal sealed class Searcher(FlightPlan plan) : IModePilot, ITrack
 
     public void Take(TaskSpec task, Vec3 position)
     {
-        // A drone that wins its point again, and has not left it, goes on with its stay.
-        bool goesOn = task.Id == _lastTask && plan.PointOf(task.Id) is not null
-            && position.DistanceTo(_to) <= SlotArrivals.Hysteresis * Within(hasBegun: true);
         _task = task.Id;
-        _lastTask = task.Id;
         _stay = task.Duration;
-        _began = goesOn ? _began : SimTime.Never;
+        _began = SimTime.Never;
         Outcome = null;
         Vec3 entry = IsOnRoute(task) ? task.Locations[0] : position;
         Vec3 start = Advice?.Task == task.Id ? Advice.Start : entry;
         (_from, _to) = EndsOf(task, start);
         Advice = null;
         _lastStrip = IsOnStrip ? Leg.IndexOf(task.Id) : _lastStrip;
-        _profile = ProfileOf(plan, Route.Sweep, new Strip(_from, _to));
+        _profile = ProfileOf(plan, Leg.Search, new Strip(_from, _to));
         _progress.Reset();
     }
 
@@ -133,20 +122,11 @@ internal sealed class Searcher(FlightPlan plan) : IModePilot, ITrack
         Vec3 position = body.Estimate.Position - Lift;
         bool hasBegun = _began < SimTime.Never;
         double left = position.DistanceTo(hasBegun ? _to : _from);
-
-        // The time at a point does not count while the drone is pushed off it, is down, or flies in another mode.
-        bool isPushedOff = hasBegun && Route is VisitLeg && left > SlotArrivals.Hysteresis * Within(hasBegun);
-        if (hasBegun && Route is VisitLeg)
-        {
-            _began += context.Now - _steeredAt - (isPushedOff ? SimDuration.Zero : plan.Tick);
-        }
-
-        _steeredAt = context.Now;
         bool isDue = !hasBegun || (context.Now - _began).Seconds >= _profile.Seconds + _stay.Seconds;
 
         // A drone that is down may restart and leave.
         bool isBlocked = body.Around.Drones.Exists(static other => other.IsDown);
-        bool waits = (!isDue && !isPushedOff) || navigator.IsInTraffic(body) || (isBlocked && IsOnStrip);
+        bool waits = !isDue || navigator.IsInTraffic(body) || (isBlocked && IsOnStrip);
         if (isDue && left <= Within(hasBegun))
         {
             Arrive(context.Now, hasBegun);
@@ -170,7 +150,7 @@ internal sealed class Searcher(FlightPlan plan) : IModePilot, ITrack
     /// <summary>Whether a strip is flown in its planned direction, and not from its nearer end.</summary>
     private bool IsOnRoute(TaskSpec task)
     {
-        int strip = Route.IndexOf(task.Id);
+        int strip = Leg.IndexOf(task.Id);
         return IsOnStrip && Leg.HasRoutes && _lastStrip == (Leg.Survey.Continues(strip) ? strip - 1 : -1);
     }
 

@@ -2,20 +2,9 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Surveys;
 
-/// <summary>How strips are flown: at which speed along them, m/s, and at about which height, m.</summary>
-internal interface ISweep
-{
-    double Speed { get; }
-
-    double Height { get; }
-}
-
-/// <summary>A line along which a drone looks at the ground, or a point at which it stays, m.</summary>
+/// <summary>A line along which a drone looks at the ground, m.</summary>
 internal readonly record struct Strip(Vec3 From, Vec3 To)
 {
-    /// <summary>The time at a point, s.</summary>
-    public double Stay { get; init; }
-
     public double Length => From.DistanceTo(To);
 
     public Vec3 Direction => (To - From).Normalized();

@@ -76,7 +76,7 @@ internal sealed class SurveyRouting(IReadOnlyList<SurveyTimes> drones, List<Stri
         return from == to ? 0 : (first?.Delay ?? 0) + drone.Through(place, _pieces[to]) - ServiceOf(_pieces[to]);
     }
 
-    private double ServiceOf(Strip piece) => piece.Stay + (piece.Length / speed);
+    private double ServiceOf(Strip piece) => piece.Length / speed;
 
     private TransportRequest VisitOf(Strip piece, int number)
     {

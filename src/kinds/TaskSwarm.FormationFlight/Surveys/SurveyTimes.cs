@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.FormationFlight.Piloting;
 using TaskSwarm.Kernel.World;
@@ -11,7 +12,7 @@ namespace TaskSwarm.FormationFlight.Surveys;
 /// <param name="search">How its strips are flown.</param>
 /// <param name="start">Where the drone is before it.</param>
 /// <param name="home">The place above which it ends; null for its last strip.</param>
-internal sealed class SurveyTimes(FlightPlan plan, ISweep search, Vec3 start, Vec3? home)
+internal sealed class SurveyTimes(FlightPlan plan, SearchSection search, Vec3 start, Vec3? home)
 {
     /// <summary>From the end of a task to the award of the next, s.</summary>
     public const double AwardSeconds = 0.6;
@@ -51,7 +52,7 @@ internal sealed class SurveyTimes(FlightPlan plan, ISweep search, Vec3 start, Ve
         .Take(MaxZones),
     ];
 
-    public double Along(Strip strip) => Searcher.ProfileOf(plan, search, strip).Seconds + strip.Stay;
+    public double Along(Strip strip) => Searcher.ProfileOf(plan, search, strip).Seconds;
 
     public double Between(Vec3 from, Vec3 to) =>
         AwardSeconds + Navigator.ProfileOf(plan, to - from).Seconds + DetourSeconds(from, to);
@@ -62,7 +63,7 @@ internal sealed class SurveyTimes(FlightPlan plan, ISweep search, Vec3 start, Ve
 
     /// <summary>What a piece adds to a route that ends at a place; it may continue a strip without a stop.</summary>
     public double Through(Vec3 from, Strip piece) => from == piece.From
-        ? piece.Stay + (piece.Length / EnergyBudget.SpeedAlong(plan, piece.Direction, search.Speed))
+        ? piece.Length / EnergyBudget.SpeedAlong(plan, piece.Direction, search.Speed)
         : Between(from, piece.From) + Along(piece);
 
     public double Of(IReadOnlyList<Strip> route) => route is [.., var last]

@@ -262,7 +262,7 @@ public sealed class PeerTests
         .Problems.ShouldHaveSingleItem().ToString().ShouldContain(reason);
 
     [Theory]
-    [InlineData("formation-flight/v-formation", "in a search only")]
+    [InlineData("formation-flight/v-formation", "not in formations alone")]
     [InlineData("traffic/crossing", "no form without a centre")]
     [InlineData("workflow/map-reduce-stragglers", "only a dispatcher does")]
     public void Scenarios_that_need_a_centre_refuse_peers_with_the_reason(string name, string reason) =>

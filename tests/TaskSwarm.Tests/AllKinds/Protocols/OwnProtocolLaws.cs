@@ -15,7 +15,8 @@ namespace TaskSwarm.Tests.AllKinds.Protocols;
 /// <summary>Whatever a protocol does through its interface, the run stays correct.</summary>
 public sealed class OwnProtocolLaws
 {
-    public static TheoryData<string> Families => ["searches", "fleets", "crews", "workflows", "factories"];
+    public static TheoryData<string> Families =>
+        ["searches", "visits", "fleets", "crews", "workflows", "factories"];
 
     [Theory]
     [Trait("Category", "Long")]

@@ -124,6 +124,16 @@ situations:
     mission:
       at: [0, 0, 12]
       legs: [{ formation: first, hold: 0s }, { visit: [{ at: [20, 0, 12], stay: 2s }, { at: [0, 20, 15] }] }]
+  - &skilled
+    <<: *base
+    name: skilled
+    x-for: drones.skills
+    x-fork: 1s
+    drones: &thermal { count: 2, skills: [thermal], start: { at: [0, 0, 10] } }
+    mission:
+      at: [0, 0, 12]
+      legs: [{ formation: first, hold: 0s }, { visit: [{ at: [20, 0, 12], skills: [thermal] }] }]
+  - { <<: *skilled, name: skilled-types, x-for: drones...skills, drones: [*thermal] }
   - <<: *base
     name: groups
     x-for: mission.groups|mission.legs...group|mission.legs...at$

@@ -85,7 +85,7 @@ public sealed class VisitTests
         mission: { legs: [{ visit: [{ at: [700, 0, 10] }, { at: [-60, 0, 10] }] }] }
         """).Result.Ledger.Tasks.First().Holder.Index.ShouldBe(1);
 
-    /// <summary>Each of two tries ends 2 min after the drone has last come nearer. The lost drone's battery would last
+    /// <summary>A try ends 2 min after the other drone has last come nearer. The lost drone's battery would last
     /// for over 20 min.</summary>
     [Fact]
     [Trait("Category", "Long")]
@@ -95,7 +95,7 @@ public sealed class VisitTests
             $"{TwoDrones}mission: {{ legs: [{{ visit: [{{ at: [0, 30, 10], stay: 30s }}] }}] }}",
             "faults[]={at: 20s, crash: drone-01, permanent: true, then: hover}");
 
-        flown.Of<TaskFailed>().Single().Seconds.ShouldBeInRange(20 + (2 * 120), 8 * 60);
+        flown.Of<TaskFailed>().Single().Seconds.ShouldBeInRange(20 + 120, 8 * 60);
     }
 
     [Fact]

@@ -1,11 +1,8 @@
 using Shouldly;
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Elections;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Time;
 using TaskSwarm.Logistics.Agents;
 using TaskSwarm.Routing.Lots;
 using TaskSwarm.Tests.AllKinds.Protocols;
@@ -33,7 +30,7 @@ public sealed class BiddingLaws
     {
         string variant = Pick(Variants, seed);
         string more = seed % 4 == 3 && variant == "" ? ", directory: { first: 2 }" : "";
-        var sent = new SentByVehicles();
+        var sent = new SentMessages("van");
         var run = new RunCore(SomeTown.Load(Day(seed, more: more) + $"faults: [{Breakdown}]\n{variant}"), regions: 1)
         {
             Tap = sent,
@@ -81,26 +78,12 @@ public sealed class BiddingLaws
         Shipped.Loader.LoadText("town.yaml", Day(seed: 0, more: ", rule: central") + settings, new()).Notes
             .ShouldContain(note => note.Contains(word, StringComparison.Ordinal));
 
-    /// <summary>A type that is not named here fails, so that somebody has to look at its fields.</summary>
     private static bool IsPublic(IMessage message) => message switch
     {
-        Propose bid => bid.Terms is null,
-        ParticipantHeartbeat beat => beat.Description?.Capacity is null && beat.Lapsed.Count == 0,
-        UnansweredHeartbeat again => IsPublic(again.Heartbeat),
-        PlanPriced priced => priced.Tasks.IsDefault || IsSet(priced.Tasks),
-        OffersMade made => made.Offers.All(offer => IsSet(offer.Tasks)),
-        BundlesPriced bids => bids.Bundles.All(bundle => IsSet(bundle.Tasks)),
-        BundleBuilt built => IsSet(built.Tasks),
-        BeliefsShared shared => IsSet(shared.News.Beliefs.Select(belief => belief.Task.Number)),
-        VehicleStatus status => IsSet(status.Aboard.Select(load => load.Request)),
-        VehicleRepaired repaired => IsSet(repaired.Aboard.Select(load => load.Request)),
-        BidsMade or LotKept or PlanImproved or BundleTaken or PlanAdopted or RoundSettled => true,
-        Refuse or InformDone or InformFailure or CancelAnswer or AwardReceipt => true,
-        LeaderProbe or VoteRequest or VoteCast or VacancyQuery => true,
-        _ => false,
+        VehicleStatus status => SentMessages.IsSet(status.Aboard.Select(load => load.Request)),
+        VehicleRepaired repaired => SentMessages.IsSet(repaired.Aboard.Select(load => load.Request)),
+        _ => SentMessages.IsPublic(message),
     };
-
-    private static bool IsSet(IEnumerable<int> orders) => orders.SequenceEqual(orders.Order());
 
     private static string Pick(string[] choices, int seed) => choices[(uint)seed % choices.Length];
 
@@ -128,22 +111,5 @@ public sealed class BiddingLaws
             {{string.Join('\n', Enumerable.Range(0, Orders).Select(Order))}}
 
             """);
-    }
-
-    private sealed class SentByVehicles : IMessageTap
-    {
-        public List<IMessage> Messages { get; } = [];
-
-        public void OnSent(AgentCell sender, AgentId to, long sequence, IMessage message, SimTime at)
-        {
-            if (sender.Name.StartsWith("van", StringComparison.Ordinal) && to != sender.Id)
-            {
-                Messages.Add(MessageBoxes.Keep(message));
-            }
-        }
-
-        public void OnDue(AgentCell receiver, in Envelope envelope)
-        {
-        }
     }
 }

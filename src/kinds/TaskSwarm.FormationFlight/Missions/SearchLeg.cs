@@ -10,45 +10,6 @@ using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Missions;
 
-/// <summary>A leg whose work the drones share out, each on a route of its own. Its first tasks are its strips; a point
-/// is a strip without length.</summary>
-internal abstract record RouteLeg(string Name, int Tasks, Survey Survey) : MissionLeg(Name, Tasks)
-{
-    public IReadOnlyList<Strip> Strips => Survey.Strips;
-
-    public abstract ISweep Sweep { get; }
-
-    /// <summary>Whether the ground station plans the routes. Otherwise drones bid for one strip at a time.</summary>
-    public abstract bool HasRoutes { get; }
-
-    public bool EndsAtHome(FlightPlan plan) => plan.LegAt(Next) is LandingLeg { Place: LandingPlace.Home };
-
-    public bool IsStrip(TaskId task) => IndexOf(task) < Strips.Count;
-
-    /// <summary>Whether a drone has what the strips need.</summary>
-    public virtual bool IsEquipped(int drone) => true;
-
-    public abstract IEnumerable<TaskSpec> StripTasks(SimTime now);
-}
-
-/// <summary>Each point is visited by one drone.</summary>
-internal sealed record VisitLeg(Survey Survey, bool IsPlanned) : RouteLeg("visit", Survey.Strips.Count, Survey), ISweep
-{
-    /// <summary>Any will do, since a point has no length.</summary>
-    public double Speed => 1;
-
-    public double Height { get; } = Survey.Strips.Max(point => point.From.Z);
-
-    public override ISweep Sweep => this;
-
-    public override bool HasRoutes => IsPlanned;
-
-    public override IEnumerable<TaskSpec> StripTasks(SimTime now) => Strips.Select((point, i) => TaskAt(point, i, now));
-
-    public TaskSpec TaskAt(Strip point, int index = 0, SimTime now = default) =>
-        MakeTask(index, Invariant($"point-{index + 1:00}"), now, point.From) with { Duration = point.Stay.Seconds() };
-}
-
 /// <summary>An area is swept. Its tasks are the strips, then for each target the visits of the drones called to it.
 /// </summary>
 /// <param name="Search">The search as written.</param>
@@ -56,11 +17,12 @@ internal sealed record VisitLeg(Survey Survey, bool IsPlanned) : RouteLeg("visit
 /// <param name="Spacing">The greatest distance between two neighbouring strips, m.</param>
 /// <param name="Detection">For each drone, the probability that it finds a target in one pass.</param>
 internal sealed record SearchLeg(SearchSection Search, Survey Survey, double Spacing, IReadOnlyList<double> Detection)
-    : RouteLeg("search", Survey.Strips.Count + (Search.Targets.Count * Search.Call), Survey)
+    : MissionLeg("search", Survey.Strips.Count + (Search.Targets.Count * Search.Call))
 {
-    public override ISweep Sweep => Search;
+    public IReadOnlyList<Strip> Strips => Survey.Strips;
 
-    public override bool HasRoutes => Survey.HasRoutes;
+    /// <summary>Whether the ground station plans the routes. Otherwise drones bid for one strip at a time.</summary>
+    public bool HasRoutes => Survey.HasRoutes;
 
     /// <summary>The targets, as seen from above.</summary>
     public PointTree Targets { get; } = new(Search.Targets.Select(VectorMath.Horizontal));
@@ -78,9 +40,12 @@ internal sealed record SearchLeg(SearchSection Search, Survey Survey, double Spa
         return isShared && height >= Lander.SafeHeight && !plan.Airspace.Terrain.IsStated ? height : null;
     }
 
-    public override bool IsEquipped(int drone) => Detection[drone] > 0;
+    public bool IsStrip(TaskId task) => IndexOf(task) < Strips.Count;
 
-    public override IEnumerable<TaskSpec> StripTasks(SimTime now) =>
+    /// <summary>Whether a drone has a sensor for the strips.</summary>
+    public bool IsEquipped(int drone) => Detection[drone] > 0;
+
+    public IEnumerable<TaskSpec> StripTasks(SimTime now) =>
         Strips.Select((strip, i) => MakeTask(i, Invariant($"strip-{i + 1:00}"), now, strip.From, strip.To));
 
     /// <summary>The visits to a target: places on a ring around it, above the strips so that they go on.</summary>

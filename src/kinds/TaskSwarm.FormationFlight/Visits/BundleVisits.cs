@@ -1,0 +1,74 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Ground;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Routing.Lots;
+
+namespace TaskSwarm.FormationFlight.Visits;
+
+/// <summary>An auction or a consensus on the points without a holder. Its awards are final.</summary>
+internal sealed class BundleVisits : VisitSession
+{
+    /// <summary>An auction closes after so many round trips, so that its first winners can set out. The next goes on
+    /// with the rest. A consensus cannot be divided so.</summary>
+    private const int StepsOfAuction = 40;
+
+    private static readonly SimDuration LongestConsensus = SimDuration.FromMillis(60_000);
+
+    private readonly BundleMarket _market;
+    private SimTime _deadline;
+    private bool _isHurried;
+
+    public BundleVisits(FlightPlan plan, Fleet fleet, ContractNetInitiator contracts, PointBook book)
+        : base(plan, fleet, contracts, book) => _market = plan.Visits!.Bundles!.NewMarket(Points);
+
+    protected override Market Market => _market;
+
+    /// <summary>What is left when it has sold anything goes into the next session.</summary>
+    protected override bool HasOfferedAll => _market.Allotment.Open.Count == _market.Allotment.Tasks.Count;
+
+    public override void OnDroneFree(AgentContext context, bool isBack)
+    {
+        if (isBack)
+        {
+            RecallWaiting(context);
+        }
+    }
+
+    protected override (SimTime Until, bool OffersHeld)? Prepare(AgentContext context)
+    {
+        if (!Book.Waiting.Any())
+        {
+            return null;
+        }
+
+        SimDuration roundTrip = TalkTime(context) * 2;
+        int steps = _market.StepsFor(Book.Open.Count(), Plan.DronesOf(Book.Leg).Count);
+        bool isAuction = _market is BundleAuction;
+        _deadline = context.Now + (isAuction ? roundTrip * StepsOfAuction : LongestConsensus);
+        _isHurried = false;
+        return (SimTime.Min(_deadline, context.Now + (roundTrip * steps)), false);
+    }
+
+    protected override bool TryStep(AgentContext context)
+    {
+        if (_market.IsOver || _isHurried)
+        {
+            return false;
+        }
+
+        _isHurried = context.Now >= _deadline && _market.Rounds > 0;
+        if (_isHurried)
+        {
+            _market.Hurry(context.Stream(StreamPurposes.Market));
+        }
+        else
+        {
+            _market.BeginRound(context.Stream(StreamPurposes.Market));
+        }
+
+        return true;
+    }
+}

@@ -1,0 +1,218 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Ground;
+using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.FormationFlight.Piloting;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.FormationFlight.Visits;
+
+/// <summary>Runs a visit at the ground station: announces each point when it becomes known, has the strategy allocate
+/// it by <see cref="PointCalls"/> and a <see cref="VisitSession"/>, and gives up the points that no drone can do.
+/// </summary>
+internal sealed class VisitControl : ILegControl
+{
+    /// <summary>A point is given up when so many drones have tried in vain to get there.</summary>
+    private const int MaxFailures = 2;
+
+    private readonly FlightPlan _plan;
+    private readonly Fleet _fleet;
+    private readonly ContractNetInitiator _contracts;
+    private readonly PointBook _book;
+    private readonly PointCalls _calls;
+    private readonly VisitSession _session;
+
+    /// <summary>The points that are announced.</summary>
+    private readonly SortedSet<int> _known = [];
+
+    /// <summary>The drones that took tasks at the last look, and whether each held none.</summary>
+    private readonly SortedDictionary<AgentId, bool> _able = [];
+    private SimTime _began;
+    private bool _isRunning;
+
+    /// <summary>Whether a point or a drone has changed its state since the last step.</summary>
+    private bool _hasChanged;
+
+    public VisitControl(FlightPlan plan, Fleet fleet, ContractNetInitiator contracts)
+    {
+        _plan = plan;
+        _fleet = fleet;
+        _contracts = contracts;
+        _book = new PointBook(plan, fleet);
+        _calls = new PointCalls(plan, fleet, contracts, _book);
+        _session = VisitSession.For(plan, fleet, contracts, _book);
+    }
+
+    private VisitLeg Leg => _book.Leg;
+
+    public IReadOnlyList<TaskSpec> Begin(AgentContext context, MissionLeg leg)
+    {
+        _book.Begin((VisitLeg)leg);
+        _began = context.Now;
+        _isRunning = true;
+        _known.Clear();
+        _able.Clear();
+        foreach (AgentId drone in _fleet.FreeFor(leg))
+        {
+            _able[drone] = true;
+        }
+
+        context.Emit(new LegBegan(leg.Number, leg.Name, 0));
+        return NewPoints(context.Now);
+    }
+
+    /// <summary>The tasks of the points that have become known, or that a fork has added.</summary>
+    public IReadOnlyList<TaskSpec> NewPoints(SimTime now)
+    {
+        int[] points = _known.Count == Leg.Points.Count ? [] :
+            [.. Enumerable.Range(0, Leg.Points.Count).Where(point => Leg.Points[point].Known <= now).Except(_known)];
+        _known.UnionWith(points);
+        _book.EnqueueAll(points);
+        _hasChanged |= points.Length > 0;
+        return [.. points.Select(point => Leg.TaskAt(point, point < Leg.Tasks ? _began : now))];
+    }
+
+    public bool Proceed(AgentContext context)
+    {
+        WatchDrones(context);
+        foreach (int point in _book.Open.ToArray())
+        {
+            if (WhyHopeless(point) is string reason)
+            {
+                _contracts.Abandon(context, Leg.TaskOf(point), reason);
+            }
+        }
+
+        _hasChanged = true;
+        _isRunning = _known.Count < Leg.Points.Count || _contracts.OpenTasks.Any(Leg.Has);
+        return !_isRunning;
+    }
+
+    /// <summary>Makes the calls and begins the session that are due. To be called after each reaction.</summary>
+    public void GoOn(AgentContext context)
+    {
+        if (!_isRunning || !_hasChanged || _session.IsOpen)
+        {
+            return;
+        }
+
+        _hasChanged = false;
+        if (_plan.Visits!.HasCalls)
+        {
+            _calls.CallForWaiting(context);
+        }
+
+        if (!_calls.IsCalling)
+        {
+            _session.BeginIfDue(context);
+        }
+    }
+
+    public IReadOnlyList<AgentId> ParticipantsFor(TaskSpec task) => _calls.CalledFor(Leg.IndexOf(task.Id));
+
+    public TaskSpec Revise(AgentContext context, TaskSpec task, AgentId lastHolder, Reason reason)
+    {
+        int point = Leg.IndexOf(task.Id);
+        if (lastHolder != AgentId.None && reason.Detail is string detail && PointRefusals.IsFinal(detail))
+        {
+            _book.Refuse(point, lastHolder, detail);
+        }
+
+        _calls.End(point, isPutOff: _book.PutOff.Contains(point));
+        _book.Enqueue(point);
+        _hasChanged = true;
+        return task;
+    }
+
+    public void Note(AgentId drone, Refuse refusal)
+    {
+        if (PointRefusals.IsFinal(refusal.Reason) && _contracts.Find(refusal.Conversation.Task) is not null)
+        {
+            _book.Refuse(Leg.IndexOf(refusal.Conversation.Task), drone, refusal.Reason);
+        }
+    }
+
+    public void OnAwarded(TaskId task, AgentId drone)
+    {
+        _calls.End(Leg.IndexOf(task));
+        _book.Assign(Leg.IndexOf(task), drone);
+        _session.OnAwarded();
+        _hasChanged = true;
+    }
+
+    public void OnPutOff(TaskId task)
+    {
+        _calls.End(Leg.IndexOf(task), isPutOff: true);
+        _book.Postpone(Leg.IndexOf(task));
+        _hasChanged = true;
+    }
+
+    public void OnClosed(TaskId task)
+    {
+        _calls.End(Leg.IndexOf(task));
+        _book.Close(Leg.IndexOf(task));
+        _hasChanged = true;
+    }
+
+    public void Hear(AgentContext context, AgentId drone, SessionReply reply)
+    {
+        _session.Hear(context, drone, reply);
+        _hasChanged |= !_session.IsOpen;
+    }
+
+    public void OnTimer(AgentContext context, SessionTimer timer)
+    {
+        _session.OnTimer(context, timer);
+        _hasChanged |= !_session.IsOpen;
+    }
+
+    public void OnRestart() => _session.Abort();
+
+    /// <summary>A drone that is back, or has run out of points, may take one that was put off or that another holds.
+    /// </summary>
+    private void WatchDrones(AgentContext context)
+    {
+        AgentId[] able = [.. _fleet.FreeFor(Leg)];
+        bool isBack = Array.Exists(able, drone => !_able.ContainsKey(drone));
+        bool isIdle = Array.Exists(able, drone => _book.LoadOf(drone) == 0 && !_able.GetValueOrDefault(drone));
+        _able.Clear();
+        foreach (AgentId drone in able)
+        {
+            _able[drone] = _book.LoadOf(drone) == 0;
+        }
+
+        if (isBack || isIdle)
+        {
+            _book.EnqueueAll([.. _book.PutOff]);
+            _session.OnDroneFree(context, isBack && isIdle);
+        }
+    }
+
+    private string? WhyHopeless(int point)
+    {
+        IReadOnlyDictionary<AgentId, string> refusals = _book.RefusalsOf(point);
+        if (refusals.Values.Count(PointRefusals.IsFailure) >= MaxFailures)
+        {
+            return refusals.Values.First(PointRefusals.IsFailure);
+        }
+
+        // A drone that is down at its start is waited for only by the points that need its skills. One that is down
+        // in the air may be what blocks the point.
+        bool isRefused = refusals.Values.Any(static reason => reason != PointRefusals.NoSkill);
+        bool isBlocked = refusals.Values.Contains(Searcher.Unreachable);
+        bool IsAwaited(AgentId drone) => isBlocked
+            ? _fleet.IsAble(drone) || _fleet.IsAway(drone)
+            : _fleet.MaySearch(drone) && !(isRefused && _fleet.IsParked(drone));
+        if (_plan.DronesOf(Leg).Any(drone => IsAwaited(drone) && _book.MayTake(drone, point)))
+        {
+            return null;
+        }
+
+        IReadOnlyList<string> skills = Leg.Points[point].Skills;
+        string? reason = refusals.Values.Where(static reason => reason != PointRefusals.NoSkill)
+            .CountBy(static reason => reason).DefaultIfEmpty().MaxBy(static count => count.Value).Key;
+        return reason ?? (skills.Count > 0 ? $"no drone with {string.Join(" and ", skills)} is left" : null);
+    }
+}

@@ -1,0 +1,110 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Ground;
+using TaskSwarm.FormationFlight.Piloting;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.FormationFlight.Visits;
+
+/// <summary>Flies to a point, and stays there. The stay counts only in the ticks in which the drone takes itself to be
+/// within the tolerance, so it pauses while the drone is pushed off, is down, or flies in another mode.</summary>
+internal sealed class VisitPilot(FlightPlan plan) : IModePilot, ITrack
+{
+    private readonly Progress _progress = new(plan.Scale);
+    private readonly NearPoints _near = new(plan);
+    private TaskId? _last;
+    private Vec3 _aim;
+
+    /// <summary>Null before its arrival.</summary>
+    private SimDuration? _stayed;
+
+    /// <summary>The point that it flies to or stays at; null for none.</summary>
+    public TaskId? Goal { get; private set; }
+
+    /// <summary>The same, or else the one that it has had last.</summary>
+    public TaskId? LastGoal => _last;
+
+    public bool HasArrived => Goal is not null && _stayed is not null;
+
+    /// <summary>Null while the visit goes on.</summary>
+    public TaskOutcome? Outcome { get; private set; }
+
+    /// <summary>What is left of the stay.</summary>
+    public SimDuration StayLeft => Point.Stay - (_stayed ?? SimDuration.Zero);
+
+    /// <summary>What it reports of its goal; null without one.</summary>
+    public StripRest? Rest => Goal is TaskId goal ? new StripRest(goal, _aim, _aim) : null;
+
+    bool ITrack.MayBeContested => _stayed is null;
+
+    private VisitPoint Point => plan.PointOf(_last!.Value)!;
+
+    /// <summary>The distance within which a drone takes itself to be at its point, m.</summary>
+    public static double ReachIn(FlightPlan plan) => Math.Max(plan.Control.Tolerance, 2 * plan.Gps.Noise);
+
+    public Body At(double seconds) => Body.At(_aim);
+
+    public Vec3? GoalAt(double seconds, DroneBody body) => _aim;
+
+    /// <summary>A drone that gets its last point again, and has not left it, goes on with its stay.</summary>
+    public void Take(TaskId point, Vec3 position)
+    {
+        bool goesOn = point == _last && position.DistanceTo(Point.At) <= SlotArrivals.Hysteresis * ReachIn(plan);
+        _stayed = goesOn ? _stayed : null;
+        _last = point;
+        _aim = Point.At;
+        Goal = point;
+        Outcome = null;
+        _progress.Reset();
+        _near.Begin(point);
+    }
+
+    /// <returns>Where a drone at a position has to go, so as to leave a neighbouring point to another; else null.
+    /// </returns>
+    public Vec3? Drop(Vec3 position)
+    {
+        Vec3? away = Goal is null ? null : _near.WayOutOf(position);
+        Goal = null;
+        return away;
+    }
+
+    public Setpoint? Steer(AgentContext context, DroneBody body, Navigator navigator)
+    {
+        Vec3 position = body.Estimate.Position;
+        VisitPoint point = Point;
+        bool isEarly = context.Now < point.Release;
+        Vec3? waiting = _stayed is null ? _near.WaitingPlace(context, body, isEarly) : null;
+        _aim = waiting ?? point.At;
+        double left = position.DistanceTo(point.At);
+        bool stays = waiting is null && !isEarly && left <= ReachIn(plan);
+        if (stays)
+        {
+            Stay(context.Now, point);
+        }
+
+        // A drone that is down may restart and leave.
+        bool isBlocked = body.Around.Drones.Exists(static other => other.IsDown);
+        bool waits = stays || isEarly || waiting is not null || navigator.IsInTraffic(body);
+        if (_progress.StalledFor(context.Now, waits ? null : Math.Max(left, navigator.WayLeft(position)))
+            > (isBlocked ? Searcher.MaxBlockedSeconds : Searcher.MaxStallSeconds))
+        {
+            Outcome = new TaskOutcome(Searcher.Unreachable);
+        }
+
+        return navigator.Follow(context, body, this, plan.CruiseSpeed);
+    }
+
+    private void Stay(SimTime now, VisitPoint point)
+    {
+        if (_stayed is null && now > point.LatestStart)
+        {
+            Outcome = new TaskOutcome(PointRefusals.TooLate);
+            return;
+        }
+
+        _stayed = (_stayed + plan.Tick) ?? SimDuration.Zero;
+        Outcome = _stayed >= point.Stay ? new TaskOutcome(null) : null;
+    }
+}
