@@ -118,7 +118,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
     public void OnTimerWhileDown(AgentContext context, IMessage tag)
     {
         _nextTick = context.Now + _plan.Tick;
-        if (_controller.Fly(context, _body))
+        if (_controller.Fly(context, _body) || MustSayItIsDown(context))
         {
             context.Schedule(_plan.Tick, tag);
         }
@@ -219,8 +219,6 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         }
     }
 
-    /// <summary>The station calls the nearest drones, so one that could not get home from that task has no other.
-    /// With pads, only a formation that is out of range leaves it nothing to do. Points may lie anywhere.</summary>
     public BidDecision Evaluate(AgentContext context, CallForProposals call)
     {
         if (_plan.LegOf(call.Task.Id) is VisitLeg visit)
@@ -229,9 +227,16 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
             return Route.Quote(now, Route.DraftOn(now), visit.IndexOf(call.Task.Id));
         }
 
-        BidDecision bid = Quote(context, call.Task, isLanding: false);
+        return QuoteOrWithdraw(context, call.Task);
+    }
+
+    /// <summary>The nearest drones are called, so one that could not get home from that task has no other. With pads,
+    /// only a formation that is out of range leaves it nothing to do. Not for points, which may lie anywhere.</summary>
+    public BidDecision QuoteOrWithdraw(AgentContext context, TaskSpec task)
+    {
+        BidDecision bid = Quote(context, task, isLanding: false);
         if (!HasWithdrawn && bid.UnmetConstraint?.Obstacle == Obstacle.Range
-            && (!_failsafes.UsesPads || (bid.Refusal == PadRange.Beyond && _plan.LegOf(call.Task.Id) is FormationLeg)))
+            && (!_failsafes.UsesPads || (bid.Refusal == PadRange.Beyond && _plan.LegOf(task.Id) is FormationLeg)))
         {
             _failsafes.Withdraw(context, _failsafes.Shortage);
         }
@@ -427,4 +432,9 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
             Finish(context, outcome.Failure);
         }
     }
+
+    /// <summary>The autopilot of a peer that is lost on the ground broadcasts a little longer, as it does while it
+    /// sinks. The others would else take it for one that may take off, and wait for their turn.</summary>
+    private bool MustSayItIsDown(AgentContext context) => IsLost && _plan.LostLink is { Turns: not null }
+        && context.Now < context.World.DownSince(context.Self) + _plan.Control.LinkTimeout;
 }

@@ -125,6 +125,10 @@ internal sealed record FlightPlan
     /// <summary>Null without a visit.</summary>
     public VisitForecast? VisitForecast { get; init; }
 
+    /// <summary>What users can do about a battery that does not last. Shows and peers have no pads.</summary>
+    public string BatteryRemedy => "raise drones.battery"
+        + (Show is null && LostLink?.Peers is null ? ", or add pads: [{ swap: 60s }] within reach" : "");
+
     /// <summary>The longest delay of a message.</summary>
     public SimDuration TalkTime { get; init; }
 

@@ -29,7 +29,7 @@ internal sealed class LostLinkCheck(LostLinkPlan procedure)
                 string own = Range([.. _plan.Drones.Select(peers.Of)]);
                 return procedure.Turns is null
                     ? $"{after}search on at {own}"
-                    : $"{after}fly home at {own}, and take turns";
+                    : Invariant($"{after}fly home at {own}, and take turns of {procedure.Turns.Seconds / 60:0} min");
             }
 
             double[] heights = [.. Ways.Where(way => way is { Pad: not null, Track.Length: > 1 })

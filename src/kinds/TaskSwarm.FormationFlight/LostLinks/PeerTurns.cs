@@ -22,6 +22,9 @@ internal sealed class PeerTurns(FlightPlan plan, PeerHeights heights)
 
     private readonly Lazy<double> _secondsHome = new(() => SecondsHome(plan, heights));
 
+    /// <summary>The length of a turn.</summary>
+    public double Seconds => WaysInTurn * _secondsHome.Value;
+
     /// <summary>Whether a drone has to be at home for another, which it has last heard at an instant.</summary>
     public bool Yields(AgentId self, AgentId other, SimTime heardAt, SimTime now)
     {
@@ -46,7 +49,7 @@ internal sealed class PeerTurns(FlightPlan plan, PeerHeights heights)
     private int RankOf(AgentId drone, double seconds)
     {
         int drones = plan.Drones.Count;
-        int turn = (int)(seconds / (WaysInTurn * _secondsHome.Value) % drones);
+        int turn = (int)(seconds / Seconds % drones);
         return (drone.Index - turn + drones) % drones;
     }
 }

@@ -20,8 +20,6 @@ internal sealed class MissionVerdict(FlightPlan plan, IReadOnlyList<Fault> fault
     /// <summary>So many standard deviations of the GPS explain that a drone is not where it should be.</summary>
     public const double GpsDeviations = 5;
 
-    private const string Remedy = "raise drones.battery, or add pads: [{ swap: 60s }] within reach";
-
     /// <summary>How many drones fell, by cause.</summary>
     private readonly SortedDictionary<string, int> _fallen = new(StringComparer.Ordinal);
     private readonly List<SlotMissed> _missed = [];
@@ -374,7 +372,7 @@ internal sealed class MissionVerdict(FlightPlan plan, IReadOnlyList<Fault> fault
         {
             yield return Invariant(
                 $"mission given up in leg {_givenUp.Leg + 1} of {plan.Legs.Count}: {_givenUp.Reason}")
-                + (!plan.HasPads && _givenUp.Reason == Withdrawal.Battery.Text() ? $" ({Remedy})" : "");
+                + (!plan.HasPads && _givenUp.Reason == Withdrawal.Battery.Text() ? $" ({plan.BatteryRemedy})" : "");
         }
         else if (HasNoDroneLeft)
         {
@@ -423,7 +421,8 @@ internal sealed class MissionVerdict(FlightPlan plan, IReadOnlyList<Fault> fault
         {
             bool lacksPads = !plan.HasPads && !plan.IsFlock && reason == Withdrawal.Battery.Text();
             AgentId[] drones = [.. _withdrawals.Where(drone => drone.Value == reason).Select(drone => drone.Key)];
-            yield return $"{NameOrCount(plan, drones)} left the mission ({reason}{(lacksPads ? $"; {Remedy}" : "")})";
+            string remedy = lacksPads ? $"; {plan.BatteryRemedy}" : "";
+            yield return $"{NameOrCount(plan, drones)} left the mission ({reason}{remedy})";
         }
 
         if (plan.Search?.Search.Targets.Count is int targets && _found.Count < targets)

@@ -410,9 +410,7 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
     private string Shortage(DroneType type, EnergyEstimate need, double usable)
     {
         double wind = VectorMath.Horizontal(plan.Wind.Mean).Length;
-
-        string remedy =
-            "raise drones.battery" + (plan.Show is null ? ", or add pads: [{ swap: 60s }] within reach" : "");
+        string remedy = plan.BatteryRemedy;
         if (need.WithMargin <= usable)
         {
             string goal = OneWayFlight.Of(plan) is null ? "home" : "home or to the destination";

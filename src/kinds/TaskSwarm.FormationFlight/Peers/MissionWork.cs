@@ -102,6 +102,11 @@ internal sealed class MissionWork : PeerWork
     protected override BidDecision Quote(AgentContext context, TaskSpec task)
     {
         MissionLeg leg = Flight.LegOf(task.Id);
+        if (_drone.HasWithdrawn && leg is not LandingLeg)
+        {
+            return BidDecision.Refuse(_drone.Route.Absence!);
+        }
+
         if (leg.Number != Leg?.Number && !_drone.HasWithdrawn)
         {
             return BidDecision.Refuse(OtherLeg);
@@ -254,6 +259,11 @@ internal sealed class MissionWork : PeerWork
                     TakeBack(context, leg.TaskOf(slot), FormationControl.Unwanted);
                 }
             }
+        }
+
+        if (!_drone.HasTask && Board.Vacancies.FirstOrDefault(IsWanted) is { } open)
+        {
+            _drone.QuoteOrWithdraw(context, Board.SpecOf(open.Task));
         }
 
         if (_formation.Slots > 0 && _formation.TryDepart(context.Now) is bool isComplete)

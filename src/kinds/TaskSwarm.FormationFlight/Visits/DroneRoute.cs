@@ -38,6 +38,7 @@ internal sealed class DroneRoute(
     private RouteTerms? _lastTerms;
     private int _leg;
     private SimTime _nextReview;
+    private bool _wasAway;
 
     /// <summary>When its route last changed, and when that was then to end, s.</summary>
     private (double At, double End) _promise;
@@ -276,6 +277,16 @@ internal sealed class DroneRoute(
             return;
         }
 
+        // A fork may have taken a skill away.
+        GiveBack(context, [.. _points.Where(LacksSkillFor)], PointRefusals.NoSkill);
+
+        // A stop for a battery that its bid has missed is no reason to bid again: it would bid the same.
+        if (failsafes.Battery.IsAway && !_wasAway)
+        {
+            Promise(context);
+        }
+
+        _wasAway &= failsafes.Battery.IsAway;
         RouteTerms terms = TermsNow(context, Leg, context.Now);
         terms.IsStrict = false;
         VisitRoute draft = DraftOn(terms);
@@ -295,6 +306,8 @@ internal sealed class DroneRoute(
             GiveBack(context, waiting, PointRefusals.Delayed);
         }
     }
+
+    private bool LacksSkillFor(int point) => Leg.Points[point].LackOf(plan.TypeOf(number)) is not null;
 
     private void Enter(VisitLeg leg)
     {
@@ -324,6 +337,7 @@ internal sealed class DroneRoute(
             failsafes.Battery.DropTask();
         }
 
+        _wasAway = failsafes.Battery.IsAway;
         RouteTerms terms = TermsNow(context, Leg, context.Now);
         terms.IsStrict = false;
         RouteForecast forecast = DraftOn(terms).Forecast;

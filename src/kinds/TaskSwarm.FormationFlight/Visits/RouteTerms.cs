@@ -249,11 +249,12 @@ internal sealed class RouteTerms(FlightPlan plan, int drone)
 
         bool waitsOnGround = from is null && !Start.IsAirborne;
         double stint = ways.HoverWatts * Math.Max(PadRange.ShortestStint, point.Stay.Seconds);
-        if (plan.HasPads && flight.Joules < exit.Joules + (EnergyBudget.Margin * (way.Joules + stint)))
+        double needed = exit.Joules + (EnergyBudget.Margin * stint);
+        if (plan.HasPads && flight.Joules < needed + (EnergyBudget.Margin * way.Joules))
         {
             // A full battery gains only from a pad that is nearer to the point.
             Flight stopped = flight;
-            Way onward = StopOnPad(ways, from, to, ref stopped);
+            Way onward = StopOnPad(ways, from, to, needed, ref stopped);
             if (stopped.Joules - onward.Joules > flight.Joules - way.Joules)
             {
                 (flight, way, waitsOnGround) = (stopped, onward, true);
@@ -276,16 +277,23 @@ internal sealed class RouteTerms(FlightPlan plan, int drone)
         return isLate ? PointRefusals.TooLate : null;
     }
 
-    /// <summary>Gets a fresh battery on the pad that is most on the way.</summary>
-    /// <returns>The way on from there.</returns>
-    private Way StopOnPad(DroneWays ways, int? from, int to, ref Flight flight)
+    /// <summary>Gets a fresh battery on the pad that is most on the way, of those from which it lasts.</summary>
+    /// <param name="ways">The drone's ways.</param>
+    /// <param name="from">The last point; null for the start.</param>
+    /// <param name="to">The next point.</param>
+    /// <param name="needed">The joules that it needs when it arrives there.</param>
+    /// <param name="flight">The flight so far.</param>
+    /// <returns>The way on from the pad.</returns>
+    private Way StopOnPad(DroneWays ways, int? from, int to, double needed, ref Flight flight)
     {
-        (bool IsBeyond, double Seconds, int Pad) best = (true, double.PositiveInfinity, 0);
+        (bool IsBeyond, double Lacking, double Seconds, int Pad) best = (true, double.PositiveInfinity, 0, 0);
         for (int pad = 0; pad < plan.BatteryPads.Count; pad++)
         {
             Way there = WayBetween(from, DroneWays.PlaceOfPad(pad));
-            double seconds = there.Seconds + ways.Between(DroneWays.PlaceOfPad(pad), to).Seconds;
-            (bool, double, int) stop = (there.Joules > flight.Joules, seconds, pad);
+            Way onward = ways.Between(DroneWays.PlaceOfPad(pad), to);
+            double lacking = Math.Max(0, needed + (EnergyBudget.Margin * onward.Joules) - plan.Model.Battery);
+            (bool, double, double, int) stop =
+                (there.Joules > flight.Joules, lacking, there.Seconds + onward.Seconds, pad);
             best = stop.CompareTo(best) < 0 ? stop : best;
         }
 

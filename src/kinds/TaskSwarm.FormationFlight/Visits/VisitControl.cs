@@ -210,9 +210,10 @@ internal sealed class VisitControl : ILegControl
             return null;
         }
 
+        string of = Leg.Group is { } group ? $" of group {group.Name}" : "";
         IReadOnlyList<string> skills = Leg.Points[point].Skills;
         string? reason = refusals.Values.Where(static reason => reason != PointRefusals.NoSkill)
             .CountBy(static reason => reason).DefaultIfEmpty().MaxBy(static count => count.Value).Key;
-        return reason ?? (skills.Count > 0 ? $"no drone with {string.Join(" and ", skills)} is left" : null);
+        return reason ?? (skills.Count > 0 ? $"no drone{of} with {string.Join(" and ", skills)} is left" : null);
     }
 }

@@ -44,7 +44,7 @@ internal sealed class VisitPlanner(ScenarioReading scenario, FlightPlan plan)
             points, planned, scenario.Allocation.Objective ?? DefaultObjective(points, planned),
             new PointMap([.. points.Select(point => point.At)], plan.Airspace));
         scenario.Warn(written.Select((point, i) =>
-            (new Located<string>(visit.LabelOf(i), point.Place, point.Path), Misfit(points[i], types))));
+            (new Located<string>(visit.LabelOf(i), point.Place, point.Path), Misfit(points[i], types, group))));
         return visit;
     }
 
@@ -78,15 +78,16 @@ internal sealed class VisitPlanner(ScenarioReading scenario, FlightPlan plan)
     }
 
     /// <summary>A clause on why a point will not be visited; null if it may be.</summary>
-    private string? Misfit(VisitPoint point, DroneType[] types)
+    private string? Misfit(VisitPoint point, DroneType[] types, DroneGroup? group)
     {
         if (Array.TrueForAll(types, type => point.LackOf(type) is not null))
         {
+            string misfit = group is null ? "fits no drone" : $"fits no drone of group {group.Name}";
             string[] present = [.. types.SelectMany(type => type.Skills).Distinct()];
             return point.Skills.Except(present).FirstOrDefault() is string skill
-                ? $"fits no drone: none has the skill {skill}"
+                ? $"{misfit}: none has the skill {skill}"
                     + (Suggestion.DidYouMean(skill, present) is string meant ? $" ({meant})" : "")
-                : $"fits no drone: none has the skills {string.Join(" and ", point.Skills)} together";
+                : $"{misfit}: none has the skills {string.Join(" and ", point.Skills)} together";
         }
 
         if (point.Opens > point.LatestStart || point.Opens + point.Stay > point.Deadline)

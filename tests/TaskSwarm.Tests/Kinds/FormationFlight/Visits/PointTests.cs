@@ -194,6 +194,17 @@ public sealed class PointTests
     }
 
     [Fact]
+    public void A_pad_at_the_start_does_not_keep_a_drone_from_the_pad_on_its_way() => Fly(
+        "drones: { battery: 6Wh, count: 1 }\npads: [{ at: [400, 0, 0], swap: 20s }, { swap: 20s }]\n",
+        "{ at: [650, 0, 20], stay: 10s }").Of<PointsGivenBack>().ShouldBeEmpty();
+
+    /// <summary>The point is 100 m away, which takes under 20 s.</summary>
+    [Fact]
+    public void Peers_do_not_wait_for_one_that_is_lost_on_the_ground() => Fly(
+        TwoDrones, "{ at: [100, 0, 20], known: 60s }", Peers, "faults[]={at: 20s, crash: drone-01, permanent: true}")
+        .Of<TaskCompleted>().Single().Seconds.ShouldBeLessThan(85);
+
+    [Fact]
     public void A_stay_that_no_battery_lasts_for_fails_with_that_reason() =>
         Fly("drones: { battery: 8Wh, count: 1 }\npads: [{ swap: 30s }]\n", "{ at: [50, 0, 20], stay: 10min }")
             .Of<TaskFailed>().Last().Event.Reason.ShouldBe("its stay is too long for one battery");
