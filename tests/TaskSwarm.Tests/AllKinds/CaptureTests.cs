@@ -32,7 +32,8 @@ public sealed class CaptureTests
         }
 
         foreach ((string name, string strategy) in
-            from name in (string[])["formation-flight/search-and-rescue", "logistics/city-couriers"]
+            from name in (string[])
+                ["formation-flight/search-and-rescue", "formation-flight/inspection", "logistics/city-couriers"]
             from strategy in TestExtent.Of<string[]>(["cbba"], ["contract-net", "cbba"])
             select (name, strategy))
         {
