@@ -80,6 +80,9 @@ public sealed record ContractNetOptions
 
     internal SilencePolicy Silence => new(Lease, StatedMissedHeartbeats is null ? (Heartbeat, MissedHeartbeats) : null);
 
+    /// <summary>A holder's lease that began before this instant will be over at its next heartbeat.</summary>
+    internal SimTime OldestLeaseAt(SimTime now) => now + Heartbeat - HolderLease;
+
     /// <summary><see cref="ReplyWithin"/> on a network whose messages take up to some time.</summary>
     internal SimDuration ReplyWithinAt(SimDuration delay) =>
         StatedReplyWithin ?? new(Math.Max(DefaultReplyWithin.Micros, 2 * delay.Micros * ReplyTimes.Margin));

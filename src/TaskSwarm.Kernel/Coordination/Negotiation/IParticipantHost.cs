@@ -52,8 +52,8 @@ public interface IParticipantHost
     {
     }
 
-    /// <summary>Whether a held task waits for parts that the agent has subcontracted.</summary>
-    internal bool AwaitsParts(TaskId task) => false;
+    /// <summary>Whether a held task only waits for work that the agent has passed on to others.</summary>
+    internal bool WaitsForOthers(TaskId task) => false;
 
     /// <summary>Called when a proposal was rejected.</summary>
     void OnRejected(AgentContext context, RejectProposal rejection)

@@ -256,7 +256,7 @@ public abstract class Participant : Agent, IParticipantHost, IInterimWorker, IPr
     void IContractorHost.OnPartFailed(AgentContext context, TaskSpec task, Subtask part, Reason reason) =>
         TellFailed(context, task, part, reason);
 
-    bool IParticipantHost.AwaitsParts(TaskId task) => _parts?.AwaitsParts(task) == true;
+    bool IParticipantHost.WaitsForOthers(TaskId task) => _parts?.AwaitsParts(task) == true;
 
     AgentDescription IParticipantHost.Describe(AgentContext context) => Describe(context);
 

@@ -6,8 +6,8 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.Kernel.Negotiation;
 
 /// <summary>
-/// A participant's awards and their leases. A part that several contractors have awarded has an entry for each. They
-/// all have the task of the first award, which the agent knows, and each has its contractor's number for it in its
+/// A participant's awards and their leases. Work that several initiators have awarded has an entry for each. They all
+/// have the task of the first award, which the agent knows, and each has its initiator's number for it in its
 /// conversation.
 /// </summary>
 /// <remarks>A long queue lasts for many heartbeats, so none of them may take time for each award. While an initiator
@@ -22,7 +22,6 @@ internal sealed class HeldAwards
     // Columns of the awards, which are searched much faster than the awards themselves.
     private readonly List<int> _tasks = [];
     private readonly List<int> _numbers = [];
-    private readonly List<long> _keys = [];
 
     private readonly List<Account> _accounts = [];
 
@@ -46,8 +45,6 @@ internal sealed class HeldAwards
 
     /// <summary>An award by its initiator's number for the task.</summary>
     public HeldTask? FindAward(TaskId task) => At(_numbers.IndexOf(task.Number));
-
-    public HeldTask? FindPart(PartTerms part) => At(_keys.IndexOf(part.Key));
 
     /// <summary>All awards of a task.</summary>
     public List<HeldTask> FindAll(TaskId task)
@@ -87,7 +84,6 @@ internal sealed class HeldAwards
         _awards.Insert(place, held);
         _tasks.Insert(place, held.Task.Id.Number);
         _numbers.Insert(place, held.Conversation.Task.Number);
-        _keys.Insert(place, held.Part?.Key ?? 0);
         _specs = null;
         int before = place == Count - 1
             ? account.Awards.Count
@@ -118,7 +114,6 @@ internal sealed class HeldAwards
         _awards.RemoveAt(place);
         _tasks.RemoveAt(place);
         _numbers.RemoveAt(place);
-        _keys.RemoveAt(place);
         _specs = null;
     }
 

@@ -1,0 +1,204 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Kernel.Negotiation;
+
+/// <summary>
+/// Sends heartbeats to each initiator that has given the agent an award or watches it. They list the awards, and the
+/// pending reports go with them. An initiator that has not answered for long counts as lost, until it is heard again.
+/// </summary>
+internal sealed class HeartbeatSender
+{
+    private const int MaxDoublings = 10;
+
+    /// <summary>Unanswered heartbeats after which an initiator counts as lost; well above any lease.</summary>
+    private const int MaxUnanswered = 60;
+
+    private readonly ContractNetOptions _options;
+    private readonly IParticipantHost _host;
+    private readonly HeldAwards _held;
+    private readonly SortedSet<int> _initiators = [];
+
+    /// <summary>The initiators that watch it; it never gives them up.</summary>
+    private readonly SortedSet<int> _watchers = [];
+
+    /// <summary>The initiators that count as lost. Their reports are kept until they are heard again.</summary>
+    private readonly SortedSet<int> _lostInitiators = [];
+
+    /// <summary>For each initiator, how many heartbeats have waited for an answer since its last message.</summary>
+    private readonly Dictionary<int, int> _unanswered = [];
+    private bool _beating;
+
+    /// <summary>Heartbeats in succession that were sent without awards or reports, if there is a directory.</summary>
+    private int _rests;
+    private TimerId _beat;
+    private SimTime _upSince;
+
+    public HeartbeatSender(ContractNetOptions options, IParticipantHost host, HeldAwards held)
+    {
+        _options = options;
+        _host = host;
+        _held = held;
+        Reports = new ReportSender(options, this);
+    }
+
+    public ReportSender Reports { get; }
+
+    /// <summary>Those who get heartbeats, ascending.</summary>
+    public IEnumerable<AgentId> Initiators => _initiators.Select(static initiator => new AgentId(initiator));
+
+    public bool IsSentTo(AgentId initiator) => _initiators.Contains(initiator.Index);
+
+    /// <summary>Includes an initiator in the next heartbeats.</summary>
+    public void Add(AgentId initiator)
+    {
+        if (_options.Heartbeat.Micros > 0)
+        {
+            _initiators.Add(initiator.Index);
+        }
+    }
+
+    /// <inheritdoc cref="ContractNetParticipant.Register"/>
+    public void Register(AgentContext context, AgentId initiator)
+    {
+        if (_options.Heartbeat.Micros > 0)
+        {
+            _watchers.Add(initiator.Index);
+            _initiators.Add(initiator.Index);
+            Beat(context);
+        }
+    }
+
+    public void BeatFor(AgentContext context, AgentId initiator)
+    {
+        _initiators.Add(initiator.Index);
+        Beat(context);
+    }
+
+    /// <summary>Notes a message of any agent. An initiator that had counted as lost gets its reports again.</summary>
+    public void Hear(AgentContext context, AgentId sender)
+    {
+        _unanswered.Remove(sender.Index);
+        if (!_lostInitiators.Remove(sender.Index))
+        {
+            return;
+        }
+
+        foreach (ContractNetMessage report in Reports.Pending.Where(report => report.Conversation.Initiator == sender))
+        {
+            Reports.Send(context, report);
+        }
+
+        BeatFor(context, sender);
+    }
+
+    /// <summary>The initiators that have long been silent, ascending; without those that watch the agent.</summary>
+    public AgentId[] FindSilent() => _unanswered.Count == 0 ? [] :
+    [
+        .. _unanswered.Where(static silence => silence.Value >= MaxUnanswered).Select(static silence => silence.Key)
+            .Except(_watchers).Order().Select(static initiator => new AgentId(initiator)),
+    ];
+
+    /// <summary>Sends an initiator neither heartbeats nor reports until it is heard again.</summary>
+    public void TakeForLost(AgentId initiator)
+    {
+        _initiators.Remove(initiator.Index);
+        _unanswered.Remove(initiator.Index);
+        _lostInitiators.Add(initiator.Index);
+    }
+
+    /// <summary>Notes that the timer has fired, so that the next <see cref="Beat"/> is due.</summary>
+    public void OnTimer() => _beating = false;
+
+    /// <summary>The new start time tells the initiators of the crash.</summary>
+    public void OnRestart(AgentContext context)
+    {
+        _beating = false;
+        _rests = 0;
+        _upSince = context.Now;
+        Beat(context);
+    }
+
+    /// <summary>Sends heartbeats and pending reports, unless the timer for that is set or there is no receiver.
+    /// </summary>
+    public void Beat(AgentContext context)
+    {
+        bool rests = _options.Directory is not null && _held.Count == 0 && Reports.Pending.Count == 0;
+        bool isDue = !_beating || (_rests > 0 && !rests);
+        if (!isDue || _options.Heartbeat.Micros == 0
+            || (_initiators.Count == 0 && Reports.Pending.TrueForAll(IsOfLost)))
+        {
+            return;
+        }
+
+        if (_beating)
+        {
+            context.Cancel(_beat);
+        }
+
+        // Nothing changes while an agent rests: it registers again only in case it was considered failed.
+        SimDuration pause = rests ? _options.Directory!.Renew * (1L << _rests) : _options.Heartbeat;
+        _beating = true;
+        _rests = rests ? Math.Min(_rests + 1, MaxDoublings) : 0;
+        _beat = context.Schedule(pause, new ContractNetParticipant.BeatTag());
+        AgentDescription? description = _options.Directory is null ? null : _host.Describe(context);
+        List<HeldTask> lapsed = _held.LeasedBefore(_options.OldestLeaseAt(context.Now));
+        foreach (int initiator in _initiators)
+        {
+            var to = new AgentId(initiator);
+            AwardList listed = _held.ListFor(to);
+            Send(context, to, new ParticipantHeartbeat(_upSince, context.Now, listed.Awards)
+            {
+                Checksum = listed.Checksum,
+                Description = description,
+                Lapsed = lapsed.Count == 0 ? [] : ProgressOf(context, lapsed, to),
+            });
+        }
+
+        foreach (ContractNetMessage report in Reports.Pending)
+        {
+            if (!IsOfLost(report))
+            {
+                Reports.Send(context, report);
+            }
+        }
+    }
+
+    /// <summary>How far the agent is with an award; null if it cannot tell.</summary>
+    public AwardProgress? ProgressOf(AgentContext context, TaskId task) =>
+        _held.FindAward(task) is HeldTask held
+        && ProgressOf(context, [held], held.Conversation.Initiator) is [var progress, ..] ? progress : null;
+
+    private bool IsOfLost(ContractNetMessage report) => _lostInitiators.Contains(report.Conversation.Initiator.Index);
+
+    /// <summary>The progress of those of some awards that an initiator has given, by its numbers.</summary>
+    private AwardProgress[] ProgressOf(AgentContext context, List<HeldTask> awards, AgentId initiator)
+    {
+        if (_host is not IProgressHost host)
+        {
+            return [];
+        }
+
+        return
+        [
+            .. from progress in host.ProgressOf(context)
+               join held in awards on progress.Task equals held.Task.Id
+               where held.Conversation.Initiator == initiator
+               select progress with { Task = held.Conversation.Task },
+        ];
+    }
+
+    private void Send(AgentContext context, AgentId initiator, ParticipantHeartbeat heartbeat)
+    {
+        int unanswered = _unanswered.GetValueOrDefault(initiator.Index);
+        context.Send(initiator, unanswered > 1 ? new UnansweredHeartbeat(heartbeat) : heartbeat);
+
+        // With a directory, only holders get an answer.
+        if (_options.Directory is null || heartbeat.Held.Count > 0)
+        {
+            _unanswered[initiator.Index] = unanswered + 1;
+        }
+    }
+}

@@ -1,0 +1,115 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Elections;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Protocols;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Kernel.Negotiation;
+
+/// <summary>
+/// Delivers the results and failures of awards. A report is repeated with each heartbeat, and sooner on a lossy
+/// network, until its initiator acknowledges it. So a lost acknowledgement only causes a repeat, which is acknowledged
+/// again. Without heartbeats, a report is sent once.
+/// </summary>
+internal sealed class ReportSender(ContractNetOptions options, HeartbeatSender heartbeats)
+{
+    private readonly List<ContractNetMessage> _reports = [];
+
+    /// <summary>Until when each result may be on its way. A large one, repeated sooner, would jam the link.</summary>
+    private Dictionary<ConversationId, SimTime>? _inTransit;
+
+    /// <summary>The reports that are not acknowledged, in the order of their sending.</summary>
+    public List<ContractNetMessage> Pending => _reports;
+
+    /// <inheritdoc cref="ContractNetParticipant.Results"/>
+    public List<InformDone> Results { get; } = [];
+
+    public static InformDone ReportOf(HeldTask held, TaskResult result, SimTime at) => result.Value is Payload value
+        ? new InformResult(held.Conversation, held.Round, held.Attempt, at, result.Number, value)
+        : new InformDone(held.Conversation, held.Round, held.Attempt, at, result.Number);
+
+    public void Deliver(AgentContext context, ContractNetMessage report)
+    {
+        Send(context, report);
+        KeepRepeating(context, report);
+    }
+
+    /// <summary>Sends a new bid once, and then repeats only its failure.</summary>
+    public void Deliver(AgentContext context, NewBid bid)
+    {
+        context.Send(bid.Failure.Conversation.Initiator, bid);
+        KeepRepeating(context, bid.Failure);
+    }
+
+    /// <summary>Stops repeating a report.</summary>
+    public void Settle(AgentContext context, ConversationId acknowledged)
+    {
+        _reports.RemoveAll(report => report.Conversation == acknowledged);
+        _inTransit?.Remove(acknowledged);
+        if (Results.Count > 0 && context.ElectionOf(acknowledged.Initiator) is not { CommonTasks.Count: > 0 })
+        {
+            Results.RemoveAll(result => result.Conversation == acknowledged);
+        }
+    }
+
+    /// <summary>Whether an award has ended here, and its report is not acknowledged.</summary>
+    public bool IsReported(ConversationId conversation, int attempt) => _reports.Exists(report =>
+        report.Conversation == conversation
+        && ((report as InformDone)?.Attempt ?? (report as InformFailure)?.Attempt) == attempt);
+
+    /// <summary>Whether the result of an earlier award is on its way, and will close the task.</summary>
+    public bool HasResultFor(TaskId task) =>
+        _reports.Exists(report => report is InformResult && report.Conversation.Task == task);
+
+    /// <summary>Handles the timer of <see cref="RepeatSoon"/>.</summary>
+    public void Repeat(AgentContext context, ConversationId conversation, ResendTimer timer)
+    {
+        if (_reports.Find(report => report.Conversation == conversation) is ContractNetMessage unacknowledged)
+        {
+            Send(context, unacknowledged);
+            timer.Set(context);
+        }
+    }
+
+    /// <summary>Sends a report, unless it is a result that may still be on its way.</summary>
+    public void Send(AgentContext context, ContractNetMessage report)
+    {
+        AgentId initiator = report.Conversation.Initiator;
+        if (report is InformResult)
+        {
+            _inTransit ??= [];
+            if (_inTransit.GetValueOrDefault(report.Conversation) > context.Now)
+            {
+                return;
+            }
+
+            _inTransit[report.Conversation] = context.Now + (context.TimeToSend([initiator], report.SizeBytes) * 2)
+                + context.DelaysTo(initiator).RoundTrip;
+        }
+
+        context.Send(initiator, report);
+    }
+
+    private void KeepRepeating(AgentContext context, ContractNetMessage report)
+    {
+        if (options.Heartbeat.Micros > 0)
+        {
+            _reports.Add(report);
+            heartbeats.Beat(context);
+            RepeatSoon(context, report);
+        }
+    }
+
+    /// <summary>The tasks that wait for a lost report should not have to wait for a heartbeat.</summary>
+    private void RepeatSoon(AgentContext context, ContractNetMessage report)
+    {
+        AgentId initiator = report.Conversation.Initiator;
+        if (options.StatedReplyWithin is null && context.IsNetworkLossy)
+        {
+            SimDuration wait = options.WaitFor(context, [initiator], report.SizeBytes);
+            var policy = ResendPolicy.BeforeHeartbeat(wait, options.Heartbeat);
+            new ResendTimer(new ContractNetParticipant.SentReport(report.Conversation), policy).Set(context);
+        }
+    }
+}
