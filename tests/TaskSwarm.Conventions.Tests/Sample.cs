@@ -27,9 +27,9 @@ internal static class Sample
                 .MakeGenericMethod(element).Invoke(null, [Of(element)])!;
         }
 
-        if (type == typeof(IMessage))
+        if (StandInFor(type) is Type concrete)
         {
-            return Of(typeof(Refuse));
+            return Of(concrete);
         }
 
         return Simple(type, 0) ?? Make(type, [.. Constructor(type).GetParameters().Select(p => Of(p.ParameterType))]);
@@ -48,7 +48,7 @@ internal static class Sample
             return [Many(item, Of(item)), .. Variants(item).Select(v => Many(item, Of(item), v))];
         }
 
-        return type == typeof(IMessage) ? Variants(typeof(Refuse))
+        return StandInFor(type) is Type concrete ? Variants(concrete)
             : Simple(type, 1) is object other ? [other]
             : VariantsOfParts(type);
     }
@@ -64,7 +64,7 @@ internal static class Sample
 
         return type != plain || value is null || !Equals(Of(plain), value) ? (value is null ? Of(plain) : null)
             : plain.IsGenericType && ItemOf(plain) is null ? Activator.CreateInstance(plain)
-            : plain == typeof(IMessage) ? null
+            : StandInFor(plain) is not null ? null
             : Variants(plain).First();
     }
 
@@ -120,4 +120,17 @@ internal static class Sample
     }
 
     private static object Make(Type type, object[] parts) => Constructor(type).Invoke(parts);
+
+    /// <summary>A message for a field that may hold several sorts; null for any other type.</summary>
+    private static Type? StandInFor(Type type)
+    {
+        if (!type.IsAbstract || !type.IsAssignableTo(typeof(IMessage)))
+        {
+            return null;
+        }
+
+        return type == typeof(IMessage)
+            ? typeof(Refuse)
+            : type.Assembly.GetTypes().First(other => !other.IsAbstract && other.IsAssignableTo(type));
+    }
 }

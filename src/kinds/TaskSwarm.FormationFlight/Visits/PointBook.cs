@@ -34,9 +34,6 @@ internal sealed class PointBook(FlightPlan plan, Fleet fleet)
 
     public IReadOnlyDictionary<int, AgentId> Holders => _holders;
 
-    /// <summary>The points that some drone has refused for good.</summary>
-    public IEnumerable<int> Refused => _refusals.Keys;
-
     public void Begin(VisitLeg leg)
     {
         LegNumber = leg.Number;
