@@ -164,7 +164,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
         {
             _driver.ShowPlace(context, place);
         }
-        else if (_participant.OnTimer(context, tag))
+        else if (_participant.HandleTimer(context, tag) == ParticipantTimer.Heartbeat)
         {
             OnHeartbeat(context);
         }
