@@ -139,7 +139,7 @@ public sealed class ContractNetInitiator
     public bool IsAskedBack(TaskId task) => _tasks.Find(task)?.AskedBack is not null;
 
     /// <summary>Whether a task was put off and not announced again since.</summary>
-    public bool IsPutOff(TaskId task) => _tasks.Find(task) is { IsPutOff: true };
+    public bool IsPutOff(TaskId task) => _tasks.Find(task) is { RetryReason: not null };
 
     /// <summary>Whether a watched agent is considered failed.</summary>
     public bool IsFailed(AgentId agent) => _peers.IsSuspected(agent);
@@ -200,7 +200,7 @@ public sealed class ContractNetInitiator
     /// call.</exception>
     public void CallFor(AgentContext context, TaskId task) => Report(context, _rounds.Call(
         context,
-        _tasks.Find(task) is { State: TaskState.Announced, Calling: false } open
+        _tasks.Find(task) is { IsUnawarded: true, IsCalling: false } open
             ? open
             : throw new InvalidOperationException($"{context.Name} calls for {task}, which does not wait for it.")));
 
@@ -265,7 +265,7 @@ public sealed class ContractNetInitiator
     /// <see cref="ContractNetOptions.RetryAfter"/>, or has failed if it is not to be announced again.</summary>
     public void PutOff(AgentContext context, TaskId task, Reason reason)
     {
-        if (_tasks.Find(task) is { State: TaskState.Announced, Calling: false } open)
+        if (_tasks.Find(task) is { IsUnawarded: true, IsCalling: false } open)
         {
             Report(context, _rounds.Retry(context, open, reason));
         }
@@ -382,13 +382,13 @@ public sealed class ContractNetInitiator
             open.HeardAt = SimTime.Max(open.HeardAt, context.Now + _peers.CommonGrace);
 
             // The holder may have met the deadline during the outage, and reports that once it is heard again.
-            bool awaitsReport = _returns is not null && open.Phase == InitiatorPhase.Awarded;
+            bool awaitsReport = _returns is not null && open.IsAwarded;
             ScheduleExpiry(context, open.Task, notWithin: awaitsReport ? _options.Lease * 2 : default);
             if (open.Phase == InitiatorPhase.Blocked)
             {
                 Report(context, _rounds.CallIfReady(context, open));
             }
-            else if (open.State == TaskState.Announced)
+            else if (open.IsUnawarded)
             {
                 Report(context, _rounds.AnnounceAgain(context, open, ReasonCode.InitiatorRestarted));
             }
@@ -436,7 +436,7 @@ public sealed class ContractNetInitiator
         Prerequisites.ReadyTag ready => _tasks.Find(ready.Task) is { Phase: InitiatorPhase.Blocked } open
             ? Outcome.Of(_rounds.CallIfReady(context, open))
             : [],
-        RetryTag retry => _tasks.Find(retry.Task) is { State: TaskState.Announced } open
+        RetryTag retry => _tasks.Find(retry.Task) is { IsUnawarded: true } open
             && open.Announcement == retry.Announcement
                 ? Outcome.Of(_rounds.AnnounceAgain(context, open, retry.Reason))
                 : [],

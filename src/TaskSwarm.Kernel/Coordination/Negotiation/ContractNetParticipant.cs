@@ -18,7 +18,7 @@ public sealed class ContractNetParticipant
 {
     private readonly HeldAwards _held = new();
     private readonly CallResponder _responder;
-    private readonly HeartbeatSender _heartbeats;
+    private readonly AwardHeartbeats _heartbeats;
     private readonly AwardHolder _holder;
     private readonly LeaseWatch _leases;
     private readonly PartAdopter _parts;
@@ -27,7 +27,7 @@ public sealed class ContractNetParticipant
     public ContractNetParticipant(ContractNetOptions options, IParticipantHost host)
     {
         _responder = new CallResponder(options, host, _held);
-        _heartbeats = new HeartbeatSender(options, host, _held);
+        _heartbeats = new AwardHeartbeats(options, host, _held);
         _holder = new AwardHolder(host, _held, _responder, _heartbeats);
         _leases = new LeaseWatch(options, host, _held, _heartbeats, _holder);
         _parts = new PartAdopter(host, _held, _responder, _holder, _heartbeats);

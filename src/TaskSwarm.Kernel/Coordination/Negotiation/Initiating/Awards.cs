@@ -34,7 +34,7 @@ internal sealed class Awards(
     public void EndCall(AgentContext context, OpenTask open)
     {
         open.RejectBids(context);
-        tasks.SetCalling(open, false);
+        tasks.EndRound(open);
         open.Round = Direct;
     }
 
@@ -78,7 +78,7 @@ internal sealed class Awards(
     /// </summary>
     public void RepeatIfLost(AgentContext context, OpenTask open)
     {
-        if (peers.HasSeenLoss && open is { State: TaskState.Awarded, AskedBack: null }
+        if (peers.HasSeenLoss && open is { IsAwarded: true, AskedBack: null }
             && open.UnconfirmedSince < peers.LastSentBy(open.Holder) - options.ReplyWithinAt(context.LongestDelay))
         {
             open.Round = Direct;
@@ -123,6 +123,7 @@ internal sealed class Awards(
         groups?.EndAward(open.Holder, context.Now);
         open.LeaveSharedLease();
         open.Holder = AgentId.None;
+        open.AskedBack = null;
     }
 
     public Outcome GiveUp(AgentContext context, OpenTask open, Reason reason)
@@ -140,7 +141,7 @@ internal sealed class Awards(
 
     public Outcome Close(AgentContext context, OpenTask open, TaskState final, Reason? failure = null)
     {
-        if (open.Calling)
+        if (open.IsCalling)
         {
             open.RejectBids(context);
         }
@@ -163,7 +164,7 @@ internal sealed class Awards(
     }
 
     private OpenTask? FindUnconfirmed(AgentContext context, AwardQuery query) =>
-        tasks.Find(query.Conversation.Task) is { State: TaskState.Awarded, AskedBack: null } open
+        tasks.Find(query.Conversation.Task) is { IsAwarded: true, AskedBack: null } open
         && open.Attempt == query.Attempt && open.ReceivedAttempt < open.Attempt && open.UnconfirmedSince <= context.Now
             ? open
             : null;
@@ -194,9 +195,9 @@ internal sealed class Awards(
     private void HandTo(AgentContext context, OpenTask open, Bid winner)
     {
         End(context, open);
-        tasks.SetState(open, TaskState.Awarded);
+        tasks.Move(open, InitiatorPhase.Awarded);
         open.Holder = winner.Bidder;
-        open.IsPutOff = false;
+        open.RetryReason = null;
         peers.AllowForLink(context, open.Holder);
         open.HeardAt = LeaseStart(open, context.Now);
         groups?.BeginAward(open, context.Now);

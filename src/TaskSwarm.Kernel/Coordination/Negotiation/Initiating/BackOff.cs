@@ -52,8 +52,8 @@ internal sealed class BackOff(
     /// <summary>Sets the timer for the next announcement.</summary>
     public Outcome PutOff(AgentContext context, OpenTask open, Reason reason)
     {
-        open.IsPutOff = true;
-        open.PutOffFor = reason;
+        tasks.Move(open, InitiatorPhase.PutOff);
+        open.RetryReason = reason;
         RetryAfter(context, open, PauseOf(context, open));
         if (options.KeepsPossibleTasks && refused?.WaitsForBusy(open) == true)
         {
@@ -83,7 +83,7 @@ internal sealed class BackOff(
 
     private void RetrySoon(AgentContext context, Func<OpenTask, bool> applies)
     {
-        foreach (OpenTask open in tasks.Open.Where(open => open.IsPutOff && applies(open)))
+        foreach (OpenTask open in tasks.Open.Where(open => open.RetryReason is not null && applies(open)))
         {
             RetryAfter(context, open, options.RetryAfter);
         }
@@ -99,8 +99,8 @@ internal sealed class BackOff(
         }
     }
 
-    private static void RetryAfter(AgentContext context, OpenTask open, SimDuration pause) =>
-        context.Schedule(pause, new ContractNetInitiator.RetryTag(open.Task.Id, open.Announcement, open.PutOffFor));
+    private static void RetryAfter(AgentContext context, OpenTask open, SimDuration pause) => context.Schedule(
+        pause, new ContractNetInitiator.RetryTag(open.Task.Id, open.Announcement, open.RetryReason!.Value));
 
     /// <summary>Exponential back-off, which keeps repeated calls from congesting a narrow link. A kept task is closed
     /// as soon as its window has passed.</summary>

@@ -163,7 +163,7 @@ internal sealed class Holders(
         SimTime oldest = context.Now - options.Lease;
         foreach (OpenTask open in ToCheck(context))
         {
-            if (open.State != TaskState.Awarded || open.HeardAt >= oldest || reconciliation.KeepsAward(context, open))
+            if (!open.IsAwarded || open.HeardAt >= oldest || reconciliation.KeepsAward(context, open))
             {
                 continue;
             }

@@ -6,24 +6,6 @@ using static System.FormattableString;
 
 namespace TaskSwarm.Kernel.Negotiation;
 
-/// <summary>Where an open task is at its initiator. The table of all transitions is in <c>Coordination/DESIGN.md</c>.
-/// </summary>
-internal enum InitiatorPhase
-{
-    /// <summary>It waits for a predecessor, its release or its window.</summary>
-    Blocked,
-
-    /// <summary>It waits for room among the calls, or for the host's decision.</summary>
-    Waiting,
-
-    Calling,
-
-    /// <summary>Nobody took it; a timer announces it again.</summary>
-    PutOff,
-
-    Awarded,
-}
-
 /// <summary>The initiator's record of one task.</summary>
 internal sealed class OpenTask(TaskSpec task)
 {
@@ -32,23 +14,20 @@ internal sealed class OpenTask(TaskSpec task)
 
     public TaskSpec Task { get; set; } = task;
 
-    public TaskState State { get; set; } = TaskState.Announced;
+    /// <summary>Only <see cref="TaskBook.Move"/> changes it.</summary>
+    public InitiatorPhase Phase { get; set; } = InitiatorPhase.Waiting;
 
-    public InitiatorPhase Phase => this switch
-    {
-        { State: TaskState.Awarded } => InitiatorPhase.Awarded,
-        { Calling: true } => InitiatorPhase.Calling,
-        { IsPutOff: true } => InitiatorPhase.PutOff,
-        { IsBlocked: true } => InitiatorPhase.Blocked,
-        _ => InitiatorPhase.Waiting,
-    };
+    public bool IsCalling => Phase == InitiatorPhase.Calling;
+
+    public bool IsAwarded => Phase == InitiatorPhase.Awarded;
+
+    /// <summary>Whether it is open, and has no holder.</summary>
+    public bool IsUnawarded => Phase is not (InitiatorPhase.Awarded or InitiatorPhase.Closed);
 
     /// <summary>How many tasks the initiator has announced before it.</summary>
     public int Position { get; init; }
 
     public SimTime AnnouncedAt { get; set; }
-
-    public bool IsBlocked { get; set; }
 
     /// <summary>How many of its predecessors, in their order, it no longer waits for.</summary>
     public int PredecessorsPassed { get; set; }
@@ -90,14 +69,9 @@ internal sealed class OpenTask(TaskSpec task)
     /// <summary>How many calls all agents refused after <see cref="ContractNetOptions.MaxReannouncements"/>.</summary>
     public int CallsWhileKept { get; set; }
 
-    /// <summary>Whether a round is pending.</summary>
-    public bool Calling { get; set; }
-
-    /// <summary>Whether no agent took it at the last try, until it is announced again.</summary>
-    public bool IsPutOff { get; set; }
-
-    /// <summary>Why no agent took it when it was put off last.</summary>
-    public Reason PutOffFor { get; set; }
+    /// <summary>Why no agent took it, while the timer for its next announcement is set; else null. A host may call for
+    /// it meanwhile.</summary>
+    public Reason? RetryReason { get; set; }
 
     /// <summary>The last round.</summary>
     public SentRound Sent { get; set; }

@@ -19,12 +19,11 @@ internal sealed class Prerequisites(ContractNetOptions options, TaskBook tasks)
 
     private readonly SortedDictionary<int, SortedSet<int>> _successors = [];
 
-    /// <summary>Sets <see cref="OpenTask.IsBlocked"/>; a <see cref="ReadyTag"/> then comes when that may be over.
-    /// </summary>
+    /// <summary>Blocks a task that is not ready; a <see cref="ReadyTag"/> then comes when it may be.</summary>
     /// <returns>Why the task can never be done; null if it can.</returns>
     public Reason? Check(AgentContext context, OpenTask open)
     {
-        open.IsBlocked = true;
+        tasks.Move(open, InitiatorPhase.Blocked);
         for (; open.PredecessorsPassed < open.Task.After.Count; open.PredecessorsPassed++)
         {
             TaskId predecessor = open.Task.After[open.PredecessorsPassed];
@@ -47,10 +46,13 @@ internal sealed class Prerequisites(ContractNetOptions options, TaskBook tasks)
         }
 
         SimTime first = FirstCallFor(open.Task, options.ReplyWithinAt(context.LongestDelay));
-        open.IsBlocked = first > context.Now;
-        if (open.IsBlocked)
+        if (first > context.Now)
         {
             context.Schedule(first - context.Now, new ReadyTag(open.Task.Id));
+        }
+        else
+        {
+            tasks.Move(open, InitiatorPhase.Waiting);
         }
 
         return context.Now > open.Task.WindowEnd ? ReasonCode.TooLate : (Reason?)null;
@@ -88,7 +90,7 @@ internal sealed class Prerequisites(ContractNetOptions options, TaskBook tasks)
 
     private OpenTask? AwaitedBy(OpenTask open)
     {
-        if (!open.IsBlocked || open.PredecessorsPassed >= open.Task.After.Count)
+        if (open.Phase != InitiatorPhase.Blocked || open.PredecessorsPassed >= open.Task.After.Count)
         {
             return null;
         }

@@ -75,7 +75,6 @@ internal sealed class Reconciliation(IQueuePlanner? host, TaskBook tasks, PeerWa
     {
         AwardProgress progress = lapsed.Progress;
         rounds.Reopen(context, open, progress.HasBegun ? Reason.WorkResumed : Reason.HolderBack);
-        tasks.SetCalling(open, false);
         open.Round = Awards.Direct;
         open.Resumptions++;
         host?.OnResuming(context, lapsed.Holder, progress);

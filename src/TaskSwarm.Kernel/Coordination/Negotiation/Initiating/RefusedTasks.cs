@@ -103,7 +103,8 @@ internal sealed class RefusedTasks(TaskBook tasks)
     private static (Urgency, int) KeyOf(OpenTask open) => (Urgency.Of(open.Task), open.Task.Id.Number);
 
     private IEnumerable<OpenTask> PutOffAmong(IEnumerable<(Urgency Urgency, int Task)> keys) =>
-        keys.Select(key => tasks.Find(new TaskId(key.Task))).OfType<OpenTask>().Where(static open => open.IsPutOff);
+        keys.Select(key => tasks.Find(new TaskId(key.Task))).OfType<OpenTask>()
+            .Where(static open => open.RetryReason is not null);
 
     private OpenTask? Offer(OpenTask? open, int refusals)
     {

@@ -110,7 +110,7 @@ internal sealed class Returns(ContractNetOptions options, TaskBook tasks, PeerWa
     private void Recall(AgentContext context)
     {
         ILookup<AgentId, OpenTask> queues = tasks.Open
-            .Where(static open => open is { State: TaskState.Awarded, Call: not null })
+            .Where(static open => open is { IsAwarded: true, Call: not null })
             .OrderBy(static open => open.Call!.DecidedAt).ToLookup(static open => open.Holder);
         int agents = queues.Select(static queue => queue.Key).Union(_returned).Count();
         int share = (queues.Sum(static queue => queue.Count()) + agents - 1) / Math.Max(1, agents);

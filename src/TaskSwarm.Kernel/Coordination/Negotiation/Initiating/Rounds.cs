@@ -31,9 +31,8 @@ internal sealed class Rounds(
     {
         open.Announcement++;
         open.Round = 0;
-        open.IsPutOff = false;
+        open.RetryReason = null;
         open.Ceiling = double.PositiveInfinity;
-        tasks.SetCalling(open, false);
         open.Bids.Clear();
         return !waits && host.CallsAtOnce(context, open.Task) ? CallIfReady(context, open) : null;
     }
@@ -45,7 +44,7 @@ internal sealed class Rounds(
             return awards.GiveUp(context, open, obstacle);
         }
 
-        return open.IsBlocked || window?.Defers(open) == true ? null : Call(context, open);
+        return open.Phase == InitiatorPhase.Blocked || window?.Defers(open) == true ? null : Call(context, open);
     }
 
     public Outcome? AnnounceAgain(AgentContext context, OpenTask open, Reason reason)
@@ -96,14 +95,14 @@ internal sealed class Rounds(
     /// <summary>Ends the call or the award of a task, before it is announced again.</summary>
     public void Reopen(AgentContext context, OpenTask open, Reason reason)
     {
-        if (open.Calling)
+        if (open.IsCalling)
         {
             open.RejectBids(context);
         }
 
         AgentId holder = open.Holder;
         awards.End(context, open);
-        tasks.SetState(open, TaskState.Announced);
+        tasks.Move(open, InitiatorPhase.Waiting);
         context.Emit(new TaskReannounced(open.Task.Id, reason));
         open.Task = host.Revise(context, open.Task, holder, reason);
     }
@@ -115,7 +114,6 @@ internal sealed class Rounds(
         open.Ends.Clear();
         open.Groups = 0;
         open.Keeper = AgentId.None;
-        open.IsBlocked = false;
         window?.Begin(open, context.Now);
         return CallGroup(context, open, groups?.Next(context, open) ?? host.ParticipantsFor(context, open.Task));
     }
@@ -243,7 +241,7 @@ internal sealed class Rounds(
     public Outcome? Ask(AgentContext context, OpenTask open, IReadOnlyList<AgentId> agents, double ceiling)
     {
         open.Round++;
-        tasks.SetCalling(open, true);
+        tasks.Move(open, InitiatorPhase.Calling);
         open.Awaited.Clear();
         open.Awaited.UnionWith(agents);
         open.AskedInRound = agents.Count;
@@ -469,7 +467,7 @@ internal sealed class Rounds(
 
     private Bid[] EndRound(AgentContext context, OpenTask open)
     {
-        tasks.SetCalling(open, false);
+        tasks.EndRound(open);
         CloseRound(context, open);
         return ValidBids(open);
     }
@@ -520,8 +518,7 @@ internal sealed class Rounds(
     }
 
     /// <summary>The host may have closed or called for the task while another was awarded.</summary>
-    private bool IsUndecided(OpenTask open) =>
-        open is { State: TaskState.Announced, Calling: false } && tasks.Find(open.Task.Id) == open;
+    private static bool IsUndecided(OpenTask open) => open is { IsUnawarded: true, IsCalling: false };
 
     private Outcome? CallAgain(AgentContext context, OpenTask open, bool hasBids, bool isAnotherAwarded)
     {

@@ -27,7 +27,7 @@ internal sealed class TaskBook
     public TaskAliases Aliases { get; } = new();
 
     public IEnumerable<OpenTask> Unawarded =>
-        (_unawarded ??= [.. _open.Where(static o => o.Value.State == TaskState.Announced).Select(static o => o.Key)])
+        (_unawarded ??= [.. _open.Where(static o => o.Value.IsUnawarded).Select(static o => o.Key)])
         .Select(task => _open[task]);
 
     public IEnumerable<OpenTask> Calling => _calling.Select(task => _open[task]);
@@ -42,7 +42,7 @@ internal sealed class TaskBook
 
     /// <summary>The task of a round that is still pending; null if the round is over.</summary>
     public OpenTask? FindPending(ConversationId conversation, int round) =>
-        Find(conversation.Task) is { Calling: true, Call: null or { IsClosed: false } } open
+        Find(conversation.Task) is { IsCalling: true, Call: null or { IsClosed: false } } open
         && open.Announcement == conversation.Announcement && open.Round == round ? open : null;
 
     /// <summary>The task of an award that still holds; null if that has ended.</summary>
@@ -69,23 +69,30 @@ internal sealed class TaskBook
         return open;
     }
 
-    public void SetState(OpenTask open, TaskState state)
+    /// <summary>The one place in which a task changes its phase.</summary>
+    /// <exception cref="InvalidOperationException">The table has no such transition.</exception>
+    public void Move(OpenTask open, InitiatorPhase next)
     {
-        AwardedCount -= open.State == TaskState.Awarded ? 1 : 0;
-        AwardedCount += state == TaskState.Awarded ? 1 : 0;
-        open.State = state;
-        open.AskedBack = null;
-        open.IsBlocked = false;
-        _ = state == TaskState.Announced
-            ? _unawarded?.Add(open.Task.Id.Number)
-            : _unawarded?.Remove(open.Task.Id.Number);
+        if (open.Phase == next)
+        {
+            return;
+        }
+
+        if (!open.Phase.MayLeadTo(next))
+        {
+            throw new InvalidOperationException($"{open.Task.Name} cannot go from {open.Phase} to {next}.");
+        }
+
+        int number = open.Task.Id.Number;
+        AwardedCount -= open.IsAwarded ? 1 : 0;
+        open.Phase = next;
+        AwardedCount += open.IsAwarded ? 1 : 0;
+        _ = open.IsCalling ? _calling.Add(number) : _calling.Remove(number);
+        _ = open.IsUnawarded ? _unawarded?.Add(number) : _unawarded?.Remove(number);
     }
 
-    public void SetCalling(OpenTask open, bool isCalling)
-    {
-        open.Calling = isCalling;
-        _ = isCalling ? _calling.Add(open.Task.Id.Number) : _calling.Remove(open.Task.Id.Number);
-    }
+    /// <summary>Ends the pending round of a task, if it has one.</summary>
+    public void EndRound(OpenTask open) => Move(open, open.IsCalling ? InitiatorPhase.Waiting : open.Phase);
 
     public void Close(OpenTask open, TaskState final)
     {
@@ -94,10 +101,8 @@ internal sealed class TaskBook
             _undone[open.Task.Id.Number] = open.Task.Name;
         }
 
-        SetCalling(open, false);
-        bool wasOpen = _open.Remove(open.Task.Id.Number);
-        AwardedCount -= wasOpen && open.State == TaskState.Awarded ? 1 : 0;
-        _unawarded?.Remove(open.Task.Id.Number);
+        Move(open, InitiatorPhase.Closed);
+        _open.Remove(open.Task.Id.Number);
         _closed.Add(open.Task.Id.Number);
     }
 }

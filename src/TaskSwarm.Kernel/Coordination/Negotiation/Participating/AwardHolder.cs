@@ -1,6 +1,5 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Elections;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 
@@ -9,7 +8,7 @@ namespace TaskSwarm.Kernel.Negotiation;
 /// <summary>Takes awards, and ends them by a result, a failure or a cancellation. <see cref="LeaseWatch"/> says when
 /// one has lapsed.</summary>
 internal sealed class AwardHolder(
-    IParticipantHost host, HeldAwards awards, CallResponder responder, HeartbeatSender heartbeats)
+    IParticipantHost host, HeldAwards awards, CallResponder responder, AwardHeartbeats heartbeats)
 {
     /// <summary>The tasks that have ever been taken from it. Work on them may still end.</summary>
     private readonly SortedSet<int> _withdrawn = [];

@@ -10,7 +10,7 @@ namespace TaskSwarm.Kernel.Negotiation;
 /// answers, the agent gives up the tasks that it has not started, and goes on with the others.
 /// </summary>
 internal sealed class LeaseWatch(
-    ContractNetOptions options, IParticipantHost host, HeldAwards awards, HeartbeatSender heartbeats,
+    ContractNetOptions options, IParticipantHost host, HeldAwards awards, AwardHeartbeats heartbeats,
     AwardHolder holder)
 {
     public void Check(AgentContext context)

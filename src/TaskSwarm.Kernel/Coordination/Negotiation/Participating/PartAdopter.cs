@@ -1,7 +1,5 @@
 using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Tasks;
-using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Negotiation;
 
@@ -11,7 +9,7 @@ namespace TaskSwarm.Kernel.Negotiation;
 /// under way.
 /// </summary>
 internal sealed class PartAdopter(
-    IParticipantHost host, HeldAwards awards, CallResponder responder, AwardHolder holder, HeartbeatSender heartbeats)
+    IParticipantHost host, HeldAwards awards, CallResponder responder, AwardHolder holder, AwardHeartbeats heartbeats)
 {
     private readonly FinishedParts _finished = new();
 

@@ -1,6 +1,5 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Elections;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Protocols;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -12,7 +11,7 @@ namespace TaskSwarm.Kernel.Negotiation;
 /// network, until its initiator acknowledges it. So a lost acknowledgement only causes a repeat, which is acknowledged
 /// again. Without heartbeats, a report is sent once.
 /// </summary>
-internal sealed class ReportSender(ContractNetOptions options, HeartbeatSender heartbeats)
+internal sealed class ReportSender(ContractNetOptions options, AwardHeartbeats heartbeats)
 {
     private readonly List<ContractNetMessage> _reports = [];
 

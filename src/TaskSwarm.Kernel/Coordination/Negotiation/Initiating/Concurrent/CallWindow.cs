@@ -54,7 +54,7 @@ internal sealed class CallWindow(TaskBook tasks)
     /// </summary>
     public SimDuration CallTimeAt(SimTime now)
     {
-        SimDuration age = now - (_calls.Find(static open => open.Calling)?.Call!.Since ?? now);
+        SimDuration age = now - (_calls.Find(static open => open.IsCalling)?.Call!.Since ?? now);
         return age > _lastCallTime ? age : _lastCallTime;
     }
 
@@ -91,7 +91,7 @@ internal sealed class CallWindow(TaskBook tasks)
     /// <summary>The pending calls, the oldest first.</summary>
     public OpenTask[] Pending()
     {
-        _calls.RemoveAll(static open => !open.Calling);
+        _calls.RemoveAll(static open => !open.IsCalling);
         _hasNews = false;
         _seenCalls = tasks.CallCount;
         return [.. _calls];
@@ -227,7 +227,7 @@ internal sealed class CallWindow(TaskBook tasks)
 
     /// <summary>How many pending calls expect each agent to win, or have it as the directory's first choice.</summary>
     public Dictionary<AgentId, int> Reservations() => new(
-        _calls.Where(static open => open.Calling).CountBy(
+        _calls.Where(static open => open.IsCalling).CountBy(
             static open => open.Call!.Favourite == AgentId.None ? open.Called[0] : open.Call.Favourite));
 
     private bool HasRoomForBidders() => HasRoom(Math.Max(_last.Called, Bidders.Count));

@@ -36,7 +36,7 @@ internal sealed class ConcurrentCalls(IBidForecast? model, TaskBook tasks, Round
                     yield return decided;
                 }
 
-                if (open.Calling)
+                if (open.IsCalling)
                 {
                     earlier.Add(open);
                 }
@@ -62,7 +62,7 @@ internal sealed class ConcurrentCalls(IBidForecast? model, TaskBook tasks, Round
     private bool IsReady(AgentContext context, OpenTask open, EarlierCalls earlier)
     {
         CallState call = open.Call!;
-        if (!open.Calling || call.NotBefore > context.Now || earlier.AreDueBefore(call))
+        if (!open.IsCalling || call.NotBefore > context.Now || earlier.AreDueBefore(call))
         {
             return false;
         }
@@ -109,11 +109,11 @@ internal sealed class ConcurrentCalls(IBidForecast? model, TaskBook tasks, Round
             return Renew(context, open, first, members, earlier);
         }
 
-        tasks.SetCalling(open, false);
+        tasks.EndRound(open);
         AwardDecision decision = rounds.Choose(context, open, competing);
         if (decision.Winner is Bid winner && ranking.IsStale(winner.Bidder))
         {
-            tasks.SetCalling(open, true);
+            tasks.Move(open, InitiatorPhase.Calling);
             return Renew(context, open, winner.Bidder, RivalsOf(context, winner.Bidder, ranking), earlier);
         }
 

@@ -9,7 +9,7 @@ namespace TaskSwarm.Kernel.Negotiation;
 /// Sends heartbeats to each initiator that has given the agent an award or watches it. They list the awards, and the
 /// pending reports go with them. An initiator that has not answered for long counts as lost, until it is heard again.
 /// </summary>
-internal sealed class HeartbeatSender
+internal sealed class AwardHeartbeats
 {
     private const int MaxDoublings = 10;
 
@@ -36,7 +36,7 @@ internal sealed class HeartbeatSender
     private TimerId _beat;
     private SimTime _upSince;
 
-    public HeartbeatSender(ContractNetOptions options, IParticipantHost host, HeldAwards held)
+    public AwardHeartbeats(ContractNetOptions options, IParticipantHost host, HeldAwards held)
     {
         _options = options;
         _host = host;
