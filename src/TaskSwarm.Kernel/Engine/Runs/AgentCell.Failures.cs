@@ -46,8 +46,8 @@ public sealed partial class AgentCell
                     ? Revive(region, now)
                     : null;
             case KernelCommand.SquadRestart restart:
-                return Halt(
-                    region, now, $"squad {restart.Squad} restarts", SupervisionDirective.Restart, restart.UpAt);
+                var upAt = SimTime.Max(restart.UpAt, Rare.RepairedAt);
+                return Halt(region, now, $"squad {restart.Squad} restarts", SupervisionDirective.Restart, upAt);
             case KernelCommand.SquadStop stop:
                 return StrikesFormerHolder(upAt: SimTime.Never) ? null : Strike(
                     region, now, $"squad {stop.Squad} is stopped", SupervisionDirective.Stop, SimTime.Never);
@@ -150,14 +150,20 @@ public sealed partial class AgentCell
     private AgentCrash? CrashByScenario(RegionCore region, SimTime now, KernelCommand.Crash crash) => crash switch
     {
         { Permanent: true } => Strike(region, now, crash.Cause, SupervisionDirective.Stop, SimTime.Never),
-        { RepairAfter: { } repair } => Strike(region, now, crash.Cause, SupervisionDirective.Restart, now + repair),
+        { RepairAfter: { } repair } => BreakDown(region, now, crash.Cause, now + repair),
         _ => CrashUnderPolicy(region, now, crash.Cause, bug: null),
     };
 
     private AgentCrash? CrashByRate(RegionCore region, SimTime now)
     {
         SimTime upAt = now + DrawExponential(region.Run.Agents.CrashRateOf(Id)!.MeanTimeToRepair, region.Seed);
-        return Strike(region, now, "random failure", SupervisionDirective.Restart, upAt);
+        return BreakDown(region, now, "random failure", upAt);
+    }
+
+    private AgentCrash? BreakDown(RegionCore region, SimTime now, string cause, SimTime repairedAt)
+    {
+        Rare.RepairedAt = repairedAt;
+        return Strike(region, now, cause, SupervisionDirective.Restart, repairedAt);
     }
 
     /// <summary>Asks the supervisors about a crash or a bug. If one of them fails, so does the run.</summary>
@@ -323,6 +329,7 @@ public sealed partial class AgentCell
         IMovesWhileDown? failed = MovingBody;
         Agent = _blueprint.Create();
         Status = AgentStatus.Up;
+        rare.RepairedAt = SimTime.Zero;
         region.PublishOutage(this);
         bool restored = (journaled || region.PolicyOf(this).FromCheckpoint) && rare.Checkpoint is not null;
         if (restored)
@@ -474,6 +481,9 @@ internal sealed class RareState
     public SimTime CheckpointAt { get; set; }
 
     public SimTime CrashedAt { get; set; }
+
+    /// <summary>When its present repair ends, which no supervisor can shorten; zero without one.</summary>
+    public SimTime RepairedAt { get; set; }
 
     /// <summary>Null unless the agent is a leader whose role has been in doubt.</summary>
     public Tenure? Tenure { get; set; }
