@@ -44,9 +44,9 @@ internal static class SwarmChecks
             {
                 RequireOptions(run, cell.Name, initiator.Options, initiator);
             }
-            else if (cell.Agent is Participant { IsContractor: true } contractor)
+            else if (cell.Agent is Participant manager && AgentClasses.IsManager(manager.GetType()))
             {
-                RequireOptions(run, cell.Name, contractor.ProtocolOptions, contractor);
+                RequireOptions(run, cell.Name, manager.ProtocolOptions, manager);
             }
         }
     }

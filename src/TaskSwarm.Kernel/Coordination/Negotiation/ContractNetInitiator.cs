@@ -30,6 +30,7 @@ public sealed class ContractNetInitiator
     private readonly OverdueAnswers _overdue;
     private readonly PeerWatch _peers;
     private readonly BackOff _backOff;
+    private readonly AwardAccounts? _accounts;
     private readonly Awards _awards;
     private readonly Rounds _rounds;
     private readonly Reconciliation _reconciliation;
@@ -70,10 +71,11 @@ public sealed class ContractNetInitiator
         _overdue = new OverdueAnswers(_tasks);
         OverdueAnswers? overdue = options.StatedReplyWithin is null ? _overdue : null;
         _backOff = new BackOff(options, host, _tasks, _peers, refused);
-        _awards = new Awards(options, host, _tasks, _peers, groups, _window?.Bidders, _overdue.Times);
+        _accounts = host.KeepsAccounts ? new AwardAccounts(options, host, _window) : null;
+        _awards = new Awards(options, host, _tasks, _peers, groups, _window?.Bidders, _overdue.Times, _accounts);
         _rounds = new Rounds(
             options, rule, batch, host, _tasks, _peers, groups, _awards, _backOff, _window, _prerequisites, overdue);
-        _reconciliation = new Reconciliation(host.Planner, _tasks, _peers, _awards, _rounds);
+        _reconciliation = new Reconciliation(host.Planner, _tasks, _peers, _awards, _rounds, _accounts);
         _recalls = new Recalls(options, _tasks, _rounds);
         if (refused is not null && options.Heartbeat.Micros > 0)
         {
@@ -81,8 +83,9 @@ public sealed class ContractNetInitiator
         }
 
         _holders = new Holders(
-            options, _tasks, _peers, groups, _awards, _rounds, _backOff, _recalls, _reconciliation, _returns);
-        _calls = _window is null ? null : new ConcurrentCalls(host.Planner, _tasks, _rounds, _window);
+            options, _tasks, _peers, groups, _awards, _rounds, _backOff, _recalls, _reconciliation, _returns,
+            _accounts);
+        _calls = _window is null ? null : new ConcurrentCalls(host.Planner, _tasks, _rounds, _window, _accounts);
     }
 
     /// <summary>How many tasks are not yet in a final state.</summary>
@@ -92,16 +95,19 @@ public sealed class ContractNetInitiator
     public bool IsCalling => _tasks.IsCalling;
 
     /// <summary>When agents were last called for a task; null before the first call.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public SimTime? LastCallAt => _rounds.LastCallAt;
 
     /// <summary>Whether any answer has said that a <see cref="BidRule"/> or a lie changed it; see
     /// <see cref="ContractNetParticipant.FlagsChangedBids"/>.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public bool HasHeardChangedBid => _rounds.HasHeardChangedBid;
 
     /// <summary>The tasks that are not yet in a final state, by number.</summary>
     public IEnumerable<TaskSpec> OpenTasks => _tasks.Open.Select(static o => o.Task);
 
     /// <summary>The tasks that wait for a call or an award, by number; without those that were put off.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public IEnumerable<TaskSpec> WaitingTasks =>
         _tasks.Unawarded.Where(static o => o.Phase == InitiatorPhase.Waiting).Select(static o => o.Task);
 
@@ -130,15 +136,18 @@ public sealed class ContractNetInitiator
     public AgentId HolderOf(TaskId task) => _tasks.Find(task)?.Holder ?? AgentId.None;
 
     /// <summary>The agents that were called last for a task; empty if it is closed or unknown.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public IReadOnlyList<AgentId> CalledFor(TaskId task) => _tasks.Find(task)?.Called ?? [];
 
     /// <summary>The number of a task's latest award; 0 without one, or if the task is closed.</summary>
     public int AttemptOf(TaskId task) => _tasks.Find(task)?.Attempt ?? 0;
 
     /// <summary>Whether the holder of a task has been asked to return it and has not answered.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public bool IsAskedBack(TaskId task) => _tasks.Find(task)?.AskedBack is not null;
 
     /// <summary>Whether a task was put off and not announced again since.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public bool IsPutOff(TaskId task) => _tasks.Find(task) is { RetryReason: not null };
 
     /// <summary>Whether a watched agent is considered failed.</summary>
@@ -146,6 +155,7 @@ public sealed class ContractNetInitiator
 
     /// <summary>Considers an agent failed without waiting for its lease, and announces its tasks again. Its next
     /// heartbeat brings it back.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public void TakeForFailed(AgentContext context, AgentId agent) =>
         ReportAll(context, _holders.TakeForFailed(context, agent));
 
@@ -187,6 +197,7 @@ public sealed class ContractNetInitiator
     }
 
     /// <summary>Watches an agent that a fork may have added; what is known of another stays.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public void Join(AgentContext context, AgentId agent)
     {
         if (!_peers.IsWatched(agent) && !_peers.IsSuspected(agent))
@@ -221,6 +232,7 @@ public sealed class ContractNetInitiator
 
     /// <summary>Sends the award of a task to its holder again, in case it was lost.</summary>
     /// <exception cref="InvalidOperationException">The task has no holder.</exception>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public void RepeatAward(AgentContext context, TaskId task)
     {
         if (_tasks.Find(task) is not OpenTask open || open.Holder == AgentId.None)
@@ -236,15 +248,18 @@ public sealed class ContractNetInitiator
     /// reason why the earlier holder loses it is null if it has returned the task. Pending bids for it are rejected.
     /// </summary>
     /// <exception cref="InvalidOperationException">The task is not open.</exception>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public void Transfer(AgentContext context, TaskId task, Bid winner, Reason? reason)
     {
         OpenTask open = _tasks.Find(task)
             ?? throw new InvalidOperationException($"{context.Name} transfers {task}, which is not open.");
         _awards.Transfer(context, open, winner, reason);
+        ReportAccounts(context);
     }
 
     /// <summary>Asks the holder of a task to return it, repeatedly until it answers. It keeps the task if it has begun;
     /// otherwise <see cref="IInitiatorHost.OnReturned"/> receives the decision <paramref name="next"/>.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public void AskBack(AgentContext context, TaskId task, Reason reason, Decision next) =>
         Recall(context, task, reason, RecallPolicy.UnlessBegun, next);
 
@@ -263,6 +278,7 @@ public sealed class ContractNetInitiator
 
     /// <summary>Postpones a task that no agent can take now, unless it has a holder: it is announced again after
     /// <see cref="ContractNetOptions.RetryAfter"/>, or has failed if it is not to be announced again.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public void PutOff(AgentContext context, TaskId task, Reason reason)
     {
         if (_tasks.Find(task) is { IsUnawarded: true, IsCalling: false } open)
@@ -275,6 +291,7 @@ public sealed class ContractNetInitiator
     /// agent may have time for them now.</summary>
     /// <param name="context">The initiator's context.</param>
     /// <param name="mayBeDone">Selects the tasks; null: all.</param>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public void HurryKeptTasks(AgentContext context, Func<TaskSpec, bool>? mayBeDone = null) =>
         _backOff.Hurry(context, mayBeDone);
 
@@ -291,6 +308,7 @@ public sealed class ContractNetInitiator
     }
 
     /// <summary>Cancels a task that the scenario no longer wants, also before its announcement.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public void Withdraw(AgentContext context, TaskSpec task)
     {
         if (!_tasks.Knows(task.Id))
@@ -303,6 +321,7 @@ public sealed class ContractNetInitiator
 
     /// <summary>Replaces one of the <see cref="Revision.Tasks"/>. Unless it has begun, it is taken back and announced
     /// again, however often that has happened before.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public void Revise(AgentContext context, TaskSpec task, bool hasBegun)
     {
         if (_tasks.Find(task.Id) is not OpenTask open)
@@ -325,12 +344,14 @@ public sealed class ContractNetInitiator
     }
 
     /// <summary>Whether a task is one of the <see cref="WaitingTasks"/>.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public bool IsWaiting(TaskId task) => _tasks.Find(task)?.Phase == InitiatorPhase.Waiting;
 
     /// <summary>Whether a task has ever been open here.</summary>
     public bool Knows(TaskId task) => _tasks.Knows(task);
 
     /// <summary>Adds agents to the next round of a call; false if all are in it already.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public bool CallAlso(TaskId task, IEnumerable<AgentId> agents)
     {
         AgentId[] added = [.. agents.Except(CalledFor(task))];
@@ -339,6 +360,7 @@ public sealed class ContractNetInitiator
     }
 
     /// <summary>Lets go of a task without a holder, for another initiator to <see cref="Adopt"/>.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public (int Announcements, int Attempts) Release(AgentContext context, TaskId task, Reason reason)
     {
         OpenTask open = _tasks.Find(task)!;
@@ -349,6 +371,7 @@ public sealed class ContractNetInitiator
     }
 
     /// <summary>Opens a task without a call. Its numbers go on, since they fence off earlier holders.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public void Adopt(TaskSpec task, int announcements, int attempts)
     {
         OpenTask open = _tasks.Add(task, isAdopted: true)!;
@@ -396,6 +419,16 @@ public sealed class ContractNetInitiator
 
         _returns?.OnRestart(context);
         _awards.KeepWatching(context);
+    }
+
+    /// <summary>Lets some agents win an open task only if no other bids, as if they had failed it.</summary>
+    internal void Avoid(TaskId task, IEnumerable<AgentId> agents, Reason reason)
+    {
+        if (_tasks.Find(task) is OpenTask open)
+        {
+            open.FailedBy.AddRange(agents);
+            open.LastFailure = reason;
+        }
     }
 
     /// <summary>Lets the tasks go on that wait for one that will not be announced after all.</summary>
@@ -494,6 +527,8 @@ public sealed class ContractNetInitiator
             Report(context, outcome);
         }
 
+        ReportAccounts(context);
+
         // Whatever has happened, it may have ended a round or a call.
         foreach (Outcome outcome in _window is { HasChanged: true } ? _calls!.Advance(context) : [])
         {
@@ -505,10 +540,30 @@ public sealed class ContractNetInitiator
 
     private void Report(AgentContext context, Outcome? outcome)
     {
+        ReportAccounts(context);
+        Tell(context, outcome);
+    }
+
+    private void ReportAccounts(AgentContext context)
+    {
+        while (_accounts?.TakeNews() is Outcome news)
+        {
+            Tell(context, news);
+        }
+    }
+
+    private void Tell(AgentContext context, Outcome? outcome)
+    {
         switch (outcome)
         {
-            case Outcome.Awarded(var task, var winner):
+            case Outcome.Awarded(var task, var winner) when _accounts is null:
                 _host.OnAwarded(context, task, winner);
+                break;
+            case Outcome.Confirmed(var task, var winner):
+                _host.OnAwarded(context, task, winner);
+                break;
+            case Outcome.Lost(var task, var winner, var reason):
+                _host.OnAwardLost(context, task, winner, reason);
                 break;
             case Outcome.PutOff(var task, var reason):
                 _host.OnPutOff(context, task, reason);

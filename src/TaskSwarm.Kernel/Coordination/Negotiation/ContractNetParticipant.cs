@@ -17,6 +17,7 @@ namespace TaskSwarm.Kernel.Negotiation;
 public sealed class ContractNetParticipant
 {
     private readonly HeldAwards _held = new();
+    private readonly IParticipantHost _host;
     private readonly CallResponder _responder;
     private readonly AwardHeartbeats _heartbeats;
     private readonly AwardHolder _holder;
@@ -26,6 +27,7 @@ public sealed class ContractNetParticipant
     /// <summary>A participant without awards.</summary>
     public ContractNetParticipant(ContractNetOptions options, IParticipantHost host)
     {
+        _host = host;
         _responder = new CallResponder(options, host, _held);
         _heartbeats = new AwardHeartbeats(options, host, _held);
         _holder = new AwardHolder(host, _held, _responder, _heartbeats);
@@ -208,9 +210,14 @@ public sealed class ContractNetParticipant
     internal void Settle(AgentContext context, ConversationId acknowledged) =>
         _heartbeats.Reports.Settle(context, acknowledged);
 
-    private void Answer(AgentContext context, AgentId initiator, CallForProposals call)
+    internal void Answer(AgentContext context, AgentId initiator, CallForProposals call)
     {
         BidDecision builtIn = _responder.Evaluate(context, call);
+        if (_host.DefersAnswer(context, call, builtIn))
+        {
+            return;
+        }
+
         if (call.Terms is TaskTerms { Part: not null })
         {
             _parts.Answer(context, initiator, call, builtIn);

@@ -35,6 +35,9 @@ public abstract class Dispatcher : Initiator, IInitiatorHost
     {
     }
 
+    /// <summary>Its protocol has to hear of each award as it is sent.</summary>
+    internal sealed override bool KeepsAccounts => false;
+
     /// <summary>Decides about the tasks.</summary>
     protected abstract IAllocationProtocol Protocol { get; }
 

@@ -43,7 +43,9 @@ public readonly record struct AwardDecision
     /// <summary>Awards the task to a bid.</summary>
     public static AwardDecision Award(Bid winner) => new(winner, null, []);
 
-    /// <summary>Awards the task to a bid and to a team that its bidder leads.</summary>
+    /// <summary>Awards the task to a bid and to a team that its bidder leads. Only the leader gets an award; the
+    /// others get a rejection with <see cref="RejectionReason.Joined"/>, and the leader has to ask them. That is an
+    /// error for a <see cref="Participant"/>, which works only on awards.</summary>
     public static AwardDecision Award(Bid winner, IReadOnlyList<AgentId> team) => new(winner, null, team);
 
     /// <summary>Starts a further round for lower costs.</summary>

@@ -12,8 +12,19 @@ public interface IInitiatorHost
     /// <summary>Null if only the agents know their queues.</summary>
     internal IQueuePlanner? Planner => null;
 
+    /// <summary>Whether <see cref="AwardAccounts"/> tells it of awards, and of those that are lost.</summary>
+    internal bool KeepsAccounts => false;
+
+    /// <summary>Whether its tasks have typed bids.</summary>
+    internal bool ScoresBids => false;
+
     /// <summary>The cost of a typed bid for an open task.</summary>
-    internal double Score(TaskId task, Payload offer) => double.PositiveInfinity;
+    internal double Score(AgentContext context, TaskId task, Payload offer, AgentId bidder) => double.PositiveInfinity;
+
+    /// <summary>Called only if it <see cref="KeepsAccounts"/>.</summary>
+    internal void OnAwardLost(AgentContext context, TaskSpec task, Bid winner, Reason reason)
+    {
+    }
 
     /// <summary>Called before <see cref="OnClosed"/>, with the reason if the task is not done.</summary>
     internal void OnEnded(AgentContext context, TaskSpec task, Reason? failure)

@@ -42,10 +42,14 @@ public interface IParticipantHost
     /// <returns>Whether the task is given up; false if it has been started irrevocably.</returns>
     bool OnCancelled(AgentContext context, HeldTask held, Reason reason);
 
-    /// <summary>Called when the agent has completed or failed a task.</summary>
-    internal void OnReported(AgentContext context, TaskId task)
+    /// <summary>Called when the agent has completed a task, or failed it for a reason.</summary>
+    internal void OnReported(AgentContext context, TaskId task, Reason? failure)
     {
     }
+
+    /// <summary>Whether the agent asks others before it answers a call that it has just evaluated. It then has the
+    /// call answered later.</summary>
+    internal bool DefersAnswer(AgentContext context, CallForProposals call, BidDecision bid) => false;
 
     /// <summary>Called when a task that the agent has given up is no longer held.</summary>
     internal void OnWithdrawn(AgentContext context, HeldTask held, Reason reason)

@@ -67,6 +67,11 @@ public abstract class Initiator : Agent, IInitiatorHost
 
     internal IReadOnlyCollection<TaskSpec> Unreleased => ContractNet.Unreleased.Values;
 
+    /// <inheritdoc cref="IInitiatorHost.KeepsAccounts"/>
+    internal virtual bool KeepsAccounts => AgentClasses.KeepsAccounts(GetType());
+
+    bool IInitiatorHost.KeepsAccounts => KeepsAccounts;
+
     /// <summary>Timeouts and limits.</summary>
     public ContractNetOptions Options { get; }
 
@@ -115,8 +120,18 @@ public abstract class Initiator : Agent, IInitiatorHost
         return ReferenceEquals(called, _participants) || called.Contains(agent);
     }
 
-    /// <summary>Called when a task was awarded.</summary>
+    /// <summary>Called when a worker has a task. That award ends with its result, or with one
+    /// <see cref="OnAwardLost"/>.</summary>
+    /// <remarks>With other managers or a lossy network, this waits for the worker's receipt. A typed manager that
+    /// overrides it then makes one award in each round trip, so that its scores know of all earlier awards. Otherwise
+    /// it is called as the award is sent, and only a fault can keep that from arriving.</remarks>
     protected virtual void OnAwarded(AgentContext context, TaskSpec task, Bid winner)
+    {
+    }
+
+    /// <summary>Called when an award of which <see cref="OnAwarded"/> has heard ends without a result. The task is
+    /// then announced again, or closed.</summary>
+    protected virtual void OnAwardLost(AgentContext context, TaskSpec task, Bid winner, Reason reason)
     {
     }
 
@@ -207,6 +222,9 @@ public abstract class Initiator : Agent, IInitiatorHost
     bool IInitiatorHost.MayCall(AgentContext context, TaskSpec task, AgentId agent) => MayCall(context, task, agent);
 
     void IInitiatorHost.OnAwarded(AgentContext context, TaskSpec task, Bid winner) => OnAwarded(context, task, winner);
+
+    void IInitiatorHost.OnAwardLost(AgentContext context, TaskSpec task, Bid winner, Reason reason) =>
+        OnAwardLost(context, task, winner, reason);
 
     void IInitiatorHost.OnClosed(AgentContext context, TaskSpec task, TaskState final) =>
         OnClosed(context, task, final);

@@ -17,8 +17,6 @@ public abstract class Participant : Agent, IParticipantHost, IInterimWorker, IPr
     /// <summary>Tells an agent that does not describe its skills from one that has none.</summary>
     private static readonly IReadOnlyList<string> Undescribed = new List<string>().AsReadOnly();
 
-    private static readonly ConcurrentDictionary<Type, bool> Contractors = new();
-
     private readonly TaskQueue _jobs;
 
     /// <summary>Null unless it is a contractor, so that other agents do not pay for an initiator.</summary>
@@ -32,10 +30,16 @@ public abstract class Participant : Agent, IParticipantHost, IInterimWorker, IPr
         ContractNet = new ContractNetParticipant(ProtocolOptions, this);
         _jobs = new TaskQueue(ContractNet);
         _parts = IsContractor ? new Subcontracts(ProtocolOptions, this) : null;
+        if (IsContractor && this is IAnnouncingParticipant)
+        {
+            throw new InvalidOperationException(
+                $"{SourceNames.Of(GetType())} is a peer, and cannot subcontract too: let it Announce the parts, and "
+                + "complete its task when they are done.");
+        }
     }
 
-    /// <summary>A contractor keeps a journal, as every initiator does.</summary>
-    public override bool KeepsJournal => _parts is not null;
+    /// <summary>A contractor or peer keeps a journal, as every initiator does.</summary>
+    public override bool KeepsJournal => _parts is not null || this is IAnnouncingParticipant;
 
     internal ContractNetOptions ProtocolOptions { get; }
 
@@ -50,10 +54,12 @@ public abstract class Participant : Agent, IParticipantHost, IInterimWorker, IPr
     private protected TaskId? NewAward { get; private set; }
 
     /// <summary>Whether it overrides <see cref="OnPartsDone"/>, or its typed form.</summary>
-    internal virtual bool IsContractor => Contractors.GetOrAdd(GetType(), static type =>
-        type.GetMethods(FieldTypes.Instance).Any(static method => method.Name == nameof(OnPartsDone)
-            && method.DeclaringType != typeof(Participant)
-            && method.GetBaseDefinition().DeclaringType == typeof(Participant)));
+    internal bool IsContractor => AgentClasses.IsContractor(GetType());
+
+    private protected Subcontracts Parts => _parts!;
+
+    /// <summary>The side of a peer that announces tasks; null for any other participant.</summary>
+    private Initiator? Manager => (this as IAnnouncingParticipant)?.Manager;
 
     /// <summary>The agent's awards, for work that <c>Work</c> does not cover: starting, completing and failing
     /// tasks at arbitrary times.</summary>
@@ -183,7 +189,16 @@ public abstract class Participant : Agent, IParticipantHost, IInterimWorker, IPr
     public sealed override void OnMessage(AgentContext context, AgentId sender, IMessage message)
     {
         context.HasReadSpeed = false;
-        if (!ContractNet.OnMessage(context, sender, message) && _parts?.OnMessage(context, sender, message) != true)
+        if (ContractNet.OnMessage(context, sender, message) || _parts?.OnMessage(context, sender, message) == true)
+        {
+            return;
+        }
+
+        if (Manager is Initiator manager)
+        {
+            manager.OnMessage(context, sender, message);
+        }
+        else
         {
             OnOtherMessage(context, sender, message);
         }
@@ -207,21 +222,30 @@ public abstract class Participant : Agent, IParticipantHost, IInterimWorker, IPr
         }
         else if (!ContractNet.OnTimer(context, tag) && _parts?.OnTimer(context, tag) != true)
         {
-            OnOtherTimer(context, tag);
+            PassOn(context, tag);
         }
     }
 
-    /// <summary>Resumes after a crash with the tasks of the last checkpoint. An override must call this.</summary>
+    /// <summary>Resumes after a crash with the tasks of the last checkpoint, after <see cref="Agent.OnStart"/>. A peer
+    /// goes on without that, as an initiator does. An override must call this.</summary>
     public override void OnRestart(AgentContext context, bool restored)
     {
-        OnStart(context);
+        if (restored && Manager is Initiator manager)
+        {
+            manager.OnRestart(context, restored);
+        }
+        else
+        {
+            OnStart(context);
+        }
+
         ContractNet.OnRestart(context);
         _jobs.OnRestart(context);
         _parts?.OnRestart(context);
         GoOn(context);
 
         // Other agents set their own timers again.
-        if (Types is not null || _parts is not null)
+        if (Types is not null || _parts is not null || Manager is not null)
         {
             RepeatLastSteps(context);
         }
@@ -248,7 +272,34 @@ public abstract class Participant : Agent, IParticipantHost, IInterimWorker, IPr
         where _parts!.AwaitsParts(task.Id) && !_jobs.Has(task.Id)
         select new AwardProgress(task.Id, context.Now, SimTime.Never, HasBegun: true));
 
-    double IContractorHost.Score(Payload input, Payload offer) => ScorePart(input, offer);
+    double IContractorHost.Score(AgentContext context, Payload input, Payload offer, AgentId bidder) =>
+        ScorePart(context, input, offer, bidder);
+
+    void IContractorHost.Answer(AgentContext context, CallForProposals call) =>
+        ContractNet.Answer(context, call.Conversation.Initiator, call);
+
+    bool IContractorHost.OnPartDone(AgentContext context, TaskSpec task, List<Subtask> parts)
+    {
+        bool wasQueued = _jobs.Has(task.Id);
+        TellPartDone(context, task, parts);
+        return !wasQueued && _jobs.Has(task.Id);
+    }
+
+    bool IParticipantHost.DefersAnswer(AgentContext context, CallForProposals call, BidDecision bid) =>
+        _parts?.Quotes.Defers(context, call, bid) == true;
+
+    void IParticipantHost.OnRejected(AgentContext context, RejectProposal rejection)
+    {
+        if (rejection.Reason == RejectionReason.Joined)
+        {
+            throw new InvalidOperationException(
+                $"The award rule of {context.NameOf(rejection.Conversation.Initiator)} has put {context.Name} into a "
+                + "team, but a Participant gets no award as a member: award the task to one agent, and let that "
+                + "Subcontract.");
+        }
+
+        _parts?.Quotes.OnRejected(context, rejection);
+    }
 
     void IContractorHost.OnPartsDone(AgentContext context, TaskSpec task, IEnumerable<Subtask> parts) =>
         TellDone(context, task, parts);
@@ -268,9 +319,9 @@ public abstract class Participant : Agent, IParticipantHost, IInterimWorker, IPr
         return true;
     }
 
-    void IParticipantHost.OnReported(AgentContext context, TaskId task)
+    void IParticipantHost.OnReported(AgentContext context, TaskId task, Reason? failure)
     {
-        _parts?.Cancel(context, task);
+        _parts?.OnReported(context, task, failure);
         if (_jobs.Remove(context, task))
         {
             GoOn(context);
@@ -309,7 +360,12 @@ public abstract class Participant : Agent, IParticipantHost, IInterimWorker, IPr
     {
     }
 
-    private protected virtual double ScorePart(Payload input, Payload offer) => double.PositiveInfinity;
+    private protected virtual double ScorePart(AgentContext context, Payload input, Payload offer, AgentId bidder) =>
+        double.PositiveInfinity;
+
+    private protected virtual void TellPartDone(AgentContext context, TaskSpec task, List<Subtask> parts)
+    {
+    }
 
     private protected virtual void TellDone(AgentContext context, TaskSpec task, IEnumerable<Subtask> parts) =>
         OnPartsDone(context, task, [.. parts.Select(static part => part.Result.Number ?? 0)]);
@@ -362,9 +418,26 @@ public abstract class Participant : Agent, IParticipantHost, IInterimWorker, IPr
             return BidDecision.Refuse(lack.Obstacle == Obstacle.Skill ? "lacks a skill" : "too small", lack);
         }
 
-        return task.WindowEnd < SimTime.Never && _jobs.StartOf(context, task) > task.WindowEnd
-            ? BidDecision.Refuse("too late", new UnmetConstraint(Obstacle.Time, "cannot begin within its window"))
-            : Answer(context, call);
+        if (task.WindowEnd < SimTime.Never && _jobs.StartOf(context, task) > task.WindowEnd)
+        {
+            return BidDecision.Refuse("too late", new UnmetConstraint(Obstacle.Time, "cannot begin within its window"));
+        }
+
+        _parts?.Quotes.BeginBid(call);
+        BidDecision bid = Answer(context, call);
+        return _parts?.Quotes.EndBid(bid) ?? bid;
+    }
+
+    private void PassOn(AgentContext context, IMessage tag)
+    {
+        if (Manager is Initiator manager)
+        {
+            manager.OnTimer(context, tag);
+        }
+        else
+        {
+            OnOtherTimer(context, tag);
+        }
     }
 
     private static UnmetConstraint? LackFor(TaskSpec task, AgentDescription own)

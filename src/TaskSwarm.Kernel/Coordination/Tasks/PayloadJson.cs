@@ -15,7 +15,7 @@ internal static class PayloadJson
     private static readonly JsonSerializerOptions Reading = new()
     {
         TypeInfoResolver = new DefaultJsonTypeInfoResolver { Modifiers = { KeepData, AddSubtypes } },
-        Converters = { new JsonStringEnumConverter() },
+        Converters = { new JsonStringEnumConverter(), new AgentIdConverter() },
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
         IncludeFields = true,
         MaxDepth = MaxDepth,

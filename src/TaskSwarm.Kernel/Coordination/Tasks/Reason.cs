@@ -116,6 +116,8 @@ public readonly record struct Reason(ReasonCode Code, string? Detail = null) : I
     /// <summary>The winner has other work, which costs no attempt.</summary>
     internal const string Busy = "its winner is busy";
 
+    internal const string DoneByAnother = "done by another";
+
     internal const string ParentEnded = "its contractor no longer needs it";
 
     private const string PartPrefix = "the part ";

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 
 namespace TaskSwarm.Kernel.Tasks;
@@ -26,7 +27,7 @@ internal sealed class SortingConverters : JsonConverterFactory
             if (definition == typeof(IReadOnlyDictionary<,>) || definition == typeof(IDictionary<,>))
             {
                 Type key = known.GenericTypeArguments[0];
-                return FieldTypes.IsTuple(key) || (FieldTypes.IsOfAgents(key) && !key.IsEnum)
+                return FieldTypes.IsTuple(key) || (FieldTypes.IsOfAgents(key) && !key.IsEnum && key != typeof(AgentId))
                     ? throw PayloadJson.Unsupported(type, "its keys are neither numbers nor texts")
                     : typeof(OfDictionary<,,>).MakeGenericType([type, .. known.GenericTypeArguments]);
             }

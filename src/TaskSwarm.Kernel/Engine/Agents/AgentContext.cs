@@ -260,6 +260,15 @@ public sealed class AgentContext
         return there.LongestDelay + back.LongestDelay + ((there.AirtimeOf(Bytes) + back.AirtimeOf(Bytes)) * there.Hops);
     }
 
+    /// <summary>Whether the scenario has another agent whose class fits. A spawned agent takes that for granted.
+    /// </summary>
+    internal bool HasOtherAgent(Func<Type, bool> fits)
+    {
+        RunAgents agents = Reading.Run.Agents;
+        return agents.IsSpawned(Self) || Enumerable.Range(0, Reading.Run.Simulation.Agents.Count)
+            .Any(index => index != Self.Index && fits(agents.TypeOf(new AgentId(index))));
+    }
+
     /// <inheritdoc cref="NetworkModel.IsLossy"/>
     internal bool IsNetworkLossy =>
         Reading.Run.Simulation.Network is var network && (network.IsLossy || (network.Fades && World.HasBody(Self)));

@@ -9,7 +9,7 @@ namespace TaskSwarm.Kernel.Negotiation;
 /// <summary>Hands tasks to their holders, takes them away, and closes them. An award is a lease.</summary>
 internal sealed class Awards(
     ContractNetOptions options, IInitiatorHost host, TaskBook tasks, PeerWatch peers, CallGroups? groups,
-    Bidders? bidders, ReplyTimes times)
+    Bidders? bidders, ReplyTimes times, AwardAccounts? accounts)
 {
     /// <summary>The round of awards that no call precedes.</summary>
     public const int Direct = 0;
@@ -17,7 +17,7 @@ internal sealed class Awards(
     /// <summary>Whether the timer is set at which leases are checked.</summary>
     public bool IsWatching { get; set; }
 
-    /// <summary>When the inputs of the typed tasks that it has awarded will have left.</summary>
+    /// <summary>When the inputs of the tasks that it has awarded will have left.</summary>
     public SimTime InputsSentAt { get; private set; }
 
     public void KeepWatching(AgentContext context)
@@ -109,6 +109,7 @@ internal sealed class Awards(
         if (receipt.HasArrived)
         {
             open.ReceivedAttempt = open.Attempt;
+            accounts?.Confirm(open);
             return [];
         }
 
@@ -117,9 +118,10 @@ internal sealed class Awards(
         return [];
     }
 
-    /// <summary>Takes a task from its holder, if it has one.</summary>
-    public void End(AgentContext context, OpenTask open)
+    /// <summary>Takes a task from its holder, if it has one. The reason is null after a result.</summary>
+    public void End(AgentContext context, OpenTask open, Reason? reason)
     {
+        accounts?.End(open, reason);
         groups?.EndAward(open.Holder, context.Now);
         open.LeaveSharedLease();
         open.Holder = AgentId.None;
@@ -146,20 +148,34 @@ internal sealed class Awards(
             open.RejectBids(context);
         }
 
-        End(context, open);
+        End(context, open, failure);
+        accounts?.Close(open.Task.Id);
         tasks.Close(open, final);
         return new Outcome.Closed(open.Task, final, failure);
     }
 
-    /// <summary>The work should not have to wait until a heartbeat shows that its award is lost.</summary>
+    /// <summary>Neither the work nor the accounts should have to wait until a heartbeat shows what has become of an
+    /// award.</summary>
     private void AskSoon(AgentContext context, OpenTask open)
     {
-        if (peers.IsLossHeavy || (options.StatedReplyWithin is null && context.IsNetworkLossy))
+        bool needsReceipt = accounts?.AwaitsReceipt(open) == true;
+        if (!needsReceipt && !peers.IsLossHeavy && !(options.StatedReplyWithin is null && context.IsNetworkLossy))
         {
-            SimDuration wait = open.UnconfirmedSince - context.Now + context.TimeToSend([], 0)
-                + times.TimeoutOf(context, open.Holder);
-            var query = new AwardQuery(open.ConversationOf(context), open.Attempt);
-            new ResendTimer(query, ResendPolicy.BeforeHeartbeat(wait, options.Heartbeat)).Set(context);
+            return;
+        }
+
+        SimDuration transfer = open.UnconfirmedSince - context.Now;
+        SimDuration wait = transfer + context.TimeToSend([], 0) + times.TimeoutOf(context, open.Holder);
+        var query = new AwardQuery(open.ConversationOf(context), open.Attempt);
+        var timer = new ResendTimer(query, ResendPolicy.BeforeHeartbeat(wait, options.Heartbeat));
+        if (needsReceipt)
+        {
+            // As soon as the question cannot overtake the award.
+            context.Schedule(transfer + context.DelaysTo(open.Holder).Reordering + new SimDuration(1), timer);
+        }
+        else
+        {
+            timer.Set(context);
         }
     }
 
@@ -174,12 +190,12 @@ internal sealed class Awards(
         open.LeaveSharedLease();
         open.UnconfirmedSince = context.Now;
         IMessage? terms = host.TermsOf(context, open.Task, open.Holder);
-        if (terms is TaskTerms { Input: Payload input })
+        if (InputBytes(context, open.Holder, terms) is int bytes)
         {
             // Nobody can confirm an award before its input has arrived.
             SimDuration queue = context.TimeToSend([], 0);
             InputsSentAt = SimTime.Max(InputsSentAt, context.Now + queue)
-                + (context.TimeToSend([open.Holder], input.SizeBytes) - queue);
+                + (context.TimeToSend([open.Holder], bytes) - queue);
             open.UnconfirmedSince = InputsSentAt;
             open.HeardAt = leasedFrom = SimTime.Max(leasedFrom, open.UnconfirmedSince);
         }
@@ -192,9 +208,20 @@ internal sealed class Awards(
         });
     }
 
+    /// <summary>The size of a typed input, or of other terms that take longer than a heartbeat to send; else null.
+    /// </summary>
+    private int? InputBytes(AgentContext context, AgentId holder, IMessage? terms) => terms switch
+    {
+        TaskTerms { Input: Payload input } => input.SizeBytes,
+        not null when context.TimeToSend([holder], terms.SizeBytes) - context.TimeToSend([], 0) > options.Heartbeat =>
+            terms.SizeBytes,
+        _ => null,
+    };
+
     private void HandTo(AgentContext context, OpenTask open, Bid winner)
     {
-        End(context, open);
+        End(context, open, ReasonCode.Replanned);
+        accounts?.Begin(context, open, winner);
         tasks.Move(open, InitiatorPhase.Awarded);
         open.Holder = winner.Bidder;
         open.RetryReason = null;

@@ -10,7 +10,7 @@ namespace TaskSwarm.Kernel.Negotiation;
 /// they fail.</summary>
 internal sealed class Holders(
     ContractNetOptions options, TaskBook tasks, PeerWatch peers, CallGroups? groups, Awards awards, Rounds rounds,
-    BackOff backOff, Recalls recalls, Reconciliation reconciliation, Returns? returns)
+    BackOff backOff, Recalls recalls, Reconciliation reconciliation, Returns? returns, AwardAccounts? accounts)
 {
     private readonly SortedDictionary<int, int> _doneBy = [];
 
@@ -23,6 +23,17 @@ internal sealed class Holders(
     public IEnumerable<Outcome> Hear(AgentContext context, AgentId by, InformDone done, bool isRelayed = false)
     {
         TaskId task = done.Conversation.Task;
+        if (accounts is not null && tasks.Find(task) is OpenTask wanted && done.CompletedAt <= wanted.Task.Deadline)
+        {
+            // Without an acknowledgement, the result comes again with each heartbeat.
+            if (!accounts.TryCredit(context, wanted, by))
+            {
+                yield break;
+            }
+
+            yield return new Outcome.AccountsChanged();
+        }
+
         if (options.Heartbeat.Micros > 0 && !isRelayed)
         {
             context.Send(by, new Acknowledge(done.Conversation, done.Round, done.Attempt));
@@ -49,7 +60,7 @@ internal sealed class Holders(
             _doneBy[task.Number] = by.Index;
             if (open.Holder != by)
             {
-                open.CancelAward(context, "done by another");
+                open.CancelAward(context, Reason.DoneByAnother);
             }
 
             context.Emit(new TaskCompleted(task, done.Attempt, by, done.CompletedAt));
@@ -77,6 +88,7 @@ internal sealed class Holders(
             return Outcome.Of(rounds.OnStaleAward(context, open, bid));
         }
 
+        accounts?.Confirm(open);
         if (failure.Reason == Reason.Busy)
         {
             return Outcome.Of(rounds.OfferAgain(context, open, failure.Reason));
@@ -216,6 +228,7 @@ internal sealed class Holders(
             if (tasks.FindAward(conversation, holder, attempt) is OpenTask open)
             {
                 open.Confirm(lease);
+                accounts?.Confirm(open);
                 confirmed.Add((conversation, attempt));
             }
             else if (tasks.Find(conversation.Task) is not null && (told ??= heartbeat.Lapsed.ToDictionary(p => p.Task))

@@ -112,6 +112,9 @@ internal sealed class OpenTask(TaskSpec task)
 
     public SortedDictionary<int, double> Bids { get; } = [];
 
+    /// <summary>The typed bids that <see cref="Bids"/> has the scores of; null without any.</summary>
+    public Dictionary<AgentId, Payload>? Offers { get; set; }
+
     /// <summary>Stated end of the work in each bid that has one; only where a directory estimates loads.</summary>
     public SortedDictionary<int, SimTime> Ends { get; } = [];
 
@@ -217,6 +220,7 @@ internal sealed class OpenTask(TaskSpec task)
         }
 
         Bids.Clear();
+        Offers = null;
     }
 
     /// <summary>Why the last call brought no bid.</summary>

@@ -15,6 +15,15 @@ internal abstract record Outcome
 
     public sealed record Awarded(TaskSpec Task, Bid Winner) : Outcome;
 
+    /// <summary>An award counts; see <see cref="AwardAccounts"/>.</summary>
+    public sealed record Confirmed(TaskSpec Task, Bid Winner) : Outcome;
+
+    /// <summary>An award that has counted has ended without a result.</summary>
+    public sealed record Lost(TaskSpec Task, Bid Winner, Reason Reason) : Outcome;
+
+    /// <summary>Lets the host hear the news of its accounts before a step goes on.</summary>
+    public sealed record AccountsChanged : Outcome;
+
     public sealed record PutOff(TaskSpec Task, Reason Reason) : Outcome;
 
     public sealed record Returned(TaskSpec Task, bool WasHeld, Decision Next) : Outcome;

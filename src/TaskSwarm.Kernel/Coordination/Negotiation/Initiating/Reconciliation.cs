@@ -14,7 +14,8 @@ namespace TaskSwarm.Kernel.Negotiation;
 /// <para>Neither a recall nor a task that goes back counts towards
 /// <see cref="ContractNetOptions.MaxReannouncements"/>.</para>
 /// </remarks>
-internal sealed class Reconciliation(IQueuePlanner? host, TaskBook tasks, PeerWatch peers, Awards awards, Rounds rounds)
+internal sealed class Reconciliation(
+    IQueuePlanner? host, TaskBook tasks, PeerWatch peers, Awards awards, Rounds rounds, AwardAccounts? accounts)
 {
     private const string IsOvertaken = "another agent will finish it first";
 
@@ -41,7 +42,6 @@ internal sealed class Reconciliation(IQueuePlanner? host, TaskBook tasks, PeerWa
             return [];
         }
 
-        open.CancelAward(context, IsOvertaken);
         return Resume(context, open, earlier);
     }
 
@@ -74,11 +74,18 @@ internal sealed class Reconciliation(IQueuePlanner? host, TaskBook tasks, PeerWa
     private IEnumerable<Outcome> Resume(AgentContext context, OpenTask open, LapsedAward lapsed)
     {
         AwardProgress progress = lapsed.Progress;
+        double left = progress.End == SimTime.Never ? 0 : (progress.End - context.Now).Seconds;
+        Bid? bid = accounts is null ? new Bid(lapsed.Holder, left) : accounts.Readmit(context, open, lapsed.Holder);
+        if (bid is not Bid winner)
+        {
+            return [];
+        }
+
+        open.CancelAward(context, IsOvertaken);
         rounds.Reopen(context, open, progress.HasBegun ? Reason.WorkResumed : Reason.HolderBack);
         open.Round = Awards.Direct;
         open.Resumptions++;
         host?.OnResuming(context, lapsed.Holder, progress);
-        double left = progress.End == SimTime.Never ? 0 : (progress.End - context.Now).Seconds;
-        return [awards.Grant(context, open, new Bid(lapsed.Holder, left))];
+        return [awards.Grant(context, open, winner)];
     }
 }

@@ -20,6 +20,7 @@ internal sealed class Rounds(
     private const int QuickRepeats = 3;
 
     private const string TiesStream = "contested ties";
+    private const string Unacceptable = "its bid is not acceptable";
 
     public SimTime? LastCallAt { get; private set; }
 
@@ -85,6 +86,7 @@ internal sealed class Rounds(
         }
 
         OfferAgain(context, open, Reason.StaleBid, waits: true);
+        open.Offers = renewed!.Offer is Payload kept ? new() { [winner] = kept } : null;
         return awards.Grant(context, open, new Bid(winner, cost));
     }
 
@@ -101,7 +103,7 @@ internal sealed class Rounds(
         }
 
         AgentId holder = open.Holder;
-        awards.End(context, open);
+        awards.End(context, open, reason);
         tasks.Move(open, InitiatorPhase.Waiting);
         context.Emit(new TaskReannounced(open.Task.Id, reason));
         open.Task = host.Revise(context, open.Task, holder, reason);
@@ -163,6 +165,11 @@ internal sealed class Rounds(
             return Hear(context, bidder, propose with { Cost = cost ?? double.NaN });
         }
 
+        if (propose.Offer is not null && open.Awaited.Contains(bidder))
+        {
+            (open.Offers ??= [])[bidder] = propose.Offer;
+        }
+
         if (propose.HasPart)
         {
             open.Keeper = bidder;
@@ -171,7 +178,7 @@ internal sealed class Rounds(
 
         return cost is double acceptable
             ? Hear(context, bidder, propose with { Cost = acceptable })
-            : Hear(context, bidder, new Refuse(propose.Conversation, propose.Round, "its bid is not acceptable"));
+            : Hear(context, bidder, new Refuse(propose.Conversation, propose.Round, Unacceptable));
     }
 
     /// <summary>Repeats the call for a part that may be done already, to those whose answers may be lost.</summary>
@@ -341,6 +348,35 @@ internal sealed class Rounds(
             ?? rule?.Decide(open.Iteration, bids, open.Ceiling) ?? AwardDecision.Nobody;
     }
 
+    /// <summary>Scores a winning typed bid again, since the host may have spent its budget meanwhile. If that score has
+    /// changed, it scores all bids again, and rejects those that are no longer acceptable.</summary>
+    /// <returns>Whether the decision has to be made again.</returns>
+    public bool Rescore(AgentContext context, OpenTask open, AwardDecision decision)
+    {
+        if (decision.Winner is not { Bidder: AgentId winner } || winner == open.Keeper
+            || open.Offers?.GetValueOrDefault(winner) is not Payload best
+            || host.Score(context, open.Task.Id, best, winner) == open.Bids[winner.Index])
+        {
+            return false;
+        }
+
+        foreach (AgentId bidder in open.Offers.Keys.Where(agent => open.Bids.ContainsKey(agent.Index)).Order())
+        {
+            if (Score(context, open, bidder, open.Offers[bidder]) is double cost)
+            {
+                open.Bids[bidder.Index] = cost;
+                open.Call?.Bids[bidder.Index] = open.Call.Bids[bidder.Index] with { Cost = cost };
+            }
+            else
+            {
+                open.RejectBid(context, bidder, open.Round);
+                open.Refusals[Unacceptable] = open.Refusals.GetValueOrDefault(Unacceptable) + 1;
+            }
+        }
+
+        return true;
+    }
+
     /// <summary>Awards the task, calls again, or puts it off.</summary>
     public Outcome? CarryOut(AgentContext context, OpenTask open, AwardDecision decision, bool hasBids)
     {
@@ -377,7 +413,7 @@ internal sealed class Rounds(
 
     private double? Score(AgentContext context, OpenTask open, AgentId bidder, Payload offer)
     {
-        double score = host.Score(open.Task.Id, offer);
+        double score = host.Score(context, open.Task.Id, offer, bidder);
         double? cost = double.IsFinite(score) ? score : null;
         context.Emit(new BidScored(open.Task.Id, bidder, offer, cost));
         return cost;
@@ -438,7 +474,14 @@ internal sealed class Rounds(
     private Outcome? DecideAlone(AgentContext context, OpenTask open)
     {
         Bid[] valid = EndRound(context, open);
-        return CarryOut(context, open, Choose(context, open, valid), hasBids: valid.Length > 0);
+        AwardDecision decision = Choose(context, open, valid);
+        if (Rescore(context, open, decision))
+        {
+            valid = ValidBids(open);
+            decision = Choose(context, open, valid);
+        }
+
+        return CarryOut(context, open, decision, hasBids: valid.Length > 0);
     }
 
     private bool IsPassedOn(AgentContext context, OpenTask open, Bid winner) =>

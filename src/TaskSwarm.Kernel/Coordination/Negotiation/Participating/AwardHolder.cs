@@ -76,6 +76,13 @@ internal sealed class AwardHolder(
     /// <summary>Says whether an award has arrived. If not, the initiator sends it again.</summary>
     public void Answer(AgentContext context, AgentId initiator, AwardQuery asked)
     {
+        // A receipt would say that it has the task.
+        if (Reports.FindStale(asked.Conversation, asked.Attempt) is InformFailure stale)
+        {
+            Reports.Send(context, stale);
+            return;
+        }
+
         bool hasArrived = awards.FindAward(asked.Conversation.Task)?.Attempt == asked.Attempt
             || Reports.IsReported(asked.Conversation, asked.Attempt);
         context.Send(initiator, new AwardReceipt(asked, hasArrived));
@@ -181,7 +188,7 @@ internal sealed class AwardHolder(
             responder.OnFreed(context, report.Conversation.Initiator);
         }
 
-        host.OnReported(context, task);
+        host.OnReported(context, task, (report as InformFailure)?.Reason);
     }
 
     private List<HeldTask> Drop(AgentContext context, TaskId task)
@@ -201,6 +208,8 @@ internal sealed class AwardHolder(
         List<HeldTask> found = awards.FindAll(task);
         return found.Count > 0 || _withdrawn.Contains(task.Number)
             ? found
-            : throw new InvalidOperationException($"{context.Name} does not hold {task}.");
+            : throw new InvalidOperationException(TaskAliases.IsAlias(task)
+                ? $"{context.Name} does not hold this task, which has no award: use the task that OnAwarded gets."
+                : $"{context.Name} does not hold {task}.");
     }
 }

@@ -14,7 +14,7 @@ internal sealed class PendingBids(ContractNetOptions options)
 {
     /// <summary>A bid without an answer is forgotten so many deadlines after its call: its rejection was lost.
     /// </summary>
-    private const int KeptDeadlines = 100;
+    public const int KeptDeadlines = 100;
 
     private readonly ResendPolicy _policy = new(options.ReplyWithin) { MaxDoublings = 4, MaxRepeats = 4 };
     private readonly ConfirmedSender<AgentId> _notices = new(nameof(Available));

@@ -57,6 +57,11 @@ internal sealed class ReportSender(ContractNetOptions options, AwardHeartbeats h
         report.Conversation == conversation
         && ((report as InformDone)?.Attempt ?? (report as InformFailure)?.Attempt) == attempt);
 
+    /// <summary>The pending report that an award has rested on a stale bid; null if there is none.</summary>
+    public InformFailure? FindStale(ConversationId conversation, int attempt) => _reports.OfType<InformFailure>()
+        .FirstOrDefault(failure =>
+            failure.Conversation == conversation && failure.Attempt == attempt && failure.Reason == Reason.StaleBid);
+
     /// <summary>Whether the result of an earlier award is on its way, and will close the task.</summary>
     public bool HasResultFor(TaskId task) =>
         _reports.Exists(report => report is InformResult && report.Conversation.Task == task);

@@ -6,16 +6,22 @@ using TaskSwarm.Kernel.Tasks;
 namespace TaskSwarm.Kernel.Negotiation;
 
 /// <summary>A contractor's record of a task with parts.</summary>
-internal sealed class SplitTask(HeldTask award)
+/// <param name="award">The award of the task.</param>
+/// <param name="salt">Changes the keys of all parts, so that no earlier result serves them; 0 for none.</param>
+internal sealed class SplitTask(HeldTask award, ulong salt)
 {
     /// <summary>Ends a recursion without a base case, long before it fills the memory if it has one part a level.
     /// </summary>
     private const int MaxDepth = 1000;
 
     private readonly HeldTask _award = award;
+    private readonly ulong _salt = salt;
     private readonly TaskAliases _aliases = new();
 
     public TaskSpec Task => _award.Task;
+
+    /// <inheritdoc cref="KeyOf(HeldTask)"/>
+    public long Key => KeyOf(_award);
 
     /// <summary>In the order of their announcements.</summary>
     public List<Subtask> Parts { get; } = [];
@@ -27,6 +33,19 @@ internal sealed class SplitTask(HeldTask award)
 
     /// <summary>The failures of which it has yet to hear.</summary>
     public Queue<(Subtask Part, Reason Reason)> Failures { get; } = [];
+
+    /// <summary>The results of which it has yet to hear, if it hears of each.</summary>
+    public Queue<Subtask> Arrivals { get; } = [];
+
+    /// <summary>Those of which it has heard and that it has not rejected, in their order.</summary>
+    public List<Subtask> Heard { get; set; } = [];
+
+    /// <summary>The parts that are done and not rejected. One that is done again keeps its place.</summary>
+    public IEnumerable<Subtask> Done =>
+        Parts.Where(static part => part.DoneBy != AgentId.None).OrderBy(static part => part.Place);
+
+    /// <summary>What makes a task the same one, whoever awards it.</summary>
+    public static long KeyOf(HeldTask award) => award.Part?.Key ?? award.Task.Id.Number;
 
     /// <summary>Gives a part its name, number and key. Its own id serves only to tell which parts it follows.</summary>
     public Subtask Add(TaskSpec spec, TaskTerms terms, AgentId[] participants, Func<TaskId> nextNumber)
@@ -47,8 +66,11 @@ internal sealed class SplitTask(HeldTask award)
             After = [.. spec.After.Except(Task.After).Select(TaskAliases.Of)],
         };
         var own = new PartTerms(
-            KeyOf(parent.Key, named, terms), parent.Depth + 1, parent.IsRepeated || _award.Attempt > 1);
-        Parts.Add(new Subtask(_aliases.Number(named, nextNumber), Task.Id, terms with { Part = own }, participants));
+            KeyOf(parent.Key ^ (long)_salt, named, terms), parent.Depth + 1, parent.IsRepeated || _award.Attempt > 1);
+        Parts.Add(new Subtask(_aliases.Number(named, nextNumber), Task.Id, terms with { Part = own }, participants)
+        {
+            Place = Parts.Count,
+        });
         OpenParts++;
         return Parts[^1];
     }
@@ -84,6 +106,16 @@ internal sealed class Subtask(TaskSpec task, TaskId parent, TaskTerms terms, Age
     /// <summary>An array, which a snapshot holds once for all parts that share it.</summary>
     public AgentId[] Participants { get; } = participants;
 
+    /// <summary>Its position among the results.</summary>
+    public int Place { get; set; }
+
+    /// <summary>Whether it is about to be awarded on a quote, without a call.</summary>
+    public bool IsQuoted { get; set; }
+
+    /// <summary>The workers whose results for it were rejected.</summary>
+    public AgentId[] Rejected { get; set; } = [];
+
+    /// <summary><see cref="AgentId.None"/> until it is done, and once its result is rejected.</summary>
     public AgentId DoneBy { get; set; } = AgentId.None;
 
     public TaskResult Result { get; set; }

@@ -1,5 +1,6 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 
@@ -8,7 +9,13 @@ namespace TaskSwarm.Kernel.Negotiation;
 /// <summary>What the parts of its tasks need from a contractor.</summary>
 internal interface IContractorHost
 {
-    double Score(Payload input, Payload offer);
+    double Score(AgentContext context, Payload input, Payload offer, AgentId bidder);
+
+    /// <summary>Answers a call whose quotes have come.</summary>
+    void Answer(AgentContext context, CallForProposals call);
+
+    /// <returns>Whether it needs no further parts.</returns>
+    bool OnPartDone(AgentContext context, TaskSpec task, List<Subtask> parts);
 
     void OnPartsDone(AgentContext context, TaskSpec task, IEnumerable<Subtask> parts);
 
@@ -21,16 +28,26 @@ internal interface IContractorHost
 /// happen in the middle of the initiator's step.</remarks>
 internal sealed class Subcontracts : IInitiatorHost
 {
+    private const string ResultRejected = "its result was rejected";
+
+    private readonly ContractNetOptions _options;
     private readonly IContractorHost _host;
     private readonly ContractNetInitiator _initiator;
     private readonly SortedDictionary<TaskId, SplitTask> _splits = [];
     private readonly Dictionary<TaskId, Subtask> _open = [];
 
+    /// <summary>How often it has failed each task after it had seen results of its parts, by the task's key.</summary>
+    private readonly Dictionary<long, int> _failures = [];
+
     public Subcontracts(ContractNetOptions options, IContractorHost host)
     {
+        _options = options;
         _host = host;
         _initiator = new ContractNetInitiator(options, new LowestCost(), this);
+        Quotes = new QuoteBook(options, host, _initiator);
     }
+
+    public QuoteBook Quotes { get; }
 
     /// <summary>Whether a task has ever had parts under its present award.</summary>
     public bool IsSplit(TaskId task) => _splits.ContainsKey(task);
@@ -41,17 +58,47 @@ internal sealed class Subcontracts : IInitiatorHost
         AgentContext context, HeldTask held, IEnumerable<(TaskSpec Spec, TaskTerms Terms)> parts,
         IReadOnlyList<AgentId> participants)
     {
-        SplitTask split = _splits.GetOrAdd(held.Task.Id, _ => new SplitTask(held));
+        SplitTask split = _splits.GetOrAdd(held.Task.Id, _ => new SplitTask(held, SaltFor(context, held)));
         AgentId[] called = [.. participants];
         foreach ((TaskSpec spec, TaskTerms terms) in parts)
         {
-            Subtask part = split.Add(spec, terms, called, () => _initiator.NextNumber(context));
-            _open.Add(part.Task.Id, part);
-            _initiator.Announce(context, part.Task);
-            context.Emit(new PartAnnounced(part.Task.Id, part.Parent, part.Terms.Part!.Key));
+            (TaskId Part, Bid Winner)? quote = Quotes.Take(context, held.Task.Id, terms, called);
+            Subtask part = split.Add(spec, terms, called, () => quote?.Part ?? _initiator.NextNumber(context));
+            Open(context, part, quote?.Winner);
         }
 
         Await(context, held.Task.Id);
+    }
+
+    /// <summary>Announces a part that is done again, with a new key, and other workers first.</summary>
+    /// <returns>False if the task has no such part.</returns>
+    public bool TryReject(AgentContext context, TaskId task, Predicate<Subtask> isMeant)
+    {
+        if (_splits.GetValueOrDefault(task) is not SplitTask split || split.Parts.Find(isMeant) is not Subtask done)
+        {
+            return false;
+        }
+
+        AgentId[] rejected = [.. done.Rejected, done.DoneBy];
+        done.DoneBy = AgentId.None;
+        split.Heard = split.Heard.FindAll(part => part != done);
+        if (rejected.Length > _options.MaxReannouncements)
+        {
+            split.Failures.Enqueue((done, Reason.OfPart(done.Task.Name, ResultRejected)));
+        }
+        else
+        {
+            Subtask again = split.Add(
+                split.Task.Part(), done.Terms with { Part = null }, done.Participants,
+                () => _initiator.NextNumber(context));
+            again.Place = done.Place;
+            again.Rejected = rejected;
+            Open(context, again, winner: null);
+            _initiator.Avoid(again.Task.Id, rejected, ResultRejected);
+        }
+
+        Await(context, task);
+        return true;
     }
 
     /// <summary>Lets the host hear of a split task's parts, once more if it has heard already.</summary>
@@ -61,9 +108,29 @@ internal sealed class Subcontracts : IInitiatorHost
         TellSoon(context, _splits[task]);
     }
 
-    /// <summary>Cancels the open parts of a task that has ended here.</summary>
+    /// <summary>Called when the contractor has completed a task, or failed it for a reason. If it may have failed it
+    /// because of its parts' results, it gets fresh ones when it wins the task again.</summary>
+    public void OnReported(AgentContext context, TaskId task, Reason? failure)
+    {
+        if (_splits.GetValueOrDefault(task) is SplitTask split)
+        {
+            if (failure is null)
+            {
+                _failures.Remove(split.Key);
+            }
+            else if (!failure.Value.IsOfPart && (!split.AwaitsParts || split.Heard.Count > 0))
+            {
+                _failures[split.Key] = _failures.GetValueOrDefault(split.Key) + 1;
+            }
+        }
+
+        Cancel(context, task);
+    }
+
+    /// <summary>Cancels the open parts of a task that needs them no longer, and releases its suppliers.</summary>
     public void Cancel(AgentContext context, TaskId task)
     {
+        Quotes.Release(context, task);
         foreach (Subtask part in _splits.Remove(task, out SplitTask? split) ? split.Parts : [])
         {
             if (_open.Remove(part.Task.Id))
@@ -74,13 +141,13 @@ internal sealed class Subcontracts : IInitiatorHost
     }
 
     public bool OnMessage(AgentContext context, AgentId sender, IMessage message) =>
-        _initiator.OnMessage(context, sender, message);
+        Quotes.OnMessage(context, sender, message) || _initiator.OnMessage(context, sender, message);
 
     public bool OnTimer(AgentContext context, IMessage tag)
     {
         if (tag is not NewsTag news)
         {
-            return _initiator.OnTimer(context, tag);
+            return Quotes.OnTimer(context, tag) || _initiator.OnTimer(context, tag);
         }
 
         Tell(context, news.Task);
@@ -89,6 +156,7 @@ internal sealed class Subcontracts : IInitiatorHost
 
     public void OnRestart(AgentContext context)
     {
+        Quotes.OnRestart(context);
         _initiator.OnRestart(context);
         foreach (SplitTask split in _splits.Values)
         {
@@ -101,7 +169,10 @@ internal sealed class Subcontracts : IInitiatorHost
 
     IMessage IInitiatorHost.TermsOf(AgentContext context, TaskSpec task, AgentId winner) => _open[task.Id].Terms;
 
-    double IInitiatorHost.Score(TaskId task, Payload offer) => _host.Score(_open[task].Terms.Input!, offer);
+    bool IInitiatorHost.CallsAtOnce(AgentContext context, TaskSpec task) => !_open[task.Id].IsQuoted;
+
+    double IInitiatorHost.Score(AgentContext context, TaskId task, Payload offer, AgentId bidder) =>
+        _host.Score(context, _open[task].Terms.Input!, offer, bidder);
 
     void IInitiatorHost.OnDone(AgentContext context, TaskSpec task, AgentId by, InformDone report)
     {
@@ -123,20 +194,51 @@ internal sealed class Subcontracts : IInitiatorHost
         {
             split.Failures.Enqueue((part, Reason.OfPart(task.Name, reason)));
         }
+        else if (AgentClasses.HearsEachPart(_host.GetType()))
+        {
+            split.Arrivals.Enqueue(part);
+        }
 
         TellSoon(context, split);
     }
 
     private static void TellSoon(AgentContext context, SplitTask split)
     {
-        if (split.OpenParts == 0 || split.Failures.Count > 0)
+        if (split.OpenParts == 0 || split.Failures.Count > 0 || split.Arrivals.Count > 0)
         {
             context.Schedule(new SimDuration(1), new NewsTag(split.Task.Id));
         }
     }
 
+    private ulong SaltFor(AgentContext context, HeldTask held) =>
+        _failures.TryGetValue(SplitTask.KeyOf(held), out int failures)
+            ? StableHash.Combine((ulong)context.Self.Index, (ulong)failures)
+            : 0;
+
+    private void Open(AgentContext context, Subtask part, Bid? winner)
+    {
+        _open.Add(part.Task.Id, part);
+        part.IsQuoted = winner is not null;
+        _initiator.Announce(context, part.Task);
+        part.IsQuoted = false;
+        context.Emit(new PartAnnounced(part.Task.Id, part.Parent, part.Terms.Part!.Key));
+        if (winner is Bid quoted)
+        {
+            _initiator.Award(context, part.Task.Id, quoted);
+        }
+    }
+
     private void Tell(AgentContext context, TaskId task)
     {
+        while (_splits.GetValueOrDefault(task) is { Arrivals.Count: > 0 } heard)
+        {
+            heard.Heard.Add(heard.Arrivals.Dequeue());
+            if (_host.OnPartDone(context, heard.Task, heard.Heard))
+            {
+                Cancel(context, task);
+            }
+        }
+
         while (_splits.GetValueOrDefault(task) is { Failures.Count: > 0 } troubled)
         {
             (Subtask part, Reason reason) = troubled.Failures.Dequeue();
@@ -146,7 +248,7 @@ internal sealed class Subcontracts : IInitiatorHost
         if (_splits.GetValueOrDefault(task) is { AwaitsParts: true, OpenParts: 0 } split)
         {
             split.AwaitsParts = false;
-            _host.OnPartsDone(context, split.Task, split.Parts.Where(static part => part.DoneBy != AgentId.None));
+            _host.OnPartsDone(context, split.Task, split.Done);
         }
     }
 

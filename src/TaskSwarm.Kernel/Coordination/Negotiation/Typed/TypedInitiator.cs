@@ -7,7 +7,7 @@ namespace TaskSwarm.Kernel.Negotiation;
 /// <summary>An initiator whose tasks have an input, bids and a result of your own types. They travel in the messages of
 /// the contract net, to and from a <see cref="Participant{TInput, TBid, TResult}"/> with the same types.</summary>
 /// <remarks>A value travels as JSON, so its receiver gets a copy, in which dictionaries and sets are sorted, and have
-/// the default comparer. Keys must be numbers, texts or enums.</remarks>
+/// the default comparer. Keys must be numbers, texts, enums or agents.</remarks>
 /// <param name="participants">The agents to call.</param>
 /// <param name="options">Timeouts and limits, the same as those of its participants; null for the defaults.</param>
 public abstract class Initiator<TInput, TBid, TResult>(
@@ -52,8 +52,13 @@ public abstract class Initiator<TInput, TBid, TResult>(
         TaskSpec? spec = null) =>
         AnnounceAfter(context, new AwaitedInput([.. after], StoredFunction.Of(input, this), TakesList: true), spec);
 
-    /// <summary>The cost of a bid: the lowest wins, and an infinite one never. It should change nothing.</summary>
-    protected abstract double Score(TInput input, TBid bid);
+    /// <summary>The cost of a bid: the lowest wins, and an infinite one never. It is asked when the bid arrives and
+    /// again before it wins, so it should change nothing. By default, a bid that is a number is its own cost.</summary>
+    protected virtual double Score(TInput input, TBid bid) => TypedBids.CostOf(bid, this);
+
+    /// <summary>The cost of a bid, for a score that depends on the bidder or the time; by default the other
+    /// <see cref="Score(TInput, TBid)"/>.</summary>
+    protected virtual double Score(AgentContext context, TInput input, TBid bid, AgentId bidder) => Score(input, bid);
 
     /// <summary>Called once for each task that is done.</summary>
     protected virtual void OnDone(AgentContext context, TInput input, TResult result, AgentId by)
@@ -81,7 +86,10 @@ public abstract class Initiator<TInput, TBid, TResult>(
             : null;
     }
 
-    double IInitiatorHost.Score(TaskId task, Payload offer) => Score(_inputs[task].As<TInput>(), offer.As<TBid>());
+    bool IInitiatorHost.ScoresBids => true;
+
+    double IInitiatorHost.Score(AgentContext context, TaskId task, Payload offer, AgentId bidder) =>
+        Score(context, _inputs[task].As<TInput>(), offer.As<TBid>(), bidder);
 
     void IInitiatorHost.OnDone(AgentContext context, TaskSpec task, AgentId by, InformDone report)
     {

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
@@ -62,4 +63,15 @@ internal static class TaskTypes<TInput, TBid, TResult>
 {
     public static readonly string Names =
         $"<{SourceNames.Of(typeof(TInput))}, {SourceNames.Of(typeof(TBid))}, {SourceNames.Of(typeof(TResult))}>";
+}
+
+internal static class TypedBids
+{
+    /// <summary>The score of a manager that has none of its own.</summary>
+    public static double CostOf<TBid>(TBid bid, Agent manager) =>
+        bid is double or float or decimal or int or long
+            ? Convert.ToDouble(bid, CultureInfo.InvariantCulture)
+            : throw new InvalidOperationException(
+                $"A {SourceNames.Of(typeof(TBid))} is no number, so {SourceNames.Of(manager.GetType())} must override "
+                + "Score to compare such bids.");
 }

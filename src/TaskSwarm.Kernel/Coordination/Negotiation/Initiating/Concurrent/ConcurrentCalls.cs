@@ -14,7 +14,8 @@ namespace TaskSwarm.Kernel.Negotiation;
 /// only if it is expected to win, or if the wait is negligible beside the task. Nor does it wait for a bidder that has
 /// left its last calls unanswered. Such bidders are still called, and a bid that arrives after the decision counts in
 /// <c>negotiation.late</c>.</remarks>
-internal sealed class ConcurrentCalls(IBidForecast? model, TaskBook tasks, Rounds rounds, CallWindow window)
+internal sealed class ConcurrentCalls(
+    IBidForecast? model, TaskBook tasks, Rounds rounds, CallWindow window, AwardAccounts? accounts)
 {
     /// <summary>A wait does not matter if it is at most this share of the time that the task takes.</summary>
     public const double Negligible = 0.005;
@@ -62,7 +63,8 @@ internal sealed class ConcurrentCalls(IBidForecast? model, TaskBook tasks, Round
     private bool IsReady(AgentContext context, OpenTask open, EarlierCalls earlier)
     {
         CallState call = open.Call!;
-        if (!open.IsCalling || call.NotBefore > context.Now || earlier.AreDueBefore(call))
+        if (!open.IsCalling || call.NotBefore > context.Now || earlier.AreDueBefore(call)
+            || accounts is { HoldsBackAwards: true })
         {
             return false;
         }
@@ -86,7 +88,7 @@ internal sealed class ConcurrentCalls(IBidForecast? model, TaskBook tasks, Round
         return model is not null && areBuiltIn ? model : window.History;
     }
 
-    private Outcome? Decide(AgentContext context, OpenTask open, EarlierCalls earlier)
+    private Outcome? Decide(AgentContext context, OpenTask open, EarlierCalls earlier, bool isRescored = false)
     {
         CallState call = open.Call!;
         AgentId favourite = call.Favourite;
@@ -115,6 +117,12 @@ internal sealed class ConcurrentCalls(IBidForecast? model, TaskBook tasks, Round
         {
             tasks.Move(open, InitiatorPhase.Calling);
             return Renew(context, open, winner.Bidder, RivalsOf(context, winner.Bidder, ranking), earlier);
+        }
+
+        if (!isRescored && rounds.Rescore(context, open, decision))
+        {
+            tasks.Move(open, InitiatorPhase.Calling);
+            return Decide(context, open, earlier, isRescored: true);
         }
 
         window.End(open, context.Now);

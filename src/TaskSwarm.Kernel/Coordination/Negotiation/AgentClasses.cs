@@ -1,0 +1,38 @@
+using System.Collections.Concurrent;
+using System.Reflection;
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
+
+namespace TaskSwarm.Kernel.Negotiation;
+
+/// <summary>What an agent's class has asked for by the methods that it overrides. Agents that have not do not pay for
+/// it.</summary>
+internal static class AgentClasses
+{
+    private static readonly ConcurrentDictionary<Type, Traits> Known = new();
+
+    /// <summary>Whether it hears of the awards that it makes.</summary>
+    public static bool KeepsAccounts(Type agent) => Of(agent).KeepsAccounts;
+
+    public static bool IsContractor(Type agent) => Of(agent).IsContractor;
+
+    public static bool HearsEachPart(Type agent) => Of(agent).HearsEachPart;
+
+    /// <summary>Whether it can make awards.</summary>
+    public static bool IsManager(Type agent) =>
+        agent.IsAssignableTo(typeof(IInitiatorHost)) || agent.IsAssignableTo(typeof(IAnnouncingParticipant))
+        || IsContractor(agent);
+
+    private static Traits Of(Type agent) => Known.GetOrAdd(agent, static type =>
+    {
+        static bool IsOurs(MethodInfo method) => method.DeclaringType!.Assembly == typeof(Agent).Assembly;
+        MethodInfo[] overrides =
+            [.. type.GetMethods(FieldTypes.Instance).Where(own => !IsOurs(own) && IsOurs(own.GetBaseDefinition()))];
+        return new Traits(
+            overrides.Any(static method => method.GetParameters().Any(static p => p.ParameterType == typeof(Bid))),
+            overrides.Any(static method => method.Name == "OnPartsDone"),
+            overrides.Any(static method => method.Name == "OnPartDone"));
+    });
+
+    private readonly record struct Traits(bool KeepsAccounts, bool IsContractor, bool HearsEachPart);
+}
