@@ -63,6 +63,7 @@ async Task<int> RunAsync() => (Option("--workload") ?? "") switch
     EnduranceWorkload.Name => await EnduranceWorkload.RunAsync(1_000_000L * Count("--millions", 100)),
     LearningWorkload.Name => LearningWorkload.Run(Count("--repeats", 5)),
     GrowthWorkload.Name => GrowthWorkload.Run(Option),
+    DependencyWorkload.Name => await DependencyWorkload.RunAsync(Count("--repeats", 5)),
     StrategyGrowthWorkload.Name => StrategyGrowthWorkload.Run(args),
     RegretWorkload.Name => new RegretWorkload(Option, Number).Run(),
     StreamsWorkload.Name => StreamsWorkload.Run(Option, Number),

@@ -162,12 +162,12 @@ internal sealed class Holders(
     public IEnumerable<Outcome> TakeForFailed(AgentContext context, AgentId agent) =>
         peers.Suspect(agent) ? Lose(context, agent, tasks.HeldBy(agent), "its holder was reported as down") : [];
 
-    /// <summary>The open tasks, or none while all awards share leases that last.</summary>
+    /// <summary>The awards, by number; usually without those that share leases that last.</summary>
     private OpenTask[] ToCheck(AgentContext context)
     {
         SimTime oldest = context.Now - options.Lease;
         int lasting = _leases.Values.Sum(lease => lease.HeardAt >= oldest ? lease.Count : 0);
-        return lasting == tasks.AwardedCount ? [] : [.. tasks.Open];
+        return lasting == tasks.AwardedCount ? [] : tasks.FindUnshared(tasks.AwardedCount - lasting);
     }
 
     private IEnumerable<Outcome> ExpireLeases(AgentContext context)
@@ -211,10 +211,14 @@ internal sealed class Holders(
     private IEnumerable<Outcome> Renew(AgentContext context, AgentId holder, ParticipantHeartbeat heartbeat)
     {
         SimTime trusted = peers.Trust(holder, context.Now);
-        if (_leases.TryGetValue(holder, out SharedLease? lease)
-            && (lease.Count, lease.Checksum) == (heartbeat.Held.Count, heartbeat.Checksum))
+        if (_leases.TryGetValue(holder, out SharedLease? lease) && FindAdded(holder, heartbeat, lease) is { } added)
         {
             lease.HeardAt = trusted;
+            foreach (OpenTask open in added)
+            {
+                Confirm(open, lease);
+            }
+
             Answer(context, holder, heartbeat, heartbeat.Held);
             return [];
         }
@@ -227,8 +231,7 @@ internal sealed class Holders(
         {
             if (tasks.FindAward(conversation, holder, attempt) is OpenTask open)
             {
-                open.Confirm(lease);
-                accounts?.Confirm(open);
+                Confirm(open, lease);
                 confirmed.Add((conversation, attempt));
             }
             else if (tasks.Find(conversation.Task) is not null && (told ??= heartbeat.Lapsed.ToDictionary(p => p.Task))
@@ -244,6 +247,38 @@ internal sealed class Holders(
 
         Answer(context, holder, heartbeat, confirmed);
         return lapsed is null ? [] : reconciliation.Hear(context, lapsed);
+    }
+
+    /// <summary>The awards at the end of a heartbeat's list that a lease lacks; null unless it has just the others.
+    /// So a long queue takes no time for the awards that have not changed.</summary>
+    private OpenTask[]? FindAdded(AgentId holder, ParticipantHeartbeat heartbeat, SharedLease lease)
+    {
+        if (heartbeat.Held.Count < lease.Count)
+        {
+            return null;
+        }
+
+        OpenTask[] added = heartbeat.Held.Count == lease.Count ? [] : new OpenTask[heartbeat.Held.Count - lease.Count];
+        ulong checksum = lease.Checksum;
+        for (int k = 0; k < added.Length; k++)
+        {
+            (ConversationId conversation, int attempt) = heartbeat.Held[lease.Count + k];
+            if (tasks.FindAward(conversation, holder, attempt) is not OpenTask open)
+            {
+                return null;
+            }
+
+            added[k] = open;
+            checksum += AwardList.HashOf(conversation.Task, attempt);
+        }
+
+        return checksum == heartbeat.Checksum ? added : null;
+    }
+
+    private void Confirm(OpenTask open, SharedLease lease)
+    {
+        open.Confirm(lease);
+        accounts?.Confirm(open);
     }
 
     private void Answer(

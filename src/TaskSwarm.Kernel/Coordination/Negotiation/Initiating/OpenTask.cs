@@ -143,6 +143,8 @@ internal sealed class OpenTask(TaskSpec task)
         }
     }
 
+    public bool SharesLease => _shared is not null;
+
     /// <summary>When the award was last sent; <see cref="SimTime.Never"/> once a heartbeat has listed it.</summary>
     public SimTime UnconfirmedSince { get; set; } = SimTime.Never;
 

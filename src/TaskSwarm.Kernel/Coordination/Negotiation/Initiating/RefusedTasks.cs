@@ -1,4 +1,6 @@
+using System.Collections.Immutable;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 
@@ -14,7 +16,12 @@ internal sealed class RefusedTasks(TaskBook tasks)
     /// <summary>How often the last of them is offered again at once while answers are missing.</summary>
     private const int MaxRepeats = 3;
 
+    /// <summary>Some may have been announced again since, or closed.</summary>
     private readonly SortedSet<(Urgency Urgency, int Task)> _refused = [];
+
+    /// <summary>The same, to be found by position; null until that is needed.</summary>
+    [Transient]
+    private ImmutableSortedSet<(Urgency Urgency, int Task)>.Builder? _indexed;
 
     /// <summary>For each task that is being offered again, how many were refused before it since an agent finished.
     /// </summary>
@@ -54,6 +61,7 @@ internal sealed class RefusedTasks(TaskBook tasks)
     {
         (Urgency, int) key = KeyOf(open);
         _refused.Add(key);
+        _indexed?.Add(key);
         if (_unused > 0 && _lastDoneAt >= open.Call!.Since)
         {
             _unused--;
@@ -65,12 +73,12 @@ internal sealed class RefusedTasks(TaskBook tasks)
             return null;
         }
 
-        IEnumerable<OpenTask> later = PutOffAmong(_refused.GetViewBetween(key, _refused.Max)).Skip(1);
         OpenTask? unlike = open.Task.Skills.Count == 0
             ? null
-            : later.FirstOrDefault(other => !other.Task.Skills.SequenceEqual(open.Task.Skills));
+            : PutOffAmong(_refused.GetViewBetween(key, _refused.Max))
+                .FirstOrDefault(other => !other.Task.Skills.SequenceEqual(open.Task.Skills));
         OpenTask? same = open.Silent > 0 && refusals < MaxRepeats ? open : null;
-        return Offer(unlike ?? later.Take(1 << Math.Min(refusals, 30)).LastOrDefault() ?? same, refusals + 1);
+        return Offer(unlike ?? FindLater(key, 1 << Math.Min(refusals, 30)) ?? same, refusals + 1);
     }
 
     /// <summary>Notes that an agent has finished a task; null stands for one of another initiator.</summary>
@@ -85,7 +93,7 @@ internal sealed class RefusedTasks(TaskBook tasks)
 
         while (_refused.Count > 0 && !PutOffAmong([_refused.Min]).Any())
         {
-            _refused.Remove(_refused.Min);
+            Remove(_refused.Min);
         }
 
         OpenTask? next = PutOffAmong(_refused).FirstOrDefault();
@@ -97,7 +105,7 @@ internal sealed class RefusedTasks(TaskBook tasks)
     /// part of a higher level does not count, since it may be waiting for this one.</summary>
     private bool WaitsForOwnAward(OpenTask open, CallState call) =>
         (_lastDoneAt >= call.Since && open.Refusals.Count > 0)
-        || tasks.Open.Any(other => open.Called.Contains(other.Holder) && !open.FailedBy.Contains(other.Holder)
+        || tasks.Awarded.Any(other => open.Called.Contains(other.Holder) && !open.FailedBy.Contains(other.Holder)
             && !(other.Part?.Depth < open.Part?.Depth));
 
     private static (Urgency, int) KeyOf(OpenTask open) => (Urgency.Of(open.Task), open.Task.Id.Number);
@@ -106,11 +114,37 @@ internal sealed class RefusedTasks(TaskBook tasks)
         keys.Select(key => tasks.Find(new TaskId(key.Task))).OfType<OpenTask>()
             .Where(static open => open.RetryReason is not null);
 
+    /// <summary>The task that is put off so many places after another, or else the last; null if none follows.
+    /// </summary>
+    private OpenTask? FindLater((Urgency, int) key, int places)
+    {
+        _indexed ??= _refused.ToImmutableSortedSet().ToBuilder();
+        int first = _indexed.IndexOf(key);
+        while (first < _indexed.Count - 1)
+        {
+            (Urgency, int) later = _indexed[Math.Min(first + places, _indexed.Count - 1)];
+            if (PutOffAmong([later]).FirstOrDefault() is OpenTask found)
+            {
+                return found;
+            }
+
+            Remove(later);
+        }
+
+        return null;
+    }
+
+    private void Remove((Urgency, int) key)
+    {
+        _refused.Remove(key);
+        _indexed?.Remove(key);
+    }
+
     private OpenTask? Offer(OpenTask? open, int refusals)
     {
         if (open is not null)
         {
-            _refused.Remove(KeyOf(open));
+            Remove(KeyOf(open));
             _offered[open.Task.Id.Number] = refusals;
         }
 

@@ -45,7 +45,7 @@ internal sealed class Returns(ContractNetOptions options, TaskBook tasks, PeerWa
     /// </summary>
     public void OnDone(AgentContext context, AgentId agent, TaskId done)
     {
-        if (_missed.Contains(agent) && !tasks.Open.Any(open => open.Holder == agent && open.Task.Id != done))
+        if (_missed.Contains(agent) && !tasks.Awarded.Any(open => open.Holder == agent && open.Task.Id != done))
         {
             _missed.Remove(agent);
             OnBack(context, agent);

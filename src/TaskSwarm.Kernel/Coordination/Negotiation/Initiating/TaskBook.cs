@@ -19,6 +19,13 @@ internal sealed class TaskBook
     [Transient]
     private SortedSet<int>? _unawarded;
 
+    /// <summary>The open tasks with a holder; null until they are asked for.</summary>
+    private SortedSet<int>? _awarded;
+
+    /// <summary>Has the awards that shared no lease at the last look, and those made since; null before that look.
+    /// </summary>
+    private SortedSet<int>? _unshared;
+
     public SortedDictionary<int, OpenTask>.ValueCollection Open => _open.Values;
 
     /// <summary>The tasks that are to be announced at their release.</summary>
@@ -28,6 +35,10 @@ internal sealed class TaskBook
 
     public IEnumerable<OpenTask> Unawarded =>
         (_unawarded ??= [.. _open.Where(static o => o.Value.IsUnawarded).Select(static o => o.Key)])
+        .Select(task => _open[task]);
+
+    public IEnumerable<OpenTask> Awarded =>
+        (_awarded ??= [.. _open.Where(static o => o.Value.IsAwarded).Select(static o => o.Key)])
         .Select(task => _open[task]);
 
     public IEnumerable<OpenTask> Calling => _calling.Select(task => _open[task]);
@@ -54,7 +65,22 @@ internal sealed class TaskBook
     /// <summary>The name of a task that has failed, expired or been cancelled; null for any other.</summary>
     public string? FindUndone(TaskId task) => _undone.GetValueOrDefault(task.Number);
 
-    public OpenTask[] HeldBy(AgentId agent) => [.. _open.Values.Where(o => o.Holder == agent)];
+    public OpenTask[] HeldBy(AgentId agent) => [.. Awarded.Where(o => o.Holder == agent)];
+
+    /// <summary>The awards that share no lease, if there are so many; else all awards. The usual case takes no time
+    /// for those that do.</summary>
+    public OpenTask[] FindUnshared(int count)
+    {
+        _unshared?.RemoveWhere(task => _open.GetValueOrDefault(task) is not { IsAwarded: true, SharesLease: false });
+        if (_unshared?.Count == count)
+        {
+            return [.. _unshared.Select(task => _open[task])];
+        }
+
+        OpenTask[] awarded = [.. Awarded];
+        _unshared = [.. awarded.Where(static open => !open.SharesLease).Select(static open => open.Task.Id.Number)];
+        return awarded;
+    }
 
     /// <summary>Opens a task; null if it has been announced before, unless another initiator returns it.</summary>
     public OpenTask? Add(TaskSpec task, bool isAdopted = false)
@@ -89,6 +115,8 @@ internal sealed class TaskBook
         AwardedCount += open.IsAwarded ? 1 : 0;
         _ = open.IsCalling ? _calling.Add(number) : _calling.Remove(number);
         _ = open.IsUnawarded ? _unawarded?.Add(number) : _unawarded?.Remove(number);
+        _ = open.IsAwarded ? _awarded?.Add(number) : _awarded?.Remove(number);
+        _ = open.IsAwarded ? _unshared?.Add(number) : _unshared?.Remove(number);
     }
 
     /// <summary>Ends the pending round of a task, if it has one.</summary>

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Tasks;
@@ -11,7 +12,8 @@ namespace TaskSwarm.Kernel.Negotiation;
 /// conversation.
 /// </summary>
 /// <remarks>A long queue lasts for many heartbeats, so none of them may take time for each award. While an initiator
-/// confirms all its awards, they therefore share one lease.</remarks>
+/// confirms all its awards, they therefore share one lease. That also covers an award which arrives before the
+/// confirmation does, whose own lease is at most a message's delay older.</remarks>
 internal sealed class HeldAwards
 {
     /// <summary>Up to so many awards, each has its latest lease in <see cref="HeldTask.LeasedFrom"/>.</summary>
@@ -65,7 +67,6 @@ internal sealed class HeldAwards
     public void Put(HeldTask held)
     {
         AgentId initiator = held.Conversation.Initiator;
-        EndSharing(initiator);
         int place = PlaceOf(held);
         if (place >= 0)
         {
@@ -88,9 +89,7 @@ internal sealed class HeldAwards
         int before = place == Count - 1
             ? account.Awards.Count
             : _awards.Take(place).Count(other => other.Conversation.Initiator == initiator);
-        account.Awards.Insert(before, (held.Conversation, held.Attempt));
-        account.Checksum += AwardList.HashOf(held.Conversation.Task, held.Attempt);
-        account.Sent = null;
+        account.Insert(before, held);
     }
 
     /// <summary>Removes the award with the number of this one, if there is any.</summary>
@@ -104,8 +103,7 @@ internal sealed class HeldAwards
 
         HeldTask removed = _awards[place];
         Account account = AccountOf(removed.Conversation.Initiator)!;
-        account.Awards.Remove((removed.Conversation, removed.Attempt));
-        account.Checksum -= AwardList.HashOf(removed.Conversation.Task, removed.Attempt);
+        account.Remove(removed);
         if (account.Awards.Count == 0)
         {
             _accounts.Remove(account);
@@ -120,20 +118,7 @@ internal sealed class HeldAwards
     public void Start(HeldTask held) => _awards[PlaceOf(held)] = held with { Started = true };
 
     /// <summary>What a heartbeat to an initiator lists.</summary>
-    public AwardList ListFor(AgentId initiator)
-    {
-        if (AccountOf(initiator) is not Account account)
-        {
-            return AwardList.Empty;
-        }
-
-        if (account.Sent?.Awards.Count != account.Awards.Count)
-        {
-            account.Sent = new AwardList(account.Awards.ToArray(), account.Checksum);
-        }
-
-        return account.Sent;
-    }
+    public AwardList ListFor(AgentId initiator) => AccountOf(initiator)?.List() ?? AwardList.Empty;
 
     /// <summary>The start of an award's lease.</summary>
     public SimTime LeaseOf(HeldTask held) =>
@@ -176,7 +161,8 @@ internal sealed class HeldAwards
             return;
         }
 
-        HashSet<(ConversationId, int)>? confirmed = confirmsAll ? null : [.. heard.Confirmed];
+        HashSet<(ConversationId, int)>? confirmed =
+            confirmsAll && !account.HasGrown ? null : [.. heard.Confirmed];
         SetLeases(initiator, held => confirmed?.Contains((held.Conversation, held.Attempt)) != false
             ? SimTime.Max(held.LeasedFrom, heard.SentAt)
             : held.LeasedFrom);
@@ -228,15 +214,50 @@ internal sealed class HeldAwards
     /// <summary>What the awards of one initiator have in common.</summary>
     private sealed class Account(AgentId initiator)
     {
+        private ulong _checksum;
+
+        /// <summary>The awards of a long queue once more, in a form that a heartbeat can list without a copy.</summary>
+        [Transient]
+        private ImmutableList<(ConversationId, int)>? _listed;
+
         public AgentId Initiator { get; } = initiator;
 
         public List<(ConversationId Conversation, int Attempt)> Awards { get; } = [];
 
-        public ulong Checksum { get; set; }
+        /// <summary>What the last heartbeat has listed.</summary>
+        public AwardList? Sent { get; private set; }
 
-        /// <summary>What the last heartbeat has listed; null if an award has come since.</summary>
-        public AwardList? Sent { get; set; }
+        /// <summary>Whether an award has come since.</summary>
+        public bool HasGrown { get; private set; }
 
         public SimTime? SharedLease { get; set; }
+
+        public void Insert(int place, HeldTask held)
+        {
+            Awards.Insert(place, (held.Conversation, held.Attempt));
+            _listed = _listed?.Insert(place, Awards[place]);
+            _checksum += AwardList.HashOf(held.Conversation.Task, held.Attempt);
+            HasGrown = true;
+        }
+
+        public void Remove(HeldTask held)
+        {
+            int place = Awards.IndexOf((held.Conversation, held.Attempt));
+            Awards.RemoveAt(place);
+            _listed = _listed?.RemoveAt(place);
+            _checksum -= AwardList.HashOf(held.Conversation.Task, held.Attempt);
+        }
+
+        public AwardList List()
+        {
+            if (HasGrown || Sent?.Awards.Count != Awards.Count)
+            {
+                _listed = Awards.Count > ShortQueue ? _listed ?? [.. Awards] : null;
+                Sent = new AwardList(_listed ?? (IReadOnlyList<(ConversationId, int)>)Awards.ToArray(), _checksum);
+                HasGrown = false;
+            }
+
+            return Sent;
+        }
     }
 }

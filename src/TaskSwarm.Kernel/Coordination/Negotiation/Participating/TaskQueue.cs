@@ -101,7 +101,7 @@ internal sealed class TaskQueue(ContractNetParticipant contractNet)
     /// <summary>Handles a <see cref="JobOver"/>.</summary>
     public (TaskId Task, TaskResult Result) End()
     {
-        Job done = _current!.Value;
+        Job done = _current!;
         _current = null;
         return (done.Task, done.Result);
     }
@@ -177,7 +177,8 @@ internal sealed class TaskQueue(ContractNetParticipant contractNet)
 
     internal sealed record WindowOpens : IUnrecordedMessage;
 
-    private readonly record struct Job(
+    /// <summary>A class, since a long queue moves up with each task.</summary>
+    private sealed record Job(
         TaskId Task, SimDuration Work, SimTime WindowStart, SimTime WindowEnd, Urgency Urgency)
     {
         public Job(TaskSpec task, SimDuration work)
