@@ -47,7 +47,7 @@ public sealed class SwarmResult
     public long MessageCount => Run.Messages;
 
     /// <summary>The announced tasks by number, with their holders, times and final states.</summary>
-    public IReadOnlyList<TaskRecord> Tasks => field ??= [.. Run.Ledger.Tasks];
+    public IEnumerable<TaskRecord> Tasks => Run.Ledger.Tasks;
 
     /// <summary>Metrics by name, such as <c>tasks.response.seconds.p95</c> or <c>network.lost</c>.</summary>
     public IReadOnlyDictionary<string, double> Metrics => Run.Metrics.Values;

@@ -42,8 +42,7 @@ public sealed class AccountLaws
     private static IEnumerable<string> Breaches(SwarmResult result)
     {
         HashSet<AgentId> lost = [.. result.LogOf<AgentStopped>().Select(stop => stop.Agent)];
-        Dictionary<TaskId, AgentId> owners =
-            result.LogOf<TaskAnnounced>().ToDictionary(task => task.Event.Task, task => task.Agent);
+        var owners = result.LogOf<TaskAnnounced>().ToDictionary(task => task.Event.Task, task => task.Agent);
         RandomMarket.Books[] books = [.. result.Agents<Agent>().OfType<RandomMarket.IBuyer>().Select(one => one.Books)];
         Dictionary<int, AgentId> booked = new(books.SelectMany(book => book.Awards));
         IEnumerable<string> wrong =

@@ -52,7 +52,7 @@ public sealed class AccountTests
         IReadOnlyList<AgentId> workers = _swarm.Add("worker", 2, _ => new Worker());
         _swarm.Add("manager", () => new Manager(workers, jobs: 1, budget: 10, shunned: workers[0]));
 
-        (await _swarm.RunAsync(1.Minutes())).Tasks[0].Holder.ShouldBe(workers[1]);
+        (await _swarm.RunAsync(1.Minutes())).Tasks.Single().Holder.ShouldBe(workers[1]);
     }
 
     [Fact]

@@ -160,7 +160,8 @@ public sealed class PatternTests
             }
         }
 
-        protected override void OnPartDone(AgentContext context, Job<int> job, IReadOnlyList<PartResult<int, int>> parts)
+        protected override void OnPartDone(
+            AgentContext context, Job<int> job, IReadOnlyList<PartResult<int, int>> parts)
         {
             if (parts.Count(part => part.Result == parts[^1].Result) == 2)
             {
@@ -176,7 +177,8 @@ public sealed class PatternTests
     {
         protected override double? Bid(AgentContext context, int input) => 1;
 
-        protected override void OnAwarded(AgentContext context, Job<int> job) => Subcontract(context, job, [0], workers);
+        protected override void OnAwarded(AgentContext context, Job<int> job) =>
+            Subcontract(context, job, [0], workers);
 
         protected override void OnPartsDone(
             AgentContext context, Job<int> job, IReadOnlyList<PartResult<int, int>> parts)

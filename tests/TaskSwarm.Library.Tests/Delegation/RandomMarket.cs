@@ -65,7 +65,8 @@ internal sealed class RandomMarket
 
         sellers.AddRange(below.Except(sellers));
         Plan[] trades = DrawPlans(_random.Pick(0, 0, 2, 3));
-        sellers.AddRange(Add("trader", trades.Length, i => new Trader(trades[i], [.. leaves, .. Swarm.Group("trader")])));
+        sellers.AddRange(
+            Add("trader", trades.Length, i => new Trader(trades[i], [.. leaves, .. Swarm.Group("trader")])));
         Plan[] plans = DrawPlans(_random.Between(1, 4));
         Add("manager", plans.Length, i => new Manager(plans[i], sellers));
     }
@@ -270,7 +271,8 @@ internal sealed class RandomMarket
             }
         }
 
-        protected override void OnPartDone(AgentContext context, Job<int> job, IReadOnlyList<PartResult<int, int>> parts)
+        protected override void OnPartDone(
+            AgentContext context, Job<int> job, IReadOnlyList<PartResult<int, int>> parts)
         {
             if (style == Style.Checks && parts[^1].Result < 0)
             {

@@ -197,7 +197,6 @@ public sealed class ContractNetInitiator
     }
 
     /// <summary>Watches an agent that a fork may have added; what is known of another stays.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
     public void Join(AgentContext context, AgentId agent)
     {
         if (!_peers.IsWatched(agent) && !_peers.IsSuspected(agent))
@@ -344,7 +343,6 @@ public sealed class ContractNetInitiator
     }
 
     /// <summary>Whether a task is one of the <see cref="WaitingTasks"/>.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
     public bool IsWaiting(TaskId task) => _tasks.Find(task)?.Phase == InitiatorPhase.Waiting;
 
     /// <summary>Whether a task has ever been open here.</summary>
@@ -360,7 +358,6 @@ public sealed class ContractNetInitiator
     }
 
     /// <summary>Lets go of a task without a holder, for another initiator to <see cref="Adopt"/>.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
     public (int Announcements, int Attempts) Release(AgentContext context, TaskId task, Reason reason)
     {
         OpenTask open = _tasks.Find(task)!;

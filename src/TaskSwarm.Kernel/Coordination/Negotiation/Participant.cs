@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Elections;

@@ -28,6 +28,21 @@ public sealed class ServingTests
         run.Metric("serving.offloaded.ratio").ShouldBe(offloaded);
     }
 
+    /// <summary>50 MB take 400 s at 1 Mbit/s, which is far longer than a lease.</summary>
+    [Fact]
+    public void An_award_that_is_still_being_transferred_is_not_taken_back()
+    {
+        const string members =
+            "[{ name: camera, hidden: [], speed: 0.001, images: 50, cases: { count: 1, rate: 1 } }, { name: cloud }]";
+        const string large = "caseBytes: 50000000, patience: 20min, deadline: 30min, weights: { accuracy: 1000 }";
+
+        var run = CollaborationRun.RunProtocol(
+            "serving", members, $"first: bids, {large}", "network: { bandwidth: 1Mbit/s }", split: "whole");
+
+        run.Metric("serving.offloaded.ratio").ShouldBe(1);
+        run.Of<TaskAwarded>().ShouldHaveSingleItem();
+    }
+
     /// <summary>The twins differ only by chance, and time costs nothing.</summary>
     [Fact]
     public void A_case_does_not_leave_its_member_for_an_advantage_below_the_error_of_the_estimate()

@@ -285,7 +285,7 @@ internal sealed class QuoteBook(ContractNetOptions options, IContractorHost host
     }
 
     /// <summary>On a lossy network, it calls again whenever answers are overdue.</summary>
-    private void CallSilent(AgentContext context, QuotedJob job)
+    private static void CallSilent(AgentContext context, QuotedJob job)
     {
         SimTime deadline = DeadlineOf(context, job.Call);
         SimDuration wait = deadline - context.Now;
