@@ -53,6 +53,7 @@
     - href: agents/own-agents.md
     - href: agents/tasks.md
     - href: agents/delegation.md
+    - href: agents/patterns.md
     - href: agents/model-team.md
     - href: agents/supervision.md
     - href: agents/processes.md
