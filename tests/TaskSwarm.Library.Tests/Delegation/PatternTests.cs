@@ -73,6 +73,18 @@ public sealed class PatternTests
         result.Tasks.Select(task => task.State).ShouldBe([TaskState.Done, TaskState.Done, TaskState.Done]);
     }
 
+    [Theory]
+    [InlineData(false, TaskState.Done)]
+    [InlineData(true, TaskState.Failed)]
+    public async Task A_job_on_quotes_waits_for_a_supplier_unless_that_is_lost(bool isLost, TaskState end)
+    {
+        AgentId supplier = Sellers("supplier", (3, 1, 1))[0];
+        var crash = new Fault.Crash(supplier, 0.01.Seconds());
+        _swarm.Faults.Add(isLost ? crash with { Permanent = true } : crash with { RepairAfter = 5.Minutes() });
+
+        Named(await RunAsync(_swarm.Add("builder", () => new Builder([supplier]))), "job").State.ShouldBe(end);
+    }
+
     [Fact]
     public async Task The_suppliers_of_a_losing_bid_are_released()
     {

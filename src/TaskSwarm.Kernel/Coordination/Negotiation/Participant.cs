@@ -424,7 +424,7 @@ public abstract class Participant : Agent, IParticipantHost, IInterimWorker, IPr
 
         _parts?.Quotes.BeginBid(call);
         BidDecision bid = Answer(context, call);
-        return _parts?.Quotes.EndBid(bid) ?? bid;
+        return _parts?.Quotes.EndBid(context, bid) ?? bid;
     }
 
     private void PassOn(AgentContext context, IMessage tag)

@@ -16,7 +16,7 @@ namespace TaskSwarm.Kernel.Negotiation;
 internal sealed class QuoteBook(ContractNetOptions options, IContractorHost host, ContractNetInitiator initiator)
 {
     private const string NoOffer = "its suppliers have made no offer";
-    private const string NoAnswer = "its suppliers have not answered within ReplyWithin";
+    private const string NoAnswer = "its suppliers have not answered in time";
 
     private readonly SortedDictionary<TaskId, QuotedJob> _jobs = [];
     private readonly Dictionary<TaskId, QuotedPart> _parts = [];
@@ -36,8 +36,9 @@ internal sealed class QuoteBook(ContractNetOptions options, IContractorHost host
         _wanted = null;
     }
 
-    /// <summary>Gives a refusal for lack of quotes its reason. Busy suppliers are worth waiting for.</summary>
-    public BidDecision EndBid(BidDecision bid)
+    /// <summary>Gives a refusal for lack of quotes its reason. Suppliers that are busy, or may be in repair, are
+    /// worth waiting for.</summary>
+    public BidDecision EndBid(AgentContext context, BidDecision bid)
     {
         QuotedPart? missing = _evaluation!.Missing;
         _evaluation = null;
@@ -46,9 +47,10 @@ internal sealed class QuoteBook(ContractNetOptions options, IContractorHost host
             return bid;
         }
 
+        bool mayOfferLater =
+            missing is not null && (missing.IsAnyBusy || missing.Silent.Any(agent => !context.World.HasLeft(agent)));
         return BidDecision.Refuse(
-            missing is { Silent.Count: 0 } ? NoOffer : NoAnswer,
-            missing is { IsAnyBusy: true } ? UnmetConstraint.BusyForAnother : null);
+            missing is { Silent.Count: 0 } ? NoOffer : NoAnswer, mayOfferLater ? UnmetConstraint.BusyForAnother : null);
     }
 
     /// <summary>The best quote for each part; null if any has none, or has yet to be asked for.</summary>
