@@ -20,6 +20,7 @@
   items:
     - href: logistics/route-sheets.md
     - href: logistics/deliveries.md
+    - href: logistics/queues.md
     - href: logistics/addresses.md
     - href: logistics/streets.md
     - href: logistics/road-times.md

@@ -31,6 +31,7 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
     private Node _delivery = null!;
     private KeptPlace _inEarlierPlan;
     private int _maxInRoute;
+    private Duration _maxRide;
 
     /// <summary>See <see cref="PlanTerms.Departures"/>.</summary>
     private TimeWindow _departure;
@@ -62,6 +63,7 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
         _inEarlierPlan = model.KeptAt[RoutingModel.DeliveryOf(request)];
         _carried = wanted.IsCollected ? LoadVector.Zero : wanted.Load;
         _collected = wanted.Kept;
+        _maxRide = new Duration(wanted.MaxRideMicros ?? 0);
         _departure = model.Departures?[RoutingModel.DeliveryOf(request)] ?? TimeWindow.Always;
         _count = 0;
         _maxCost = limit;
@@ -194,9 +196,15 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
                 continue;
             }
 
+            Duration rideLeft = _maxRide;
             for (int k = i; detour.Head.Leave <= _delivery.Due && _carried.FitsIn(halts[k].Room); k++)
             {
                 ref Halt next = ref halts[k + 1];
+                if (_delivery.EndsRide && vehicle.TripBetween(detour.Last.At.Node, place).Duration > rideLeft)
+                {
+                    break;
+                }
+
                 double cost = vehicle.CostBetween(detour.Last.At.Node, place) + vehicle.CostBetween(place, next.Place);
                 if (detour.Cost + cost - next.Cost < _maxDetourCost && k >= firstDelivery)
                 {
@@ -204,6 +212,7 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
                 }
 
                 Trip trip = k == i ? vehicle.TripBetween(_pickup.At.Node, next.Place) : next.Trip;
+                rideLeft -= trip.Duration + next.Node.Service;
                 if (k == last || !detour.Rejoin(vehicle, trip, next) || detour.Cost >= _maxDetourCost)
                 {
                     break;

@@ -42,7 +42,8 @@ internal sealed class RoutingModel
         _places = places.Index().ToDictionary(place => place.Item, place => place.Index);
         List<Stop> stops = [.. requests.SelectMany(StopsOf)];
         Start = NumberStops(routes, stops);
-        Nodes = [.. stops.Select(stop => new Node(stop, Locate(stop.Place)))];
+        Nodes = [.. stops.Select(NodeOf)];
+        HasRides = Array.Exists(Nodes, node => node.EndsRide);
         KeptAt = KeptPlacesOf(stops, routes);
         FirstStart = new Instant(routes.Min(route => route.Start.Time));
         LastEnd = new Instant(Math.Max(FirstStart.Micros + FirstGuessMicros, routes.Max(route => route.ReturnTime)));
@@ -83,6 +84,9 @@ internal sealed class RoutingModel
     public double MovePrice { get; }
 
     public bool HasPriorities { get; }
+
+    /// <summary>Whether some request has a limit on its ride.</summary>
+    public bool HasRides { get; }
 
     public int MovableNodes => 2 * Requests.Length;
 
@@ -135,6 +139,9 @@ internal sealed class RoutingModel
     }
 
     private TimeWindow DepartureOf(Stop stop) => Terms.Departures.GetValueOrDefault(stop.Request.Id, TimeWindow.Always);
+
+    private Node NodeOf(Stop stop, int node) =>
+        new(stop, Locate(stop.Place), IsMovable(node) ? Rides.UsableWindowOf(stop) : null);
 
     private Waypoint Locate(Vec3 place) => new(place, _places[place]);
 
@@ -209,7 +216,7 @@ internal sealed class RoutingModel
             // A kept plan tells equal vehicles apart.
             (VehicleSpec, RouteStart) type = (Terms.Kept.Count > 0 ? spec : spec with { Name = "" }, route.Start);
             types.TryAdd(type, index);
-            yield return new SearchVehicle(route, trips, Locate, Terms)
+            yield return new SearchVehicle(route, trips, Locate, Terms, HasRides)
             {
                 Index = index,
                 Type = types[type],

@@ -25,7 +25,7 @@ internal sealed class RuinAndRecreate(RoutingModel model, Solution solution, Ran
     private const int MaxRetried = 8;
 
     /// <summary>The positions that are tried in a route. Estimates know neither slack, nor the order of a kept plan,
-    /// nor the waits of later requests, so these need more.</summary>
+    /// nor the waits and rides of other requests, so these need more.</summary>
     private const int UsualTrials = 3;
     private const int TrialsWithSlack = 5;
     private const int TrialsWithPricedOrder = 16;
@@ -67,6 +67,7 @@ internal sealed class RuinAndRecreate(RoutingModel model, Solution solution, Ran
     {
         { Kept.Count: > 0 } => TrialsWithPricedOrder,
         _ when model.Fleet[0].PerResponseMicro > 0 => TrialsWithPricedOrder,
+        _ when model.HasRides => TrialsWithPricedOrder,
         { Slack: not null } => TrialsWithSlack,
         _ => UsualTrials,
     };

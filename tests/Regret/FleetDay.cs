@@ -57,6 +57,12 @@ internal sealed class FleetDay
         Text = $"depots: {{ {string.Join(", ", Enumerable.Range(0, depots).Select(DrawDepot))} }}\n"
             + $"vehicles:\n{Lines(groups)}requests:\n{Lines(DrawOrders(orders, scarceShare))}";
 
+        // The table of quality compares plans, which do not foresee queues. So only storms have them.
+        if (!_hasLimits && random.OneIn(3))
+        {
+            Text += DrawQueuesAndRides(depots, slowestSpeed: speed / 2);
+        }
+
         string number = "1".PadLeft(Invariant($"{counts[0]}").Length, '0');
         FirstVehicle = counts[0] == 1 ? "van0" : $"van0-{number}";
         Traits = Invariant($"{vehicles} vehicles of {counts.Length} types, {depots} depots, {orders} orders, ")
@@ -81,6 +87,17 @@ internal sealed class FleetDay
         }
 
         return counts;
+    }
+
+    /// <summary>The slowest vehicle keeps the limit on the longest direct way, so every order can be served.</summary>
+    private string DrawQueuesAndRides(int depots, double slowestSpeed)
+    {
+        IEnumerable<string> places = Enumerable.Range(0, depots).Select(number =>
+            Invariant($"hub{number}: {{ capacity: {_random.Between(1, 2)}, ")
+            + Invariant($"loading: {_random.Between(1, 3) * _serviceSeconds}s }}"));
+        double longestWay = 3 * _reachMetres * Detour / slowestSpeed;
+        return $"places: {{ {string.Join(", ", places)} }}\n"
+            + Invariant($"maxRide: {Math.Ceiling(longestWay * _random.NextUniform(1, 2))}s\n");
     }
 
     private string DrawDepot(int number) => Invariant($"hub{number}: {DrawPlace(_reachMetres / 2)}");

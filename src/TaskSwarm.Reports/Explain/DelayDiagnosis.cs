@@ -80,6 +80,22 @@ internal sealed class DelayDiagnosis(RunFacts facts, RunTimes times)
         return (begun - ready, [.. causes.DistinctBy(cause => cause.Cause).Take(MaxCauses)]);
     }
 
+    /// <summary>The waits of a minute or more that a vehicle has chosen or met, while it held a task.</summary>
+    public IEnumerable<Diagnosis> OfVehicleWaits(TaskLife task)
+    {
+        const double LeastSeconds = 60;
+        if (!times.HasStops || task.FinalAward is null)
+        {
+            return [];
+        }
+
+        TimeDivision time = Divide(task);
+        return from part in time.Parts
+               where part.Took.Seconds >= LeastSeconds
+               where part.Use is TimeUse.Queue or TimeUse.FurtherOrders or TimeUse.ShortRide or TimeUse.NextWindow
+               select _parts.Measured(task, time, part.Use);
+    }
+
     /// <summary>The time of a use since the task last had to wait for its release, its window or its input anyway.
     /// </summary>
     private static SimDuration Unabsorbed(TimeDivision time, TimeUse use)

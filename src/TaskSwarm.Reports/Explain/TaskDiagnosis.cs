@@ -62,6 +62,12 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
             text = $"{text}, but {facts.Mention(agent)} {flaw.Sentence}";
         }
 
+        // Only the audit sees a ride that is too long over two vehicles.
+        if (times.HasStops && facts.Audit?.CauseOf(task.Id) is string missed)
+        {
+            text = $"{text}, but {new Quote(missed)}";
+        }
+
         List<Diagnosis> causes = [];
         if (task.Reannouncements.Count > 0)
         {
@@ -76,8 +82,16 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
             text = $"{text} It waited {wait} for {facts.Mention(agent)} to begin, {Because(waits)}";
         }
 
+        foreach (Diagnosis other in _delays.OfVehicleWaits(task).ExceptBy(causes.Select(WordsOf), WordsOf).ToArray())
+        {
+            causes.Add(other);
+            text = $"{text} Meanwhile {other.Clause}.";
+        }
+
         return new Conclusion(ExplanationOutcome.Done, causes.FirstOrDefault().Cause, text) { Causes = causes };
     }
+
+    private static string WordsOf(Diagnosis cause) => $"{cause.Clause}";
 
     /// <summary>How much work the end of a shift has cut off, and what would help; empty if none.</summary>
     private Sentence Paused(TaskLife task, TimeDivision time) => facts.Simulation.Facts is IPausingWork

@@ -13,6 +13,15 @@ internal sealed record Holding(AgentId Agent, SimTime From, SimTime Until);
 /// </summary>
 internal sealed class TimeDivision
 {
+    /// <summary>If several uses apply at once, the first counts.</summary>
+    private static readonly TimeUse[] Precedence =
+    [
+        TimeUse.Lost, TimeUse.Release, TimeUse.Work, TimeUse.Input, TimeUse.Repair, TimeUse.Queue, TimeUse.Loading,
+        TimeUse.Busy, TimeUse.Travel, TimeUse.Traffic, TimeUse.Break, TimeUse.Charging, TimeUse.SetUp, TimeUse.Transfer,
+        TimeUse.Window, TimeUse.Shift, TimeUse.Unplaced, TimeUse.FurtherOrders, TimeUse.ShortRide, TimeUse.NextWindow,
+        TimeUse.Planned, TimeUse.EarlierHolder,
+    ];
+
     private readonly List<TimeSpent> _spans = [];
     private readonly List<TimeSpent> _counted = [];
     private readonly SortedDictionary<TimeUse, SimDuration> _took = [];
@@ -109,6 +118,11 @@ internal sealed class TimeDivision
         TimeUse.Travel => "on the way",
         TimeUse.Break => "break",
         TimeUse.Charging => "charging",
+        TimeUse.Queue => "in a queue",
+        TimeUse.Loading => "loading",
+        TimeUse.FurtherOrders => "waiting for further orders",
+        TimeUse.ShortRide => "waiting to keep a ride short",
+        TimeUse.NextWindow => "waiting for a stop to open",
         TimeUse.SetUp => "set-up",
         TimeUse.Transfer => "input on its way",
         TimeUse.Shift => "waiting for a shift",
@@ -172,7 +186,7 @@ internal sealed class TimeDivision
             {
                 SimTime since =
                     part.Use == TimeUse.Repair ? SimTime.Max(award.At, _times.ShiftStartOf(award.Winner)) : award.At;
-                Add(part.Use, SimTime.Max(part.From, since), SimTime.Min(part.Until, over), part.Task);
+                Add(part.Use, SimTime.Max(part.From, since), SimTime.Min(part.Until, over), part.Task, part.Place);
             }
         }
     }
@@ -181,8 +195,13 @@ internal sealed class TimeDivision
     private static IEnumerable<TimeSpent> OfHolder(
         TaskId task, RunTimes run, AwardRecord award, SimTime until, bool isCarried)
     {
+        TimeSpent[] times = [.. run.TimesOf(award.Winner, award.At, until)];
+        SimTime FreeBefore(SimTime at) => times.Where(time => time.Use == TimeUse.Work && time.Until < at)
+            .Max(time => (SimTime?)time.Until) ?? award.At;
         TimeSpent[] ForTask(TimeSpent time) => time switch
         {
+            { Use: TimeUse.NextWindow } => [time with { From = FreeBefore(time.Until) }],
+
             // Work in batches names no task: it is for others until this one has begun.
             { Use: TimeUse.Work, Task: null } =>
             [
@@ -194,7 +213,6 @@ internal sealed class TimeDivision
             _ => [time],
         };
 
-        TimeSpent[] times = [.. run.TimesOf(award.Winner, award.At, until)];
         bool Has(TimeUse use) => times.Any(t => t.Task == task && t.Use == use);
         bool isTold = isCarried || award.StartedAt >= until || run.TookNoTime(award.Winner, task) || Has(TimeUse.Work)
             || run.HasStops || run.LifeOf(task)?.Waits is not null;
@@ -207,13 +225,13 @@ internal sealed class TimeDivision
     }
 
     /// <summary>Adds a span as far as it lies within the time of the task.</summary>
-    private void Add(TimeUse use, SimTime from, SimTime until, TaskId? task = null)
+    private void Add(TimeUse use, SimTime from, SimTime until, TaskId? task = null, string? place = null)
     {
         from = SimTime.Max(from, From);
         until = SimTime.Min(until, Until);
         if (until > from)
         {
-            _spans.Add(new TimeSpent(use, from, until, task));
+            _spans.Add(new TimeSpent(use, from, until, task) { Place = place });
         }
     }
 
@@ -228,7 +246,7 @@ internal sealed class TimeDivision
         {
             if (at > last)
             {
-                var first = (TimeUse)Array.FindIndex(active, static count => count > 0);
+                TimeUse first = Precedence.FirstOrDefault(other => active[(int)other] > 0, (TimeUse)(-1));
                 _took[first] = Of(first) + (at - last);
                 _counted.Add(new TimeSpent(first, last, at));
                 last = at;

@@ -51,6 +51,7 @@ internal sealed class ActivityColours
         new("late service", Wine), new("charging", Green), new("break", Sky, ActivityRole.Pause),
         new("set-up", Slate, ActivityRole.Pause), new("loading", Slate, ActivityRole.Pause),
         new("blocked", Slate, ActivityRole.Pause, ActivityPattern.Dotted),
+        new("queueing", Pink, ActivityRole.Pause, ActivityPattern.Hatched),
         new("standing", Silver, ActivityRole.Pause), new("idle", Silver, ActivityRole.Pause),
         new("not done", Red, ActivityRole.Waste), new("lost", Red, ActivityRole.Waste),
         new("failed check", Red, ActivityRole.Waste, ActivityPattern.Dotted),

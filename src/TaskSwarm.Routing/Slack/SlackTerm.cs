@@ -242,7 +242,7 @@ internal sealed class SlackTerm
         }
         else
         {
-            AwaitWindow(node, ref day);
+            AwaitWindow(node, _route.Halts[halt].Stay, ref day);
             Spread longer = _delays.Service.Times(node.Service.Micros) + new Spread(-node.Service.Micros);
             stay += node.Stop.Kind == StopKind.Pickup ? longer : longer + _delays.AtDoor;
         }
@@ -252,7 +252,7 @@ internal sealed class SlackTerm
     }
 
     /// <summary>Counts the slack that is missing at a stop, and notes how late its tour may begin.</summary>
-    private void AwaitWindow(Node node, ref DaySoFar day)
+    private void AwaitWindow(Node node, Duration stay, ref DaySoFar day)
     {
         long due = DueAt(node, day.Now.Mean);
         if (due < TimeWindow.Latest)
@@ -278,7 +278,7 @@ internal sealed class SlackTerm
             day.LatestDeparture = Math.Min(day.LatestDeparture, latest);
         }
 
-        day.Now = day.Now.NotBefore(node.BeginAt(new Instant((long)day.Now.Mean)).Micros, _z);
+        day.Now = day.Now.NotBefore(node.BeginAt(new Instant((long)day.Now.Mean), stay).Micros, _z);
 
         // Where time costs nothing, a later departure would only add risk.
         bool timeCostsNothing = Vehicle.Spec.Duty is null or { CostPerSecond: 0, MaxDutyMicros: DutyRules.Unlimited };
@@ -308,12 +308,12 @@ internal sealed class SlackTerm
             // The evaluator has placed the chargers, so no stop begins earlier than it says.
             Instant charged = _schedule.Visits[_schedule.VisitOf(index - 1)].Begin;
             var arrival = new Instant(now + driving);
-            pause = charged > halt.Node.BeginAt(arrival) ? (charged - arrival).Micros : 0;
+            pause = charged > halt.Node.BeginAt(arrival, halt.Stay) ? (charged - arrival).Micros : 0;
         }
 
         if (van.Duty?.BreakAfter is { } rule)
         {
-            ServiceSite site = halt.Node.Stop.Site;
+            ServiceSite site = halt.Node.SiteFor(halt.Stay);
             long arrival = rule.Drive(ref day.Clock, now, driving);
             long begin = rule.Serve(ref day.Clock, site, arrival, halt.Stay.Micros);
             pause += (arrival - now - driving) + (begin - site.BeginAt(arrival));

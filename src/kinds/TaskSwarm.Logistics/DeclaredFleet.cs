@@ -2,6 +2,7 @@ using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Agents;
 using TaskSwarm.Logistics.Futures;
+using TaskSwarm.Logistics.Queues;
 using TaskSwarm.Logistics.Routing;
 using TaskSwarm.Logistics.Travel;
 using TaskSwarm.Scenarios.Format;
@@ -31,6 +32,7 @@ internal sealed class DeclaredFleet(ScenarioReading<LogisticsSections> scenario)
     private readonly SkillTable _skills = new(scenario.Sections.Requests!, scenario.Sections.Past?.Orders ?? []);
     private readonly List<string> _dimensions = Dimensions(scenario.Sections);
     private readonly Dictionary<string, Vec3> _depots = scenario.Sections.Depots!.ToDictionary(StringComparer.Ordinal);
+    private readonly SharedPlaces _places = SharedPlaces.Read(scenario);
     private bool _isGood = true;
 
     private LogisticsSections Sections => scenario.Sections;
@@ -69,7 +71,9 @@ internal sealed class DeclaredFleet(ScenarioReading<LogisticsSections> scenario)
         Vec3[] ends = [.. fleet.Select(v => v.LastPlace).Distinct()];
         List<TransportRequest> requests = ReadRequests(Sections.Requests!, starts, ends);
         List<TransportRequest> past = ReadRequests((Sections.Past?.Orders ?? []).Select(AsToday), starts, ends);
-        return _isGood ? new LogisticsInput(fleet, requests) { Skills = _skills.Names, Past = past } : null;
+        return _isGood
+            ? new LogisticsInput(fleet, requests) { Skills = _skills.Names, Past = past, Places = _places }
+            : null;
     }
 
     private List<VehicleSpec> ReadFleet()
@@ -109,7 +113,18 @@ internal sealed class DeclaredFleet(ScenarioReading<LogisticsSections> scenario)
         ulong skills = _skills.Of(group.Skills);
         DroneMass? mass = MassOf(group);
         IEnumerable<VehicleSpec> vehicles = group.Make(depot, capacity, _days, end);
-        return [.. vehicles.Select(vehicle => vehicle with { Roads = roads, Skills = skills, Mass = mass })];
+        long loading = _places.LoadingAt(depot);
+        return
+        [
+            .. vehicles.Select(vehicle => vehicle with
+            {
+                Roads = roads,
+                Skills = skills,
+                Mass = mass,
+                LoadingMicros = loading,
+                TurnaroundMicros = vehicle.TurnaroundMicros + loading,
+            }),
+        ];
     }
 
     private DroneMass? MassOf(VehicleGroup group)
@@ -190,6 +205,7 @@ internal sealed class DeclaredFleet(ScenarioReading<LogisticsSections> scenario)
             Priority = declared.Priority.Level,
             TakenBack = declared.TakeBack is { } back ? LoadOf(back) : LoadVector.Zero,
             Requires = _skills.Of(declared.Requires),
+            MaxRideMicros = isOneStop || delivery is null ? null : (declared.MaxRide ?? Sections.MaxRide)?.Micros,
         };
     }
 
@@ -197,8 +213,9 @@ internal sealed class DeclaredFleet(ScenarioReading<LogisticsSections> scenario)
     /// The pickup of a load that lies in a depot. Null where all vehicles start there: they load it before they leave.
     /// Otherwise it is fetched like any other, by vehicles from other depots too, because it exists only once.
     /// </summary>
-    private static ServiceSite? PickupIn(Vec3 depot, Vec3[] starts, int node) =>
-        Array.TrueForAll(starts, start => start == depot) ? null : new ServiceSite(depot, TimeWindow.Always, 0, node);
+    private ServiceSite? PickupIn(Vec3 depot, Vec3[] starts, int node) => Array.TrueForAll(starts, at => at == depot)
+        ? null
+        : new ServiceSite(depot, TimeWindow.Always, 0, node) { SetupMicros = _places.LoadingAt(depot) };
 
     private Vec3? PlaceOf(Located<VehiclePlace> place) =>
         place.Value.Depot is { } name ? PlaceOf(new Located<string>(name, place.Place, place.Path)) : place.Value.At;

@@ -39,12 +39,29 @@ internal static class FleetMetrics
     public static readonly MetricDefinition NegotiationSeconds =
         new("negotiation.seconds", "time of negotiation", "s") { Direction = Lower, GainsByUndoneTasks = true };
 
+    public static readonly MetricDefinition PlaceQueueMax =
+        new("place.*.queue.max", "longest queue") { Direction = Lower };
+
+    public static readonly MetricDefinition PlaceUtilisation =
+        new("place.*.utilisation", "docks or plugs in use", MetricDefinition.Share);
+
+    public static readonly MetricDefinition PlaceVisits = new("place.*.visits", "visits");
+
+    public static readonly MetricDefinition PlaceWaitMaxSeconds =
+        new("place.*.wait.max.seconds", "longest wait", "s") { Direction = Lower };
+
+    public static readonly MetricDefinition PlaceWaitMeanSeconds =
+        new("place.*.wait.mean.seconds", "mean wait", "s") { Direction = Lower };
+
     public static readonly MetricDefinition PlanMoved = new("plan.moved", "orders moved to another vehicle");
 
     public static readonly MetricDefinition PlanningCentral = new("planning.central", "planned centrally (1: yes)");
     public static readonly MetricDefinition PlanningDisclosed = new("planning.disclosed", "routes disclosed (1: yes)");
     public static readonly MetricDefinition PlanningEffort = new("planning.effort", "insertions tried");
     public static readonly MetricDefinition PlanningSessions = new("planning.sessions", "planning sessions");
+
+    public static readonly MetricDefinition QueuesWaitSeconds =
+        new("queues.wait.seconds", "time in queues", "s") { Direction = Lower, GainsByUndoneTasks = true };
 
     public static readonly MetricDefinition ReauctionImprovements =
         new("reauction.improvements", "gains by re-auctions");
@@ -65,6 +82,11 @@ internal static class FleetMetrics
         new("requests.served", "orders served") { Direction = Higher };
 
     public static readonly MetricDefinition RequestsTotal = new("requests.total", "orders");
+
+    public static readonly MetricDefinition RidesLate = new("rides.late", "rides too long") { Direction = Lower };
+
+    public static readonly MetricDefinition RidesSeconds =
+        new("rides.seconds", "ride", "s") { Direction = Lower, Statistics = Distribution.Statistics };
 
     public static readonly MetricDefinition StopsLate = new("stops.late", "late stops") { Direction = Lower };
 
@@ -124,13 +146,13 @@ internal static class FleetMetrics
         ],
         Compared =
         [
-            RequestsServed, VehiclesUsed, CommonMetrics.DistanceKm, NegotiationMessages, NegotiationBytes,
-            NegotiationSeconds,
+            RequestsServed, VehiclesUsed, CommonMetrics.DistanceKm, QueuesWaitSeconds, NegotiationMessages,
+            NegotiationBytes, NegotiationSeconds,
         ],
         Secondary =
         [
             StopsOnTimeShare, StopsLate, StopsTardinessSeconds, StopsLatenessSeconds, VehiclesStandingHours,
-            VehiclesTours, TripsInVain, CommonMetrics.DistanceMaxKm, CostDaily, RequestsOnTime,
+            VehiclesTours, TripsInVain, CommonMetrics.DistanceMaxKm, CostDaily, RequestsOnTime, RidesSeconds, RidesLate,
         ],
     };
 }

@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Time;
 using static System.FormattableString;
 
 namespace TaskSwarm.Logistics;
@@ -32,6 +33,18 @@ internal sealed class FleetSummaryRules : SummaryRules
             yield return ("plan", $"{orders} moved to another vehicle");
         }
 
+        if (QueueLine(metrics) is { } queues)
+        {
+            yield return ("queues", queues);
+        }
+
+        if (metrics.Find(FleetMetrics.RidesLate) is not null
+            && metrics.Find(FleetMetrics.RidesSeconds.Mean) is double mean)
+        {
+            double longest = metrics.Values[FleetMetrics.RidesSeconds.Max];
+            yield return ("rides", $"{Span(mean)} on average, {Span(longest)} at most");
+        }
+
         if (metrics.Find(FleetMetrics.NegotiationMessages) is > 0 and var messages
             && metrics.Find(FleetMetrics.PlanningDisclosed) == 0)
         {
@@ -42,4 +55,23 @@ internal sealed class FleetSummaryRules : SummaryRules
                 Invariant($"{messages:N0} messages, {megabytes:#,0.0##} MB, {seconds:#,0.##} simulated seconds"));
         }
     }
+
+    /// <summary>The time in all queues, and the place with the longest wait; null without queues.</summary>
+    private static string? QueueLine(MetricSet metrics)
+    {
+        const string Prefix = "place.";
+        const string Suffix = ".wait.max.seconds";
+        if (metrics.Find(FleetMetrics.QueuesWaitSeconds) is not double total)
+        {
+            return null;
+        }
+
+        (string name, double longest) =
+            metrics.Values.Where(metric => metric.Key.EndsWith(Suffix, StringComparison.Ordinal)).MaxBy(m => m.Value);
+        return total == 0
+            ? "no vehicle had to wait"
+            : $"{Span(total)} in all; the longest wait was {Span(longest)}, at {name[Prefix.Length..^Suffix.Length]}";
+    }
+
+    private static string Span(double seconds) => SimDuration.FromSeconds(seconds).InWords();
 }

@@ -1,6 +1,7 @@
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Logistics.Audits;
 using TaskSwarm.Logistics.Import;
+using TaskSwarm.Logistics.Queues;
 using TaskSwarm.Logistics.Routing;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Format.Sections;
@@ -11,6 +12,8 @@ namespace TaskSwarm.Logistics;
 internal sealed record LogisticsInput(IReadOnlyList<VehicleSpec> Fleet, IReadOnlyList<TransportRequest> Requests)
 {
     public TrafficModel Traffic { get; init; } = TrafficModel.Free;
+
+    public SharedPlaces Places { get; init; } = SharedPlaces.None;
 
     /// <summary>The names of the skills that requests require; see <see cref="SkillTable"/>.</summary>
     public IReadOnlyList<string> Skills { get; init; } = [];
@@ -48,7 +51,7 @@ internal sealed record LogisticsInput(IReadOnlyList<VehicleSpec> Fleet, IReadOnl
     private static VehicleSpec WithEndlessShift(VehicleSpec vehicle) => vehicle with
     {
         Shift = vehicle.Shift with { Due = TimeWindow.Latest },
-        TurnaroundMicros = vehicle.HasOneTour ? 0 : vehicle.TurnaroundMicros,
+        TurnaroundMicros = vehicle.HasOneTour ? vehicle.LoadingMicros : vehicle.TurnaroundMicros,
     };
 
     private static LogisticsInput? FromInstance(ScenarioReading<LogisticsSections> scenario, string path, long day)

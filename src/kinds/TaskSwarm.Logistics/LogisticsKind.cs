@@ -18,6 +18,7 @@ using TaskSwarm.Logistics.Futures;
 using TaskSwarm.Logistics.Import;
 using TaskSwarm.Logistics.Peers;
 using TaskSwarm.Logistics.Plans;
+using TaskSwarm.Logistics.Queues;
 using TaskSwarm.Logistics.Reauction;
 using TaskSwarm.Logistics.Runs;
 using TaskSwarm.Routing;
@@ -146,6 +147,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
         var strategy = new FleetStrategy(scenario);
         strategy.Warn();
         UnusedFleetFields.Warn(scenario);
+        found.Places.WarnOfUnused(scenario, found);
         FitHeartbeat(scenario, found);
         AllocationSettings settings = scenario.ForFleet(found.Fleet.Count, MaxCalled(scenario, found), CalledFirst);
         ReauctionOptions reauction = strategy.Reauction;
@@ -175,6 +177,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
             PlanningEndMicros = Math.Max(0, day - (20 * settings.ContractNet.ReplyWithin.Micros)),
             EndMicros = scenario.End.Micros,
             Traffic = found.Traffic,
+            Places = found.Places,
             Skills = found.Skills,
             ServesLate = scenario.Sections.LateService,
             Router = RouterOf(scenario, found),
@@ -223,6 +226,11 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
         Simulation? simulation = scenario.HasPeers
             ? AssemblePeers(scenario, plan)
             : scenario.Assemble(AgentsOf(scenario, plan));
+        if (simulation is not null && plan.Places.HasQueues)
+        {
+            simulation = QueueAgent.InOwnSquad(simulation, plan.Queues);
+        }
+
         if (simulation is not null && plan.Kept.Past is { } past)
         {
             simulation = simulation with { Faults = ReportedBreakdowns.FaultsAfter(past, simulation.Faults) };
@@ -253,6 +261,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
                 },
                 .. plan.Kept.IsNone ? [] : new[] { new MovedOrders(plan.Kept) },
                 new VainTrips(plan),
+                .. plan.Places.HasQueues ? new[] { new QueueReader(plan) } : [],
                 .. scenario.HasPeers || plan.Kept.IsAsIs ? [] : new[] { new NegotiationCost() },
                 .. FerryTrips.ArePossible(plan) ? new[] { new FerryTrips(plan) } : [],
                 .. RestrictedStreets.ArePossible(plan) ? new[] { new RestrictedStreets(plan) } : [],
@@ -264,7 +273,8 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
                 new FleetAudit(plan, simulation.Faults) { DailyCosts = scenario.Sections.DailyCosts },
                 new CustodyAudit(plan),
                 .. plan.Kept.IsAsIs ? [] : new[] { new UnservedOrders(plan, units) },
-                new LateStops(),
+                new LateStops(plan),
+                .. plan.Places.HasQueues ? new[] { new QueueAudit(plan) } : [],
             ],
             Forks = new FleetForks(plan, scenario),
             Scene = () => LogisticsScene.Of(plan, scenario.Sections, background),
@@ -392,7 +402,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
         scenario.OwnSquads = parts.Select(SquadOf);
         IEnumerable<AgentBlueprint> vehicles = VehiclesOf(plan, v => new VehicleAgent(PartOf(v), v))
             .Select((vehicle, v) => vehicle with { Squad = SquadOf(PartOf(v)) });
-        return [LeaderOf(parts[0]), .. vehicles, .. parts.Skip(1).Select(LeaderOf)];
+        return [LeaderOf(parts[0]), .. vehicles, .. parts.Skip(1).Select(LeaderOf), .. QueueAgent.For(plan.Places)];
     }
 
     private static IEnumerable<AgentBlueprint> VehiclesOf(FleetPlan plan, Func<int, Agent> create) => plan.Fleet.Select(
@@ -413,7 +423,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
 
         var peers = new FleetPeers(settings, plan);
         var world = new AgentBlueprint(FleetDirectory.DispatcherName, () => new PeerWorld(peers));
-        return scenario.AssemblePeers(
-            [world, .. VehiclesOf(plan, index => new PeerAgent(new VehicleWork(peers, index)))], centre);
+        IEnumerable<AgentBlueprint> vehicles = VehiclesOf(plan, index => new PeerAgent(new VehicleWork(peers, index)));
+        return scenario.AssemblePeers([world, .. vehicles, .. QueueAgent.For(plan.Places)], centre);
     }
 }

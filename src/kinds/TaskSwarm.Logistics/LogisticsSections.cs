@@ -4,6 +4,7 @@ using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Days;
 using TaskSwarm.Logistics.Futures;
 using TaskSwarm.Logistics.Plans;
+using TaskSwarm.Logistics.Queues;
 using TaskSwarm.Logistics.Routing;
 using TaskSwarm.Logistics.Runs;
 using TaskSwarm.Logistics.Travel;
@@ -80,7 +81,12 @@ internal sealed record LogisticsSections(
         "seed for drawing the day's orders, which --days sets. It replaces arrivals.day; without arrivals or a "
         + "date, the listed orders are resampled. 0: nothing is drawn", Min = 0, Max = int.MaxValue, Default = 0,
         FixedAtStart = "the day is drawn at the start")]
-    int SampleDay)
+    int SampleDay,
+    [Field(
+        "depots, chargers and customers' sites that serve only so many vehicles at once, or take time to load them",
+        MaxItems = 1000, FixedAtStart = "vehicles know the places from the start")]
+    IReadOnlyList<KeyValuePair<string, Located<PlaceDeclaration>>>? Places,
+    [Duration("maxRide of the orders that state none", Above = "0s", Max = "3650d")] SimDuration? MaxRide)
     : ICheckedSection
 {
     /// <summary>The orders that are listed, and then those that <see cref="Arrivals"/> draws.</summary>
@@ -159,6 +165,15 @@ internal sealed record LogisticsSections(
             problems.Add(nameof(Instance), "an instance beside history or arrivals", "sections of its own for these");
         }
 
+        if (Instance is not null && (Places, MaxRide) is not (null, null))
+        {
+            problems.Add(
+                nameof(Instance),
+                "an instance beside places or maxRide",
+                "sections of its own for these",
+                "taskswarm import writes them");
+        }
+
         foreach ((string name, object? section) in new (string, object?)[]
             { (nameof(Depots), Depots), (nameof(Vehicles), Vehicles), (nameof(Requests), Requests) })
         {
@@ -198,7 +213,11 @@ internal sealed record RequestDeclaration(
         MaxItems = LoadVector.MaxDimensions)]
     Located<Amounts>? TakeBack,
     [Field("texts for route sheets, such as \"phone: 555 0100\"", OrSingle = true, MaxItems = 1000)]
-    IReadOnlyList<string>? Notes) : ICheckedSection
+    IReadOnlyList<string>? Notes,
+    [Duration(
+        "longest time from the end of its pickup, or from leaving the depot, to the start of its delivery",
+        Above = "0s", Max = "3650d")]
+    SimDuration? MaxRide) : ICheckedSection
 {
     /// <summary>Whether nothing is moved: a vehicle only visits the place.</summary>
     public bool IsVisit => Load is null && (Pickup is null || Delivery is null) && Depot is null;
@@ -213,6 +232,12 @@ internal sealed record RequestDeclaration(
         if (TakeBack is not null && (Delivery is null || Load is null))
         {
             problems.Add(nameof(TakeBack), "no load that is delivered", "a pickup and a load, if nothing is brought");
+        }
+
+        if (MaxRide is not null && (Delivery is null || IsVisit))
+        {
+            problems.Add(
+                nameof(MaxRide), "a maxRide, but nothing that is delivered", "a delivery with a load or a pickup");
         }
 
         if (Pickup is not null && Delivery is not null && Depot is { } depot)

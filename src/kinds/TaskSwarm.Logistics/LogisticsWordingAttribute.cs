@@ -1,5 +1,6 @@
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Logistics;
+using TaskSwarm.Logistics.Queues;
 using TaskSwarm.Logistics.Runs;
 
 [assembly: LogisticsWording]
@@ -13,6 +14,10 @@ internal sealed class LogisticsWordingAttribute : EventWordingAttribute
         LegDriven e => $"has driven {e.Millimetres / 1e6} km, {e.LoadPermille / 10.0} % loaded",
         BreakBegan e => $"takes a break until {e.Until}",
         VehicleCharged e => $"has charged for another {e.Millimetres / 1e6} km",
+        VehicleWaited { For: WaitFor.ShortRide } e => $"has waited since {e.Since}, to keep a ride short",
+        VehicleWaited e => $"has waited for further orders since {e.Since}",
+        QueueJoined e => $"queues at {e.Place} until {e.Turn}",
+        PlaceLeft e => $"is done at {e.Place}, where it came at {e.Joined}",
         RoutesDisclosed => $"asks the vehicles to trade the orders that are not aboard",
         SessionEnded e => $"ends a negotiation that began at {e.Began}",
         TourBegan => $"leaves its depot",
@@ -27,7 +32,7 @@ internal sealed class LogisticsWordingAttribute : EventWordingAttribute
         BrokeDownOnTour => EventImportance.Recovery,
         ReauctionEnded { Improvements: > 0 } or ReauctionCutShort => EventImportance.Negotiation,
         ReauctionEnded or RoutesDisclosed or BreakBegan or TourBegan or TourEnded => EventImportance.Routine,
-        SessionEnded or OrderAuctioned => EventImportance.Routine,
+        SessionEnded or OrderAuctioned or VehicleWaited or PlaceLeft => EventImportance.Routine,
         _ => base.ImportanceOf(domainEvent),
     };
 }

@@ -74,7 +74,8 @@ internal sealed record VehicleGroup(
     IReadOnlyList<string>? Notes,
     [Field("mass of a drone without load; its range then shrinks with the load's kg", Above = "0kg", Max = "10t")]
     double? Mass,
-    [Field("cost of having a vehicle for a day, used or not", Min = 0, Max = 1_000_000, Default = 0)] double CostPerDay)
+    [Field("cost of having a vehicle for a day, used or not", Min = 0, Max = 1_000_000, Default = 0)] double CostPerDay,
+    [Field("share of its range that it has at the start", Default = "100%")] double Charge)
     : ICheckedSection
 {
     /// <summary>Converts cost per kilometre in the scenario's currency to internal units per millimetre.</summary>
@@ -103,6 +104,11 @@ internal sealed record VehicleGroup(
         if (Mass is not null && Range is null)
         {
             problems.Add(nameof(Range), "a mass without a range", "how far the drone gets without a load");
+        }
+
+        if (Charge < 1 && Range is null)
+        {
+            problems.Add(nameof(Range), "a charge without a range", "how far a full battery lasts");
         }
 
         if (ChargeTime is not null && Range is null)
@@ -139,6 +145,7 @@ internal sealed record VehicleGroup(
             Duty = DutyOn(days, day),
             TimeFactor = 1 / SpeedFactor,
             ChargeMicros = ChargeTime?.Micros ?? 0,
+            UsedAtStartMillimetres = day == 0 ? (long)Math.Round((1 - Charge) * 1000 * (Range ?? 0)) : 0,
         };
 
     private DayWindow InShift(DayWindow rest) =>

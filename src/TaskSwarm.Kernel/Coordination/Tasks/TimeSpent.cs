@@ -3,7 +3,7 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Tasks;
 
-/// <summary>How the time until a task is done is spent. If several apply at once, the first counts.</summary>
+/// <summary>How the time until a task is done is spent.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum TimeUse
 {
@@ -57,6 +57,22 @@ public enum TimeUse
 
     /// <summary>An agent holds it that will pass it on, or lose it.</summary>
     EarlierHolder,
+
+    /// <summary>Its agent waits for a dock or a plug.</summary>
+    Queue,
+
+    /// <summary>Its agent is loaded in its depot.</summary>
+    Loading,
+
+    /// <summary>Its agent waits for further orders.</summary>
+    FurtherOrders,
+
+    /// <summary>Its agent begins a ride later, so that it is short enough.</summary>
+    ShortRide,
+
+    /// <summary>Its agent waits so as to reach its next stop when that opens. A kind tells only the end of this.
+    /// </summary>
+    NextWindow,
 }
 
 /// <summary>Time that an agent spent.</summary>
@@ -65,4 +81,8 @@ public enum TimeUse
 /// <param name="Until">End.</param>
 /// <param name="Task">The task on which it was spent, or whose output was transferred; null for none.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct TimeSpent(TimeUse Use, SimTime From, SimTime Until, TaskId? Task = null);
+public readonly record struct TimeSpent(TimeUse Use, SimTime From, SimTime Until, TaskId? Task = null)
+{
+    /// <summary>The name of the place at which it was spent; null for none.</summary>
+    public string? Place { get; init; }
+}

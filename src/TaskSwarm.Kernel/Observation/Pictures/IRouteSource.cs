@@ -89,6 +89,9 @@ public sealed record RouteStop(RouteStopKind Kind, Vec3 Place, SimTime Arrived, 
     /// <summary>What was fetched or brought; null at the start and the end.</summary>
     public RouteOrder? Order { get; init; }
 
+    /// <summary>The order of an attempt that has failed, and why it has; null at other stops.</summary>
+    public (RouteOrder Order, string Reason)? Failure { get; init; }
+
     /// <summary>What it is called.</summary>
     public StopLabel Label { get; init; }
 
@@ -156,4 +159,7 @@ public enum RouteStopKind
 
     /// <summary>It breaks down. Without a departure, that is for good.</summary>
     Breakdown,
+
+    /// <summary>It is at a stop in vain.</summary>
+    Failed,
 }

@@ -82,8 +82,8 @@ public sealed partial class Route : IRestorable
     public bool IsTourOver => _stops.Count == 0 || _stops[0].Kind == StopKind.Reload;
 
     /// <summary>When the vehicle leaves its start: at once, or, if its working time counts, as late as it can without
-    /// being back later.</summary>
-    public long LeaveTime => _schedule.Departure.Micros;
+    /// being back later. It also waits if that keeps a ride within its limit.</summary>
+    public long LeaveTime => Instant.Max(_schedule.Departure, _schedule.Visits[0].Release).Micros;
 
     /// <summary>The break that is due before the next leg: its number and start; null if there is none.</summary>
     public (int Break, long At)? NextBreak => _schedule.Visits[0] is { HasBreak: true } next
@@ -95,10 +95,14 @@ public sealed partial class Route : IRestorable
     public (Stop Stop, long Gain)? NextCharge =>
         _schedule.Visits[0] is { Charge: { } gain } next ? (next.Node.Stop, gain.Millimetres) : null;
 
-    /// <summary>The start state of a vehicle in its depot, at the given time or at the start of its shift if that is
-    /// later.</summary>
+    /// <summary>The start state of a vehicle in its depot, at the given time or, if that is later, when it can be
+    /// loaded after the start of its shift.</summary>
     public static RouteStart StartInDepot(VehicleSpec vehicle, long nowMicros) => new(
-        vehicle.Depot, Math.Max(nowMicros, vehicle.Shift.Ready), LoadVector.Zero, Driven: 0, InDepot: true);
+        vehicle.Depot, Math.Max(nowMicros, vehicle.Shift.Ready + vehicle.LoadingMicros), LoadVector.Zero, Driven: 0,
+        InDepot: true)
+    {
+        Charged = -vehicle.UsedAtStartMillimetres,
+    };
 
     /// <summary>Earliest start of service at a stop, microseconds.</summary>
     public long BeginOf(int index) => _schedule.Visits[_schedule.VisitOf(index)].Begin.Micros;
@@ -216,7 +220,7 @@ public sealed partial class Route : IRestorable
         return first;
     }
 
-    /// <summary>Makes a late plan feasible by extending the window of each stop, and the shift, to the expected time:
+    /// <summary>Makes a late plan feasible by extending each window, each ride and the shift to the expected time:
     /// late is better than never. Capacity and range are unchanged.</summary>
     public void AllowLateness()
     {
@@ -229,6 +233,12 @@ public sealed partial class Route : IRestorable
             }
         }
 
+        foreach ((Stop delivery, Duration length) in _schedule.LongRides())
+        {
+            int k = _stops.FindLastIndex(stop => stop.Request.Id == delivery.Request.Id);
+            _stops[k] = _stops[k] with { Request = delivery.Request with { MaxRideMicros = length.Micros } };
+        }
+
         TimeWindow shift = Vehicle.Shift;
         Retime(Vehicle with
         {
@@ -237,7 +247,8 @@ public sealed partial class Route : IRestorable
         });
     }
 
-    /// <summary>Index of the first late stop, Count if only the return is late or the duty too long, or -1.</summary>
+    /// <summary>Index of the first late stop, or else of the first delivery after too long a ride; Count if only the
+    /// return is late or the duty too long; or -1.</summary>
     public int FirstLate()
     {
         for (int k = 0; k < Count; k++)
@@ -246,6 +257,11 @@ public sealed partial class Route : IRestorable
             {
                 return k;
             }
+        }
+
+        if (_schedule.HasRides && _schedule.LongRides().Select(ride => ride.Delivery).ToArray() is [var first, ..])
+        {
+            return _stops.IndexOf(first);
         }
 
         return ReturnTime <= Vehicle.Shift.Due && _schedule.KeepsLimits() ? -1 : Count;
@@ -335,7 +351,8 @@ public sealed partial class Route : IRestorable
         {
             Trip trip = _vehicle.TripBetween(at, node, leave);
             _schedule.Add(trip, node);
-            leave = node.BeginAt(leave + trip.Duration) + node.StayAfter(at);
+            Duration stay = node.StayAfter(at);
+            leave = node.BeginAt(leave + trip.Duration, stay) + stay;
             at = node;
         }
 

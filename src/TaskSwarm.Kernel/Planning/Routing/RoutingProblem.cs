@@ -95,6 +95,13 @@ public sealed record VehicleSpec(
     /// time.</summary>
     public long ChargeMicros { get; init; }
 
+    /// <summary>The range that it lacks at the start of its first tour, millimetres.</summary>
+    public long UsedAtStartMillimetres { get; init; }
+
+    /// <summary>Time to load it before each tour, microseconds. It is the last part of <see cref="TurnaroundMicros"/>.
+    /// </summary>
+    public long LoadingMicros { get; init; }
+
     /// <summary>Null unless it is a drone whose range holds only without a load.</summary>
     public DroneMass? Mass { get; init; }
 

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 using TaskSwarm.Kernel.World;
@@ -30,6 +31,10 @@ public sealed record TransportRequest(
     /// <summary>What is taken aboard in exchange at the delivery, and stays until the end of the tour.</summary>
     public LoadVector TakenBack { get; init; }
 
+    /// <summary>The longest time from the end of its pickup, or from leaving the depot, to the start of its delivery,
+    /// microseconds; null for no limit.</summary>
+    public long? MaxRideMicros { get; init; }
+
     /// <summary>What stays aboard after its last stop.</summary>
     internal LoadVector Kept => IsCollected ? Load : TakenBack;
 
@@ -50,8 +55,23 @@ public sealed record ServiceSite(Vec3 Place, TimeWindow Window, long ServiceMicr
     public IReadOnlyList<TimeWindow>? Windows { get; init; }
 
     /// <summary>Time to park and get in, microseconds: only the first of several stops in a row at one place takes
-    /// it.</summary>
+    /// it. It can begin before a window opens, and must begin before the window closes.</summary>
     public long SetupMicros { get; init; }
+
+    /// <summary>The same site for a vehicle that has to park: its service includes the set-up, and may begin that
+    /// much earlier.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public ServiceSite WithSetupInService()
+    {
+        TimeWindow Widened(TimeWindow window) => window with { Ready = Math.Max(0, window.Ready - SetupMicros) };
+        return this with
+        {
+            Window = Widened(Window),
+            Windows = Windows?.Select(Widened).ToArray(),
+            ServiceMicros = SetupMicros + ServiceMicros,
+            SetupMicros = 0,
+        };
+    }
 
     /// <summary>Set-up and service for a vehicle that comes from a place, microseconds.</summary>
     public long StayAfter(Vec3 before) =>

@@ -62,7 +62,7 @@ internal static class RouteSolution
         {
             metres += stop.Metres;
             driving += stop.Driving;
-            bool isKnown = stop.Kind is not (RouteStopKind.Turn or RouteStopKind.Breakdown);
+            bool isKnown = stop.Kind is not (RouteStopKind.Turn or RouteStopKind.Breakdown or RouteStopKind.Failed);
             if (isKnown || index == stops.Count - 1)
             {
                 RouteStop known = isKnown ? stop : stop with { Kind = RouteStopKind.End, Left = null };

@@ -29,11 +29,12 @@ internal static class RouteTable
             .Optional("stop", "Number of the stop in the tour; the start is 0.", r => r.Number)
             .Column(
                 "what",
-                $"start, pickup, delivery, visit, break, charge, turn, breakdown, stranded, end, {Undone}, or finding.",
+                $"start, pickup, delivery, visit, failed, break, charge, turn, breakdown, stranded, end, {Undone}, or "
+                + "finding.",
                 r => r.What)
             .Optional("order", "The order's name.", r => r.Order?.Name)
             .Optional("arrival", "When the vehicle arrived.", r => r.Arrival)
-            .Optional("begin", "When service began.", r => r.IsServed ? r.Stop?.Began : null)
+            .Optional("begin", "When service began, or charging after a queue.", r => r.Begin)
             .Optional("departure", "When the vehicle left.", r => r.Stranded is null ? r.Stop?.Left : null)
             .Optional("window_from", "Earliest permitted start of service.", r => r.Stop?.Opens)
             .Optional("window_to", "Latest permitted start of service.", r => r.Stop?.Closes)
@@ -51,7 +52,7 @@ internal static class RouteTable
                 .Column("y_m", "Position: metres north.", r => Math.Round(r.Place.Y, MetreDigits), "m")
             : table.Column("latitude", "Position: degrees north.", r => OnEarth(map, r.Place).Latitude, "deg")
                 .Column("longitude", "Position: degrees east.", r => OnEarth(map, r.Place).Longitude, "deg"))
-            .Optional("reason", "Why the order was not done, or the finding.", r => r.Finding ?? r.Undone?.Reason)
+            .Optional("reason", "Why the order or attempt has failed, or the finding.", r => r.Reason)
             .Optional("address", "Customer and address, or the charger.", r => r.Address);
     }
 
@@ -177,7 +178,9 @@ internal sealed record RouteRow(DrivenTour? Tour, int? Number, RouteStop? Stop, 
         _ => RouteTable.WordFor(Stop?.Kind),
     };
 
-    public RouteOrder? Order => Undone?.Order ?? Stranded ?? Stop?.Order;
+    public RouteOrder? Order => Undone?.Order ?? Stranded ?? Stop?.Order ?? Stop?.Failure?.Order;
+
+    public string? Reason => Finding ?? Undone?.Reason ?? Stop?.Failure?.Reason;
 
     public string? Address => Stop?.TakenFrom is string vehicle
         ? $"from {vehicle}, where it broke down"
@@ -188,6 +191,15 @@ internal sealed record RouteRow(DrivenTour? Tour, int? Number, RouteStop? Stop, 
     public Vec3 Place => Stop?.Place ?? Undone?.Order.Delivery ?? Vec3.Zero;
 
     public SimTime? Arrival => Stop is null or { Kind: RouteStopKind.Start } ? null : Stop.Arrived;
+
+    /// <summary>The parking before a window opens is no part of the service.</summary>
+    public SimTime? Begin => Stop switch
+    {
+        { Kind: RouteStopKind.Charge } when Stop.Began > Stop.Arrived => Stop.Began,
+        { Order: null } or null => null,
+        { Opens: SimTime opens } when Stop.Began < opens => SimTime.Min(opens, Stop.Began + Stop.Setup),
+        _ => Stop.Began,
+    };
 
     /// <summary>Whether something was fetched or brought.</summary>
     public bool IsServed => Stop?.Order is not null;

@@ -20,7 +20,8 @@ internal sealed partial class Driver
 
     /// <summary>The range that is used at an instant, millimetres; what the load costs counts from the start of a leg.
     /// </summary>
-    public long UsedAt(long now) => IsInDepot ? 0 : Odometer.DrivenAt(tour.NotBeforeDeparture(now)) - Odometer.Charged;
+    public long UsedAt(long now) =>
+        IsInDepot ? -Route.Start.Charged : Odometer.DrivenAt(tour.NotBeforeDeparture(now)) - Odometer.Charged;
 
     /// <summary>Whether it can change its destination now, instead of driving to the end of its leg first.</summary>
     public bool CanTurn => !Odometer.IsMoving || CanTurnBefore(Odometer.Leg.To);
@@ -131,6 +132,7 @@ internal sealed partial class Driver
     private void BeginLeg(AgentContext context, Vec3 from, Vec3 to, Trip? rest = null)
     {
         _isAtEnd = false;
+        _wait = null;
         Wait.ForgetAdvice();
         long now = context.Now.Micros;
         long afterBreak = Rule?.Departure(_clock, now) ?? now;
@@ -267,6 +269,11 @@ internal sealed partial class Driver
         Enter(DriverMode.Idle);
         _isAtEnd = !Route.Start.InDepot;
         tour.EndTour(context);
+        if (Route.Start.InDepot)
+        {
+            _depot.OnBack(context, Odometer.Driven - Odometer.Charged);
+        }
+
         SendStatus(context);
     }
 

@@ -25,6 +25,7 @@ internal sealed partial class Driver
     public void SkipStop(AgentContext context)
     {
         _skipsStop = true;
+        LeaveQueue(context);
         long free = _mode switch
         {
             DriverMode.Waiting => tour.Arrived,
@@ -95,7 +96,11 @@ internal sealed partial class Driver
 
         long begin = Goal is { } stop ? BeginAfterBreaks(context, stop) : tour.Arrived;
         RecordBreakBefore(context, begin);
-        if (!SleepsUntil(context, begin))
+        if (SleepsUntil(context, begin))
+        {
+            LeaveQueue(context);
+        }
+        else
         {
             BeginService(context);
         }
@@ -117,11 +122,15 @@ internal sealed partial class Driver
             return;
         }
 
+        if (TakeTurn(context, stop) is not long begin)
+        {
+            return;
+        }
+
         Enter(DriverMode.Serving);
-        long now = context.Now.Micros;
-        Rule?.Serve(ref _clock, null, now, stop.ServiceMicros);
-        tour.BeginService(context, stop, now);
-        if (!SleepsUntil(context, now + stop.ServiceMicros))
+        Rule?.Serve(ref _clock, null, begin, stop.ServiceMicros);
+        tour.BeginService(context, stop, begin);
+        if (!SleepsUntil(context, begin + stop.ServiceMicros))
         {
             EndService(context);
         }

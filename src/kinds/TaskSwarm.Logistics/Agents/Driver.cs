@@ -1,6 +1,9 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Logistics.Queues;
+using TaskSwarm.Logistics.Runs;
 
 namespace TaskSwarm.Logistics.Agents;
 
@@ -11,12 +14,17 @@ namespace TaskSwarm.Logistics.Agents;
 /// </summary>
 /// <remarks>The route never contains the stop that the vehicle has set out for: it starts where and when the vehicle
 /// will be free again, so that bids are for what can still change. Each step here therefore moves the route's start.
-/// Its files share that state: this one for departures, and one each for legs, stops, breaks and turns.</remarks>
+/// Its files share that state: this one for departures, and one each for legs, stops, queues, breaks and turns.
+/// </remarks>
 internal sealed partial class Driver(
-    FleetPlan plan, int index, OwnedRoute own, Cargo cargo, TourLog tour, WakeTimer timer)
+    FleetPlan plan, int index, OwnedRoute own, Cargo cargo, TourLog tour, WakeTimer timer, PlaceVisit visit)
 {
     private readonly VehicleSpec _spec = plan.Fleet[index];
+    private readonly DepotStay _depot = new(plan, plan.Fleet[index], own, visit, timer);
     private DriverMode _mode;
+
+    /// <summary>The wait of its own choice before the next leg; null for none.</summary>
+    private VehicleWaited? _wait;
 
     /// <summary>Whether it has given up the stop for which it set out last. If it then has no other, it drives home
     /// in a way that lets it turn again; see <see cref="DriverMode.Retreating"/>.</summary>
@@ -84,11 +92,21 @@ internal sealed partial class Driver(
             StopHere(context);
         }
 
+        if (!IsInRound && !IsSuspended && RideLimits.TryApply(own, tour.RideBegan))
+        {
+            GiveUpWhatIsLate(context);
+        }
+
         // A step may take no time, as between two stops at one place.
         bool mayGoOn = true;
-        while (mayGoOn && IsIdle && !IsInRound && !RestsIfDue(context))
+        while (mayGoOn && IsIdle && !_depot.IsBusy(context) && !IsInRound && !RestsIfDue(context))
         {
             mayGoOn = Route.IsTourOver ? TryEndTour(context) : TryLeaveForStop(context);
+        }
+
+        if (_mode is not (DriverMode.Waiting or DriverMode.Serving or DriverMode.Suspended))
+        {
+            LeaveQueue(context);
         }
     }
 
@@ -122,12 +140,14 @@ internal sealed partial class Driver(
         }
     }
 
-    /// <summary>Moves the start of the route to here and now, unless the vehicle is committed.</summary>
+    /// <summary>Moves the start of the route to here and now, or to the end of its loading, unless the vehicle is
+    /// committed.</summary>
     public void AdvanceTo(long now)
     {
-        if (!IsCommitted && !IsInRound && Route.Start.Time < now)
+        long ready = now + _depot.LoadingAhead;
+        if (!IsCommitted && !IsInRound && Route.Start.Time < ready)
         {
-            own.StartFrom(IsIdle ? Route.Start with { Time = now } : WithBreaks(StartAt(now)));
+            own.StartFrom(IsIdle ? Route.Start with { Time = ready } : WithBreaks(StartAt(now)));
         }
     }
 
@@ -170,6 +190,10 @@ internal sealed partial class Driver(
         {
             EndLeg(context, at);
         }
+
+        // A vehicle that has broken down is pushed aside.
+        visit.Leave(context, at);
+        LeaveQueue(context);
     }
 
     /// <summary>After <see cref="Interrupt"/>: a start from there and now, without loads.</summary>
@@ -217,12 +241,29 @@ internal sealed partial class Driver(
     private bool TryLeaveForStop(AgentContext context)
     {
         long now = context.Now.Micros;
-        if (SleepsUntil(context, DepartureAt(now)) || (Route.Start.InDepot && Wait.AwaitsAdvice(context)))
+        NoteWait(now);
+        if (_depot.LoadingAhead > 0)
+        {
+            return TryBeginLoading(context);
+        }
+
+        if (SleepsUntil(context, DepartureAt(now)))
         {
             return false;
         }
 
+        if (Route.Start.InDepot && Wait.AwaitsAdvice(context))
+        {
+            _wait ??= new VehicleWaited(context.Now, WaitFor.FurtherOrders);
+            return false;
+        }
+
         AdvanceTo(now);
+        if (GivesUpForRide(context))
+        {
+            return true;
+        }
+
         if (!TryConfirmStops(context))
         {
             return false;
@@ -234,6 +275,34 @@ internal sealed partial class Driver(
         }
 
         return true;
+    }
+
+    /// <summary>Breaks are placed without regard to rides. So from a later start, they may fall where a ride gets too
+    /// long, which must show before that ride begins.</summary>
+    /// <returns>Whether the route has lost a stop.</returns>
+    private bool GivesUpForRide(AgentContext context)
+    {
+        int stops = Route.Count;
+        if (!Route.IsFeasible && Route.Stops.Any(stop => stop.Request.MaxRideMicros is not null))
+        {
+            GiveUpWhatIsLate(context);
+        }
+
+        return Route.Count < stops;
+    }
+
+    /// <summary>Notes why the vehicle does not leave as soon as its next stop allows, if it has a reason of its own.
+    /// </summary>
+    private void NoteWait(long now)
+    {
+        if (_wait is null && Steps.HoldsRide(now))
+        {
+            _wait = new VehicleWaited(new SimTime(Math.Max(now, Route.Start.Time)), WaitFor.ShortRide);
+        }
+        else if (_wait is null && Wait.WaitsUntil(now) is var until && until > now && until > Steps.DepartureAt(now))
+        {
+            _wait = new VehicleWaited(new SimTime(Steps.DepartureAt(now)), WaitFor.FurtherOrders);
+        }
     }
 
     /// <summary>
@@ -296,8 +365,14 @@ internal sealed partial class Driver(
     /// there.</summary>
     private void Depart(AgentContext context)
     {
+        if (_wait is { } wait && wait.Since < context.Now)
+        {
+            context.Emit(wait);
+        }
+
         if (Route.Start.InDepot)
         {
+            _depot.OnLeft();
             tour.BeginTour(context, StopsOfTour.Where(s => s.Kind == StopKind.DropOff).Select(s => s.Request.Id));
         }
 
@@ -329,8 +404,12 @@ internal sealed partial class Driver(
 
     /// <summary>Gives back the requests that cannot be served in time even in another sequence. Loads aboard, or
     /// being picked up, are delivered late instead.</summary>
-    private void GiveUpWhatIsLate(AgentContext context) =>
+    private void GiveUpWhatIsLate(AgentContext context)
+    {
+        RideLimits.ApplyTo(own, Goal);
+        RideLimits.TryApply(own, tour.RideBegan);
         cargo.Fail(context, own.Reschedule(IsFetching, own.KeepsPosition), ReasonCode.WindowMissed);
+    }
 
     private void Enter(DriverMode next) => _mode = _mode.MayBecome(next)
         ? next

@@ -10,7 +10,7 @@ internal enum DriverMode
     /// <summary>On the way to a stop.</summary>
     Driving,
 
-    /// <summary>At a stop whose window has not opened.</summary>
+    /// <summary>At a stop whose window has not opened, or in its queue.</summary>
     Waiting,
     Serving,
 

@@ -6,6 +6,7 @@ using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Logistics.Plans.Numbering;
+using TaskSwarm.Logistics.Queues;
 using TaskSwarm.Logistics.Routing;
 using TaskSwarm.Logistics.Runs;
 using TaskSwarm.Logistics.Travel;
@@ -14,7 +15,7 @@ namespace TaskSwarm.Logistics.Agents;
 
 /// <summary>Facts for explanations: which vehicle could serve a request with an otherwise empty route, and how
 /// vehicles spend their time.</summary>
-internal sealed class FleetFacts(FleetPlan plan) : IScenarioFacts, IRoutingFacts, IOrderLinkage
+internal sealed class FleetFacts(FleetPlan plan) : IScenarioFacts, IRoutingFacts, IOrderLinkage, IServiceLevels
 {
     public FleetPlan Plan => plan;
 
@@ -42,7 +43,12 @@ internal sealed class FleetFacts(FleetPlan plan) : IScenarioFacts, IRoutingFacts
         [
             new(TimeUse.Window, stop.Arrived, stop.Began, new TaskId(stop.Request)),
             new(TimeUse.Work, stop.Began, record.Time, new TaskId(stop.Request)),
+            .. WaitBefore(stop),
         ],
+        StopFailed stop => [new(TimeUse.Work, stop.Arrived, record.Time, new TaskId(stop.Request))],
+        PlaceLeft visit => TimesOf(visit),
+        VehicleWaited wait =>
+            [new(wait.For == WaitFor.ShortRide ? TimeUse.ShortRide : TimeUse.FurtherOrders, wait.Since, record.Time)],
         BreakBegan rest => [new(TimeUse.Break, record.Time, rest.Until)],
         VehicleCharged charge => [new(TimeUse.Charging, charge.Began, record.Time)],
         _ => [],
@@ -56,6 +62,8 @@ internal sealed class FleetFacts(FleetPlan plan) : IScenarioFacts, IRoutingFacts
             new(TimeUse.Shift, SimTime.Max(from, new(shift.Due)), until),
         ];
 
+    public MissedLevel? MissedBy(DomainEvent told, SimTime release) => (told as RideTooLong)?.Missed;
+
     public SimTime OpeningOf(TaskId task) => RequestOf(task) is { } request
         ? new SimTime((request.Pickup ?? request.Delivery).Window.Ready)
         : SimTime.Zero;
@@ -63,6 +71,27 @@ internal sealed class FleetFacts(FleetPlan plan) : IScenarioFacts, IRoutingFacts
     public IReadOnlyDictionary<string, string> Link(
         (Simulation Simulation, DrivenRoutes Routes) earlier, (Simulation Simulation, DrivenRoutes Routes) later) =>
         DrivenOrders.Link(earlier, later);
+
+    /// <summary>A vehicle that is early waits before it sets out, so it is there just as the window opens.</summary>
+    private TimeSpent[] WaitBefore(StopServed stop)
+    {
+        TransportRequest order = plan.Requests[stop.Request];
+        ServiceSite? site = stop.Kind == StopKind.Pickup ? order.Pickup : order.Delivery;
+        long began = stop.Began.Micros;
+        return (site?.Windows ?? [site?.Window ?? TimeWindow.Always])
+            .Any(window => began == window.Ready || began + site?.SetupMicros == window.Ready)
+            ? [new(TimeUse.NextWindow, new SimTime(began - 1), stop.Began, new TaskId(order.Id))]
+            : [];
+    }
+
+    /// <summary>The stops of a stay on tour have events of their own.</summary>
+    private static TimeSpent[] TimesOf(PlaceLeft visit)
+    {
+        var wait = new TimeSpent(TimeUse.Queue, visit.Joined, visit.Began) { Place = visit.Place };
+        return visit.For == StayFor.Stops
+            ? [wait]
+            : [wait, new(visit.For == StayFor.Loading ? TimeUse.Loading : TimeUse.Charging, visit.Began, visit.Until)];
+    }
 
     private static TimeSpent[] TimesOf(VehicleSpec vehicle, LegDriven leg, SimTime arrived)
     {

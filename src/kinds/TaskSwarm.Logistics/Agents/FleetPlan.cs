@@ -8,6 +8,7 @@ using TaskSwarm.Logistics.Days;
 using TaskSwarm.Logistics.Districts;
 using TaskSwarm.Logistics.Futures;
 using TaskSwarm.Logistics.Plans;
+using TaskSwarm.Logistics.Queues;
 using TaskSwarm.Logistics.Reauction;
 using TaskSwarm.Logistics.Routing;
 using TaskSwarm.Routing;
@@ -112,6 +113,11 @@ internal sealed record FleetPlan
 
     /// <summary>What drivers meet and no plan knows; null if all goes as planned.</summary>
     public DrawnDay? Day { get; init; }
+
+    public SharedPlaces Places { get; init; } = SharedPlaces.None;
+
+    /// <summary>The <see cref="QueueAgent"/>, which follows the vehicles and the dispatchers.</summary>
+    public AgentId Queues => new(Fleet.Count + (Districts?.Count ?? 1));
 
     public TrafficModel Traffic { get; init; } = TrafficModel.Free;
 

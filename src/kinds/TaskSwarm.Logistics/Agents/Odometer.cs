@@ -12,6 +12,7 @@ namespace TaskSwarm.Logistics.Agents;
 internal sealed class Odometer(Vec3 depot, VehicleSpec? vehicle = null)
 {
     private Vec3 _standing = depot;
+    private bool _hasLeft;
 
     /// <summary>The current leg, or the last one.</summary>
     public LegProgress Progress { get; private set; } = LegProgress.Even(default, 0);
@@ -35,7 +36,8 @@ internal sealed class Odometer(Vec3 depot, VehicleSpec? vehicle = null)
     public void BeginTour()
     {
         Driven = 0;
-        Charged = 0;
+        Charged = _hasLeft ? 0 : -(vehicle?.UsedAtStartMillimetres ?? 0);
+        _hasLeft = true;
     }
 
     public void BeginLeg(LegProgress progress)

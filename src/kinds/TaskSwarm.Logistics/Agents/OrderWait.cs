@@ -29,7 +29,13 @@ internal sealed class OrderWait(FleetPlan plan, VehicleSpec spec, Route route, T
 
     public ArrivalsSoFar Arrivals { get; } = new(plan, spec);
 
-    private long StandsUntil => route.Start.InDepot ? TimeWindow.Latest : tour.Served + LongestOnTour;
+    /// <summary>Nobody is kept aboard, and no load, for the sake of orders that may come.</summary>
+    private long StandsUntil => (route.Start.InDepot, tour.HasPickedUp) switch
+    {
+        (true, _) => TimeWindow.Latest,
+        (_, true) => 0,
+        _ => tour.Served + LongestOnTour,
+    };
 
     private long AnswerMicros => RepliesAwaited * plan.ContractNet.ReplyWithin.Micros;
 
@@ -128,7 +134,7 @@ internal sealed class OrderWait(FleetPlan plan, VehicleSpec spec, Route route, T
         bool MayLeaveAt(long time)
         {
             trial.StartFrom(route.Start with { Time = Math.Max(route.Start.Time, time) });
-            return trial.IsFeasible && trial.ReturnTime <= plan.EndMicros;
+            return trial.IsFeasible && trial.ReturnTime <= plan.EndMicros && KeepsBreaks(trial, from);
         }
 
         if (until <= from || MayLeaveAt(until))
@@ -150,5 +156,16 @@ internal sealed class OrderWait(FleetPlan plan, VehicleSpec spec, Route route, T
         }
 
         return from;
+    }
+
+    /// <summary>A route lets a delayed driver take a break after its window, but a wait by choice is no delay. So the
+    /// vehicle leaves while the window is open, or is home by then if it has planned to be.</summary>
+    private bool KeepsBreaks(Route later, long now)
+    {
+        IEnumerable<long> dues =
+            from rest in (route.Start.InDepot ? [] : spec.Duty?.Breaks ?? []).Index()
+            where rest.Item.Window.Due >= now && ((route.Start.Duty?.Rested >> rest.Index) & 1) != 1
+            select rest.Item.Window.Due;
+        return dues.All(due => (route.ReturnTime <= due ? later.ReturnTime : later.Start.Time) <= due);
     }
 }

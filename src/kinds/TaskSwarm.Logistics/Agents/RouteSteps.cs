@@ -11,7 +11,7 @@ namespace TaskSwarm.Logistics.Agents;
 internal sealed class RouteSteps(VehicleSpec spec, Route route)
 {
     /// <summary>The next charger, or else the first stop with its set-up time as a part of the service.</summary>
-    public Stop NextStop => route.NextCharge?.Stop ?? WithSetup(route.Stops[0]);
+    public Stop NextStop => route.NextCharge?.Stop ?? WithRideHeld(WithSetup(route.Stops[0]));
 
     public LoadVector NextLoad => Start.InDepot ? route.InitialLoad : Start.Load;
 
@@ -39,10 +39,10 @@ internal sealed class RouteSteps(VehicleSpec spec, Route route)
     /// </summary>
     public long DepartureAt(long now)
     {
-        long earliest = Math.Max(now, Start.InDepot ? route.LeaveTime : Start.Time);
+        long earliest = Math.Max(now, route.LeaveTime);
         if ((Start.InDepot && spec.Duty is { LeavesLate: true }) || spec.Duty?.BreakAfter is not null)
         {
-            return Math.Max(earliest, route.LeaveTime);
+            return earliest;
         }
 
         int first = 0;
@@ -52,7 +52,7 @@ internal sealed class RouteSteps(VehicleSpec spec, Route route)
             first++;
         }
 
-        ServiceSite site = route.Stops[first].Site;
+        ServiceSite site = SiteAfter(Start.Place, route.Stops[first].Site);
         long arrival = earliest + route.Vehicle.TripAt(Start.Place, site.Place, earliest).Micros;
         long begin = site.BeginAt(arrival);
 
@@ -60,6 +60,10 @@ internal sealed class RouteSteps(VehicleSpec spec, Route route)
         bool mayCharge = route.NextCharge is not null || (first > 0 && spec.ChargeMicros > 0);
         return mayCharge || begin == arrival ? earliest : route.Vehicle.LatestDeparture(Start.Place, site.Place, begin);
     }
+
+    /// <summary>Whether the vehicle waits so that a ride that begins next is short enough.</summary>
+    public bool HoldsRide(long now) => route.LeaveTime > Math.Max(now, Start.Time)
+        && !(Start.InDepot && spec.Duty is { LeavesLate: true });
 
     /// <summary>The start after the leg to <see cref="NextStop"/> and the service there.</summary>
     public RouteStart AfterServing(Stop stop, RoadLeg leg, long arrival) => new(
@@ -99,14 +103,36 @@ internal sealed class RouteSteps(VehicleSpec spec, Route route)
 
     public static bool TakesLoadAt(Stop stop) => stop.Kind == StopKind.Pickup || stop.Request.IsReturn;
 
+    /// <summary>A site as a vehicle from a place serves it: its set-up, if any is due, is a part of the service.
+    /// </summary>
+    public static ServiceSite SiteAfter(Vec3 before, ServiceSite site) => site switch
+    {
+        { SetupMicros: 0 } => site,
+        _ when before == site.Place => site with { SetupMicros = 0 },
+        _ => site.WithSetupInService(),
+    };
+
     public static long EndOfService(Stop stop, long arrival) => stop.Site.BeginAt(arrival) + stop.ServiceMicros;
 
     private DutyLog? DutyOnLeaving(long at) =>
         Start.InDepot || Start.Duty is null ? spec.Leave(Start.Duty, at) : Start.Duty;
 
-    private Stop WithSetup(Stop stop) => stop.Site.SetupMicros == 0
-        ? stop
-        : stop with { Site = stop.Site with { ServiceMicros = stop.Site.StayAfter(Start.Place), SetupMicros = 0 } };
+    private Stop WithSetup(Stop stop) => stop with { Site = SiteAfter(Start.Place, stop.Site) };
+
+    /// <summary>A vehicle that has to leave early, as a sheet or a break may demand, waits at the door instead.
+    /// </summary>
+    private Stop WithRideHeld(Stop stop)
+    {
+        if (stop is not { Kind: StopKind.Pickup, Request.MaxRideMicros: not null })
+        {
+            return stop;
+        }
+
+        long begin = route.BeginOf(0);
+        TimeWindow From(TimeWindow window) => window with { Ready = Math.Max(window.Ready, begin) };
+        TimeWindow[]? windows = stop.Site.Windows?.Where(window => window.Due >= begin).Select(From).ToArray();
+        return stop with { Site = stop.Site with { Window = From(stop.Window), Windows = windows } };
+    }
 
     private bool IsLoading(Stop stop) => stop.Kind == StopKind.Pickup && stop.Place == spec.Depot;
 }

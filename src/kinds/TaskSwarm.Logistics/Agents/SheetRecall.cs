@@ -2,6 +2,7 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Logistics.Plans;
+using TaskSwarm.Logistics.Queues;
 using TaskSwarm.Logistics.Routing;
 using TaskSwarm.Logistics.Runs;
 
@@ -9,7 +10,8 @@ namespace TaskSwarm.Logistics.Agents;
 
 /// <summary>Plays back the part of a vehicle's day that a kept plan reports as done, at the times that were noted. The
 /// <see cref="Driver"/> is suspended until then, and its route starts after it.</summary>
-internal sealed class SheetRecall(FleetPlan plan, int index, Cargo cargo, Driver driver, TourLog tour, WakeTimer timer)
+internal sealed class SheetRecall(
+    FleetPlan plan, int index, Cargo cargo, Driver driver, TourLog tour, WakeTimer timer, PlaceVisit visit)
 {
     /// <summary>The requests that it has begun in the past without their awards.</summary>
     private readonly SortedSet<int> _unstarted = [];
@@ -32,8 +34,10 @@ internal sealed class SheetRecall(FleetPlan plan, int index, Cargo cargo, Driver
                 return;
             }
 
+            visit.Leave(context, context.Now.Micros);
             Recall(context, Past[_recalled]);
             _recalled++;
+            TakePlace(context);
         }
 
         End(context);
@@ -76,6 +80,26 @@ internal sealed class SheetRecall(FleetPlan plan, int index, Cargo cargo, Driver
         End(context);
     }
 
+    /// <summary>Takes the dock or plug that it needs until the next step, so that others wait for it. Its own times
+    /// stay those of the sheet.</summary>
+    private void TakePlace(AgentContext context)
+    {
+        long now = context.Now.Micros;
+        PastStep? next = Past.ElementAtOrDefault(_recalled);
+        (SharedPlace? place, StayFor purpose, long from) = (Past[_recalled - 1], next) switch
+        {
+            (PastStep.Loading, _) => (plan.Places.DepotAt(plan.Fleet[index].Depot), StayFor.Loading, now),
+            (_, PastStep.ServiceEnd service) => (plan.Places.QueueFor(service.Stop), StayFor.Stops, now),
+            (_, PastStep.Charge charge) =>
+                (plan.Places.PlugsAt(tour.PositionAt(context.Now)), StayFor.Stops, charge.Began),
+            _ => default,
+        };
+        if (place is not null && next?.At > from)
+        {
+            visit.Join(context, place, purpose, next.At - from, leaveBy: 0);
+        }
+    }
+
     private void End(AgentContext context) => driver.Resume(
         context, isTourOver: Past.LastOrDefault(step => step is not PastStep.Breakdown) is PastStep.TourEnd);
 
@@ -106,6 +130,12 @@ internal sealed class SheetRecall(FleetPlan plan, int index, Cargo cargo, Driver
                 break;
             case PastStep.ServiceEnd service:
                 tour.EndService(context, service.Stop);
+                break;
+            case PastStep.Failure failure:
+                context.Emit(new StopFailed(failure.Request, new SimTime(failure.Arrived), failure.Reason));
+
+                // The limit of its ride is no reason to try again at once.
+                tour.RideBegan.Remove(failure.Request);
                 break;
             case PastStep.Break rest:
                 context.Emit(new BreakBegan(rest.Number, tour.PositionAt(context.Now), new SimTime(rest.Until)));

@@ -2,6 +2,7 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
+using TaskSwarm.Logistics.Audits;
 using TaskSwarm.Logistics.Days;
 using TaskSwarm.Logistics.Runs;
 
@@ -20,8 +21,14 @@ internal sealed class TourLog(FleetPlan plan, VehicleSpec spec, Cargo cargo)
     /// <summary>When the vehicle arrived at the current stop.</summary>
     public long Arrived { get; set; }
 
+    /// <summary>When each ride with a limit began, of the loads aboard.</summary>
+    public SortedDictionary<int, long> RideBegan { get; } = [];
+
     /// <summary>When its last service ended.</summary>
     public long Served { get; private set; }
+
+    /// <summary>Whether a load is aboard that was picked up on the way, and not in the vehicle's depot.</summary>
+    public bool HasPickedUp => cargo.Aboard.Any(id => FleetPlan.OriginOf(plan.Requests[id], spec) != spec.Depot);
 
     /// <summary>During a break the vehicle is where its leg will begin.</summary>
     public long NotBeforeDeparture(long time) => Math.Max(time, Odometer.Leg.DepartMicros);
@@ -45,6 +52,7 @@ internal sealed class TourLog(FleetPlan plan, VehicleSpec spec, Cargo cargo)
         foreach (int request in loads)
         {
             cargo.Load(context, request, spec.Depot);
+            BeginRide(context, request);
             Start(context, request);
         }
     }
@@ -87,8 +95,13 @@ internal sealed class TourLog(FleetPlan plan, VehicleSpec spec, Cargo cargo)
         Served = context.Now.Micros;
         context.Emit(new StopServed(
             asked.Id, stop.Kind, site?.Node ?? -1, stop.Place, new SimTime(Arrived), new SimTime(_began), late));
-        if (!RouteSteps.TakesLoadAt(stop))
+        if (stop.Kind == StopKind.Pickup)
         {
+            BeginRide(context, asked.Id);
+        }
+        else if (!RouteSteps.TakesLoadAt(stop))
+        {
+            EndRide(context, asked);
             cargo.Deliver(context, asked.Id);
             cargo.TakenBack += asked.TakenBack;
         }
@@ -106,9 +119,26 @@ internal sealed class TourLog(FleetPlan plan, VehicleSpec spec, Cargo cargo)
     {
         context.Emit(new TourEnded(Odometer.Driven));
         cargo.TakenBack = LoadVector.Zero;
+        RideBegan.Clear();
         foreach (int id in cargo.Aboard.Where(id => plan.Requests[id].IsReturn).ToArray())
         {
             cargo.Deliver(context, id);
+        }
+    }
+
+    private void BeginRide(AgentContext context, int request)
+    {
+        if (plan.Requests[request].MaxRideMicros is not null)
+        {
+            RideBegan[request] = context.Now.Micros;
+        }
+    }
+
+    private void EndRide(AgentContext context, TransportRequest order)
+    {
+        if (RideBegan.Remove(order.Id, out long since) && _began - since > order.MaxRideMicros + FleetAudit.Slack)
+        {
+            context.Emit(new RideTooLong(order.Id, _began - since, order.MaxRideMicros!.Value, new SimTime(_began)));
         }
     }
 

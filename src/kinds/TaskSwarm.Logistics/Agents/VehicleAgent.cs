@@ -9,6 +9,7 @@ using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Forks;
 using TaskSwarm.Logistics.Futures;
 using TaskSwarm.Logistics.Plans;
+using TaskSwarm.Logistics.Queues;
 using TaskSwarm.Logistics.Reauction;
 using TaskSwarm.Routing.Lots;
 
@@ -61,8 +62,9 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
         _bidder = new VehicleBidder(plan, index, _own);
         _bids = new RouteBids(plan, _spec, _own, _bidder);
         var tour = new TourLog(plan, _spec, _cargo);
-        _driver = new Driver(plan, index, _own, _cargo, tour, _timer);
-        _recall = new SheetRecall(plan, index, _cargo, _driver, tour, _timer);
+        var visit = new PlaceVisit(plan.Places, plan.Queues);
+        _driver = new Driver(plan, index, _own, _cargo, tour, _timer, visit);
+        _recall = new SheetRecall(plan, index, _cargo, _driver, tour, _timer, visit);
         _recovery = new Recovery(plan, _spec, _own, _cargo, _driver);
         _link = new DispatcherLink(plan);
         Refit = new RouteRefit(plan, index, _own, _cargo, _driver);
@@ -136,6 +138,9 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
                 _driver.Wait.Hear(advice, context.Now.Micros);
                 break;
             case DepartureAdvice:
+                break;
+            case QueueTurn turn:
+                _driver.Hear(context, turn);
                 break;
             case ResumeTour resume:
                 _recovery.Resume(context, resume);

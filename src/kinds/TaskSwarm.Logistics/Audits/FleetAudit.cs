@@ -10,6 +10,7 @@ using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Queues;
 using TaskSwarm.Logistics.Runs;
 using TaskSwarm.Logistics.Travel;
 using static System.FormattableString;
@@ -92,6 +93,9 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
                 day.Rests.Add((now, rest.Until.Micros));
                 Work(van, day, rest.At, record.Time, rest.Until.Micros);
                 break;
+            case QueueJoined queue:
+                day.Delay ??= $"a queue at {queue.Place}";
+                break;
             case TourEnded:
                 day.Back = now;
                 break;
@@ -154,9 +158,10 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
     private void Leave(VehicleSpec van, Day day, SimTime at)
     {
         long now = at.Micros;
-        if (now + Slack < van.Shift.Ready && now > plan.Kept.Now)
+        if (van.Shift.Ready + van.LoadingMicros - now is var early and > Slack && now > plan.Kept.Now)
         {
-            Find(Shifts, van.Name, $"leaves {Span(van.Shift.Ready - now)} before its shift", at);
+            string ready = van.LoadingMicros > 0 ? "it can be loaded" : "its shift";
+            Find(Shifts, van.Name, $"leaves {Span(early)} before {ready}", at);
         }
 
         if (day.Back >= _changed && now + Slack < day.Back + van.TurnaroundMicros)
@@ -175,10 +180,10 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
         }
 
         day.Rests.Add((day.Busy, now));
+        day.Used = day.Since is null ? van.UsedAtStartMillimetres : 0;
         day.Since = day.Since ?? now;
         day.Back = null;
         day.Busy = now;
-        day.Used = 0;
         _cost += van.FixedCost;
     }
 

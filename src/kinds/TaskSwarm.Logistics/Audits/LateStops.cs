@@ -2,27 +2,90 @@ using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Queues;
 using TaskSwarm.Logistics.Runs;
+using static System.FormattableString;
 
 namespace TaskSwarm.Logistics.Audits;
 
-/// <summary>Names the orders that were done by their due times, but late at a stop, such as their pickup.</summary>
-internal sealed class LateStops : RunAudit
+/// <summary>Names the orders that were late at a stop, such as their pickup, or rode too long, and the queues that have
+/// made orders late.</summary>
+internal sealed class LateStops(FleetPlan plan) : RunAudit
 {
     private readonly SortedSet<int> _orders = [];
+    private readonly RideLog _rides = new();
+
+    /// <summary>By vehicle, its longest wait in a queue since the end of its last tour.</summary>
+    private readonly Dictionary<int, QueueJoined> _longestWait = [];
+
+    /// <summary>By order, that of the vehicle which has served it or given it back.</summary>
+    private readonly SortedDictionary<int, (int Vehicle, QueueJoined Wait)> _heldUp = [];
+    private readonly Dictionary<int, int> _holders = [];
 
     public override IReadOnlyList<string> Rules => [];
 
     public override void OnEvent(in EventRecord record)
     {
-        if (record.Event is StopServed { LateMicros: > 0 } stop)
+        _rides.OnEvent(record, plan);
+        int vehicle = FleetDirectory.IndexOf(record.Agent);
+        switch (record.Event)
         {
-            _orders.Add(stop.Request);
+            case QueueJoined joined when !(Length(_longestWait.GetValueOrDefault(vehicle)) >= Length(joined)):
+                _longestWait[vehicle] = joined;
+                break;
+            case TourEnded:
+                _longestWait.Remove(vehicle);
+                break;
+            case TaskAwarded award when plan.Places.HasQueues:
+                _holders[award.Task.Number] = FleetDirectory.IndexOf(award.Winner);
+                break;
+            case TaskReannounced { Reason.Code: ReasonCode.WindowMissed, Task.Number: int order }:
+                NoteWait(order, _holders.GetValueOrDefault(order, -1));
+                break;
+            case StopServed stop when stop.LateMicros > 0 || _rides.Excess.ContainsKey(stop.Request):
+                _orders.Add(stop.Request);
+                NoteWait(stop.Request, vehicle);
+                break;
         }
     }
 
-    public override IEnumerable<TaskCause> Causes(RunResult result) =>
-        from task in result.Ledger.Tasks
-        where task.State == TaskState.Done && task.EndedAt <= task.Due && _orders.Contains(task.Id.Number)
-        select new TaskCause(task.Id, "a stop was served after its window");
+    public override IEnumerable<AuditFinding> Conclude(RunResult result) =>
+        from held in _heldUp
+        let isUndone = result.Ledger.Find(new TaskId(held.Key))?.State != TaskState.Done
+        where isUndone || _orders.Contains(held.Key)
+        group plan.Requests[held.Key].Name by (held.Value.Wait.Place, isUndone) into orders
+        let more = orders.Count() > 1 ? Invariant($" and {orders.Count() - 1:N0} more") : ""
+        let effect = orders.Key.isUndone ? $"left {orders.First()}{more} undone" : $"made {orders.First()}{more} late"
+        select new AuditFinding(QueueAudit.Queues, $"the queue at {orders.Key.Place}", effect, IsDelay: true);
+
+    public override IEnumerable<TaskCause> Causes(RunResult result)
+    {
+        foreach (TaskRecord task in result.Ledger.Tasks.Where(task => task.State == TaskState.Done))
+        {
+            int order = task.Id.Number;
+            string after = _heldUp.TryGetValue(order, out (int Vehicle, QueueJoined Wait) held)
+                ? $", after {plan.Fleet[held.Vehicle].Name} had queued at {held.Wait.Place} for "
+                    + FleetAudit.Span(Length(held.Wait)!.Value)
+                : "";
+            if (_rides.Excess.TryGetValue(order, out long excess))
+            {
+                yield return new TaskCause(task.Id, $"its ride was {FleetAudit.Span(excess)} too long{after}");
+            }
+            else if (_orders.Contains(order) && (task.EndedAt <= task.Due || after != ""))
+            {
+                yield return new TaskCause(task.Id, $"a stop was served after its window{after}");
+            }
+        }
+    }
+
+    private static long? Length(QueueJoined? wait) => (wait?.Turn - wait?.Since)?.Micros;
+
+    private void NoteWait(int order, int vehicle)
+    {
+        if (_longestWait.TryGetValue(vehicle, out QueueJoined? wait))
+        {
+            _heldUp.TryAdd(order, (vehicle, wait));
+        }
+    }
 }

@@ -167,7 +167,8 @@ internal sealed class OrderAudit(FleetPlan plan, LoadUnits units) : RunAudit
             return;
         }
 
-        if (began < opens)
+        // The stay begins with the parking, which need not wait for the window.
+        if (began + site.SetupMicros < opens)
         {
             Find(Windows, order.Name, $"is served {Span(opens - began)} before its window", stop.Began);
         }

@@ -46,6 +46,11 @@ internal sealed class FleetForks(FleetPlan plan, ScenarioReading<LogisticsSectio
             yield return new ForkLimit("requests", "the orders of the day are drawn from them at the start");
         }
 
+        if (plan.Places.HasQueues && plan.Fleet.Count != before.Plan.Fleet.Count)
+        {
+            yield return new ForkLimit("vehicles", "a fleet that shares places keeps its size; start a new run");
+        }
+
         bool hasOtherDistricts = before.Plan.Districts is { } districts
             ? !districts.OfVehicle.SequenceEqual(plan.Districts?.OfVehicle ?? [])
             : Sections.Districts > 1;

@@ -315,7 +315,7 @@ internal sealed class RouteRefit(FleetPlan plan, int index, OwnedRoute own, Carg
     /// <summary>Undoes what <see cref="RouteSteps.NextStop"/> does to a stop.</summary>
     private static Stop WithSetupApart(Stop stop) =>
         (stop.Kind == StopKind.Pickup ? stop.Request.Pickup : stop.Request.Delivery) is { SetupMicros: > 0 } site
-            ? stop with { Site = site with { Window = stop.Window } }
+            ? stop with { Site = site with { Window = site.Window with { Due = stop.Window.Due } } }
             : stop;
 
     private bool IsAboard(Stop stop) => cargo.Aboard.Contains(stop.Request.Id);

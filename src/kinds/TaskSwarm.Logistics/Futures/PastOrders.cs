@@ -22,7 +22,8 @@ internal sealed record PastOrder(
     public IEnumerable<SiteDeclaration> Sites => new[] { Pickup, Delivery }.OfType<SiteDeclaration>();
 
     public RequestDeclaration AsRequest(Located<string> name) => new(
-        name, Load, Pickup, Delivery, Release, Depot, Requires, new RequestPriority(0), TakeBack: null, Notes: null);
+        name, Load, Pickup, Delivery, Release, Depot, Requires, new RequestPriority(0), TakeBack: null, Notes: null,
+        MaxRide: null);
 
     public void Check(SectionProblems problems)
     {

@@ -58,7 +58,7 @@ internal static class OrderTables
                 new("priority", CellForm.Text) { Notation = (OrderCells.Priority, "low, normal, high or express") },
                 new("requires", CellForm.Words), new("depot", CellForm.Text),
                 new(Release, CellForm.Clock) { NeverAsks = true }, new(ReleaseDate, CellForm.Date) { NeverAsks = true },
-                new("customer", CellForm.Text),
+                new("customer", CellForm.Text), Time("maxRide"),
             ]),
             .. AddressColumns.OfDeliveries, .. AddressColumns.OfPickups,
             Status,
@@ -368,6 +368,11 @@ internal static class OrderTables
         {
             Move(row, request, "depot");
             request[(string?)row["type"] == "pickup" ? "pickup" : "delivery"] = site;
+        }
+
+        if (request["delivery"] is not null && (request["load"] ?? request["pickup"]) is not null)
+        {
+            Move(row, request, "maxRide");
         }
 
         Move(row, request, Notes);

@@ -60,6 +60,9 @@ internal abstract record PastStep(long At)
         _ => this with { At = Math.Min(At, time) },
     };
 
+    /// <summary>Its loading began, which lasts until the next step.</summary>
+    public sealed record Loading(long At) : PastStep(At);
+
     /// <summary>It left its depot with the loads of some requests.</summary>
     public sealed record TourBegin(long At, IReadOnlyList<int> Loads) : PastStep(At);
 
@@ -70,6 +73,9 @@ internal abstract record PastStep(long At)
     public sealed record ServiceBegin(long At, Stop Stop) : PastStep(At);
 
     public sealed record ServiceEnd(long At, Stop Stop) : PastStep(At);
+
+    /// <summary>It left a stop without having served it; see <see cref="StopFailed"/>.</summary>
+    public sealed record Failure(long At, long Arrived, int Request, string Reason) : PastStep(At);
 
     /// <summary>Its driver began a break; see <see cref="BreakBegan"/>.</summary>
     public sealed record Break(long At, int Number, long Until) : PastStep(At);

@@ -26,6 +26,9 @@ internal sealed partial class PastReader
 
     private static bool IsOffStop(PlanRow row) => row.What is PlanRow.Turn or PlanRow.Breakdown;
 
+    /// <summary>Whether a row without an order is a failed attempt that has been made.</summary>
+    private bool IsAttempt(PlanRow row) => row.Attempted is not null && !(row.Arrival > now);
+
     private void ReadBreakdowns(PlanTour[] tours)
     {
         PlanStop[] stops = [.. tours.SelectMany(tour => tour.Stops)];
@@ -89,6 +92,12 @@ internal sealed partial class PastReader
         while (true)
         {
             long next = _halts.TryPeek(out PlanRow? halt) ? TimeOf(halt) ?? 0 : long.MaxValue;
+            if (halt is { Attempted: not null, Arrival: null } && halt.Rank > rank)
+            {
+                // Without a time, only its row says where it belongs.
+                next = long.MaxValue;
+            }
+
             if (_repaired.TryPeek(out PlanRow? broken) && broken.Arrival < Math.Min(time, next))
             {
                 Reach(_repaired.Dequeue(), goal);
@@ -108,6 +117,12 @@ internal sealed partial class PastReader
 
     private void Pass(PlanRow halt, Vec3 goal, long? arrival)
     {
+        if (IsAttempt(halt) && halt.At is { } door)
+        {
+            PassAttempt(halt, door);
+            return;
+        }
+
         bool isBreak = halt.What == "break";
         if (halt.Arrival is not { } begin || (isBreak ? Breaks.EndOf(halt) : halt.Departure) is not { } end)
         {
@@ -133,10 +148,21 @@ internal sealed partial class PastReader
         }
         else if (halt.What == "charge")
         {
-            _past.Charge(begin, end);
+            _past.Charge(halt.Begin is long plugged ? Math.Clamp(plugged, begin, Math.Max(begin, end)) : begin, end);
         }
 
         _leaves = Math.Max(end, _past.State.Time);
+    }
+
+    /// <summary>The way to a stop that has failed was driven, whatever the other times say.</summary>
+    private void PassAttempt(PlanRow attempt, Vec3 door)
+    {
+        long earliest = (_leaves ?? _past.State.Time) + _past.MicrosTo(door);
+        long arrival = attempt.Arrival ?? Math.Min(attempt.Departure ?? earliest, LastMoment);
+        _past.Drive(door, _leaves, arrival, attempt.LegMillimetres);
+        long until = CutShort(arrival, Math.Min(LastMoment, attempt.Departure ?? arrival));
+        _past.Attempt(until, OrderOf(attempt.Attempted!), attempt.Failure);
+        _leaves = _past.State.Time;
     }
 
     private void WarnOfIgnoredBreaks()

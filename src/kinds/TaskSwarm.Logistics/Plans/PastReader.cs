@@ -47,6 +47,9 @@ internal sealed partial class PastReader(
     /// <summary>Whether the new plan takes its next stop away. The way towards it is then a part of the past.</summary>
     public bool LosesGoal { get; init; }
 
+    /// <summary>The number of an order by its name; null if there is none.</summary>
+    public required Func<string, int?> OrderOf { get; init; }
+
     /// <summary>Reads the vehicle's stops, which are in their planned order.</summary>
     /// <param name="stops">The stops.</param>
     /// <param name="others">Its rows without an order.</param>
@@ -61,7 +64,8 @@ internal sealed partial class PastReader(
         ILookup<bool, PlanStop> isLoose = stops.ToLookup(stop => stop.Row.IsLoose && !IsVisited(stop));
         PlanTour[] tours = PlanTour.Of(isLoose[false], others);
         ReadBreakdowns(tours);
-        int lastWithDone = Array.FindLastIndex(tours, tour => tour.Stops.Any(IsVisited));
+        int lastWithDone =
+            Array.FindLastIndex(tours, tour => tour.Stops.Any(IsVisited) || tour.Others.Any(IsAttempt));
         PlanStop[] underWay = [];
         int begun = 0;
         bool isBack = true;
@@ -116,7 +120,10 @@ internal sealed partial class PastReader(
     /// <summary>The arrival, and the begin and end of the service, by a row's times; null if it has none.</summary>
     private static (long Arrival, long Begin, long End)? TimesOf(PlanStop stop, ServiceSite site)
     {
-        long stay = site.SetupMicros + site.ServiceMicros;
+        bool hasQueued = stop.Row.Begin > site.BeginAt(stop.Row.Arrival ?? 0) + PlannedTimes.Rounding
+            && stop.Row.Begin <= stop.Row.Departure;
+        site = site.WithSetupInService();
+        long stay = site.ServiceMicros;
         long? departure = stop.Row.Departure;
         if ((stop.Row.Arrival ?? departure - stay) is not { } arrival)
         {
@@ -125,6 +132,7 @@ internal sealed partial class PastReader(
 
         // A driver who has left before the window opened has not waited for it.
         long begin = site.BeginAt(arrival) > departure ? arrival : site.BeginAt(arrival);
+        begin = hasQueued ? stop.Row.Begin!.Value : begin;
         return (arrival, begin, Math.Min(begin + stay, departure ?? long.MaxValue));
     }
 
@@ -154,8 +162,7 @@ internal sealed partial class PastReader(
         }
 
         left = isOver ? [] : WithRetriesLast(left);
-        long? first = done.Select(ArrivalAt).FirstOrDefault(arrival => arrival is not null);
-        long? needed = done is [var next, ..] ? first - _past.MicrosTo(SiteOf(next).Place) : null;
+        (long? first, long? needed) = FirstArrival(tour, done);
         PlanStop[] loaded = [.. tour.Stops.Where(stop => stop.Kind == StopKind.DropOff && (!isOver || Counts(stop)))];
         long start = tour.Start is { } stated && stated <= (first ?? now) ? stated : needed ?? EarliestWith(loaded);
         if (Array.Find(done, stop => !IsImplied(stop) && !stop.WasTried && ArrivalAt(stop) is null) is { } untimed)
@@ -181,6 +188,25 @@ internal sealed partial class PastReader(
         }
 
         return left;
+    }
+
+    /// <summary>The first time that a tour's rows give, and the departure that it needs; null if there is none.
+    /// </summary>
+    private (long? Arrival, long? Departure) FirstArrival(PlanTour tour, PlanStop[] done)
+    {
+        long? first = done.Select(ArrivalAt).FirstOrDefault(arrival => arrival is not null);
+        Vec3? place = done is [var next, ..] ? SiteOf(next).Place : null;
+        if (Array.Find(tour.Others, row => row.What == PlanRow.Turn && row.Arrival <= (first ?? now))
+            is { At: not null } turn)
+        {
+            (first, place) = (turn.Arrival, turn.At);
+        }
+
+        // An attempt without a time has taken its way too, so the tour may have begun any time before.
+        int? firstRank = done.FirstOrDefault()?.Row.Rank;
+        bool beginsUntimed = (done is [{ WasTried: true } tried, ..] && ArrivalAt(tried) is null)
+            || tour.Others.Any(row => IsAttempt(row) && row.Arrival is null && !(row.Rank > firstRank));
+        return (first, place is { } at && !beginsUntimed ? first - _past.MicrosTo(at) : null);
     }
 
     /// <summary>An order that has failed is tried again after the other stops. A load that is aboard goes before the
@@ -266,8 +292,9 @@ internal sealed partial class PastReader(
         }
 
         long earliest = (_leaves ?? _past.State.Time) + _past.MicrosTo(stop.Place);
-        long arrival = Math.Min(by, stop.Site.BeginAt(Math.Max(earliest, stop.Request.ReleaseMicros)));
-        long stay = stop.Site.StayAfter(_past.State.Place);
+        ServiceSite site = RouteSteps.SiteAfter(_past.State.Place, stop.Site);
+        long arrival = Math.Min(by, site.BeginAt(Math.Max(earliest, stop.Request.ReleaseMicros)));
+        long stay = site.ServiceMicros;
         (long arrived, long began, long ended) = times ?? (arrival, arrival, Math.Min(by, arrival + stay));
         _past.Drive(stop.Place, _leaves, arrived, times is null ? null : planned.Row.LegMillimetres);
         if (isServed)
@@ -276,7 +303,8 @@ internal sealed partial class PastReader(
         }
         else
         {
-            _past.Attempt(CutShort(arrived, Math.Min(LastMoment, planned.Row.Departure ?? arrived)));
+            long until = CutShort(arrived, Math.Min(LastMoment, planned.Row.Departure ?? arrived));
+            _past.Attempt(until, planned.Row.HasFailed ? stop.Request.Id : null, planned.Row.Failure);
         }
 
         _leaves = times is null ? null : planned.Row.Departure;

@@ -69,13 +69,19 @@ internal sealed class PastRecorder(VehicleSpec van, int index, TrafficModel traf
     public void BeginTour(long at, IReadOnlyList<TransportRequest> loads)
     {
         at = Math.Max(at, State.Time);
+        if (van.LoadingMicros > 0)
+        {
+            _steps.Add(new PastStep.Loading(Math.Max(State.Time, at - van.LoadingMicros)));
+        }
+
         _steps.Add(new PastStep.TourBegin(at, [.. loads.Select(request => request.Id)]));
         _begun.AddRange(loads.Select(request => (request.Id, at)));
         _aboard.AddRange(loads);
+        long charged = HasLeft ? 0 : -van.UsedAtStartMillimetres;
         HasLeft = true;
         IsOnTour = true;
         LoadVector load = loads.Aggregate(LoadVector.Zero, (sum, request) => sum + request.Load);
-        State = new(van.Depot, at, load, 0, InDepot: false) { Duty = State.Duty };
+        State = new(van.Depot, at, load, 0, InDepot: false) { Duty = State.Duty, Charged = charged };
         Duty = van.Leave(Duty, at);
     }
 
@@ -132,7 +138,19 @@ internal sealed class PastRecorder(VehicleSpec van, int index, TrafficModel traf
     }
 
     /// <summary>Stays at a stop until a time without serving it, which is work all the same.</summary>
-    public void Attempt(long until) => Work(State.Time, Math.Max(State.Time, until), isDriving: false);
+    /// <param name="until">The time.</param>
+    /// <param name="failed">The request; null if the attempt is not over, or the order is unknown.</param>
+    /// <param name="reason">Why it has failed.</param>
+    public void Attempt(long until, int? failed, string reason)
+    {
+        until = Math.Max(State.Time, until);
+        if (failed is int request)
+        {
+            _steps.Add(new PastStep.Failure(until, State.Time, request, reason));
+        }
+
+        Work(State.Time, until, isDriving: false);
+    }
 
     /// <summary>Records a break, and returns the one with a window that it counts as, if any.</summary>
     public DriverBreak? Rest(long begin, long end)
@@ -260,11 +278,13 @@ internal sealed class PastRecorder(VehicleSpec van, int index, TrafficModel traf
         {
             bool isInDepot = start.Place == van.Depot && !(HasLeft && van.IsOpenEnded);
             bool turnsAround = HasLeft && (isInDepot || van.HasOneTour);
-            long ready = turnsAround ? start.Time + van.TurnaroundAfter(start.Driven - start.Charged) : van.Shift.Ready;
+            long ready = turnsAround
+                ? start.Time + van.TurnaroundAfter(start.Driven - start.Charged)
+                : van.Shift.Ready + van.LoadingMicros;
             long driven = isInDepot ? 0 : start.Driven;
             ready = Math.Max(ready, _restsUntil);
             start = start with { Time = Math.Max(now, ready), InDepot = isInDepot, Driven = driven };
-            start = isInDepot ? start with { Charged = 0 } : start;
+            start = isInDepot ? start with { Charged = HasLeft ? 0 : -van.UsedAtStartMillimetres } : start;
         }
 
         return new VehiclePast(_steps, start, _begun) { Aboard = [.. _aboard.Select(load => load.Id)] };

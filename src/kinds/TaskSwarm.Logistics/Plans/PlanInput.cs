@@ -31,6 +31,8 @@ internal sealed class PlanInput(
     private readonly SortedSet<string> _pinnedVehicles = new(StringComparer.Ordinal);
     private readonly HashSet<int> _pinnedOrders = [];
 
+    private Func<string, int> OrderIndex => field ??= PlanMatcher.OrderIndexOf(plan);
+
     public static Stop ReloadOf(VehicleSpec van) =>
         new(Tours.NoRequest, StopKind.Reload, new(van.Depot, TimeWindow.Always, van.TurnaroundMicros));
 
@@ -105,6 +107,7 @@ internal sealed class PlanInput(
         var reader = new PastReader(van, vehicle, now, TrafficOf(vehicle), _warnings, breakdowns)
         {
             LosesGoal = losesGoal,
+            OrderOf = name => OrderIndex(name) is >= 0 and int order ? order : null,
         };
         (VehiclePast past, PlanStop[] underWay, PlanStop[] later) =
             reader.Read(stops, others, Positions.ElementAtOrDefault(vehicle));

@@ -47,7 +47,7 @@ internal sealed partial class PlanMatcher(
     private const int StartOfTour = -1;
 
     private readonly Func<string, int> _vehicleOf = VehicleIndexOf(plan);
-    private readonly Func<string, int> _orderOf = IndexOf(plan.Requests.Select(order => order.Name), KeyOfOrder);
+    private readonly Func<string, int> _orderOf = OrderIndexOf(plan);
 
     /// <summary>The skipped rows whose ways are unknown.</summary>
     private readonly HashSet<(int Vehicle, int Rank)> _gaps = [];
@@ -59,6 +59,10 @@ internal sealed partial class PlanMatcher(
     /// <summary>Finds the number of a vehicle by any spelling of its name; negative if there is none.</summary>
     public static Func<string, int> VehicleIndexOf(FleetPlan plan) =>
         IndexOf(plan.Fleet.Select(van => van.Name), KeyOfVehicle);
+
+    /// <summary>Finds the number of an order by any spelling of its name; negative if there is none.</summary>
+    public static Func<string, int> OrderIndexOf(FleetPlan plan) =>
+        IndexOf(plan.Requests.Select(order => order.Name), KeyOfOrder);
 
     /// <summary>The rows of the orders that are still wanted, also those whose vehicle is unknown or retired.</summary>
     public PlanStop[] Identify(List<PlanRow> rows)

@@ -18,6 +18,7 @@ internal sealed record PlanRow(SourcePlace Place, string Vehicle, int Tour, stri
     public const string Stranded = "stranded";
     public const string Turn = "turn";
     public const string Delay = "delay";
+    public const string Failed = "failed";
 
     /// <summary>The <see cref="Tour"/> of a breakdown that only its time places in the day.</summary>
     public const int NoTour = -1;
@@ -47,6 +48,9 @@ internal sealed record PlanRow(SourcePlace Place, string Vehicle, int Tour, stri
     /// <summary>When the file has the vehicle arrive here, microseconds.</summary>
     public long? Arrival { get; init; }
 
+    /// <summary>When an exported sheet has the service begin, microseconds.</summary>
+    public long? Begin { get; init; }
+
     /// <summary>When the file has the vehicle leave here, microseconds.</summary>
     public long? Departure { get; init; }
 
@@ -69,6 +73,12 @@ internal sealed record PlanRow(SourcePlace Place, string Vehicle, int Tour, stri
 
     /// <summary>Whether the attempt is over, so that the stop is tried again later.</summary>
     public bool HasFailed { get; init; }
+
+    /// <summary>The sheet's word for why an attempt has failed.</summary>
+    public string Failure { get; init; } = Failed;
+
+    /// <summary>For a turn that is a failed attempt, the name of its order; else null.</summary>
+    public string? Attempted { get; init; }
 
     /// <summary>The rows of its vehicle that have no order.</summary>
     public IReadOnlyList<PlanRow> Others { get; init; } = [];

@@ -296,7 +296,8 @@ internal sealed class PlanSheet
         long? arrived = Time(row, ActualArrival, clock);
         long? left = Time(row, ActualDeparture, clock);
         bool hasActual = (arrived ?? left) is not null;
-        RowStatus status = _hasHappened ? _status.Of(row.Cells, hasActual) : RowStatus.Unstated;
+        RowStatus status =
+            _hasHappened && !IsExportedAttempt(row.Cells) ? _status.Of(row.Cells, hasActual) : RowStatus.Unstated;
         bool isStop = row.Order != "";
 
         // A start with a time has happened, and a break that has only begun is under way.
@@ -317,22 +318,25 @@ internal sealed class PlanSheet
             IsDenied = isDenied,
             WasTried = hasFailed || (isStop && isDenied && hasActual),
             HasFailed = hasFailed,
+            Failure = FailureIn(row.Cells, status),
+            Attempted = IsExportedAttempt(row.Cells) ? OrderIn(row.Cells) : null,
             Arrival = keepsArrival ? Time(row, Arrival.Key, ofPlanned) : arrived,
+            Begin = hasActual ? null : Exported(row.Cells, "begin").Select(_days.InstantOf).FirstOrDefault(),
             Departure = hasActual ? left : Time(row, Departure.Key, ofPlanned),
-            IsPlannedLate = Exported(row.Cells, "late_min") > 0,
+            IsPlannedLate = Exported(row.Cells, "late_min").Select(ColumnReader.NumberOf).FirstOrDefault() > 0,
             At = PositionIn(row.Cells),
             LegMillimetres = row.LegKm is >= 0 and < MaxLegKm ? (long)Math.Round(row.LegKm.Value * 1e6) : null,
         };
     }
 
-    /// <summary>A number under a title that only an export writes.</summary>
-    private double? Exported(TableRow row, string title) => _sheet.Table.Names.Index()
+    /// <summary>The cell under a title that only an export writes, if the sheet has that.</summary>
+    private IEnumerable<string> Exported(TableRow row, string title) => _sheet.Table.Names.Index()
         .Where(name => name.Item.Equals(title, StringComparison.OrdinalIgnoreCase))
-        .Select(name => ColumnReader.NumberOf(row.Cells[name.Index])).FirstOrDefault();
+        .Select(name => row.Cells[name.Index]);
 
     private Vec3? PositionIn(TableRow row)
     {
-        double? Under(string title) => Exported(row, title);
+        double? Under(string title) => Exported(row, title).Select(ColumnReader.NumberOf).FirstOrDefault();
         if ((Under("latitude"), Under("longitude")) is ({ } north, { } east) && Math.Abs(north) <= 90
             && _map is { } map)
         {
@@ -345,7 +349,7 @@ internal sealed class PlanSheet
     }
 
     private SheetRow RowOf(TableRow row) => new(
-        row, Cell(row, "vehicle"), Cell(row, "order").TrimStart('#'), WhatOf(row))
+        row, Cell(row, "vehicle"), IsExportedAttempt(row) ? "" : OrderIn(row), WhatOf(row))
     {
         Tour = Number(row, "tour"),
         Stop = Number(row, "stop"),
@@ -353,8 +357,22 @@ internal sealed class PlanSheet
         TotalKm = Number(row, "total_km"),
     };
 
+    private string OrderIn(TableRow row) => Cell(row, "order").TrimStart('#');
+
+    /// <summary>Such a row is only a way that was driven: the order has another row if it is still wanted.</summary>
+    private bool IsExportedAttempt(TableRow row) =>
+        Cell(row, "what").Equals(PlanRow.Failed, StringComparison.OrdinalIgnoreCase);
+
+    private string FailureIn(TableRow row, RowStatus status)
+    {
+        string word =
+            status == RowStatus.Failed ? Cell(row, SheetStatus.Key) : Exported(row, "reason").FirstOrDefault("");
+        return word == "" ? "not done" : word;
+    }
+
     private string WhatOf(TableRow row) => Cell(row, "what").ToLowerInvariant() switch
     {
+        PlanRow.Failed => PlanRow.Turn,
         "lunch" or "lunch break" or "pause" => "break",
         "wait" or "waiting" or "jam" or "traffic" or "traffic jam" => PlanRow.Delay,
         var what => what,

@@ -64,6 +64,11 @@ internal sealed class RouteFaults(IReadOnlyList<string> skills, LoadUnits units)
 
         long overtime = route.ReturnTime - van.Shift.Due;
         Add(overtime > 0, route.Stops[^1], () => $"is back {FleetAudit.Span(overtime)} after its shift");
+        if (found.Count == 0 && route.FirstLate() is >= 0 and int ride && ride < route.Count)
+        {
+            Add(isBroken: true, route.Stops[ride], () => $"exceeds the maxRide of {route.Stops[ride].Request.Name}");
+        }
+
         Add(found.Count == 0 && !route.IsFeasible, route.Stops[^1], () => van.Duty switch
         {
             null => "exceeds its range",

@@ -51,12 +51,19 @@ internal sealed class SheetBreakdowns(FleetPlan plan, long? now, PlanWarnings wa
     /// <returns>False if its row does not tell.</returns>
     public bool KeepWayTo(int vehicle, PlanRow stop)
     {
-        if (stop is not { At: not null, Arrival: not null, IsLoose: false } or { IsDone: false, WasTried: false })
+        if (stop is not { At: not null, IsLoose: false } or { WasTried: false, Arrival: null }
+            or { WasTried: false, IsDone: false })
         {
             return false;
         }
 
-        PlanRow turn = stop with { Order = "", What = PlanRow.Turn, At = Unrounded(stop.At) };
+        PlanRow turn = stop with
+        {
+            Order = "",
+            What = PlanRow.Turn,
+            At = Unrounded(stop.At),
+            Attempted = stop.HasFailed ? stop.Order : null,
+        };
         _others[vehicle] = [.. OthersOf(vehicle).Append(turn).OrderBy(row => row.Rank)];
         return true;
     }

@@ -27,8 +27,8 @@ internal sealed class TradeSession(FleetPlan plan, FleetState fleet, RequestBook
     /// <summary>A longer route would need too large a table of trips; the vehicles then hold auctions.</summary>
     private const int MaxRequestsOfRoute = 3000;
 
-    /// <summary>From so many requests on, each gets the whole effort of a stage: if all have a vehicle, and if not.
-    /// </summary>
+    /// <summary>From so many requests on, each gets the whole effort of a stage: usually, and if one has no vehicle or
+    /// rides are limited.</summary>
     private const int FullEffortFrom = 150;
     private const int FullEffortToFitFrom = 40;
 
@@ -188,7 +188,8 @@ internal sealed class TradeSession(FleetPlan plan, FleetState fleet, RequestBook
 
         // Small problems need less for each request, but room for one that is left out is hard to find in them too.
         bool isAnyLeftOut = _owners.Values.Any(owner => owner.Traded == Allotment.Nobody);
-        double fullEffortFrom = isAnyLeftOut ? FullEffortToFitFrom : FullEffortFrom;
+        bool isTight = isAnyLeftOut || Plan.Requests.Any(static order => order.MaxRideMicros is not null);
+        double fullEffortFrom = isTight ? FullEffortToFitFrom : FullEffortFrom;
         effort *= Plan.Reauction.Effort * Math.Min(1, _owners.Count / fullEffortFrom) / RoundsOfStage;
         _deals.CallForDeals(TradeGroups.Form(_deals.Reports, held, size, random), effort, cooling);
         return true;

@@ -179,9 +179,10 @@ internal sealed class Resequencing
                 return double.PositiveInfinity;
             }
 
-            long begin = stop.Site.BeginAt(time + trip.Micros);
+            ServiceSite site = RouteSteps.SiteAfter(place, stop.Site);
+            long begin = site.BeginAt(time + trip.Micros);
             late = late.With(begin - DueOf(stop), WeightOf(stop));
-            time = begin + stop.Site.StayAfter(place);
+            time = begin + site.ServiceMicros;
             length += trip.Millimetres;
             last = next;
             place = stop.Place;

@@ -1,5 +1,6 @@
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using static System.FormattableString;
 
@@ -63,6 +64,13 @@ internal static class RouteShortfall
         if (!HasRoads(vehicle, request))
         {
             return NoRoad;
+        }
+
+        if (request.MaxRideMicros is long limit
+            && route.BestInsertion(request with { MaxRideMicros = null }).IsFeasible)
+        {
+            string longest = new SimDuration(limit).InWords();
+            return new UnmetConstraint(Obstacle.Time, $"cannot keep the ride within {longest}");
         }
 
         bool comesBack = !route.Start.InDepot || route.Stops.Any(stop => stop.Kind == StopKind.Reload);

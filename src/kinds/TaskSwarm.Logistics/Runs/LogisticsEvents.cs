@@ -61,6 +61,44 @@ internal sealed record VehicleCharged(Vec3 At, SimTime Began, long Millimetres) 
     public WorkInterval? Work() => new(Began) { Activity = "charge" };
 }
 
+internal enum WaitFor
+{
+    FurtherOrders,
+
+    /// <summary>It begins a ride later, so that the load does not wait aboard.</summary>
+    ShortRide,
+}
+
+/// <summary>A vehicle has waited of its own accord; the event's time is its departure.</summary>
+internal sealed record VehicleWaited(SimTime Since, WaitFor For) : DomainEvent;
+
+/// <summary>A load was aboard for longer than its limit, in microseconds, until its delivery began.</summary>
+internal sealed record RideTooLong(int Request, long Micros, long LimitMicros, SimTime Ended)
+    : DomainEvent, IExplainedEvent
+{
+    public MissedLevel Missed => new(
+        new SimDuration(Micros - LimitMicros),
+        $"its ride took {new SimDuration(Micros).InWords()}, with a limit of {new SimDuration(LimitMicros).InWords()}",
+        Ended);
+
+    public EventExplanation Explain() =>
+        new(ExplanationKind.Work, new TaskId(Request), $"has had it aboard for {Missed.Late.InWords()} too long")
+        {
+            Late = Missed.Late,
+        };
+}
+
+/// <summary>A vehicle was at a stop in vain, as a sheet reports; the event's time is its departure.</summary>
+/// <param name="Request">Number of the request.</param>
+/// <param name="Arrived">Arrival of the vehicle.</param>
+/// <param name="Reason">The sheet's word for it.</param>
+internal sealed record StopFailed(int Request, SimTime Arrived, string Reason)
+    : DomainEvent, IExplainedEvent
+{
+    public EventExplanation Explain() =>
+        new(ExplanationKind.Failure, new TaskId(Request), $"has made a failed attempt: {Reason}");
+}
+
 /// <summary>A vehicle left its depot.</summary>
 internal sealed record TourBegan : DomainEvent;
 

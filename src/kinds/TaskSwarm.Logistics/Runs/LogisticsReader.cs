@@ -10,6 +10,7 @@ using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Agents;
 using TaskSwarm.Logistics.Forks;
+using TaskSwarm.Logistics.Queues;
 using TaskSwarm.Logistics.Travel;
 using static System.FormattableString;
 
@@ -36,6 +37,7 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
     private readonly HashSet<int> _delivered = [];
     private readonly HashSet<int> _servedLate = [];
     private readonly DisclosureLog _disclosure = new();
+    private readonly RideLog _rides = new();
     private long _doneLate;
     private long _onTime;
     private long _served;
@@ -88,6 +90,7 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
     public void OnEvent(in EventRecord record)
     {
         _disclosure.OnEvent(record, plan);
+        _rides.OnEvent(record, plan);
         int vehicle = FleetDirectory.IndexOf(record.Agent);
         switch (record.Event)
         {
@@ -108,6 +111,9 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
                 break;
             case VehicleCharged charge:
                 _logs[vehicle].Spend(charge.Began, record.Time, "charging");
+                break;
+            case PlaceLeft visit:
+                _logs[vehicle].Add(visit);
                 break;
             case TourBegan:
                 _logs[vehicle].BeginTour(record.Time);
@@ -204,6 +210,7 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
             metrics.Set(FleetMetrics.PlanningEffort, _planningEffort);
         }
 
+        _rides.Report(metrics, plan);
         _disclosure.Report(metrics, plan);
         metrics.Set(FleetMetrics.RequestsPassedOn, _transfers);
         metrics.Set(FleetMetrics.BreakdownsLoadsStranded, _strandedLoads);
@@ -236,7 +243,7 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
     public RunPlot Plot(IReadOnlyList<string> agentNames) =>
         new LogisticsPicture(plan.Fleet, plan.Requests, _logs, _failures).Draw(name);
 
-    public IEnumerable<GanttBar> Activities() => _logs.SelectMany((log, vehicle) => log.Spans.Select(
+    public IEnumerable<GanttBar> Activities() => _logs.SelectMany((log, vehicle) => log.Bars().Select(
         s => new GanttBar(FleetDirectory.Vehicle(vehicle).Index, s.From, s.To, s.What)));
 
     /// <summary>The planning time in which all rounds fit, microseconds, estimated from the time that calls and rounds
@@ -267,9 +274,13 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
         _deliveredAgain += isFetched || _delivered.Add(stop.Request) ? 0 : 1;
         _onTime += stop.LateMicros == 0 && !isInDepot ? 1 : 0;
         _lateMicros += stop.LateMicros;
-        if (stop.LateMicros > 0)
+        if (stop.LateMicros > 0 || _rides.Excess.ContainsKey(stop.Request))
         {
             _servedLate.Add(stop.Request);
+        }
+
+        if (stop.LateMicros > 0)
+        {
             _lateness.Add(stop.LateMicros / 1e6);
         }
     }
@@ -295,6 +306,9 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
 
     /// <summary>The length of each span of driving, millimetres; null in runs of older versions.</summary>
     private List<long>? _legs;
+
+    /// <summary>Its waits in queues, and its stays in the depot, which are no time on tour.</summary>
+    private readonly List<(double From, double To, string What)> _atPlaces = [];
     private SimTime _busyUntil;
     private SimTime _brokeDown;
     private long _drivingMicros;
@@ -368,6 +382,25 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
         return [.. paths];
     }
 
+    /// <summary>The <see cref="Spans"/> and its visits to places, in order. A queue takes the place of standing.
+    /// </summary>
+    public IEnumerable<(double From, double To, string What)> Bars() =>
+        _atPlaces is [] ? Spans : Spans.SelectMany(WithoutQueues).Concat(_atPlaces).OrderBy(span => span.From);
+
+    public void Add(PlaceLeft visit)
+    {
+        if (visit.Began > visit.Joined)
+        {
+            _atPlaces.Add((visit.Joined.Seconds, visit.Began.Seconds, "queueing"));
+        }
+
+        if (visit.For != StayFor.Stops && visit.Until > visit.Began)
+        {
+            string what = visit.For == StayFor.Loading ? "loading" : "charging";
+            _atPlaces.Add((visit.Began.Seconds, visit.Until.Seconds, what));
+        }
+    }
+
     public void BreakDown(SimTime at) => _brokeDown = at;
 
     public void BeginTour(SimTime at)
@@ -424,6 +457,24 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
         _busyUntil = until;
         Spans.Add((from.Seconds, until.Seconds, what));
     }
+
+    private IEnumerable<(double From, double To, string What)> WithoutQueues((double From, double To, string What) span)
+    {
+        foreach ((double from, double to, _) in _atPlaces.Where(wait => span.What == Standing && wait.From < span.To))
+        {
+            if (from > span.From)
+            {
+                yield return span with { To = from };
+            }
+
+            span.From = Math.Max(span.From, to);
+        }
+
+        if (span.What != Standing || span.From < span.To)
+        {
+            yield return span;
+        }
+    }
 }
 
 /// <summary>The plot of a run: routes on the map, and a Gantt chart of the vehicles.</summary>
@@ -465,7 +516,7 @@ internal sealed class LogisticsPicture(
     private IEnumerable<GanttBar> BarsOf(int vehicle, int row)
     {
         double[] breakdowns = [.. failures.Where(f => f.Vehicle == vehicle).Select(f => f.Seconds)];
-        foreach ((double from, double to, string what) in logs[vehicle].Spans)
+        foreach ((double from, double to, string what) in logs[vehicle].Bars())
         {
             bool mayBeDown = what is VehicleLog.Driving or VehicleLog.Standing;
             double stopped = mayBeDown ? breakdowns.FirstOrDefault(at => at >= from, to) : to;

@@ -5,6 +5,7 @@ using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Queues;
 using TaskSwarm.Logistics.Travel;
 
 namespace TaskSwarm.Logistics.Runs;
@@ -104,6 +105,12 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
 
                 bool isTakenOver = _formerCarriers.Remove(stop.Request, out int former) && isPickup;
                 diary.Serve(stop, record.Time, kind, isTakenOver ? plan.Fleet[former].Name : null);
+                break;
+            case QueueJoined { For: StayFor.Stops } queue:
+                diary.Queue(queue.Since);
+                break;
+            case StopFailed failed:
+                diary.Fail(failed, record.Time);
                 break;
             case BreakBegan rest:
                 diary.Pause(RouteStopKind.Break, record.Time, rest.Until, new StopLabel(rest.Number, null));
@@ -206,6 +213,13 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
             return way;
         }
 
+        if (stop.Failure is { } reason)
+        {
+            RouteOrder tried = orders[stop.Request];
+            StopLabel door = stop.Place == tried.Pickup ? tried.PickupLabel : tried.DeliveryLabel;
+            return way with { Failure = (tried, reason), Label = door };
+        }
+
         // A load that is fetched from a broken vehicle has no window there.
         TransportRequest asked = plan.Requests[stop.Request];
         ServiceSite? site = stop.Kind == RouteStopKind.Pickup && !asked.IsReturn ? asked.Pickup : asked.Delivery;
@@ -214,7 +228,9 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
             site = null;
         }
 
-        TimeWindow window = site?.Windows?.LastOrDefault(w => w.Ready <= stop.Began.Micros, site.Window)
+        long setup = Math.Clamp(
+            (stop.Served - stop.Began).Micros - (site?.ServiceMicros ?? 0), 0, site?.SetupMicros ?? 0);
+        TimeWindow window = site?.Windows?.LastOrDefault(w => w.Ready <= stop.Began.Micros + setup, site.Window)
             ?? site?.Window ?? TimeWindow.Always;
         RouteOrder order = orders[stop.Request];
         StopLabel label = site == asked.Delivery ? order.DeliveryLabel : order.PickupLabel;
@@ -222,8 +238,7 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
         {
             Order = order,
             Label = site is null ? default : label,
-            Setup = new SimDuration(Math.Clamp(
-                (stop.Served - stop.Began).Micros - (site?.ServiceMicros ?? 0), 0, site?.SetupMicros ?? 0)),
+            Setup = new SimDuration(setup),
             Opens = window.Ready > 0 ? new SimTime(window.Ready) : null,
             Closes = window.Due < TimeWindow.Latest ? new SimTime(window.Due) : null,
             Late = stop.Late,

@@ -16,6 +16,9 @@ internal sealed record DiaryStop(
 
     public string? TakenFrom { get; init; }
 
+    /// <summary>Why an attempt has failed; null for any other stop.</summary>
+    public string? Failure { get; init; }
+
     public LoadVector Aboard { get; init; }
 
     public long Millimetres { get; init; }
@@ -49,6 +52,7 @@ internal sealed class VehicleDiary(VehicleSpec vehicle)
     private SimDuration _driving;
     private Vec3 _position = vehicle.Depot;
     private SimTime _reached;
+    private SimTime? _queuedSince;
 
     /// <summary>Whether its tour has begun, and it is still at its start.</summary>
     public bool IsLoading => _tours is [.., [_]] && _position == vehicle.Depot && _millimetres < LeastDetour;
@@ -232,12 +236,22 @@ internal sealed class VehicleDiary(VehicleSpec vehicle)
         Add(new DiaryStop(kind, stop.Request, stop.At, arrived, stop.Began, ended, late) { TakenFrom = takenFrom });
     }
 
+    public void Fail(StopFailed stop, SimTime ended) =>
+        Add(new DiaryStop(RouteStopKind.Failed, stop.Request, _position, stop.Arrived, stop.Arrived, ended, default)
+        {
+            Failure = stop.Reason,
+        });
+
     /// <summary>Records a break or charging where the vehicle is.</summary>
     public void Pause(RouteStopKind kind, SimTime from, SimTime until, StopLabel label)
     {
-        Leave(from);
-        Add(new DiaryStop(kind, -1, _position, from, from, until, default) { Label = label });
+        SimTime arrived = kind == RouteStopKind.Charge && _queuedSince < from ? _queuedSince.Value : from;
+        Leave(arrived);
+        Add(new DiaryStop(kind, -1, _position, arrived, from, until, default) { Label = label });
     }
+
+    /// <summary>Notes since when it waits where it is.</summary>
+    public void Queue(SimTime since) => _queuedSince = since;
 
     public void End(SimTime at)
     {
@@ -290,6 +304,7 @@ internal sealed class VehicleDiary(VehicleSpec vehicle)
     private void Add(DiaryStop stop)
     {
         _tours[^1].Add(WithWay(stop));
+        _queuedSince = null;
         _millimetres = 0;
         _driving = default;
         _legs = [];

@@ -73,7 +73,7 @@ internal sealed class ZoneVisits(ScenarioReading<LogisticsSections> scenario, Wo
             from day in Enumerable.Range(0, days.Count)
             from period in hours.On((DayOfWeek)(((int)FirstDay + day) % 7))
             let whole = days.On(day, new DayWindow(new(period.From * MinuteMicros), new(period.To * MinuteMicros)))
-            select whole with { Due = whole.Due - site.ServiceMicros - site.SetupMicros };
+            select new TimeWindow(whole.Ready + site.SetupMicros, whole.Due - site.ServiceMicros - site.SetupMicros);
         TimeWindow[] narrowed = Overlaps(own, open);
         TimeWindow[] shifts = Overlaps(Shifts(), [TimeWindow.Always with { Ready = KnownFrom(request) }]);
         long? Longest(TimeWindow[] windows) => Overlaps(windows, shifts).Max(w => (long?)(w.Due - w.Ready));

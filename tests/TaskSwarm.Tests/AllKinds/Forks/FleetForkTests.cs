@@ -39,7 +39,7 @@ public sealed class FleetForkTests
     [InlineData("requests[1].delivery.at=[4km, 0m]", "far", 500)]
     [InlineData("requests[1].delivery.service=1min", "far", 460)]
     [InlineData("requests[2].pickup.window=[2000s, 2100s]", "later", 2200)]
-    [InlineData("requests[2].pickup.setup=30s", "later", 1230)]
+    [InlineData("requests[2].delivery.setup=30s", "later", 1230)]
     [InlineData("vehicles[0].speed=5m/s", "far", 500)]
     [InlineData("travel.hours=[{ during: [800s, 1h], factor: 0.5 }]", "later", 1300)]
     [InlineData("travel.hours=[{ during: [250s, 1h], factor: 0.5 }]", "far", 450)]

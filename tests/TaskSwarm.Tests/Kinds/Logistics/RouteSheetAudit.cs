@@ -84,7 +84,7 @@ public sealed class RouteSheetAudit : DispatcherTest
             {
                 double begin = Time(row["begin"]);
                 begin.ShouldBeInRange(Math.Max(time - Rounding, Time(row["window_from"])), Time(row["window_to"]));
-                leaves.ShouldBeGreaterThan(begin + 300 + (from == to ? 0 : 240));
+                leaves.ShouldBeGreaterThan(Math.Max(begin, time + (from == to ? 0 : 240)) + 300);
             }
         }
     }

@@ -40,7 +40,7 @@ public sealed class StatedDayTests : DispatcherTest
     public void A_failed_delivery_stays_aboard_and_is_tried_after_the_others(string atB)
     {
         Again($"van,,a,08:10,08:20,Delivered\nvan,,b,{atB}\nvan,,c,,,", "08:40")
-            .ShouldBe(["delivery a 08:10", "turn 08:30", "delivery c 08:50", "delivery b 09:10", "end 09:40"]);
+            .ShouldBe(["delivery a 08:10", "failed b 08:30", "delivery c 08:50", "delivery b 09:10", "end 09:40"]);
 
         Said.ShouldContain("1 is done by now, 2 aboard");
         Said.ShouldContain("sheet.csv:3:1: warning: b is not done; it stays aboard");
@@ -49,7 +49,14 @@ public sealed class StatedDayTests : DispatcherTest
     [Fact]
     public void A_refused_delivery_that_is_cancelled_keeps_the_way_to_it() =>
         Again("van,,a,08:10,08:20,\nvan,,c,08:40,09:00,refused\nvan,,b,,,", "09:00", Day, "--set", "cancelled=[c]")
-            .ShouldBe(["delivery a 08:10", "turn 08:40", "delivery b 09:10", "end 09:40"]);
+            .ShouldBe(["delivery a 08:10", "failed c 08:40", "delivery b 09:10", "end 09:40"]);
+
+    [Theory]
+    [InlineData("van,,c,08:30,08:35,refused\nvan,,a,08:55,09:00,x\nvan,,b,,,")]
+    [InlineData("van,,c,,,refused\nvan,,a,08:55,09:00,x\nvan,,b,,,")]
+    [InlineData("van,,c,08:30,08:35,refused\nvan,,a,,,\nvan,,b,,,")]
+    public void A_first_stop_that_has_failed_and_is_cancelled_keeps_its_trip_without_a_start_row(string rows) =>
+        Again(rows, "09:02", Day, "--set", "cancelled=[c]").ShouldContain(row => row.StartsWith("failed c"));
 
     [Fact]
     public void A_status_counts_as_the_user_translates_it()
@@ -81,7 +88,7 @@ public sealed class StatedDayTests : DispatcherTest
     [Fact]
     public void A_second_attempt_keeps_the_way_to_the_first() =>
         Again("van,,a,08:10,08:15,failed\nvan,,b,08:25,08:35,\nvan,,a,08:45,08:55,\nvan,,c,,,", "08:55")
-            .ShouldBe(["turn 08:10", "delivery b 08:25", "delivery a 08:45", "delivery c 09:15", "end 09:55"]);
+            .ShouldBe(["failed a 08:10", "delivery b 08:25", "delivery a 08:45", "delivery c 09:15", "end 09:55"]);
 
     [Fact]
     public void A_load_whose_pickup_has_failed_is_not_aboard() => Again(
@@ -93,7 +100,7 @@ public sealed class StatedDayTests : DispatcherTest
     public void A_failed_delivery_of_a_tour_that_is_over_is_planned_again()
     {
         Again("van,,a,08:10,08:20,\nvan,,b,08:30,08:40,\nvan,,c,08:50,08:55,failed\nvan,end,,09:25,,", "09:30")
-            .ShouldContain("turn 08:50");
+            .ShouldContain("failed c 08:50");
 
         Said.ShouldContain("c is not done, but its tour is over");
     }

@@ -1,5 +1,18 @@
 namespace TaskSwarm.Kernel.Routing.Schedules;
 
+/// <summary>On which legs a vehicle may charge.</summary>
+[Flags]
+internal enum ChargingLimits
+{
+    None = 0,
+
+    /// <summary>Where that makes no stop late.</summary>
+    InSlack = 1,
+
+    /// <summary>With no load aboard whose ride is limited.</summary>
+    BetweenRides = 2,
+}
+
 /// <summary>
 /// Where a vehicle charges on a tour that is longer than its range: the shortest path through the chargers near its
 /// legs on which no stretch exceeds the range. It charges what it needs until the next charger, so the shortest way
@@ -17,24 +30,25 @@ internal sealed class ChargingPlan
     private readonly RouteVehicle _vehicle;
     private readonly Visit[] _stops;
     private readonly Waypoint[] _places;
-    private readonly bool _keepsTimes;
+    private readonly ChargingLimits _limits;
 
-    private ChargingPlan(RouteVehicle vehicle, Visit[] stops, Waypoint[] places, bool keepsTimes)
+    private ChargingPlan(RouteVehicle vehicle, Visit[] stops, Waypoint[] places, ChargingLimits limits)
     {
         _vehicle = vehicle;
         _stops = stops;
         _places = places;
-        _keepsTimes = keepsTimes;
+        _limits = limits;
     }
 
     /// <summary>The visits with chargers in each tour that needs them and can reach them.</summary>
     /// <param name="vehicle">The vehicle.</param>
     /// <param name="stops">Its visits without chargers, with their arrivals and latest times.</param>
     /// <param name="places">Its start, and the place of each visit.</param>
-    /// <param name="keepsTimes">Whether a charger must fit into the slack of its leg.</param>
-    public static List<Visit> AddChargers(RouteVehicle vehicle, Visit[] stops, Waypoint[] places, bool keepsTimes)
+    /// <param name="limits">Where it may charge.</param>
+    public static List<Visit> AddChargers(
+        RouteVehicle vehicle, Visit[] stops, Waypoint[] places, ChargingLimits limits)
     {
-        var plan = new ChargingPlan(vehicle, stops, places, keepsTimes);
+        var plan = new ChargingPlan(vehicle, stops, places, limits);
         List<Visit> visits = [];
         Distance used = vehicle.Used;
         Distance length = Distance.Zero;
@@ -81,7 +95,14 @@ internal sealed class ChargingPlan
 
     private IEnumerable<Option> OptionsOn(int leg, Distance along, Waypoint[] chargers)
     {
-        Duration slack = _keepsTimes ? _stops[leg].Latest - _stops[leg].Arrival : new Duration(TimeWindow.Latest);
+        if (_limits.HasFlag(ChargingLimits.BetweenRides) && Rides.IsUnderWay(_stops, leg))
+        {
+            return [];
+        }
+
+        Duration slack = _limits.HasFlag(ChargingLimits.InSlack)
+            ? _stops[leg].Latest - _stops[leg].Arrival
+            : new Duration(TimeWindow.Latest);
         Trip direct = Between(_places[leg], _places[leg + 1]);
         List<Option> near = [];
         foreach (Waypoint at in chargers)

@@ -56,7 +56,7 @@ internal sealed class CheapestInsertion
 
         // A bid is exact to the unit, and the price of driving time is rounded for the whole route.
         _estimatesAreExact = vehicle.HasFixedTrips && vehicle.SegmentsKnowRules && !vehicle.HasMaxStops
-            && vehicle.PerDrivingMicro == 0;
+            && vehicle.PerDrivingMicro == 0 && !current.HasRides;
         Segments.Begin(vehicle, nodes.Count);
         foreach (Node node in nodes)
         {
@@ -92,8 +92,8 @@ internal sealed class CheapestInsertion
             else if (request.Pickup is not null || _vehicle.Spec.TurnaroundMicros == 0)
             {
                 // A vehicle on tour fetches a load from the depot like any other, unless loading takes time there.
-                _pickup = _vehicle.NodeOf(pickup);
-                _delivery = _vehicle.NodeOf(new Stop(request, StopKind.Delivery, request.Delivery));
+                _pickup = _vehicle.TrialNodeOf(pickup);
+                _delivery = _vehicle.TrialNodeOf(new Stop(request, StopKind.Delivery, request.Delivery));
                 ScanPairs(first, _pickup);
             }
 
@@ -275,7 +275,7 @@ internal sealed class CheapestInsertion
             return;
         }
 
-        if (_estimatesAreExact)
+        if (_estimatesAreExact && !_delivery.EndsRide)
         {
             _best = new Insertion(estimate, pickup, delivery);
             return;

@@ -23,23 +23,32 @@ internal sealed class Node
     /// <summary>What is loaded for it in the depot, before the tour.</summary>
     public readonly LoadVector FromDepot;
 
+    /// <summary>Whether it is a delivery whose ride is limited.</summary>
+    public readonly bool EndsRide;
+
     private readonly Duration _setup;
+    private readonly ServiceSite? _withSetup;
 
     /// <summary>The end of the first window, and the time from then to the start of the last. Only a time in that gap
     /// needs a look at the list of windows.</summary>
     private readonly Instant _firstDue;
     private readonly Duration _gap;
 
-    public Node(Stop stop, Waypoint at)
+    /// <param name="stop">The stop.</param>
+    /// <param name="at">Its place.</param>
+    /// <param name="usable">The part of its window that any feasible route uses; null for all of it.</param>
+    public Node(Stop stop, Waypoint at, TimeWindow? usable = null)
     {
         Stop = stop;
         At = at;
-        Ready = new Instant(stop.Window.Ready);
-        Due = new Instant(stop.Window.Due);
+        Ready = new Instant((usable ?? stop.Window).Ready);
+        Due = new Instant((usable ?? stop.Window).Due);
         Service = new Duration(stop.ServiceMicros);
         Change = stop.Change;
         FromDepot = stop.Kind == StopKind.DropOff ? stop.Request.Load : LoadVector.Zero;
         _setup = new Duration(stop.Site.SetupMicros);
+        _withSetup = stop.Site.SetupMicros > 0 ? stop.Site.WithSetupInService() : null;
+        EndsRide = stop.Request.MaxRideMicros is not null && stop.Kind is StopKind.Delivery or StopKind.DropOff;
         if (stop.Site.Windows is [var first, .., var last])
         {
             _firstDue = new Instant(first.Due);
@@ -59,15 +68,24 @@ internal sealed class Node
     public Duration StayAfter(Node before) =>
         _setup == Duration.Zero || before.Stop.Place == Stop.Place ? Service : _setup + Service;
 
-    /// <summary>The earliest start of service; after <see cref="Due"/> if the arrival is too late.</summary>
+    /// <summary>The earliest start of a stay; after <see cref="Due"/> if the arrival is too late. Its set-up can begin
+    /// before a window opens.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public Instant BeginAt(Instant arrival) =>
-        IsInGap(arrival) ? new Instant(Stop.Site.BeginAt(arrival.Micros)) : Instant.Max(arrival, Ready);
+    public Instant BeginAt(Instant arrival, Duration stay) => IsInGap(arrival)
+        ? new Instant(SiteFor(stay).BeginAt(arrival.Micros))
+        : Instant.Max(arrival, ReadyFor(stay));
 
-    /// <summary>The latest start of service up to a bound; before <see cref="Ready"/> if there is none.</summary>
+    /// <summary>The latest start of a stay up to a bound; before <see cref="ReadyFor"/> if there is none.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public Instant LatestBegin(Instant bound) =>
-        IsInGap(bound) ? new Instant(Stop.Site.LatestBegin(bound.Micros)) : Instant.Min(bound, Due);
+    public Instant LatestBegin(Instant bound, Duration stay) =>
+        IsInGap(bound) ? new Instant(SiteFor(stay).LatestBegin(bound.Micros)) : Instant.Min(bound, Due);
+
+    /// <summary>From when on a stay can begin.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public Instant ReadyFor(Duration stay) => stay == Service ? Ready : Ready - _setup;
+
+    /// <summary>The site whose windows bound the start of a stay.</summary>
+    public ServiceSite SiteFor(Duration stay) => stay == Service ? Stop.Site : _withSetup ?? Stop.Site;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private bool IsInGap(Instant time) => (ulong)(time - _firstDue).Micros < (ulong)_gap.Micros;

@@ -66,7 +66,9 @@ internal sealed partial class RouteEvaluator
     private bool FindTimes()
     {
         _isByHour = Spec.Roads is { DependsOnTime: true };
-        var first = Instant.Max(_vehicle.StartTime, _visits[0].Release);
+
+        // On tour, the driver can have a break while a ride is held back.
+        Instant first = Start.InDepot ? Instant.Max(_vehicle.StartTime, _visits[0].Release) : _vehicle.StartTime;
         Instant earliest = first;
         while (!FindTimesFrom(earliest))
         {
@@ -138,7 +140,7 @@ internal sealed partial class RouteEvaluator
         for (int k = Last; k >= 0; k--)
         {
             ref Visit visit = ref _visits[k];
-            visit.Latest = visit.Node.LatestBegin(leave - visit.Stay);
+            visit.Latest = visit.Node.LatestBegin(leave - visit.Stay, visit.Stay);
             leave = LatestDepartureFor(k);
         }
 
@@ -224,7 +226,7 @@ internal sealed partial class RouteEvaluator
         if (Spec.Duty is { LeavesLate: true } rules && !_isIdle)
         {
             // The times matter, except in a trial in which they cost nothing: then any place for each break will do.
-            bool needsTimes = !_isTrial || !_vehicle.HasFixedTrips || _vehicle.HasWorkingTimeRules;
+            bool needsTimes = !_isTrial || !_vehicle.HasFixedTrips || _vehicle.HasWorkingTimeRules || HasRides;
             isInTime = PlaceBreaks(rules, isInTime, needsTimes);
             if (needsTimes && (isInTime || !_isTrial))
             {

@@ -40,7 +40,7 @@ internal sealed partial class RouteEvaluator
         for (int k = Last; k >= 0; k--)
         {
             ref Visit visit = ref _visits[k];
-            visit.Latest = keepsBegins ? visit.Begin : visit.Node.LatestBegin(leave - visit.Stay);
+            visit.Latest = keepsBegins ? visit.Begin : visit.Node.LatestBegin(leave - visit.Stay, visit.Stay);
             leave = LatestFree(k);
         }
     }
@@ -53,17 +53,12 @@ internal sealed partial class RouteEvaluator
         return visit.HasBreak ? Instant.Min(leave - visit.Break.Takes, visit.Break.Due) : leave;
     }
 
-    private Instant LatestDepartureFor(int index)
-    {
-        ref Visit visit = ref _visits[index];
-        if (!_isByHour)
-        {
-            return visit.Latest - visit.Trip.Duration;
-        }
+    private Instant LatestDepartureFor(int index) => DepartureFor(index, _visits[index].Latest);
 
-        return new Instant(
-            Spec.Roads!.LatestDeparture(Spec, WaypointAt(index - 1), WaypointAt(index), visit.Latest.Micros));
-    }
+    /// <summary>The latest time to leave for a visit, so as to be there by another.</summary>
+    private Instant DepartureFor(int index, Instant arrival) => _isByHour
+        ? new Instant(Spec.Roads!.LatestDeparture(Spec, WaypointAt(index - 1), WaypointAt(index), arrival.Micros))
+        : arrival - _visits[index].Trip.Duration;
 
     /// <summary>Finds the earliest times; false if a window is missed.</summary>
     private bool Walk(bool keepsBreaks)
@@ -121,7 +116,7 @@ internal sealed partial class RouteEvaluator
         }
 
         Duration trip = _isByHour ? TripByHour(index, leave) : visit.Trip.Duration;
-        return (trip, leave + trip, visit.Node.BeginAt(leave + trip));
+        return (trip, leave + trip, visit.Node.BeginAt(leave + trip, visit.Stay));
     }
 
     private (Duration Trip, Instant Arrival, Instant Begin) ReachByRule(
@@ -131,7 +126,7 @@ internal sealed partial class RouteEvaluator
         var departure = new Instant(rule.Departure(clock, leave.Micros));
         Duration trip = _isByHour ? TripByHour(index, departure) : visit.Trip.Duration;
         long arrival = rule.Drive(ref clock, leave.Micros, trip.Micros);
-        long begin = rule.Serve(ref clock, visit.Node.Stop.Site, arrival, visit.Stay.Micros);
+        long begin = rule.Serve(ref clock, visit.Node.SiteFor(visit.Stay), arrival, visit.Stay.Micros);
         return (trip, new Instant(arrival), new Instant(begin));
     }
 

@@ -15,7 +15,7 @@ internal struct Visit
     /// <summary>The time of set-up and service, or of the turnaround.</summary>
     public Duration Stay;
 
-    /// <summary>Before when its trip may not begin; see <see cref="RouteSegments.Hold"/>.</summary>
+    /// <summary>Before when its trip may not begin: see <see cref="RouteSegments.Hold"/>, or for a ride.</summary>
     public Instant Release;
 
     /// <summary>When the visit before is over.</summary>
@@ -43,8 +43,8 @@ internal struct Visit
 
 /// <summary>
 /// Walks a route, and is the truth about it: whether it keeps all rules, when what happens, and what it costs. Call
-/// <see cref="Begin"/>, <see cref="Add"/> for each stop, and <see cref="Evaluate(Trip, bool)"/>. It has three
-/// files: this one for load, range and cost, one for the times, and one for the rules of drivers.
+/// <see cref="Begin"/>, <see cref="Add"/> for each stop, and <see cref="Evaluate(Trip, bool)"/>. It has four
+/// files: this one for load, range and cost, and one each for the times, the rules of drivers, and rides.
 /// </summary>
 internal sealed partial class RouteEvaluator
 {
@@ -123,6 +123,7 @@ internal sealed partial class RouteEvaluator
 
         _vehicle = vehicle;
         _count = 0;
+        HasRides = false;
     }
 
     public void Add(Trip trip, Node node)
@@ -133,6 +134,7 @@ internal sealed partial class RouteEvaluator
         visit.Charge = null;
         visit.Extra = 0;
         visit.Release = default;
+        HasRides |= node.EndsRide;
         _count++;
     }
 
@@ -284,7 +286,10 @@ internal sealed partial class RouteEvaluator
             return false;
         }
 
-        return FindTimes() && allTripsExist;
+        // Chargers need the slack that holding a ride back would take.
+        bool holdsRides = HasRides && (isInRange || !_vehicle.Charges);
+        _rides?.All.Clear();
+        return (holdsRides ? FindTimesWithRides() : FindTimes()) && allTripsExist;
     }
 
     private Duration TurnaroundAt(Node depot, Distance rangeUsed) => _vehicle.HasRoads
@@ -297,22 +302,34 @@ internal sealed partial class RouteEvaluator
         FindLatest();
         Visit[] stops = [.. Visits];
         Waypoint[] places = [.. Enumerable.Range(-1, _count + 1).Select(WaypointAt)];
-        if (DriveWith(ChargingPlan.AddChargers(_vehicle, stops, places, keepsTimes: true)))
+        bool isInRange = false;
+        bool KeepsAllRules(ChargingLimits limits) =>
+            DriveWith(ChargingPlan.AddChargers(_vehicle, stops, places, limits), out isInRange);
+        if ((HasRides && KeepsAllRules(ChargingLimits.InSlack | ChargingLimits.BetweenRides))
+            || KeepsAllRules(ChargingLimits.InSlack))
         {
             return true;
         }
 
         // A vehicle that cannot be in time has to charge all the same. A trial does not try that, so it may miss a rare
         // plan that is in time after all, but it accepts none that a full evaluation refuses.
-        return !_isTrial && DriveWith(ChargingPlan.AddChargers(_vehicle, stops, places, keepsTimes: false));
+        if (_isTrial)
+        {
+            return false;
+        }
+
+        bool keepsAll = HasRides && KeepsAllRules(ChargingLimits.BetweenRides);
+        return HasRides && isInRange ? keepsAll : KeepsAllRules(ChargingLimits.None);
     }
 
-    private bool DriveWith(List<Visit> visits)
+    private bool DriveWith(List<Visit> visits, out bool isInRange)
     {
+        bool hasRides = HasRides;
         Begin(_vehicle, visits.Count);
+        HasRides = hasRides;
         visits.CopyTo(_visits);
         _count = visits.Count;
-        return Drive(out _, out bool isInRange) && isInRange;
+        return Drive(out _, out isInRange) && isInRange;
     }
 
     /// <summary>Where a visit is on the roads; -1 stands for the start.</summary>

@@ -103,6 +103,9 @@ internal class RouteVehicle
 
     public Node NodeOf(Stop stop) => new(stop, Locate(Spec, stop.Place));
 
+    /// <summary>A node that serves only to find feasible positions; see <see cref="Rides.UsableWindowOf"/>.</summary>
+    public Node TrialNodeOf(Stop stop) => new(stop, Locate(Spec, stop.Place), Rides.UsableWindowOf(stop));
+
     /// <summary>The place of a node as the vehicle's travel model knows it.</summary>
     public virtual Waypoint WaypointOf(Node node) => node.At;
 

@@ -31,7 +31,7 @@ internal readonly record struct HeadSegment(Instant Leave, Instant LeaveRested)
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public HeadSegment Then(RouteVehicle vehicle, Trip trip, Node node, Duration stay, out bool isInTime)
     {
-        Instant begin = node.BeginAt(Leave + trip.Duration);
+        Instant begin = node.BeginAt(Leave + trip.Duration, stay);
         Instant leave = begin + stay;
         isInTime = begin <= node.Due && trip.Exists;
         if (!vehicle.HasOneBreak)
@@ -40,7 +40,7 @@ internal readonly record struct HeadSegment(Instant Leave, Instant LeaveRested)
         }
 
         Instant arrivalRested = LeaveRested + trip.Duration;
-        Instant restedBefore = arrivalRested <= node.Due ? node.BeginAt(arrivalRested) + stay : Instant.Never;
+        Instant restedBefore = arrivalRested <= node.Due ? node.BeginAt(arrivalRested, stay) + stay : Instant.Never;
 
         // In the depot the break may overlap the turnaround.
         var restedHere = Instant.Max(leave, vehicle.Break.EndFrom(node.EndsTour ? begin : leave));
@@ -77,7 +77,7 @@ internal readonly record struct TailSegment(Instant LatestLeave, Instant LatestR
 
     /// <summary>The latest start of a stay at a node that this segment follows, for a rested driver.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public Instant LatestBegin(Node node, Duration stay) => node.LatestBegin(LatestRested - stay);
+    public Instant LatestBegin(Node node, Duration stay) => node.LatestBegin(LatestRested - stay, stay);
 
     /// <summary>A trip, the stay at a halt whose <see cref="Halt.Latest"/> is known, and this segment.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -89,14 +89,14 @@ internal readonly record struct TailSegment(Instant LatestLeave, Instant LatestR
             return new TailSegment(leaveRested, leaveRested);
         }
 
-        Instant begin = halt.Node.LatestBegin(LatestLeave - halt.Stay);
+        Instant begin = halt.Node.LatestBegin(LatestLeave - halt.Stay, halt.Stay);
         if (halt.Node.EndsTour)
         {
             // The break may overlap the turnaround.
             begin = Instant.Max(begin, Instant.Min(halt.Latest, vehicle.Break.LatestBeginFor(LatestRested)));
         }
 
-        Instant restsLater = begin < halt.Node.Ready ? Instant.TooEarly : begin - trip;
+        Instant restsLater = begin < halt.Node.ReadyFor(halt.Stay) ? Instant.TooEarly : begin - trip;
         return new TailSegment(Instant.Max(restsLater, vehicle.Break.LatestBeginFor(leaveRested)), leaveRested);
     }
 }

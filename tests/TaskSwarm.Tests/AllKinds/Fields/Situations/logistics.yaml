@@ -79,6 +79,19 @@ situations:
     vehicles: [{ name: van, depot: hub }]
     requests: [{ name: fish, release: 1h, delivery: { at: [3km, 0] } }]
   - <<: *base
+    name: queues
+    x-for: places|vehicles...charge$
+    x-try: { "vehicles[].charge": 10%, places.*.at: [9km, 9km] }
+    traffic: []
+    depots: { hub: [0, 0] }
+    places: { hub: { capacity: 1, loading: 10min }, mall: { at: [5km, 0km], capacity: 1 } }
+    vehicles:
+      - { name: van, count: 2, depot: hub, speed: 30km/h, shift: [30min, 6h], capacity: { kg: 1 }, range: 20km,
+          charge: 90% }
+    requests:
+      - { name: tea, load: { kg: 1 }, delivery: { at: [5km, 0km], window: [0h, 1h], service: 30min } }
+      - { name: rice, load: { kg: 1 }, delivery: { at: [5km, 0km], window: [0h, 1h], service: 30min } }
+  - <<: *base
     name: days
     x-for: days|chargers|lateService|vehicles...chargeTime|requests.*daily
     duration: 2d

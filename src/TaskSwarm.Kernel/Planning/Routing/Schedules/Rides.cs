@@ -1,0 +1,101 @@
+namespace TaskSwarm.Kernel.Routing.Schedules;
+
+/// <summary>A ride that is limited, by the indices of the visits at which it begins and ends.</summary>
+/// <param name="First">Its pickup; for a load from the depot, the first visit of its tour.</param>
+/// <param name="Last">Its delivery.</param>
+/// <param name="Limit">See <see cref="TransportRequest.MaxRideMicros"/>.</param>
+/// <param name="IsFromDepot">Whether it begins as the vehicle leaves its depot.</param>
+internal readonly record struct Ride(int First, int Last, Duration Limit, bool IsFromDepot);
+
+/// <summary>The limited rides that have not begun on a route. One that has begun is not among them: its driver has
+/// ended the window of its delivery at the limit.</summary>
+internal sealed class Rides
+{
+    private readonly List<Ride> _all = [];
+
+    public List<Ride> All => _all;
+
+    /// <summary>The part of a stop's window that the window at the other end of its ride leaves (Cordeau, Operations
+    /// Research 54, 2006); null for all of it. With that, segments sort out most rides that are too long.</summary>
+    public static TimeWindow? UsableWindowOf(in Stop stop)
+    {
+        if (stop.Request is not { MaxRideMicros: long limit, Pickup: { } pickup, Delivery: var delivery })
+        {
+            return null;
+        }
+
+        long longest = pickup.SetupMicros + pickup.ServiceMicros + limit + delivery.SetupMicros;
+        return stop.Kind == StopKind.Pickup
+            ? stop.Window with { Ready = Math.Max(stop.Window.Ready, delivery.Window.Ready - longest) }
+            : stop.Window with { Due = Math.Min(stop.Window.Due, pickup.Window.Due + longest) };
+    }
+
+    /// <summary>Whether a load with a limit is aboard on the trip to a visit.</summary>
+    public static bool IsUnderWay(ReadOnlySpan<Visit> visits, int index)
+    {
+        for (int k = index; !visits[k].Node.EndsTour; k++)
+        {
+            if (visits[k].Node.EndsRide && PickupOf(visits, k) < index)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    public void Find(ReadOnlySpan<Visit> visits, bool startsInDepot)
+    {
+        _all.Clear();
+        int firstOfTour = startsInDepot ? 0 : -1;
+        for (int k = 0; k < visits.Length; k++)
+        {
+            Node node = visits[k].Node;
+            firstOfTour = node.EndsTour ? k + 1 : firstOfTour;
+            if (!node.EndsRide)
+            {
+                continue;
+            }
+
+            bool isFromDepot = node.Stop.Kind == StopKind.DropOff;
+            int first = isFromDepot ? firstOfTour : PickupOf(visits, k);
+            if (first >= 0)
+            {
+                _all.Add(new Ride(first, k, new Duration(node.Stop.Request.MaxRideMicros!.Value), isFromDepot));
+            }
+        }
+    }
+
+    /// <summary>Whether some ride is too long even without any wait.</summary>
+    public bool IsAnyHopeless(ReadOnlySpan<Visit> visits)
+    {
+        foreach (Ride ride in _all)
+        {
+            Duration least = visits[ride.Last].Trip.Duration;
+            for (int k = ride.IsFromDepot ? ride.First : ride.First + 1; k < ride.Last; k++)
+            {
+                least += visits[k].Trip.Duration + visits[k].Stay;
+            }
+
+            if (least > ride.Limit)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    /// <summary>The visit at which the load of a delivery is picked up; -1 if that is not on the route.</summary>
+    private static int PickupOf(ReadOnlySpan<Visit> visits, int delivery)
+    {
+        int request = visits[delivery].Node.Stop.Request.Id;
+        int k = delivery - 1;
+        while (k >= 0 && visits[k].Node.Stop.Request.Id != request)
+        {
+            k--;
+        }
+
+        return k;
+    }
+}

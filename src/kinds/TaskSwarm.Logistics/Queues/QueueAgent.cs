@@ -1,0 +1,144 @@
+using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Time;
+
+namespace TaskSwarm.Logistics.Queues;
+
+/// <summary>A vehicle has come to a place with a capacity. Times are microseconds.</summary>
+/// <param name="Place">The number of the place.</param>
+/// <param name="Ticket">Tells the visits of the vehicle apart.</param>
+/// <param name="At">When it came.</param>
+/// <param name="Stay">How long it needs a dock or plug.</param>
+/// <param name="LeaveBy">Of vehicles that come at one instant, the one that must leave first goes first.</param>
+internal sealed record JoinQueue(int Place, int Ticket, long At, long Stay, long LeaveBy) : IUnrecordedMessage;
+
+/// <summary>A vehicle has left a place, or its queue, before the end of its stay.</summary>
+internal sealed record LeaveQueue(int Place, int Ticket, long At) : IUnrecordedMessage;
+
+/// <summary>When the stay of a vehicle begins, microseconds. A later message can only bring that forward.</summary>
+internal sealed record QueueTurn(int Ticket, long Begin) : IUnrecordedMessage;
+
+/// <summary>
+/// The queues of all places: first come, first served. It is a part of the world, so its messages stand for what a
+/// driver sees on the spot, and the network neither loses nor reorders them. Times are microseconds.
+/// </summary>
+/// <remarks>A vehicle states the length of its stay, so each turn is known on arrival. The answer takes two latencies,
+/// but names the exact instant, which may then lie in the past. So a queue adds no time of its own.</remarks>
+internal sealed class QueueAgent(SharedPlaces places) : Agent
+{
+    private const string Name = "queues";
+
+    /// <summary>By place, the stays that are not over, in the order of their turns.</summary>
+    private readonly SortedDictionary<int, List<Stay>> _stays = [];
+
+    /// <summary>The vehicles that have come at this instant.</summary>
+    private readonly List<(AgentId Vehicle, JoinQueue Join)> _arrivals = [];
+
+    /// <summary>The agent, if some place has a capacity.</summary>
+    public static AgentBlueprint[] For(SharedPlaces places) =>
+        places.HasQueues ? [new(Name, () => new QueueAgent(places)) { IsEnvironment = true }] : [];
+
+    /// <summary>Keeps the agent out of the restarts of the fleet's squads.</summary>
+    public static Simulation InOwnSquad(Simulation simulation, AgentId queues) => simulation with
+    {
+        Agents = [.. simulation.Agents.Select((agent, k) => k == queues.Index ? agent with { Squad = Name } : agent)],
+        Squads = [.. simulation.Squads, new SquadSpec(Name, SupervisionPolicy.Default)],
+    };
+
+    public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
+    {
+        if (message is JoinQueue join)
+        {
+            if (_arrivals is [])
+            {
+                context.Schedule(new SimDuration(1), new SortTag());
+            }
+
+            _arrivals.Add((sender, join));
+        }
+        else if (message is LeaveQueue leave)
+        {
+            _arrivals.RemoveAll(other => (other.Vehicle, other.Join.Ticket) == (sender, leave.Ticket));
+            StaysAt(leave.Place).RemoveAll(stay => (stay.Vehicle, stay.Ticket) == (sender, leave.Ticket));
+
+            // An answer takes as long as this message did.
+            MoveUp(context, leave.Place, heard: (2 * context.Now.Micros) - leave.At + 1);
+        }
+    }
+
+    public override void OnTimer(AgentContext context, IMessage tag)
+    {
+        foreach (IGrouping<int, (AgentId Vehicle, JoinQueue Join)> arrivals in _arrivals
+            .OrderBy(one => (one.Join.At, one.Join.LeaveBy, one.Vehicle.Index)).GroupBy(one => one.Join.Place))
+        {
+            List<Stay> stays = StaysAt(arrivals.Key);
+            stays.RemoveAll(stay => stay.End <= arrivals.First().Join.At);
+            var docks = new Docks(places.All[arrivals.Key].Capacity!.Value);
+            stays.ForEach(docks.Occupy);
+            foreach ((AgentId vehicle, JoinQueue join) in arrivals)
+            {
+                var stay = new Stay(vehicle, join.Ticket, join.Stay) { Begin = Math.Max(join.At, docks.FreeFrom) };
+                stays.Add(stay);
+                docks.Occupy(stay);
+                context.Send(vehicle, new QueueTurn(stay.Ticket, stay.Begin));
+            }
+        }
+
+        _arrivals.Clear();
+    }
+
+    /// <summary>Brings turns forward, but to no instant at which their vehicles could not have heard of it yet.
+    /// </summary>
+    private void MoveUp(AgentContext context, int place, long heard)
+    {
+        var docks = new Docks(places.All[place].Capacity!.Value);
+        foreach (Stay stay in StaysAt(place))
+        {
+            if (Math.Max(heard, docks.FreeFrom) is var earliest && earliest < stay.Begin)
+            {
+                stay.Begin = earliest;
+                context.Send(stay.Vehicle, new QueueTurn(stay.Ticket, earliest));
+            }
+
+            docks.Occupy(stay);
+        }
+    }
+
+    private List<Stay> StaysAt(int place) => _stays.GetValueOrDefault(place) ?? (_stays[place] = []);
+
+    internal sealed record SortTag : IUnrecordedMessage;
+
+    private sealed class Stay(AgentId vehicle, int ticket, long length)
+    {
+        public AgentId Vehicle { get; } = vehicle;
+
+        public int Ticket { get; } = ticket;
+
+        public long Length { get; } = length;
+
+        public long Begin { get; set; }
+
+        public long End => Begin + Length;
+    }
+
+    /// <summary>When the docks or plugs of a place are free again. Each stay takes the one that is free first.
+    /// </summary>
+    private sealed class Docks(int capacity)
+    {
+        private readonly PriorityQueue<long, long> _ends = new();
+
+        public long FreeFrom => _ends.Count < capacity ? 0 : _ends.Peek();
+
+        public void Occupy(Stay stay)
+        {
+            if (_ends.Count == capacity)
+            {
+                _ends.Dequeue();
+            }
+
+            _ends.Enqueue(stay.End, stay.End);
+        }
+    }
+}

@@ -1,0 +1,151 @@
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
+using TaskSwarm.Scenarios.Format;
+
+namespace TaskSwarm.Logistics.Queues;
+
+[Section("a place that vehicles share")]
+internal sealed record PlaceDeclaration(
+    [Field("vehicles that it serves at once: its docks or plugs (default: any number)", Min = 1, Max = 100_000)]
+    int? Capacity,
+    [Duration("for a depot: time to load a vehicle before each tour", Max = "1d", Default = "0s")] SimDuration Loading,
+    [Field(
+        "for a customer's site: its location, which holds the stops within 10 m", Min = "-20000km", Max = "20000km",
+        Dimensions = 2)]
+    Located<Vec3>? At);
+
+internal enum PlaceKind
+{
+    Depot,
+    Charger,
+    Site,
+}
+
+/// <summary>A depot, charger or customer's site with a time for loading, or a limit on the vehicles that it serves.
+/// </summary>
+internal sealed record SharedPlace(int Number, string Name, PlaceKind Kind, Vec3 At, int? Capacity, long LoadingMicros);
+
+/// <summary>The section <c>places</c>. Immutable and shared.</summary>
+internal sealed class SharedPlaces(IReadOnlyList<SharedPlace> all)
+{
+    /// <summary>Two addresses of one site seldom have the very same coordinates, metres.</summary>
+    private const double SiteRadius = 10;
+
+    private readonly Dictionary<Vec3, SharedPlace> _depots = ByPosition(all, PlaceKind.Depot);
+    private readonly Dictionary<Vec3, SharedPlace> _chargers = ByPosition(all, PlaceKind.Charger);
+    private readonly SharedPlace[] _sites = [.. all.Where(place => place.Kind == PlaceKind.Site)];
+
+    public static SharedPlaces None { get; } = new([]);
+
+    public IReadOnlyList<SharedPlace> All => all;
+
+    public bool HasQueues { get; } = all.Any(place => place.Capacity is not null);
+
+    /// <summary>Reads the section, and reports its problems.</summary>
+    public static SharedPlaces Read(ScenarioReading<LogisticsSections> scenario)
+    {
+        LogisticsSections sections = scenario.Sections;
+        List<SharedPlace> places = [];
+        foreach ((string name, Located<PlaceDeclaration> located) in sections.Places ?? [])
+        {
+            PlaceDeclaration declared = located.Value;
+            (PlaceKind kind, Vec3? at) = (Find(sections.Depots, name), Find(sections.Chargers, name)) switch
+            {
+                (Vec3 depot, _) => (PlaceKind.Depot, depot),
+                (_, Vec3 charger) => (PlaceKind.Charger, charger),
+                _ => (PlaceKind.Site, declared.At?.Value),
+            };
+            if (ProblemOf(sections, name, located, kind) is { } problem)
+            {
+                scenario.Problem(problem);
+            }
+            else if (places.Find(other => (other.Kind, other.At) == (kind, at)) is { } twin)
+            {
+                scenario.Problem(
+                    located.Problem($"\"{name}\" at the location of \"{twin.Name}\"", "one entry for both"));
+            }
+            else
+            {
+                places.Add(new(places.Count, name, kind, at!.Value, declared.Capacity, declared.Loading.Micros));
+            }
+        }
+
+        return places is [] ? None : new SharedPlaces(places);
+    }
+
+    public SharedPlace? DepotAt(Vec3 at) => _depots.GetValueOrDefault(at);
+
+    /// <summary>Microseconds; 0 where there is no depot.</summary>
+    public long LoadingAt(Vec3 at) => DepotAt(at)?.LoadingMicros ?? 0;
+
+    /// <summary>Where a vehicle needs a plug to charge; null if any number can. The capacity of a depot that loads is
+    /// that of its docks.</summary>
+    public SharedPlace? PlugsAt(Vec3 at) =>
+        Limited(_chargers.GetValueOrDefault(at) ?? (LoadingAt(at) == 0 ? DepotAt(at) : null));
+
+    /// <summary>Where a vehicle needs room to serve a stop; null if any number can.</summary>
+    public SharedPlace? QueueFor(in Stop stop)
+    {
+        if (!HasQueues)
+        {
+            return null;
+        }
+
+        Vec3 at = stop.Place;
+        return stop.Kind == StopKind.Charge
+            ? PlugsAt(at)
+            : Limited(DepotAt(at) ?? _sites.Where(site => site.At.DistanceTo(at) <= SiteRadius)
+                .MinBy(site => site.At.DistanceTo(at)));
+    }
+
+    /// <summary>Warns of entries that can have no effect.</summary>
+    public void WarnOfUnused(ScenarioReading scenario, LogisticsInput input)
+    {
+        HashSet<SharedPlace?> used =
+        [
+            .. from order in input.Requests
+               from site in new[] { order.Pickup, order.Delivery }
+               where site is not null && site.ServiceMicros + site.SetupMicros > 0
+               select QueueFor(new Stop(order, StopKind.Delivery, site)),
+            .. input.Fleet.Where(van => van.LoadingMicros > 0).Select(van => DepotAt(van.Depot)),
+            .. input.Fleet.Any(van => van.ChargeMicros > 0) ? all.Select(place => PlugsAt(place.At)) : [],
+        ];
+        foreach (SharedPlace place in all.Where(place => !used.Contains(place)))
+        {
+            string cause = place switch
+            {
+                { Capacity: null } => "it has neither a capacity, nor vehicles that it takes time to load",
+                { Kind: PlaceKind.Depot } => "no vehicle loads or charges there; give it a time for loading",
+                { Kind: PlaceKind.Charger } => "no vehicle has a chargeTime",
+                _ => "no stop with a service time lies within 10 m of it",
+            };
+            scenario.Note($"places.{place.Name} has no effect: {cause}");
+        }
+    }
+
+    private static Problem? ProblemOf(
+        LogisticsSections sections, string name, Located<PlaceDeclaration> located, PlaceKind kind)
+    {
+        IEnumerable<string> known = (sections.Depots ?? []).Concat(sections.Chargers ?? []).Select(place => place.Key);
+        return (kind, located.Value) switch
+        {
+            (PlaceKind.Site, { At: null }) => located.Problem(
+                $"\"{name}\", which is no depot or charger", "the name of one, or the field at for a customer's site",
+                Suggestion.DidYouMean(name, known)),
+            (not PlaceKind.Site, { At: { } at }) =>
+                at.Problem($"a location for \"{name}\", which has one", "no field at for a depot or charger"),
+            (not PlaceKind.Depot, { Loading.Micros: > 0 }) => located.Problem(
+                $"a time for loading at \"{name}\", which is no depot", "the service or setup of its stops instead"),
+            _ => null,
+        };
+    }
+
+    private static Vec3? Find(IEnumerable<KeyValuePair<string, Vec3>>? places, string name) =>
+        places?.Where(place => place.Key == name).Select(place => (Vec3?)place.Value).FirstOrDefault();
+
+    private static SharedPlace? Limited(SharedPlace? place) => place is { Capacity: not null } ? place : null;
+
+    private static Dictionary<Vec3, SharedPlace> ByPosition(IEnumerable<SharedPlace> places, PlaceKind kind) =>
+        places.Where(place => place.Kind == kind).ToDictionary(place => place.At);
+}

@@ -1,0 +1,37 @@
+using System.Globalization;
+using Shouldly;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Runs;
+
+namespace TaskSwarm.Tests.Kinds.Logistics;
+
+/// <summary>The run of a day with a depot <c>hub</c> at the origin. It must pass its audit.</summary>
+internal sealed class StopDay
+{
+    private static readonly TimeSpan Planning = TimeSpan.FromMinutes(10);
+
+    public StopDay(string sections, string duration = "20h")
+    {
+        (Result, Events) = SomeTown.Watch(TextOf(sections, duration));
+        Result.Violations.ShouldBeEmpty();
+        Result.Audit!.Findings.ShouldBeEmpty();
+    }
+
+    public RunResult Result { get; }
+
+    public SomeTown.EventKeeper Events { get; }
+
+    public static string TextOf(string sections, string duration = "20h") =>
+        $"taskswarm: 1\nkind: logistics\nname: day\nduration: {duration}\ndepots: {{ hub: [0km, 0km] }}\n{sections}";
+
+    public double Metric(string name) => Result.Metrics.Find(name).ShouldNotBeNull(name);
+
+    /// <summary>The times of day of some events, rounded to the minute.</summary>
+    public string TimesOf<T>()
+        where T : DomainEvent => string.Join(
+        ' ',
+        from record in Events.Records
+        where record.Event is T
+        let time = TimeSpan.FromMinutes(Math.Round(record.Time.Seconds / 60)) - Planning
+        select time.ToString(@"hh\:mm", CultureInfo.InvariantCulture));
+}
