@@ -38,11 +38,12 @@ internal sealed class FleetSummaryRules : SummaryRules
             yield return ("queues", queues);
         }
 
-        if (metrics.Find(FleetMetrics.RidesLate) is not null
+        if (metrics.Find(FleetMetrics.RidesLate) is double late
             && metrics.Find(FleetMetrics.RidesSeconds.Mean) is double mean)
         {
             double longest = metrics.Values[FleetMetrics.RidesSeconds.Max];
-            yield return ("rides", $"{Span(mean)} on average, {Span(longest)} at most");
+            string tooLong = late > 0 ? Invariant($"; {late:N0} too long") : "";
+            yield return ("rides", $"{Span(mean)} on average, {Span(longest)} at most{tooLong}");
         }
 
         if (metrics.Find(FleetMetrics.NegotiationMessages) is > 0 and var messages

@@ -228,7 +228,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
             : scenario.Assemble(AgentsOf(scenario, plan));
         if (simulation is not null && plan.Places.HasQueues)
         {
-            simulation = QueueAgent.InOwnSquad(simulation, plan.Queues);
+            simulation = QueueAgent.AsWorld(simulation, plan.Queues);
         }
 
         if (simulation is not null && plan.Kept.Past is { } past)

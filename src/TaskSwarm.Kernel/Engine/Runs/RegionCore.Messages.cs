@@ -38,7 +38,7 @@ public sealed partial class RegionCore
             RecordMessage(cell, isSent: true, message.To, message.Payload);
         }
 
-        if (message.To == _sensedWorld || cell.Id == _sensedWorld)
+        if (IsSensed(message.To) || IsSensed(cell.Id))
         {
             Arrive(cell, message, _now + Network.Lookahead);
             return;
@@ -63,6 +63,8 @@ public sealed partial class RegionCore
             CommitBetweenMachines(cell, message, size);
         }
     }
+
+    private bool IsSensed(AgentId agent) => agent == _sensedWorld || agent == _sensedQueues;
 
     private void CommitBetweenMachines(AgentCell cell, in Outgoing message, int size)
     {

@@ -299,7 +299,7 @@ public sealed partial class RegionCore
 
     internal void CountDropped(in Envelope envelope)
     {
-        if (envelope.TimerOf == 0 && envelope.Sender != _sensedWorld)
+        if (envelope.TimerOf == 0 && !IsSensed(envelope.Sender))
         {
             _outbox.Traffic.Dropped++;
         }

@@ -31,6 +31,7 @@ public sealed partial class RegionCore
     /// <summary>The delay of every message; 0 if the network determines it.</summary>
     private readonly SimDuration _fixedDelay;
     private readonly AgentId _sensedWorld;
+    private readonly AgentId _sensedQueues;
     private readonly bool _recordsMessages;
     private readonly EventQueue _queue;
     private readonly Outbox[] _outboxes = [new Outbox(), new Outbox()];
@@ -45,6 +46,7 @@ public sealed partial class RegionCore
         _agents = run.Agents;
         _fixedDelay = run.Simulation.Network.FixedDelay ?? SimDuration.Zero;
         _sensedWorld = run.Simulation.SensedWorld ?? AgentId.None;
+        _sensedQueues = run.Simulation.SensedQueues ?? AgentId.None;
         _recordsMessages = run.Readers.ReadsMessages;
         Number = number;
         _queue = new EventQueue(run.Simulation.Network.Lookahead);

@@ -120,6 +120,10 @@ public sealed record Simulation
     /// for that, so it is no traffic, and goes on when an agent is silent.</summary>
     internal AgentId? SensedWorld { get; init; }
 
+    /// <summary>A further such agent, for the queues that the others stand in; null if there is none.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public AgentId? SensedQueues { get; init; }
+
     /// <summary>The <see cref="SharedChannel"/>; null if each agent has a link of its own.</summary>
     internal AgentId? Channel { get; init; }
 

@@ -95,10 +95,10 @@ public sealed partial class Route : IRestorable
     public (Stop Stop, long Gain)? NextCharge =>
         _schedule.Visits[0] is { Charge: { } gain } next ? (next.Node.Stop, gain.Millimetres) : null;
 
-    /// <summary>The start state of a vehicle in its depot, at the given time or, if that is later, when it can be
-    /// loaded after the start of its shift.</summary>
+    /// <summary>The start state of a vehicle in its depot, once it is loaded after the given time, or after the start
+    /// of its shift if that is later.</summary>
     public static RouteStart StartInDepot(VehicleSpec vehicle, long nowMicros) => new(
-        vehicle.Depot, Math.Max(nowMicros, vehicle.Shift.Ready + vehicle.LoadingMicros), LoadVector.Zero, Driven: 0,
+        vehicle.Depot, Math.Max(nowMicros, vehicle.Shift.Ready) + vehicle.LoadingMicros, LoadVector.Zero, Driven: 0,
         InDepot: true)
     {
         Charged = -vehicle.UsedAtStartMillimetres,

@@ -38,7 +38,7 @@ internal static class RouteTable
             .Optional("departure", "When the vehicle left.", r => r.Stranded is null ? r.Stop?.Left : null)
             .Optional("window_from", "Earliest permitted start of service.", r => r.Stop?.Opens)
             .Optional("window_to", "Latest permitted start of service.", r => r.Stop?.Closes)
-            .Optional("late_min", "Lateness of the start of service.", r => r.LateMinutes, "min");
+            .Optional("late_min", "Lateness of the start of service, or of its ride.", r => r.LateMinutes, "min");
         foreach ((int d, string name) in dimensions.Index())
         {
             table.Optional(

@@ -67,7 +67,7 @@ internal sealed class Recovery(FleetPlan plan, VehicleSpec spec, OwnedRoute own,
             .Aggregate(cargo.TakenBack, (sum, r) => sum + r.Load);
         cargo.Carried = open.Aggregate(collected, (load, stop) => load - stop.Change + stop.Request.TakenBack);
         start = wasInDepot
-            ? Route.StartInDepot(spec, start.Time) with { Charged = Route.Start.Charged }
+            ? Route.StartInDepot(spec, start.Time - spec.LoadingMicros) with { Charged = Route.Start.Charged }
             : start with { Load = cargo.Carried, Collected = collected };
 
         // A fault of its speed may have begun or ended while it was down.

@@ -40,11 +40,12 @@ internal sealed class QueueAgent(SharedPlaces places) : Agent
     public static AgentBlueprint[] For(SharedPlaces places) =>
         places.HasQueues ? [new(Name, () => new QueueAgent(places)) { IsEnvironment = true }] : [];
 
-    /// <summary>Keeps the agent out of the restarts of the fleet's squads.</summary>
-    public static Simulation InOwnSquad(Simulation simulation, AgentId queues) => simulation with
+    /// <summary>Keeps the agent out of the restarts of the fleet's squads, and its messages off the radio.</summary>
+    public static Simulation AsWorld(Simulation simulation, AgentId queues) => simulation with
     {
         Agents = [.. simulation.Agents.Select((agent, k) => k == queues.Index ? agent with { Squad = Name } : agent)],
         Squads = [.. simulation.Squads, new SquadSpec(Name, SupervisionPolicy.Default)],
+        SensedQueues = queues,
     };
 
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
@@ -62,9 +63,7 @@ internal sealed class QueueAgent(SharedPlaces places) : Agent
         {
             _arrivals.RemoveAll(other => (other.Vehicle, other.Join.Ticket) == (sender, leave.Ticket));
             StaysAt(leave.Place).RemoveAll(stay => (stay.Vehicle, stay.Ticket) == (sender, leave.Ticket));
-
-            // An answer takes as long as this message did.
-            MoveUp(context, leave.Place, heard: (2 * context.Now.Micros) - leave.At + 1);
+            MoveUp(context, leave);
         }
     }
 
@@ -89,14 +88,16 @@ internal sealed class QueueAgent(SharedPlaces places) : Agent
         _arrivals.Clear();
     }
 
-    /// <summary>Brings turns forward, but to no instant at which their vehicles could not have heard of it yet.
-    /// </summary>
-    private void MoveUp(AgentContext context, int place, long heard)
+    /// <summary>Brings turns forward, except those that begin before their vehicles could hear of it.</summary>
+    private void MoveUp(AgentContext context, LeaveQueue leave)
     {
-        var docks = new Docks(places.All[place].Capacity!.Value);
-        foreach (Stay stay in StaysAt(place))
+        // An answer takes as long as that message did.
+        long heard = (2 * context.Now.Micros) - leave.At;
+        var docks = new Docks(places.All[leave.Place].Capacity!.Value);
+        foreach (Stay stay in StaysAt(leave.Place))
         {
-            if (Math.Max(heard, docks.FreeFrom) is var earliest && earliest < stay.Begin)
+            long earliest = Math.Max(leave.At, docks.FreeFrom);
+            if (stay.Begin > heard && earliest < stay.Begin)
             {
                 stay.Begin = earliest;
                 context.Send(stay.Vehicle, new QueueTurn(stay.Ticket, earliest));

@@ -109,6 +109,9 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
             case QueueJoined { For: StayFor.Stops } queue:
                 diary.Queue(queue.Since);
                 break;
+            case RideTooLong ride:
+                diary.NoteLate(ride.Missed.Late);
+                break;
             case StopFailed failed:
                 diary.Fail(failed, record.Time);
                 break;

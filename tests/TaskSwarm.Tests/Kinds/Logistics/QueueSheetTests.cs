@@ -32,4 +32,18 @@ public sealed class QueueSheetTests : DispatcherTest
         Sheet().Where(row => row["order"] != "").Select(row => $"{row["order"]} {row["begin"]}")
             .Order().ShouldBe(["a 08:25", "b 08:55", "c 09:25"]);
     }
+
+    [Fact]
+    public void The_sheet_and_explain_call_a_ride_that_is_too_long_late()
+    {
+        Do("run", Save("day.yaml", StopDay.TextOf("""
+            vehicles: [{ name: van, depot: hub, speed: 60km/h, shift: 08:00-17:00 }]
+            requests: [{ name: a, load: { kg: 1 }, maxRide: 15min, delivery: { at: [10km, 0km] } }]
+            traffic: [{ during: 08:00-09:00, factor: 0.5 }]
+            """)));
+        Do("explain", "last", "a");
+
+        _out.ToString().ShouldContain("but its ride took 20 min, with a limit of 15 min");
+        Sheet("order late_min").ShouldContain("a 5.0");
+    }
 }

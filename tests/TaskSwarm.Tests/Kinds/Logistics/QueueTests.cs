@@ -87,6 +87,7 @@ public sealed class QueueTests
 
     [Theory]
     [InlineData("", "11:40 12:20")]
+    [InlineData("faults: [{ at: '11:09', silence: two, for: 2min }]", "11:40 12:20")]
     [InlineData("faults: [{ at: '11:20', crash: one, permanent: true }]", "12:00")]
     public void The_second_van_charges_when_the_first_is_done_or_has_broken_down(string faults, string charged) =>
         new StopDay(OnePlug + faults).TimesOf<VehicleCharged>().ShouldBe(charged);

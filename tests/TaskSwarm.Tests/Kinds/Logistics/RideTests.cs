@@ -56,6 +56,20 @@ public sealed class RideTests
         (day.Metric("vehicles.tours"), day.Metric("rides.late")).ShouldBe((tours, 0));
     }
 
+    /// <summary>Until 09:00 the 20 km take 40 minutes, and then 20.</summary>
+    [Theory]
+    [InlineData("25min")]
+    [InlineData("2399s")]
+    public void A_ride_that_is_too_long_in_the_rush_hour_begins_later(string limit)
+    {
+        var day = new StopDay(Van + $$"""
+            travel: { hours: [{ during: 06:00-09:00, factor: 0.5 }] }
+            requests: [{ name: a, load: { kg: 1 }, maxRide: {{limit}}, delivery: { at: [20km, 0km] } }]
+            """);
+
+        (day.Metric("requests.served"), day.Metric("rides.late")).ShouldBe((1, 0));
+    }
+
     [Fact]
     public void An_order_whose_way_alone_is_too_long_stays_undone() =>
         new StopDay(Meal.Replace("30min", "9min", StringComparison.Ordinal)).Metric("requests.served").ShouldBe(0);

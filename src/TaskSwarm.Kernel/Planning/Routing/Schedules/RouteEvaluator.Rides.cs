@@ -7,8 +7,12 @@ namespace TaskSwarm.Kernel.Routing.Schedules;
 /// </content>
 internal sealed partial class RouteEvaluator
 {
-    /// <summary>Further rounds, for breaks and rush hours that a later start runs into.</summary>
+    /// <summary>Further rounds, for breaks that a later start runs into.</summary>
     private const int SpareRounds = 3;
+
+    /// <summary>In a rush hour, a ride gets shorter only when it begins near the end of that. So on roads whose times
+    /// change, the delay is doubled in so many more rounds, which takes it from a second to beyond a shift.</summary>
+    private const int Doublings = 16;
 
     private Rides? _rides;
 
@@ -31,7 +35,9 @@ internal sealed partial class RouteEvaluator
         }
 
         bool isInTime = FindTimes();
-        for (int round = 0; isInTime && round < _rides.All.Count + SpareRounds && TryDelayRides(); round++)
+        int plain = _rides.All.Count + SpareRounds;
+        int rounds = plain + (_isByHour ? Doublings : 0);
+        for (int round = 0; isInTime && round < rounds && TryDelayRides(Math.Max(0, round + 1 - plain)); round++)
         {
             isInTime = FindTimes();
         }
@@ -45,8 +51,9 @@ internal sealed partial class RouteEvaluator
     }
 
     /// <summary>Holds back the trips with which the rides that are too long begin.</summary>
+    /// <param name="doublings">How often the excess of each is doubled for its delay.</param>
     /// <returns>False if there is none that could begin later.</returns>
-    private bool TryDelayRides()
+    private bool TryDelayRides(int doublings)
     {
         bool hasLatest = false;
         bool hasDelayed = false;
@@ -66,9 +73,8 @@ internal sealed partial class RouteEvaluator
 
             // No window is missed for a ride, so that a route which cannot keep both has times all the same.
             ref Visit first = ref _visits[ride.First];
-            Instant wanted = ride.IsFromDepot
-                ? BeginOf(ride) + excess
-                : DepartureFor(ride.First, first.Begin + excess);
+            Duration delay = excess.Micros < TimeSpan.MicrosecondsPerDay ? new(excess.Micros << doublings) : excess;
+            Instant wanted = ride.IsFromDepot ? BeginOf(ride) + delay : DepartureFor(ride.First, first.Begin + delay);
             var release = Instant.Min(wanted, LatestDepartureFor(ride.First));
             hasDelayed |= release > first.Release;
             first.Release = Instant.Max(first.Release, release);
