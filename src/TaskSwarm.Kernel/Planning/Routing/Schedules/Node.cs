@@ -41,8 +41,9 @@ internal sealed class Node
     {
         Stop = stop;
         At = at;
-        Ready = new Instant((usable ?? stop.Window).Ready);
-        Due = new Instant((usable ?? stop.Window).Due);
+        TimeWindow window = usable ?? stop.Window;
+        Ready = new Instant(window.Ready);
+        Due = new Instant(window.Due);
         Service = new Duration(stop.ServiceMicros);
         Change = stop.Change;
         FromDepot = stop.Kind == StopKind.DropOff ? stop.Request.Load : LoadVector.Zero;
@@ -72,20 +73,27 @@ internal sealed class Node
     /// before a window opens.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Instant BeginAt(Instant arrival, Duration stay) => IsInGap(arrival)
-        ? new Instant(SiteFor(stay).BeginAt(arrival.Micros))
+        ? BeginInGap(arrival, stay)
         : Instant.Max(arrival, ReadyFor(stay));
 
     /// <summary>The latest start of a stay up to a bound; before <see cref="ReadyFor"/> if there is none.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Instant LatestBegin(Instant bound, Duration stay) =>
-        IsInGap(bound) ? new Instant(SiteFor(stay).LatestBegin(bound.Micros)) : Instant.Min(bound, Due);
+        IsInGap(bound) ? LatestInGap(bound, stay) : Instant.Min(bound, Due);
 
     /// <summary>From when on a stay can begin.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public Instant ReadyFor(Duration stay) => stay == Service ? Ready : Ready - _setup;
+    public Instant ReadyFor(Duration stay) => stay.Micros == Service.Micros ? Ready : Ready - _setup;
 
     /// <summary>The site whose windows bound the start of a stay.</summary>
     public ServiceSite SiteFor(Duration stay) => stay == Service ? Stop.Site : _withSetup ?? Stop.Site;
+
+    /// <summary>These two are rare, and kept out of the loops of searches.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private Instant BeginInGap(Instant arrival, Duration stay) => new(SiteFor(stay).BeginAt(arrival.Micros));
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private Instant LatestInGap(Instant bound, Duration stay) => new(SiteFor(stay).LatestBegin(bound.Micros));
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private bool IsInGap(Instant time) => (ulong)(time - _firstDue).Micros < (ulong)_gap.Micros;
