@@ -307,8 +307,8 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
     /// <summary>The length of each span of driving, millimetres; null in runs of older versions.</summary>
     private List<long>? _legs;
 
-    /// <summary>Its waits in queues, and its stays in the depot, which are no time on tour.</summary>
-    private readonly List<(double From, double To, string What)> _atPlaces = [];
+    /// <summary>Its waits in queues, and its stays in the depot, which are no time on tour; null for none.</summary>
+    private List<(double From, double To, string What)>? _atPlaces;
     private SimTime _busyUntil;
     private SimTime _brokeDown;
     private long _drivingMicros;
@@ -385,19 +385,19 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
     /// <summary>The <see cref="Spans"/> and its visits to places, in order. A queue takes the place of standing.
     /// </summary>
     public IEnumerable<(double From, double To, string What)> Bars() =>
-        _atPlaces is [] ? Spans : Spans.SelectMany(WithoutQueues).Concat(_atPlaces).OrderBy(span => span.From);
+        _atPlaces is null ? Spans : Spans.SelectMany(WithoutQueues).Concat(_atPlaces).OrderBy(span => span.From);
 
     public void Add(PlaceLeft visit)
     {
         if (visit.Began > visit.Joined)
         {
-            _atPlaces.Add((visit.Joined.Seconds, visit.Began.Seconds, "queueing"));
+            (_atPlaces ??= []).Add((visit.Joined.Seconds, visit.Began.Seconds, "queueing"));
         }
 
         if (visit.For != StayFor.Stops && visit.Until > visit.Began)
         {
             string what = visit.For == StayFor.Loading ? "loading" : "charging";
-            _atPlaces.Add((visit.Began.Seconds, visit.Until.Seconds, what));
+            (_atPlaces ??= []).Add((visit.Began.Seconds, visit.Until.Seconds, what));
         }
     }
 
@@ -460,7 +460,7 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
 
     private IEnumerable<(double From, double To, string What)> WithoutQueues((double From, double To, string What) span)
     {
-        foreach ((double from, double to, _) in _atPlaces.Where(wait => span.What == Standing && wait.From < span.To))
+        foreach ((double from, double to, _) in _atPlaces!.Where(wait => span.What == Standing && wait.From < span.To))
         {
             if (from > span.From)
             {
