@@ -75,7 +75,11 @@ internal sealed class QueueAgent(SharedPlaces places) : Agent
             List<Stay> stays = StaysAt(arrivals.Key);
             stays.RemoveAll(stay => stay.End <= arrivals.First().Join.At);
             var docks = new Docks(places.All[arrivals.Key].Capacity!.Value);
-            stays.ForEach(docks.Occupy);
+            foreach (Stay earlier in stays)
+            {
+                docks.Occupy(earlier);
+            }
+
             foreach ((AgentId vehicle, JoinQueue join) in arrivals)
             {
                 var stay = new Stay(vehicle, join.Ticket, join.Stay) { Begin = Math.Max(join.At, docks.FreeFrom) };

@@ -47,10 +47,14 @@ internal sealed class QuoteBook(ContractNetOptions options, IContractorHost host
             return bid;
         }
 
-        bool mayOfferLater =
-            missing is not null && (missing.IsAnyBusy || missing.Silent.Any(agent => !context.World.HasLeft(agent)));
-        return BidDecision.Refuse(
-            missing is { Silent.Count: 0 } ? NoOffer : NoAnswer, mayOfferLater ? UnmetConstraint.BusyForAnother : null);
+        if (missing is null)
+        {
+            return BidDecision.Refuse(NoAnswer, null);
+        }
+
+        string reason = missing.Silent.Count == 0 ? NoOffer : NoAnswer;
+        bool mayOfferLater = missing.IsAnyBusy || missing.Silent.Any(agent => !context.World.HasLeft(agent));
+        return BidDecision.Refuse(reason, mayOfferLater ? UnmetConstraint.BusyForAnother : null);
     }
 
     /// <summary>The best quote for each part; null if any has none, or has yet to be asked for.</summary>
