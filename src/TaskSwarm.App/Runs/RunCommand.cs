@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Globalization;
 using Serilog.Core;
 using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Comparisons;
@@ -15,7 +14,6 @@ using TaskSwarm.Hosting.Answers;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Hosting.Telemetry;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Reports;
 using TaskSwarm.Reports.Pictures;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Format;
@@ -392,8 +390,8 @@ internal sealed class ScenarioRun(
         void Try(string? file, Func<string, string?> write) =>
             isWritten &= file is null || OutputFile.Report(terminal, file, write(file), written: null) == ExitCode.Done;
 
-        Try(options.Plot, file => OutputFile.Write(file, draft => PlotFile.Save(
-            Plot(report), draft, LocalClock.Of(report.Result.Simulation, report.Result.SimulatedTime))));
+        Try(options.Plot, file => OutputFile.Write(
+            file, draft => PlotFile.Save([RunPicture.Of(report.Result)], draft)));
         Try(options.TrainedPolicy, file => TrainedPolicies.Write(terminal, report.Result, file));
         Try(options.Plan, file => report.Result.Reader<IPlanSource>() is IPlanSource plans
             ? OutputFile.WriteText(file, plans.PlanJson())
@@ -443,17 +441,4 @@ internal sealed class ScenarioRun(
         report.Result.Failure is null && options is { TrainedPolicy: null, OnTime: null }
             && !ShellCommand.IsPipe(options.File)
         && options.Fleet.Given is [] && Path.GetExtension(options.File).ToLowerInvariant() is ".yaml" or ".yml" or "";
-
-    private static RunPlot Plot(RunReport report)
-    {
-        Simulation simulation = report.Result.Simulation;
-        RunPlot picture = report.Result.Reader<IPlotSource>()?.Plot(report.Result.AgentNames)
-            ?? TaskChart.Of(report.Result);
-        string head = picture.Title == simulation.Name ? "" : picture.Title + ": ";
-        string title = string.Create(CultureInfo.InvariantCulture, $"{head}{simulation.Name}, seed {simulation.Seed}");
-        int undone = report.Shortfall.Count;
-        string lack = undone == 0 ? "" : $"{Readable.Of(undone, SummaryFacts.TaskWord(report.Result))} not done";
-        string[] parts = [title, lack, SummaryFacts.Late(report.Result)];
-        return picture with { Title = string.Join("; ", parts.Where(part => part.Length > 0)) };
-    }
 }

@@ -23,6 +23,9 @@ internal static class PlotFile
     public static string? Objection(string path) =>
         path.EndsWithIgnoringCase(".csv") ? null : DrawingLibrary.Objection();
 
+    public static void Save(IReadOnlyList<Figure> figures, string path) =>
+        Save(figures[0].Plot, path, figures[0].Clock);
+
     /// <summary>Draws a plot to a file; the extension selects the format. Without a clock, times count from the start
     /// of the run.</summary>
     public static void Save(RunPlot picture, string path, LocalClock? clock = null)
