@@ -247,12 +247,15 @@ public sealed class CrewLog(CrewPlan plan, string name) : IRunReader, IPlotSourc
         .. from done in _done
            let task = Plan.Whole.Tasks[done.Task].Name
            from agent in done.Agents
-           select new GanttBar(agent, done.Start.Seconds, done.End.Seconds, task, task),
+           select new GanttBar(agent, done.Start.Seconds, done.End.Seconds, task, task) { Colour = done.Task },
         .. from span in OtherSpans()
            let task = _tasks[span.Attempt.Task.Number].Name
            from agent in span.Attempt.Team
            select new GanttBar(
-               agent, span.From.Seconds, span.Until.Seconds, span.IsLost ? WorkSpan.LostActivity : task, task),
+               agent, span.From.Seconds, span.Until.Seconds, span.IsLost ? WorkSpan.LostActivity : task, task)
+           {
+               Colour = span.IsLost ? null : PlaceOf(span.Attempt.Task).Task,
+           },
     ];
 
     internal string NameOf(AgentId agent) =>

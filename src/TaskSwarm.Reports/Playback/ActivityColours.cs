@@ -35,7 +35,7 @@ internal sealed record ActivityLook(
 
 /// <summary>
 /// The colours of Gantt charts, in plots and on the page. A state has the same look in every chart; other names,
-/// such as products, get colours in the order of their first bars.
+/// such as products, have the colour of their place in the scenario.
 /// </summary>
 internal sealed class ActivityColours
 {
@@ -43,7 +43,12 @@ internal sealed class ActivityColours
     public const string Closed = "shift closed";
 
     // Red and the greys are kept for the states that stand beside such names. Blue, which says "busy", comes late.
-    private static readonly (string, string)[] Free = [Sky, Orange, Green, Pink, Indigo, Yellow, Wine, Blue];
+    private static readonly (string, string)[] Free =
+    [
+        Sky, Orange, Green, Pink, Indigo, Yellow, Wine, Blue, ("#a6dba0", "#a6dba0"), ("#8c5a2b", "#b07d4f"),
+        ("#b3a2e3", "#c2b5ee"), ("#8f8f1f", "#a9a93a"), ("#f7c9a8", "#f7c9a8"), ("#0b5d5d", "#2a8585"),
+        ("#9b3fc4", "#b866de"), ("#8fe3e0", "#8fe3e0"),
+    ];
 
     private static readonly ActivityLook[] States =
     [
@@ -65,21 +70,14 @@ internal sealed class ActivityColours
     /// <summary>Gives colours to the activities of all bars that are seen together.</summary>
     public ActivityColours(IEnumerable<GanttBar> bars)
     {
-        string[] names =
-        [
-            .. bars.Where(b => !_looks.ContainsKey(b.What)).GroupBy(b => b.What, StringComparer.Ordinal)
-                .OrderBy(same => same.Min(b => b.FromSeconds)).ThenBy(same => same.Key, StringComparer.Ordinal)
-                .Select(same => same.Key),
-        ];
-        bool areNamed = names.Length <= 2 * Free.Length;
-        foreach ((int i, string name) in names.Index())
+        (string Name, int Number)[] numbered = Number(bars.Where(bar => !_looks.ContainsKey(bar.What)));
+        bool areNamed = numbered.DistinctBy(activity => activity.Number % Free.Length).Count() == numbered.Length;
+        foreach ((string name, int number) in numbered)
         {
-            _looks[name] = new ActivityLook(
-                areNamed ? name : "", Free[i % Free.Length],
-                Pattern: areNamed && i >= Free.Length ? ActivityPattern.Dotted : ActivityPattern.Solid);
+            _looks[name] = new ActivityLook(areNamed ? name : "", Free[number % Free.Length]);
         }
 
-        All = [.. names.Select(name => _looks[name]).Distinct(), .. States];
+        All = [.. numbered.Select(activity => _looks[activity.Name]).Distinct(), .. States];
     }
 
     /// <summary>All looks, in the order of a legend; fewer than 256.</summary>
@@ -87,4 +85,23 @@ internal sealed class ActivityColours
 
     /// <summary>The look of a state, or of the activity of one of the bars.</summary>
     public ActivityLook Of(string activity) => _looks[activity];
+
+    /// <summary>The activities by their <see cref="GanttBar.Colour"/>, and then those without one by name.</summary>
+    private static (string Name, int Number)[] Number(IEnumerable<GanttBar> bars)
+    {
+        List<(string Name, int Number)> numbered = [];
+        IEnumerable<(string Name, int? Colour)> activities = bars
+            .GroupBy(bar => bar.What, (name, same) => (Name: name, Colour: same.Min(bar => bar.Colour)))
+            .OrderBy(activity => activity.Colour ?? int.MaxValue)
+            .ThenBy(activity => activity.Name, StringComparer.Ordinal);
+        int next = 0;
+        foreach ((string name, int? colour) in activities)
+        {
+            int number = colour is int stated ? stated & int.MaxValue : next;
+            numbered.Add((name, number));
+            next = (number % Free.Length) + 1;
+        }
+
+        return [.. numbered];
+    }
 }

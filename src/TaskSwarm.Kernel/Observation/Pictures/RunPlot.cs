@@ -44,6 +44,9 @@ public sealed record SeriesPanel(
 
     /// <summary>What pictures show instead of <see cref="YLabel"/>.</summary>
     public string? YCaption { get; init; }
+
+    /// <summary>A value that the lines are not to cross, drawn as a horizontal line; null for none.</summary>
+    public double? Limit { get; init; }
 }
 
 /// <summary>A Gantt chart.</summary>
@@ -80,6 +83,9 @@ public sealed record Track(string Name, IReadOnlyList<Vec3> Points, int Colour)
 {
     /// <summary>Whether the line is a road, which is drawn broad however many there are.</summary>
     public bool IsRoad { get; init; }
+
+    /// <summary>Whether the line is the edge of something, such as a fence. Unlike a way, it has no arrows.</summary>
+    public bool IsOutline { get; init; }
 }
 
 /// <summary>A point on a map.</summary>
@@ -87,7 +93,11 @@ public sealed record Track(string Name, IReadOnlyList<Vec3> Points, int Colour)
 /// <param name="At">Position.</param>
 /// <param name="Kind">Determines its symbol.</param>
 /// <param name="Radius">Size in map units for obstacles; 0 for a fixed-size mark.</param>
-public sealed record Mark(string Name, Vec3 At, MarkKind Kind, double Radius = 0);
+public sealed record Mark(string Name, Vec3 At, MarkKind Kind, double Radius = 0)
+{
+    /// <summary>The <see cref="Track.Colour"/> of the track to which it belongs; null for that of its kind.</summary>
+    public int? Colour { get; init; }
+}
 
 /// <summary>The meaning of a mark.</summary>
 public enum MarkKind
@@ -131,6 +141,9 @@ public sealed record Series(string Name, IReadOnlyList<double> Seconds, IReadOnl
 {
     /// <summary>What pictures show instead of the name, which tables of curves keep.</summary>
     public string? Caption { get; init; }
+
+    /// <summary>As <see cref="Track.Colour"/>; null for its place among the lines of its chart.</summary>
+    public int? Colour { get; init; }
 }
 
 /// <summary>An event marked by a vertical line.</summary>
@@ -145,7 +158,12 @@ public sealed record Moment(double Seconds, string Label);
 /// <param name="What">The activity; bars with the same text share a colour, in all panels. States such as
 /// <c>driving</c>, <c>set-up</c> or <c>down</c> have the same colour in every plot.</param>
 /// <param name="Label">On the bar; empty for none.</param>
-public sealed record GanttBar(int Row, double FromSeconds, double ToSeconds, string What, string Label = "");
+public sealed record GanttBar(int Row, double FromSeconds, double ToSeconds, string What, string Label = "")
+{
+    /// <summary>The place of <see cref="What"/> among the scenario's tasks, products or models, from 0. It gives the
+    /// colour, which is thus the same in all runs of the scenario. Without it, colours follow the alphabet.</summary>
+    public int? Colour { get; init; }
+}
 
 /// <summary>A run reader that lists the activities of agents, so that the page's Gantt chart has the colours and the
 /// legend of the plot.</summary>

@@ -115,7 +115,10 @@ internal sealed class MachineHistory(CrewPlan plan, Func<CrewPeriods> periods)
     /// <summary>The measured degradation of each machine that has a condition; it falls to 0 by maintenance.</summary>
     public IEnumerable<Series> Degradation => _measured.Select(m => new Series(
         plan.Whole.Agents[m.Key].Name, [.. m.Value.Select(v => v.At.Seconds)],
-        [.. m.Value.Select(v => v.Degradation)]));
+        [.. m.Value.Select(v => v.Degradation)])
+    {
+        Colour = m.Key,
+    });
 
     /// <summary>What each machine did until the end of the run, one thing at a time: a maintenance begins when the work
     /// before it has ended, however late that is.</summary>

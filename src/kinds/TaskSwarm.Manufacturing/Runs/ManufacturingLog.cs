@@ -127,12 +127,22 @@ internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<ShopJob> jobs
     private IEnumerable<GanttBar> Bars(SimTime end)
     {
         string[] products = [.. jobs.SelectMany(j => Enumerable.Repeat(j.Product, j.Operations))];
+        Dictionary<string, int> colours = ColoursOfProducts();
         return _machines.SpansUntil(end).OrderBy(s => s.State).ThenBy(s => s.From)
             .Select(s => new GanttBar(
                 s.Machine, s.From.Seconds, s.Until.Seconds,
                 s.State == MachineState.Busy ? products[s.Task] : NameOf(s.State),
-                s.IsWork ? crew.Plan.Whole.Tasks[s.Task].Name : ""));
+                s.IsWork ? crew.Plan.Whole.Tasks[s.Task].Name : "")
+            {
+                Colour = s.State == MachineState.Busy ? colours[products[s.Task]] : null,
+            });
     }
+
+    /// <summary>Products follow the alphabet, since the order of their jobs may depend on the seed. Jobs with routings
+    /// of their own come last, so that one which a fork adds changes no colour.</summary>
+    private Dictionary<string, int> ColoursOfProducts() => jobs
+        .Where(job => job.Product != job.Name).Select(job => job.Product).Order(StringComparer.Ordinal)
+        .Union(jobs.Select(job => job.Product)).Index().ToDictionary(product => product.Item, product => product.Index);
 
     /// <summary>A stacked bar for each machine: how long it was in each state.</summary>
     private List<GanttBar> Totals(SimTime end)

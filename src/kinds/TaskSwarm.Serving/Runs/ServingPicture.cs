@@ -53,6 +53,7 @@ internal static class ServingPicture
         {
             int instance = own.Key.Instance;
             string label = own.Key.IsLoading ? "loading" : plan.Models[plan.Instances[instance].Model].Name;
+            int? colour = own.Key.IsLoading ? null : plan.Instances[instance].Model;
             InstanceSpan[] inOrder = [.. own.OrderBy(s => s.From)];
             double from = inOrder[0].From.Seconds;
             double until = Math.Min(end.Seconds, inOrder[0].Until.Seconds);
@@ -60,14 +61,14 @@ internal static class ServingPicture
             {
                 if (span.From.Seconds - until > unseen)
                 {
-                    yield return new GanttBar(instance, from, until, label);
+                    yield return new GanttBar(instance, from, until, label) { Colour = colour };
                     from = span.From.Seconds;
                 }
 
                 until = Math.Max(until, Math.Min(end.Seconds, span.Until.Seconds));
             }
 
-            yield return new GanttBar(instance, from, until, label);
+            yield return new GanttBar(instance, from, until, label) { Colour = colour };
         }
     }
 }

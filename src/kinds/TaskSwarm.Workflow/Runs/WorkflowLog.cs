@@ -53,12 +53,15 @@ internal sealed class WorkflowLog(CrewLog crew, WorkflowPlans plans, IReadOnlyLi
         _crew.ReportGap(metrics, best);
     }
 
-    public RunPlot Plot(IReadOnlyList<string> agentNames) => WorkflowPicture.Of(
-        _crew.Name, _crew.Plan, _tasks, Executed().Concat(Other()),
+    public RunPlot Plot(IReadOnlyList<string> agentNames) => new WorkflowPicture(_tasks, _jobs).Of(
+        _crew.Name, _crew.Plan, Executed().Concat(Other()),
         [.. _phases.Concat(SlowDowns()).Concat(_moments).OrderBy(m => m.Seconds)]);
 
-    public IEnumerable<GanttBar> Activities() => Executed().Concat(Other())
-        .Select(work => CrewLog.OfAgent(WorkflowPicture.BarOf(work, _tasks, work.Unit)));
+    public IEnumerable<GanttBar> Activities()
+    {
+        var picture = new WorkflowPicture(_tasks, _jobs);
+        return Executed().Concat(Other()).Select(work => CrewLog.OfAgent(picture.BarOf(work, work.Unit)));
+    }
 
     public string PlanJson() => CheckerPlan.Write(_crew.Plan, _tasks, Executed());
 

@@ -12,20 +12,25 @@ namespace TaskSwarm.Workflow.Runs;
 /// <summary>
 /// The Gantt chart of a workflow: one row per core, colours by the kind of task, and a separate colour for lost work.
 /// </summary>
-internal static class WorkflowPicture
+internal sealed class WorkflowPicture(IReadOnlyList<PlannedTask> tasks, IReadOnlyList<PlannedJob> jobs)
 {
     // With more rows than this the chart has one row per unit, regardless of its cores.
     private const int MaxRows = 250;
 
-    public static RunPlot Of(
-        string name, CrewPlan plan, IReadOnlyList<PlannedTask> tasks, IEnumerable<UnitWork> all,
-        IReadOnlyList<Moment> moments)
+    /// <summary>The kinds in jobs follow the alphabet, since the order of jobs may depend on the seed. Single tasks
+    /// come last, so that one which a fork adds changes no colour.</summary>
+    private readonly Dictionary<string, int> _colours = jobs
+        .SelectMany(job => Enumerable.Range(job.FirstTask, job.Tasks)).Select(task => KindOf(tasks[task]))
+        .Distinct().Order(StringComparer.Ordinal).Union(tasks.Select(KindOf))
+        .Index().ToDictionary(kind => kind.Item, kind => kind.Index);
+
+    public RunPlot Of(string name, CrewPlan plan, IEnumerable<UnitWork> all, IReadOnlyList<Moment> moments)
     {
         var use = new CoreUse(plan);
         bool byCore = use.Cores <= MaxRows;
         GanttBar[] bars =
         [
-            .. use.Assign(all).SelectMany(w => byCore ? w.Cores : [w.Work.Unit], (w, row) => BarOf(w.Work, tasks, row)),
+            .. use.Assign(all).SelectMany(w => byCore ? w.Cores : [w.Work.Unit], (w, row) => BarOf(w.Work, row)),
         ];
         string[] rows = byCore
             ? [.. plan.Whole.Agents.SelectMany(RowsOf)]
@@ -33,9 +38,12 @@ internal static class WorkflowPicture
         return new RunPlot(name, [new GanttPanel(byCore ? "Cores" : "Units", rows, bars, moments)]);
     }
 
-    public static GanttBar BarOf(UnitWork work, IReadOnlyList<PlannedTask> tasks, int row) => new(
-        row, work.Start.Seconds, work.End.Seconds,
-        work.IsLost ? WorkSpan.LostActivity : KindOf(tasks[work.Task].Declared.Name.Value), tasks[work.Task].Name);
+    public GanttBar BarOf(UnitWork work, int row)
+    {
+        string kind = KindOf(tasks[work.Task]);
+        var bar = new GanttBar(row, work.Start.Seconds, work.End.Seconds, kind, tasks[work.Task].Name);
+        return work.IsLost ? bar with { What = WorkSpan.LostActivity } : bar with { Colour = _colours[kind] };
+    }
 
     /// <summary>The kind of a task, derived from its name: the part before an underscore, a dot or a trailing
     /// number.</summary>
@@ -45,6 +53,8 @@ internal static class WorkflowPicture
         string kind = first.TrimEnd("0123456789".ToCharArray()).TrimEnd('-');
         return kind.Length > 0 ? kind : name;
     }
+
+    private static string KindOf(PlannedTask task) => KindOf(task.Declared.Name.Value);
 
     private static IEnumerable<string> RowsOf(AllocationAgent unit) => unit.Slots == 1
         ? [unit.Name]
