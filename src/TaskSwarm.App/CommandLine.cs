@@ -5,6 +5,7 @@ using System.CommandLine.Parsing;
 using System.Reflection;
 using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Comparisons;
+using TaskSwarm.App.Help;
 using TaskSwarm.App.Interface;
 using TaskSwarm.App.Learning;
 using TaskSwarm.App.Output;
@@ -95,30 +96,39 @@ internal static class CommandLine
         var root = new RootCommand(
             "Deterministic simulator for swarms of agents that bid for tasks, fail and recover")
         {
-            ShippedScenarios.ByName(new RunCommand(terminal, catalog).Build()),
-            ShippedScenarios.ByName(new RunCommand(terminal, catalog).BuildTraining()),
+            OfScenario(new RunCommand(terminal, catalog).Build()),
+            OfScenario(new RunCommand(terminal, catalog).BuildTraining()),
             new PolicyCommand(terminal, catalog).Build(), new ViewCommand(terminal, catalog).Build(),
             new ReportCommand(terminal, catalog).Build(), new RunsCommand(terminal, catalog).Build(),
             new ReplayCommand(terminal, catalog).Build(), new ResumeCommand(terminal, catalog).Build(),
             new ForkCommand(terminal, catalog).Build(), new ExplainCommand(terminal, catalog).Build(),
             new DiffCommand(terminal, catalog).Build(), new ExportCommand(terminal, catalog).Build(),
-            ShippedScenarios.ByName(new CompareCommand(terminal, catalog).Build(), severalAreRuns: true),
-            ShippedScenarios.ByName(new SweepCommand(terminal, catalog).Build()),
-            ShippedScenarios.ByName(new StressCommand(terminal, catalog).Build()),
+            OfScenario(new CompareCommand(terminal, catalog).Build(), severalAreRuns: true),
+            OfScenario(new SweepCommand(terminal, catalog).Build()),
+            OfScenario(new StressCommand(terminal, catalog).Build()),
             new RobustnessCommand(terminal, catalog).Build(),
             new NodeCommand(terminal, catalog).Build(), new JobsCommand(terminal, catalog).Build(),
-            new ClusterCommand(terminal).Build(), ShippedScenarios.ByName(ScenarioCommands.Validate(terminal, catalog)),
+            new ClusterCommand(terminal).Build(), OfScenario(ScenarioCommands.Validate(terminal, catalog)),
             ScenarioCommands.New(terminal, catalog), ScenarioCommands.Import(terminal, catalog),
             ScenarioCommands.Kinds(terminal, catalog), ScenarioCommands.Schema(terminal, catalog),
             new DataCommand(terminal).Build(), new ModelCommand(terminal).Build(),
             new LocateCommand(terminal).Build(), new MatrixCommand(terminal).Build(),
-            InterfaceCommand.Build(terminal, catalog),
+            InterfaceCommand.Build(terminal, catalog), HelpCommand.Build(), CompletionCommand.Build(terminal),
         };
         ScenarioCommands.AddOfKinds(root, terminal, catalog);
+
+        // A user's command may be older than ours of the same name.
+        foreach (Command ours in root.Subcommands.GroupBy(c => c.Name).SelectMany(same => same.SkipLast(1)).ToArray())
+        {
+            root.Subcommands.Remove(ours);
+        }
+
+        SingularAndPlural.Accept(root, catalog);
+        Completions.AddSources(root, catalog);
         HelpOption option = root.Options.OfType<HelpOption>().Single();
         var plain = (HelpAction)option.Action!;
         plain.MaxWidth = terminal.LayoutWidth;
-        var help = new HelpWithExamples(plain, catalog);
+        var help = new HelpWithExamples(plain, terminal, catalog);
         option.Action = help;
         root.SetAction(parsed =>
         {
@@ -133,6 +143,9 @@ internal static class CommandLine
         });
         return root;
     }
+
+    private static Command OfScenario(Command command, bool severalAreRuns = false) =>
+        Completions.WithScenarios(ShippedScenarios.ByName(command, severalAreRuns));
 
     /// <summary>Reports why a command failed, as text or JSON.</summary>
     private static int Refuse(
@@ -252,12 +265,14 @@ internal sealed class DocumentedCommand(string name, string description, params 
     }
 }
 
-/// <summary>Appends the examples to each command's help, and leaves out old names of options.</summary>
-internal sealed class HelpWithExamples(HelpAction help, ScenarioCatalog catalog) : SynchronousCommandLineAction
+/// <summary>Groups the commands, appends the examples to each command's help, and leaves out old names of options.
+/// </summary>
+internal sealed class HelpWithExamples(HelpAction help, Terminal terminal, ScenarioCatalog catalog)
+    : SynchronousCommandLineAction
 {
     private static readonly string[] OfProgram = ShippedScenarios.AreOwn
-        ? ["view", "new logistics my.yaml", "run my.yaml", "run city-couriers --view", "kinds", "run --help"]
-        : ["new logistics my.yaml", "run my.yaml", "run --help"];
+        ? ["view", "new logistics my.yaml", "run my.yaml", "run city-couriers --view", "kinds", "help run"]
+        : ["new logistics my.yaml", "run my.yaml", "help run"];
 
     public override bool Terminating => true;
 
@@ -279,7 +294,10 @@ internal sealed class HelpWithExamples(HelpAction help, ScenarioCatalog catalog)
         int code = help.Invoke(parseResult);
         configuration.Output = output;
         List<OptionGroup> groups = (parseResult.CommandResult.Command as DocumentedCommand)?.Groups ?? [];
-        output.Write(groups.Aggregate(text.ToString(), static (all, group) => group.Entitle(all)).Replace(
+        string usual = parseResult.CommandResult.Command is RootCommand root
+            ? WithGroups(text.ToString(), root)
+            : text.ToString();
+        output.Write(groups.Aggregate(usual, static (all, group) => group.Entitle(all)).Replace(
             $"  {RootCommand.ExecutableName} ", $"  {CommandLine.Program} ", StringComparison.Ordinal));
         output.WriteLines(SettingsHelp.LinesFor(parseResult.CommandResult.Command, catalog));
         IReadOnlyList<string>? examples = parseResult.CommandResult.Command switch
@@ -299,6 +317,14 @@ internal sealed class HelpWithExamples(HelpAction help, ScenarioCatalog catalog)
 
     /// <summary>Whether an alias is a former name of its option: other aliases are short, such as <c>-v</c>.</summary>
     public static bool IsOldName(string alias) => alias.StartsWith("--", StringComparison.Ordinal);
+
+    /// <summary>The library's list of commands is the last paragraph of its help, and cannot be changed.</summary>
+    private string WithGroups(string usual, RootCommand root)
+    {
+        string gap = Environment.NewLine + Environment.NewLine;
+        int last = usual.TrimEnd().LastIndexOf(gap, StringComparison.Ordinal) + gap.Length;
+        return usual[..last] + CommandGroups.TextOf(root, terminal) + Environment.NewLine;
+    }
 }
 
 internal static class ExitCode

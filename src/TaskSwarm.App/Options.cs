@@ -20,7 +20,27 @@ internal static class Options
         {
             Description = description,
             HelpName = helpName,
-            CustomParser = result => Read(result, name, read, expected),
+            CustomParser = result => Read(result, result.Tokens[0], name, read, expected),
+        };
+
+    /// <summary>An option whose value is a list. If it is repeated, it has the items of all its lists, each once.
+    /// </summary>
+    public static Option<IReadOnlyList<T>?> Lists<T>(
+        string name, string helpName, string description, Func<string, IReadOnlyList<T>?> read, string expected) =>
+        new(name)
+        {
+            Description = description,
+            HelpName = helpName,
+            CustomParser = result =>
+            {
+                List<T> items = [];
+                foreach (Token token in result.Tokens)
+                {
+                    items.AddRange(Read(result, token, name, read, expected) ?? []);
+                }
+
+                return [.. items.Distinct()];
+            },
         };
 
     public static Option<int?> WholeNumber(string name, int max, string description) => Of(
@@ -125,9 +145,9 @@ internal static class Options
         }
     }
 
-    private static T Read<T>(ArgumentResult result, string name, Func<string, T> read, string expected)
+    private static T Read<T>(ArgumentResult result, Token token, string name, Func<string, T> read, string expected)
     {
-        string text = result.Tokens[0].Value;
+        string text = token.Value;
         T value = read(text);
         if (value is null)
         {

@@ -15,7 +15,7 @@ internal sealed class CompareCommand(Terminal terminal, ScenarioCatalog catalog)
     private readonly Argument<string[]> _subjects = Options.Several(
         "FILE|RUN", "Scenario files, a table of orders with --vehicles, or two or more stored runs");
 
-    private readonly Option<string?> _strategies = Options.Text(
+    private readonly Option<string[]> _strategies = Options.Repeated(
         "--strategies", "a,b,c", $"Strategies to compare (see '{CommandLine.Program} kinds')");
 
     private readonly Option<string?> _initiators = Options.Text(
@@ -42,9 +42,9 @@ internal sealed class CompareCommand(Terminal terminal, ScenarioCatalog catalog)
     {
         var session = new ComparisonSession(terminal, catalog, _common, parsed);
         string[] subjects = Options.Words(parsed, _subjects);
-        string[] strategies = Names(parsed, _strategies);
-        string[] initiators = Names(parsed, _initiators);
-        bool hasStrategies = parsed.GetValue(_strategies) is not null || initiators.Length > 0;
+        string[] strategies = Names(string.Join(',', parsed.GetValue(_strategies) ?? []));
+        string[] initiators = Names(parsed.GetValue(_initiators));
+        bool hasStrategies = parsed.GetResult(_strategies) is not null || initiators.Length > 0;
 
         // The id of a run has no ending and no hyphen, but it can look like the name c101.
         bool IsFile(string word) =>
@@ -92,8 +92,7 @@ internal sealed class CompareCommand(Terminal terminal, ScenarioCatalog catalog)
         ? word
         : ShippedScenarios.Files().FirstOrDefault(file => ShippedScenarios.AsTyped(file) == word, word);
 
-    private static string[] Names(ParseResult parsed, Option<string?> option) =>
-        [.. ClusterOptions.Words(parsed.GetValue(option)).Distinct()];
+    private static string[] Names(string? list) => [.. ClusterOptions.Words(list).Distinct()];
 
     private static string[] SettingsOf(string? initiator) => initiator switch
     {

@@ -18,7 +18,7 @@ namespace TaskSwarm.App.Comparisons;
 /// <summary>The options shared by <c>compare</c>, <c>sweep</c>, <c>stress</c> and <c>jobs attach</c>.</summary>
 internal sealed class ComparisonOptions
 {
-    private readonly Option<IReadOnlyList<ulong>?> _seeds = Options.Of(
+    private readonly Option<IReadOnlyList<ulong>?> _seeds = Options.Lists(
         "--seeds", "LIST", "Seeds to run, such as 1..10 or 1,4,9 (default: 1..10)", SeedList.Parse,
         "distinct seeds, such as 1..10 or 3 or 1,4,9");
 

@@ -35,7 +35,8 @@ internal sealed class SweepCommand(Terminal terminal, ScenarioCatalog catalog)
     private readonly Option<int?> _designSeed = Options.WholeNumber(
         "--design-seed", int.MaxValue, "Seed for drawing a different sample");
 
-    private readonly Option<string?> _strategy = Options.Strategy();
+    private readonly Option<string?> _strategy = Options.Text(
+        "--strategy", "a,b,c", "Allocation strategy, or several to try (default: the scenario's)");
 
     private readonly ComparisonOptions _common = new();
 
@@ -54,6 +55,12 @@ internal sealed class SweepCommand(Terminal terminal, ScenarioCatalog catalog)
         string[] lists = parsed.GetValue(_set) ?? [];
         string[] ranges = parsed.GetValue(_vary) ?? [];
         IReadOnlyList<ulong>? seeds = null;
+        string? strategy = parsed.GetValue(_strategy);
+        if (strategy is not null && SingularAndPlural.AreSeveralStrategies(strategy, catalog))
+        {
+            lists = [.. lists, $"allocation.strategy={strategy}"];
+            strategy = null;
+        }
 
         // As settings, seeds would be compared as if they were alternatives.
         if (!_common.HasSeeds(parsed) && lists.Concat(ranges).Where(IsSeed).ToArray() is [string given])
@@ -66,7 +73,7 @@ internal sealed class SweepCommand(Terminal terminal, ScenarioCatalog catalog)
             {
                 return new ComparisonSession(terminal, catalog, _common, parsed) { Seeds = seeds }.Make(
                     parsed.GetRequiredValue(_file), "setting",
-                    [new ComparisonColumn(given, new ScenarioOverrides { Strategy = parsed.GetValue(_strategy) })]);
+                    [new ComparisonColumn(given, new ScenarioOverrides { Strategy = strategy })]);
             }
         }
 
@@ -89,7 +96,7 @@ internal sealed class SweepCommand(Terminal terminal, ScenarioCatalog catalog)
             [
                 .. design.Points.Select(point => design.Parameters.Zip(point, (p, v) => $"{p.Path}={v}").ToArray())
                     .Select(set => new ComparisonColumn(
-                        NameOf(set), new ScenarioOverrides { Set = set, Strategy = parsed.GetValue(_strategy) })),
+                        NameOf(set), new ScenarioOverrides { Set = set, Strategy = strategy })),
             ]);
     }
 

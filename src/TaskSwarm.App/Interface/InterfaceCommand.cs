@@ -106,7 +106,8 @@ internal static class CommandLines
         string[] words = Words(option.HelpName);
         string value = words.Length > 0 || option.HelpName is null ? "" : " VALUE";
         // An option that has a new name demands no more than it did by its oldest.
-        string oldest = option.Aliases.LastOrDefault(HelpWithExamples.IsOldName, option.Name);
+        string oldest = option.Aliases.Where(alias => alias != SingularAndPlural.OtherOf(option.Name))
+            .LastOrDefault(HelpWithExamples.IsOldName, option.Name);
         return option.Aliases.Prepend(option.Name).Select(name => $"{command} {name}{value}")
             .Concat(Lines($"{command} {oldest}", option.Arity, option.Required, words));
     }
@@ -119,6 +120,6 @@ internal static class CommandLines
     ];
 
     /// <summary>The words between which a value chooses; empty if it is free, as in <c>NAME|FILE</c>.</summary>
-    private static string[] Words(string? placeholder) =>
+    public static string[] Words(string? placeholder) =>
         placeholder?.Split('|') is { Length: > 1 } words && !words.Any(word => word.Any(char.IsUpper)) ? words : [];
 }

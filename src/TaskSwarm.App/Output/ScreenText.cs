@@ -67,6 +67,55 @@ internal sealed class ScreenText(Terminal terminal)
         }
     }
 
+    /// <summary>A finished text for standard output. On a screen, its lines are wrapped between words, and go on below
+    /// their last column; pipes and files get them whole, for tools such as grep.</summary>
+    public static string Fit(Terminal terminal, string text)
+    {
+        if (!terminal.IsOutWatched)
+        {
+            return text;
+        }
+
+        var screen = new ScreenText(terminal);
+        foreach (string line in text.ReplaceLineEndings("\n").Split('\n'))
+        {
+            // A column further right would leave too little room.
+            int gap = line.AsSpan(0, Math.Min(line.Length, screen.Width / 2)).LastIndexOf("  ");
+            int indent = gap < 0 ? 0 : gap + Gap;
+            screen.Wrap(line[..indent], indent, line[indent..], Ink.Plain);
+        }
+
+        return screen.ToString().TrimEnd();
+    }
+
+    /// <summary>Rows in columns. On a screen that is too narrow, all rows go on in a further line after the same
+    /// column; pipes and files get one line for each row.</summary>
+    public static string Columns(Terminal? terminal, IReadOnlyList<string[]> rows)
+    {
+        int room = terminal is { IsOutWatched: true } ? terminal.LayoutWidth : int.MaxValue;
+        int[] widths = [.. rows[0].Select((_, column) => rows.Max(row => row[column].Length))];
+        List<string> lines = [];
+        foreach (string[] row in rows)
+        {
+            string line = row[0].PadRight(widths[0]);
+            for (int column = 1; column < widths.Length; column++)
+            {
+                if (line.Length + Gap + widths[column] > room)
+                {
+                    lines.Add(line.TrimEnd());
+                    line = "";
+                }
+
+                line += new string(' ', Gap) + row[column].PadRight(widths[column]);
+            }
+
+            lines.Add(line.TrimEnd());
+        }
+
+        string text = string.Join(Environment.NewLine, lines.Where(static line => line.Length > 0));
+        return terminal is null ? text : Fit(terminal, text);
+    }
+
     public override string ToString() => _text.ToString();
 
     private void Wrap(string head, int indent, string text, Ink ink)

@@ -71,7 +71,7 @@ internal sealed class ExplainCommand(Terminal terminal, ScenarioCatalog catalog)
 
         terminal.Out.WriteLine(isJson
             ? RunJson.Text(new ExplanationJson(facts, clock, RunReport.Version).Of(explanation))
-            : explanation.ToText(clock).TrimEnd());
+            : ScreenText.Fit(terminal, explanation.ToText(clock).TrimEnd()));
         return isUnknown ? ExitCode.Usage : ExitCode.Done;
     }
 }

@@ -65,7 +65,7 @@ internal sealed class RunsCommand(Terminal terminal, ScenarioCatalog catalog)
         {
             _ when parsed.GetValue(_format) == "json" => RunListText.Json(runs),
             { Runs: [], Damaged: [] } => "no runs",
-            _ => RunListText.Table(runs),
+            _ => RunListText.Table(runs, terminal),
         });
         terminal.Error.WriteLines(runs.Damaged.Select(run => run.Reason));
         return runs.Damaged.Count == 0 ? ExitCode.Done : ExitCode.Differs;
@@ -156,8 +156,9 @@ internal static class RunListText
     private static readonly string[] Headers =
         ["run", "scenario", "kind", "strategy", "seed", "state", "started", "simulated", "size"];
 
-    public static string Table(RunListing runs) => Table(Headers,
+    public static string Table(RunListing runs, Terminal? screen = null) => ScreenText.Columns(screen,
     [
+        Headers,
         .. runs.Runs.Select(run => (string[])
         [
             run.Id, run.Scenario, run.Kind, run.Strategy, run.Seed.ToString(CultureInfo.InvariantCulture),
@@ -167,13 +168,8 @@ internal static class RunListText
     ]);
 
     /// <summary>One line per row, never wrapped, for tools such as grep and cut.</summary>
-    public static string Table(string[] headers, IEnumerable<string[]> rows)
-    {
-        string[][] lines = [headers, .. rows];
-        int[] widths = [.. headers.Select((_, column) => lines.Max(line => line[column].Length))];
-        return string.Join(Environment.NewLine, lines.Select(
-            line => string.Join("  ", line.Select((text, i) => text.PadRight(widths[i]))).TrimEnd()));
-    }
+    public static string Table(string[] headers, IEnumerable<string[]> rows) =>
+        ScreenText.Columns(terminal: null, [headers, .. rows]);
 
     public static Grid Details(PersistedRun run)
     {

@@ -49,7 +49,7 @@ internal sealed partial class CommandLineTrial : ITrial
     private static (string[] Commands, string[] Options) ReadHelp()
     {
         string help = Answer.Of("--help").Output;
-        string[] commands = [.. Command().Matches(help[help.IndexOf("Commands:", StringComparison.Ordinal)..])
+        string[] commands = [.. Command().Matches(help[help.IndexOf("Main commands:", StringComparison.Ordinal)..])
             .Select(m => m.Groups["name"].Value).Distinct()];
         string all = string.Concat(commands.Select(c => Answer.Of(c, "--help").Output));
         string[] words = [.. Option().Matches(all).Concat(Command().Matches(all)).Select(m => m.Groups["name"].Value)

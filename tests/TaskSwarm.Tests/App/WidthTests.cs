@@ -98,6 +98,27 @@ public class WidthTests
     }
 
     [Fact]
+    public void A_line_that_is_too_long_for_a_screen_goes_on_below_its_last_column()
+    {
+        const string Line = "  08:15  van-1 bids 20, and wins against van-2";
+
+        ScreenText.Fit(Screen(isWatched: true), Line).Split(Environment.NewLine)
+            .ShouldBe(["  08:15  van-1 bids 20, and wins against", "         van-2"]);
+        ScreenText.Fit(Screen(isWatched: false), Line).ShouldBe(Line);
+    }
+
+    [Fact]
+    public void All_rows_of_a_table_that_is_too_wide_for_a_screen_go_on_after_the_same_column()
+    {
+        string[][] rows =
+            [["run", "scenario", "strategy", "seed"], ["k7f2", "city-couriers", "iterated-contract-net", "1"]];
+
+        ScreenText.Columns(Screen(isWatched: true), rows).Split(Environment.NewLine).ShouldBe(
+            ["run   scenario", "  strategy               seed", "k7f2  city-couriers", "  iterated-contract-net  1"]);
+        ScreenText.Columns(Screen(isWatched: false), rows).Split(Environment.NewLine).Length.ShouldBe(2);
+    }
+
+    [Fact]
     public void Progress_leaves_the_last_column_free_and_cuts_no_number()
     {
         var run = new RunProgress();
@@ -121,6 +142,14 @@ public class WidthTests
             }
         }
     }
+
+    private static Terminal Screen(bool isWatched) => new()
+    {
+        Out = new StringWriter(),
+        Error = new StatusWriter(TextWriter.Null, watched: false),
+        Width = LeastWidth,
+        IsOutWatched = isWatched,
+    };
 
     private static string Drawn(int width, Action<Spectre.Console.IAnsiConsole> draw) =>
         Written(width, terminal => terminal.DrawOut(draw));
