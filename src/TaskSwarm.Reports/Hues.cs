@@ -8,4 +8,11 @@ internal static class Hues
         Green = ("#009e73", "#2bbf95"), Pink = ("#cc79a7", "#dd92ba"), Sky = ("#56b4e9", "#8fd0f5"),
         Yellow = ("#e6d82e", "#f0e442"), Red = ("#d55e00", "#ff7a33"), Indigo = ("#332288", "#7563d8"),
         Wine = ("#882255", "#b8436f"), Slate = ("#4d535b", "#c4c9d0"), Silver = ("#bfc4cb", "#565d67");
+
+    /// <summary>The colours of a fleet's vehicles in turn, on a light background: <c>--own-1</c> and so on in the
+    /// page's styles.</summary>
+    public static readonly IReadOnlyList<string> Vehicles =
+    [
+        "#332288", "#117733", "#cc6677", "#0077bb", "#8f8f1f", "#aa4499", "#2f9c8c", "#882255", "#8c5a2b", "#4fa3d1",
+    ];
 }

@@ -17,6 +17,7 @@ internal static class RunPicture
         return new Figure(plot with { Title = TitleOf(result, plot.Title) })
         {
             Clock = LocalClock.Of(result.Simulation, result.SimulatedTime),
+            Kind = result.Simulation.Kind,
             IsOfFleet = result.Simulation.Scene().ColoursAgents,
         };
     }

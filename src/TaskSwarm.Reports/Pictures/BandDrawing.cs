@@ -1,6 +1,5 @@
 using ScottPlot;
 using TaskSwarm.Kernel.Runs;
-using static TaskSwarm.Reports.Pictures.PanelDrawing;
 
 namespace TaskSwarm.Reports.Pictures;
 
@@ -30,14 +29,56 @@ internal readonly record struct BandPoint(double X, double Mean, double HalfWidt
     public double High => Mean + HalfWidth;
 }
 
-internal static class BandDrawing
+/// <summary>Draws means with their intervals: as bands over numbers, and as bars over categories.</summary>
+internal sealed class BandDrawing(BandPanel panel) : PanelDrawing
 {
-    private const int DataHeight = 260;
-    private const float DotSize = 4;
-    private const float PointSize = 7;
-    private const double Margin = 0.05;
+    private const int DataHeight = 300;
+    private const float DotSize = 5;
+    private const float PointSize = 8;
+    private const double BandOpacity = 0.2;
 
-    public static int Draw(Plot plot, BandPanel panel)
+    /// <summary>Pixels beyond the data, so that the frame cuts no point.</summary>
+    private const float Margin = 10;
+
+    /// <summary>The share of a category's room over which the bars of several bands are spread.</summary>
+    private const double Spread = 0.5;
+
+    private bool IsJoined => panel.Categories.Count == 0;
+
+    private BandPoint[] All => field ??= [.. panel.Bands.SelectMany(band => band.Points), .. panel.Dots];
+
+    public override IEnumerable<LegendItem> LegendAt(float width)
+    {
+        bool hasBands = panel.Bands.Any(band => IsBand(band) && band.Points.Any(point => point.HalfWidth > 0));
+        bool hasIntervals = All.Any(point => point.HalfWidth > 0);
+        string unnamed = hasIntervals ? "mean" : "";
+        List<LegendItem> items =
+        [
+            .. LineItems([.. panel.Bands.Select((band, i) => (band.ShortName is "" ? unnamed : band.ShortName, i))])
+                .Select(line => IsJoined
+                    ? line
+                    : new MarkStyle(line.LabelText, MarkerShape.FilledCircle, PointSize, line.LineColor).Item),
+        ];
+        Color colour = panel.Bands.Count == 1 ? Palette.Colour(0) : Palette.Ink;
+        const string Interval = "95 % confidence";
+        if (hasIntervals)
+        {
+            items.Add(hasBands
+                ? new LegendItem { LabelText = Interval, LineWidth = 0, FillColor = colour.WithAlpha(BandOpacity) }
+                : new MarkStyle(Interval, MarkerShape.VerticalBar, 2 * PointSize, colour).Item);
+        }
+
+        if (panel.Dots.Count > 0)
+        {
+            items.Add(new MarkStyle("one setting", MarkerShape.FilledCircle, DotSize, Palette.Ink.WithAlpha(0.4)).Item);
+        }
+
+        return items;
+    }
+
+    public override int HeightAt(float width) => DataHeight;
+
+    public override void Draw(Plot plot, PixelSize size)
     {
         if (panel.Dots.Count > 0)
         {
@@ -46,57 +87,72 @@ internal static class BandDrawing
                 Palette.Ink.WithAlpha(0.4));
         }
 
+        // The interval of a mean can reach where no value does: below 0, or above 100 %.
+        bool isPositive = IsJoined && !All.Any(point => point.Mean < 0);
+        bool isShare = isPositive && panel.YLabel.EndsWith("(%)", StringComparison.Ordinal)
+            && !All.Any(point => point.Mean > 100);
+        double Possible(double value) =>
+            Math.Clamp(value, isPositive ? 0 : double.MinValue, isShare ? 100 : double.MaxValue);
         foreach ((int i, Band band) in panel.Bands.Index().Where(band => band.Item.Points.Count > 0))
         {
-            DrawBand(plot, band.Points, i, isJoined: panel.Categories.Count == 0);
+            DrawBand(plot, band, i, Possible);
         }
 
-        BandPoint[] all = [.. panel.Bands.SelectMany(b => b.Points), .. panel.Dots];
-        (double left, double right) = panel.Categories.Count > 0
-            ? (-0.5, panel.Categories.Count - 0.5)
-            : Range(all.Select(p => p.X));
-        (double low, double high) = Range(all.SelectMany(p => (double[])[p.Low, p.High]));
+        double[] xs = [.. All.Select(point => point.X)];
+        (double left, double right) = IsJoined ? Range(xs, size.Width) : (-0.5, panel.Categories.Count - 0.5);
+        (double low, double high) = Range(All.SelectMany(p => (double[])[p.Low, p.High]).Select(Possible), size.Height);
         plot.Axes.SetLimits(left, right, low, high);
-        if (panel.Categories.Count > 0)
-        {
-            plot.Axes.Bottom.TickGenerator = Ticks(panel.Categories.Select((c, i) => ((double)i, Shorten(c, 20))));
-        }
-
+        plot.Axes.Bottom.TickGenerator = Ticks(IsJoined
+            ? RoundTicks.Within(left, right, RoundTicks.Across(size.Width), RoundTicks.LeastStepOf(xs))
+            : panel.Categories.Select((name, i) =>
+                ((double)i, PlotText.Normal.Fit(name, size.Width / panel.Categories.Count))));
+        plot.Axes.Left.TickGenerator = Ticks(
+            RoundTicks.Within(Possible(low), Possible(high), RoundTicks.Up(size.Height)));
         plot.XLabel(panel.XLabel);
         plot.YLabel(panel.YLabel);
-        int legend = ShowLines(plot, [.. panel.Bands.Select(b => b.ShortName)]);
-        return Math.Max(DataHeight, legend);
     }
 
-    private static void DrawBand(Plot plot, IReadOnlyList<BandPoint> points, int number, bool isJoined)
+    /// <summary>The limits of an axis of some pixels. A single value has no room below 0 unless it is negative.
+    /// </summary>
+    private static (double Low, double High) Range(IEnumerable<double> values, float pixels)
     {
-        double[] xs = [.. points.Select(p => p.X)];
-        double[] means = [.. points.Select(p => p.Mean)];
-        Color colour = Palette.Colour(number);
-        if (isJoined && points.Count > 1)
+        double[] finite = [.. values.Where(double.IsFinite).DefaultIfEmpty()];
+        (double low, double high) = (finite.Min(), finite.Max());
+        if (high - low <= 1e-9 * Math.Abs(high))
         {
-            ScottPlot.Plottables.FillY band = plot.Add.FillY(
-                xs, [.. points.Select(p => p.Low)], [.. points.Select(p => p.High)]);
-            band.FillColor = colour.WithAlpha(0.2);
-            band.LineWidth = 0;
+            (low, high) = low == 0 ? (0, 1) : (Math.Min(low, 0), Math.Max(high, 0));
+        }
+
+        double margin = (high - low) * Margin / pixels;
+        return (low - margin, high + margin);
+    }
+
+    private bool IsBand(Band band) => IsJoined && band.Points.Count > 1;
+
+    private void DrawBand(Plot plot, Band band, int number, Func<double, double> possible)
+    {
+        double shift = IsJoined ? 0 : Spread * (((number + 0.5) / panel.Bands.Count) - 0.5);
+        double[] xs = [.. band.Points.Select(p => p.X + shift)];
+        double[] means = [.. band.Points.Select(p => p.Mean)];
+        Color colour = Palette.Colour(number);
+        if (IsBand(band))
+        {
+            ScottPlot.Plottables.FillY fill = plot.Add.FillY(
+                xs, [.. band.Points.Select(p => possible(p.Low))], [.. band.Points.Select(p => possible(p.High))]);
+            fill.FillColor = colour.WithAlpha(BandOpacity);
+            fill.LineWidth = 0;
         }
         else
         {
-            plot.Add.ErrorBar(xs, means, [.. points.Select(p => p.HalfWidth)]).Color = colour;
+            ScottPlot.Plottables.ErrorBar bars =
+                plot.Add.ErrorBar(xs, means, [.. band.Points.Select(p => p.HalfWidth)]);
+            bars.Color = colour;
+            bars.LineWidth = LineWidth;
         }
 
         ScottPlot.Plottables.Scatter line = plot.Add.Scatter(xs, means, colour);
         line.LinePattern = Palette.Pattern(number);
-        line.LineWidth = isJoined ? 1.8f : 0;
+        line.LineWidth = IsJoined ? LineWidth : 0;
         line.MarkerSize = PointSize;
-    }
-
-    private static (double Low, double High) Range(IEnumerable<double> values)
-    {
-        (double low, double high) = values.Where(double.IsFinite).Aggregate(
-            (Low: double.PositiveInfinity, High: double.NegativeInfinity),
-            (range, value) => (Math.Min(range.Low, value), Math.Max(range.High, value)));
-        double margin = high > low ? Margin * (high - low) : Math.Max(1e-9, Math.Abs(low) * Margin);
-        return low > high ? (0, 1) : (low - margin, high + margin);
     }
 }

@@ -2,101 +2,163 @@ using ScottPlot;
 using SkiaSharp;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Reports.Playback;
-using static TaskSwarm.Reports.Pictures.PanelDrawing;
 
 namespace TaskSwarm.Reports.Pictures;
 
 /// <summary>Draws a Gantt chart, one row per agent or other resource, from top to bottom.</summary>
-internal static class GanttDrawing
+internal sealed class GanttDrawing(
+    GanttPanel panel, GanttPanel[] peers, ActivityColours colours, TimeAxis shared, LocalClock? clock) : PanelDrawing
 {
-    private const int MaxHeight = 1600;
-    private const int RowHeight = 22;
-    private const int LeastRowHeight = 6;
-    private const int LabelHeight = 14;
-    private const int ThickestBar = 28;
-    private const double LeastBordered = 4;
+    private const int MaxHeight = 900;
+    private const int RowHeight = 30;
+    private const int ThickestBar = 32;
+    private const int WidestName = 170;
 
-    public static int Draw(Plot plot, GanttPanel panel, ActivityColours colours, LocalClock? clock)
+    /// <summary>Lower rows have no gaps between them, which would make stripes.</summary>
+    private const float LeastSpacedRow = 5;
+    private const float LeastBordered = 6;
+
+    /// <summary>The least widths of bars, however short their times are.</summary>
+    private const float LeastWidth = 1.5f, LeastDownWidth = 3;
+
+    private readonly TimeAxis _time = panel.ShowsDurations
+        ? TimeAxis.Of(peers.SelectMany(peer => peer.Bars).Select(bar => bar.ToSeconds).Append(0))
+        : shared;
+
+    public override int LeftMargin =>
+        20 + (int)Math.Min(WidestName, panel.Rows.Select(PlotText.Normal.WidthOf).DefaultIfEmpty().Max());
+
+    private int Rows => Math.Max(1, panel.Rows.Count);
+
+    /// <summary>The states, and the names that not all of their bars carry.</summary>
+    public override IEnumerable<LegendItem> LegendAt(float width)
     {
-        if (panel.ShowsDurations)
-        {
-            clock = null;
-        }
+        bool hasLabels = MaxHeight / Rows >= PlotText.Small.Height;
+        HashSet<ActivityLook> unexplained =
+        [
+            .. panel.Bars.Where(IsSeen)
+                .Where(bar => !hasLabels || bar.Label != bar.What || !Fits(bar.Label, WidthOf(bar, width)))
+                .Select(LookOf),
+        ];
+        HashSet<ActivityLook> used = [.. panel.Bars.Where(IsSeen).Select(LookOf)];
+        bool needsNames = unexplained.Any(look => !ActivityColours.IsState(look));
+        return colours.All.Where(used.Contains).Where(look => needsNames || ActivityColours.IsState(look))
+            .OrderByDescending(ActivityColours.IsState).Select(Item);
+    }
 
-        var time = TimeAxis.Of(panel.Bars.SelectMany(b => (double[])[b.FromSeconds, b.ToSeconds])
-            .Concat(panel.Moments.Select(m => m.Seconds)), clock);
-        int rows = Math.Max(1, panel.Rows.Count);
-        HashSet<ActivityLook> used = [.. panel.Bars.Select(b => colours.Of(b.What))];
-        LegendItem[] legend = [.. colours.All.Where(look => look.Name.Length > 0 && used.Contains(look)).Select(Item)];
-        int rowHeight = Math.Max(
-            Math.Clamp(MaxHeight / rows, LeastRowHeight, RowHeight),
-            (int)Math.Ceiling(HeightFor(legend.Length) / (double)rows));
-        foreach (GanttBar bar in panel.Bars)
-        {
-            DrawBar(plot, bar, colours.Of(bar.What), time, rowHeight);
-        }
+    public override int HeightAt(float width) => (int)HeadAt(width) + Math.Min(MaxHeight, Rows * RowHeight);
 
-        double heads = time.LevelsOf(panel.Moments) * (LabelHeight + 2) / (double)rowHeight;
-        double top = -0.5 - heads;
-        int data = (int)((rows + heads) * rowHeight);
-        plot.Axes.SetLimits(time.From, time.To, rows - 0.5, top);
-        time.Draw(plot, panel.Moments, top, -(LabelHeight + 2) / (double)rowHeight);
-        time.Label(plot, clock, panel.ShowsDurations);
-        LabelRows(plot, panel.Rows, rowHeight);
+    public override void Draw(Plot plot, PixelSize size)
+    {
+        float head = Math.Min(HeadAt(size.Width), size.Height / 2);
+        float rowHeight = (size.Height - head) / Rows;
+        plot.Axes.SetLimits(_time.From, _time.To, Rows - 0.5, -0.5 - (head / rowHeight));
+        new MomentLabels(panel.Moments, _time, size.Width).AddTo(plot);
+        plot.Add.Plottable(new Sketch((pack, axes) => DrawBars(pack.Canvas, axes, rowHeight)));
+        _time.Label(plot, size.Width, panel.ShowsDurations ? null : clock, panel.ShowsDurations);
+        LabelRows(plot, rowHeight);
         plot.Grid.YAxisStyle.IsVisible = false;
-        ShowLegend(plot, legend);
-        return data;
     }
 
-    private static void DrawBar(Plot plot, GanttBar bar, ActivityLook look, TimeAxis time, int rowHeight)
-    {
-        double from = time.Scale(bar.FromSeconds);
-        double to = time.Scale(bar.ToSeconds);
-        double half = Math.Min(0.38, ThickestBar / 2.0 / rowHeight);
-        ScottPlot.Plottables.Rectangle box = plot.Add.Rectangle(from, to, bar.Row - half, bar.Row + half);
-        (box.FillColor, box.FillHatch, box.FillHatchColor) = FillOf(look);
-        double room = (to - from) / (time.To - time.From) * DataWidth;
+    private static bool Fits(string label, float width) =>
+        label.Length > 0 && width > PlotText.Small.Size && PlotText.Small.WidthOf(label) + 4 <= width;
 
-        // A border would hide a very narrow bar.
-        box.LineColor = room > LeastBordered ? Colors.White : box.FillColor;
-        box.LineWidth = rowHeight > LabelHeight ? 0.5f : 0;
-        if (bar.Label.Length > 0 && rowHeight > LabelHeight && bar.Label.Length * CharacterWidth < room)
+    private static LegendItem Item(ActivityLook look) => new()
+    {
+        LabelText = look.Name,
+        LineWidth = 0,
+        FillColor = new Color(look.Colour.Light),
+        FillHatch = look.Pattern == ActivityPattern.Solid ? null : new Tiles(look.Pattern),
+        FillHatchColor = Colors.White,
+    };
+
+    private static void DrawBar(SKCanvas canvas, SKRect box, ActivityLook look)
+    {
+        var colour = new Color(look.Colour.Light);
+        using var fill = new SKPaint { Color = colour.ToSKColor(), IsAntialias = true };
+        if (look.Pattern == ActivityPattern.Solid || box.Width < LeastBordered)
         {
-            ScottPlot.Plottables.Text text = plot.Add.Text(bar.Label, (from + to) / 2, bar.Row);
-            text.LabelFontSize = 10;
-            double luma = (0.3 * box.FillColor.R) + (0.59 * box.FillColor.G) + (0.11 * box.FillColor.B);
-            bool isLight = look.Pattern == ActivityPattern.Hatched || luma > 125;
-            text.LabelPixelPadding = new PixelPadding(2, 2, 0, 2);
-            text.LabelFontColor = isLight ? Colors.Black : Colors.White;
-            text.LabelBackgroundColor = look.Pattern switch
+            canvas.DrawRect(box, fill);
+            return;
+        }
+
+        using SKShader tiles = new Tiles(look.Pattern).GetShader(colour, Colors.White, default);
+        using var pattern = new SKPaint { Shader = tiles };
+        canvas.DrawRect(box, pattern);
+        fill.IsStroke = true;
+        fill.StrokeWidth = 1;
+        canvas.DrawRect(box, fill);
+    }
+
+    private static void DrawLabel(SKCanvas canvas, SKRect box, ActivityLook look, string label)
+    {
+        float width = PlotText.Small.WidthOf(label);
+        if (look.Pattern != ActivityPattern.Solid)
+        {
+            var middle = SKRect.Create(box.MidX, box.MidY, 0, 0);
+            PlotText.Small.Label(canvas, label, SKRect.Inflate(middle, (width / 2) + 2, PlotText.Small.Size / 2));
+            return;
+        }
+
+        var fill = SKColor.Parse(look.Colour.Light);
+        bool isLight = (0.3 * fill.Red) + (0.59 * fill.Green) + (0.11 * fill.Blue) > 125;
+        SKColor ink = isLight ? SKColors.Black : SKColors.White;
+        PlotText.Small.Write(canvas, label, box.MidX - (width / 2), box.MidY, ink);
+    }
+
+    private ActivityLook LookOf(GanttBar bar) => colours.Of(bar.What);
+
+    private float WidthOf(GanttBar bar, float width) =>
+        (float)(width * (_time.ShareOf(bar.ToSeconds) - _time.ShareOf(bar.FromSeconds)));
+
+    private float HeadAt(float width) => peers.Max(peer => new MomentLabels(peer.Moments, _time, width).Height);
+
+    private bool IsSeen(GanttBar bar) => bar.ToSeconds > bar.FromSeconds || LeastWidthOf(LookOf(bar)) > 0;
+
+    private float LeastWidthOf(ActivityLook look)
+    {
+        if (panel.ShowsDurations || ActivityColours.IsIdle(look))
+        {
+            return 0;
+        }
+
+        return look.Role == ActivityRole.Down ? LeastDownWidth : LeastWidth;
+    }
+
+    /// <summary>Short bars lie on long ones, and times down on all.</summary>
+    private void DrawBars(SKCanvas canvas, IAxes axes, float rowHeight)
+    {
+        float half = rowHeight < LeastSpacedRow ? rowHeight / 2 : Math.Min(0.4f * rowHeight, ThickestBar / 2);
+        foreach (GanttBar bar in panel.Bars.Where(IsSeen).OrderBy(bar => LeastWidthOf(LookOf(bar)))
+            .ThenBy(bar => bar.FromSeconds - bar.ToSeconds))
+        {
+            ActivityLook look = LookOf(bar);
+            float middle = axes.GetPixelY(bar.Row);
+            var box = new SKRect(
+                axes.GetPixelX(_time.Scale(bar.FromSeconds)), middle - half,
+                axes.GetPixelX(_time.Scale(bar.ToSeconds)), middle + half);
+            bool hasLabel = rowHeight >= PlotText.Small.Height && Fits(bar.Label, box.Width);
+
+            // A gap tells neighbours of one colour apart, but would hide a narrow bar.
+            box.Inflate(box.Width > LeastBordered ? -0.5f : Math.Max(0, LeastWidthOf(look) - box.Width) / 2, 0);
+            DrawBar(canvas, box, look);
+            if (hasLabel)
             {
-                ActivityPattern.Solid => Colors.Transparent,
-                ActivityPattern.Hatched => Colors.White,
-                _ => box.FillColor,
-            };
-            text.LabelAlignment = Alignment.MiddleCenter;
+                DrawLabel(canvas, box, look, bar.Label);
+            }
         }
     }
 
-    // With many rows, label only every n-th.
-    private static void LabelRows(Plot plot, IReadOnlyList<string> rows, int rowHeight)
+    /// <summary>Labels all rows if there is room, and else a few at round distances.</summary>
+    private void LabelRows(Plot plot, float rowHeight)
     {
-        int step = Math.Max(1, (int)Math.Ceiling(LabelHeight / (double)rowHeight));
-        plot.Axes.Left.TickGenerator = Ticks(rows.Index().Where(row => row.Index % step == 0)
-            .Select(row => ((double)row.Index, Shorten(row.Item.Length == 0 ? $"{row.Index}" : row.Item, 14))));
-        plot.Axes.Left.MajorTickStyle.Length = 0;
+        int step = rowHeight >= PlotText.Normal.Size
+            ? 1
+            : (int)RoundTicks.StepOf(2 * PlotText.Normal.Height / rowHeight, 1);
+        plot.Axes.Left.TickGenerator = Ticks(panel.Rows.Index().Where(row => row.Index % step == 0).Select(row =>
+            ((double)row.Index, PlotText.Normal.Fit(row.Item.Length == 0 ? $"{row.Index}" : row.Item, WidestName))));
+        plot.Axes.Left.MajorTickStyle.Length = step == 1 ? 0 : 4;
     }
-
-    private static LegendItem Item(ActivityLook look)
-    {
-        var item = new LegendItem { LabelText = Shorten(look.Name, 22), LineWidth = 0 };
-        (item.FillColor, item.FillHatch, item.FillHatchColor) = FillOf(look);
-        return item;
-    }
-
-    private static (Color Colour, IHatch? Hatch, Color HatchColour) FillOf(ActivityLook look) => (
-        new Color(look.Colour.Light), look.Pattern == ActivityPattern.Solid ? null : new Tiles(look.Pattern),
-        Colors.White);
 
     /// <summary>A pattern as a plain repeated image: SVG files lose the filtered ones of the library.</summary>
     private sealed class Tiles(ActivityPattern pattern) : IHatch

@@ -1,165 +1,205 @@
 using ScottPlot;
+using SkiaSharp;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Reports.Playback;
-using static TaskSwarm.Reports.Pictures.PanelDrawing;
+using static System.FormattableString;
 
 namespace TaskSwarm.Reports.Pictures;
 
-/// <summary>Draws maps: equal scale on both axes, tracks below marks.</summary>
-internal static class MapDrawing
+/// <summary>Draws a map with equal scales on both axes. A small fleet whose routes would hide each other gets a map
+/// for each vehicle.</summary>
+internal sealed class MapDrawing(MapPanel map, MapPanel[] peers, bool isOfFleet) : PanelDrawing
 {
-    private const int LeastHeight = 260;
-    private const int MaxHeight = 900;
-    private const int MaxLabels = 40;
-    private const int ManyTracks = 40;
-    private const int ManyMarks = 100;
+    private const int LeastHeight = 160;
+    private const int SideHeight = 260;
+    private const int MaxHeight = 600;
+    private const int HeightOfMany = 840;
+    private const int ManyMarks = 300;
+    private const int MostMaps = 12;
+    private const int MostNamed = 20;
+    private const float Margin = 24;
+    private const float Gap = 10;
     private const double Kilometre = 1000;
 
-    private static Color AreaFill => Palette.Alarm.WithAlpha(0.55);
+    /// <summary>Routes that cross the map more often than this, all together, cannot be followed on one.</summary>
+    private const double MostCrossings = 25;
 
-    public static int Draw(Plot plot, MapPanel map)
+    private readonly MapStyles _styles = new(isOfFleet);
+
+    /// <summary>Of this map and those beside it that show the same ground.</summary>
+    private Box Bounds => field ??= peers.Select(Box.Of).Where(Box.Of(map).Touches).Aggregate((a, b) => a.With(b));
+
+    /// <summary>A track of each vehicle that has a map of its own; none if all share one.</summary>
+    private Track[] Vehicles => field ??= isOfFleet && peers.Any(IsTangled)
+        && peers.SelectMany(peer => peer.Tracks).DistinctBy(track => track.Colour).ToArray()
+            is { Length: > 1 and <= MostMaps } vehicles
+            ? [.. vehicles.OrderBy(track => track.Colour)]
+            : [];
+
+    public override IEnumerable<LegendItem> LegendAt(float width)
     {
-        Extent extent = Extent.Empty.With(map.Tracks.SelectMany(t => t.Points))
-            .With(map.Areas.SelectMany(area => area.Corners)).With(
-            from mark in map.Marks
-            from sign in (int[])[-1, 1]
-            select mark.At + new Vec3(sign * mark.Radius, sign * mark.Radius, 0));
-        (Vec3 low, Vec3 high) = extent.IsEmpty ? new Extent(Vec3.Zero, new Vec3(1, 1, 0)) : extent;
-        double size = Math.Max(Math.Max(high.X - low.X, high.Y - low.Y), 1e-3);
-        double unit = size >= 5 * Kilometre ? Kilometre : 1;
-        if (map.Ground is { Credit: not null } ground)
-        {
-            plot.HideGrid();
-            plot.Add.Plottable(new StreetDrawing(ground, unit));
-        }
-
-        foreach (Mark obstacle in map.Marks.Where(m => m.Kind == MarkKind.Obstacle && m.Radius > 0))
-        {
-            ScottPlot.Plottables.Ellipse circle = plot.Add.Circle(
-                obstacle.At.X / unit, obstacle.At.Y / unit, obstacle.Radius / unit);
-            circle.FillColor = Palette.Faint;
-            circle.LineColor = Palette.Ink;
-        }
-
-        foreach (Track track in map.Tracks.Where(t => t.Points.Count > 0))
-        {
-            DrawTrack(plot, track, unit, map.Tracks.Count);
-        }
-
-        foreach (SceneArea area in map.Areas)
-        {
-            ScottPlot.Plottables.Polygon filled =
-                plot.Add.Polygon([.. area.Corners.Select(c => new Coordinates(c.X / unit, c.Y / unit))]);
-            filled.FillColor = AreaFill;
-            filled.LineColor = AreaFill;
-            filled.LineWidth = 1;
-        }
-
-        foreach (IGrouping<MarkKind, Mark> marks in map.Marks
-            .Where(m => m.Kind != MarkKind.Obstacle || m.Radius <= 0).GroupBy(m => m.Kind).OrderBy(g => g.Key))
-        {
-            (_, MarkerShape shape, float pixels, Color colour) = MarkStyle.Of(marks.Key);
-            MarkerStyle style = plot.Add.Markers(
-                marks.Select(m => new Coordinates(m.At.X / unit, m.At.Y / unit)).ToArray(),
-                shape, marks.Count() > ManyMarks ? pixels * 0.6f : pixels, colour).MarkerStyle;
-            style.LineWidth = 1.5f;
-            style.LineColor = style.OutlineColor = colour;
-        }
-
-        DrawLabels(plot, map.Marks, unit);
-
-        string name = unit == Kilometre ? "km" : "m";
-        plot.XLabel($"{map.SideAxis ?? "east"} ({name})");
-        plot.YLabel($"{(map.SideAxis is null ? "north" : "altitude")} ({name})");
-        int most = map.SideAxis is null ? MaxHeight : LeastHeight;
-        int height = Fit(plot, (low + high) / 2, high - low + (new Vec3(size, size, 0) * 0.1), unit, most);
-        ShowLegend(plot, Legend(map, height));
-        return height;
-    }
-
-    private static void DrawTrack(Plot plot, Track track, double unit, int tracks)
-    {
-        ScottPlot.Plottables.Scatter line = AddLine(
-            plot, track.Points.Select(p => new Coordinates(p.X / unit, p.Y / unit)), track.Colour);
-
-        // Draw overlapping tracks thinner and half transparent, so that their density is visible.
-        bool many = tracks > ManyTracks;
-        line.Color = track.IsRoad ? line.Color : line.Color.WithAlpha(many ? 0.35 : 0.85);
-        float trackWidth = many ? 1 : 1.6f;
-        line.LineWidth = track.IsRoad ? 4 : trackWidth;
-        line.LinePattern = track.IsRoad || many ? LinePattern.Solid : line.LinePattern;
-    }
-
-    // Marks at the same place share one label with several lines.
-    private static void DrawLabels(Plot plot, IEnumerable<Mark> marks, double unit)
-    {
-        IEnumerable<IGrouping<Vec3, Mark>> places = marks
-            .GroupBy(m => m.Kind).Where(g => g.Count() <= MaxLabels).SelectMany(g => g)
-            .Where(m => m.Name.Length > 0).GroupBy(m => m.At);
-        foreach (IGrouping<Vec3, Mark> place in places)
-        {
-            string label = string.Join('\n', place.Select(m => Shorten(m.Name, 24)).Distinct());
-            AddLabel(plot, label, new Coordinates(place.Key.X / unit, place.Key.Y / unit), Alignment.LowerLeft, 5, -3);
-        }
-    }
-
-    private static List<LegendItem> Legend(MapPanel map, int height)
-    {
-        Track[] named = [.. map.Tracks.Where(t => t.Name.Length > 0).DistinctBy(t => t.Name)];
-        MarkKind[] kinds = [.. map.Marks.Select(m => m.Kind).Distinct().Order()];
+        Track[] named = [.. map.Tracks.Where(track => track.Name.Length > 0).DistinctBy(track => track.Name)];
+        bool areNamed = Vehicles is [] && named.Count(track => !track.IsOutline) <= MostNamed;
         return
         [
-            .. HeightFor(named.Length + kinds.Length) <= height ? named.Select(t => LineItem(t.Name, t.Colour)) : [],
+            .. named.Where(track => areNamed || track.IsOutline)
+                .Select(track => LineItem(track.Name, _styles.ColourOf(track.Colour), _styles.PatternOf(track))),
             .. map.Areas.Where(area => area.Name.Length > 0).Take(1)
-                .Select(area => new MarkStyle(area.Name, MarkerShape.FilledSquare, 11, AreaFill).Item),
+                .Select(area => new MarkStyle(area.Name, MarkerShape.FilledSquare, 11, MapStyles.AreaFill).Item),
 
             // In a side view the dots are the agents themselves, as its title says.
-            .. kinds.Where(k => k != MarkKind.End || map.SideAxis is null).Select(k => MarkStyle.Of(k).Item),
+            .. map.Marks.Select(mark => mark.Kind).Distinct().Order()
+                .Where(kind => kind != MarkKind.End || map.SideAxis is null).Select(kind => MarkStyle.Of(kind).Item),
         ];
     }
 
-    private static int Fit(Plot plot, Vec3 centre, Vec3 span, double unit, int most)
+    public override int HeightAt(float width)
     {
-        int height = (int)Math.Clamp(DataWidth * span.Y / span.X, LeastHeight, most);
-
-        // The tighter axis determines the scale; the other one shows more of the surroundings.
-        double scale = Math.Max(span.X / DataWidth, span.Y / height);
-        double halfX = scale * DataWidth / 2;
-        double halfY = scale * height / 2;
-        plot.Axes.SetLimits(
-            (centre.X - halfX) / unit, (centre.X + halfX) / unit, (centre.Y - halfY) / unit, (centre.Y + halfY) / unit);
-        return height;
+        int fromAbove = Vehicles is [] && map.Marks.Count <= ManyMarks ? MaxHeight : HeightOfMany;
+        int most = map.SideAxis is null ? fromAbove : SideHeight;
+        int columns = ColumnsFor(new PixelSize(width, most));
+        double each = ((width / columns) - (2 * Margin)) * Bounds.Height / Bounds.Width;
+        return (int)Math.Clamp(RowsFor(columns) * (each + (2 * Margin)), LeastHeight, most);
     }
-}
 
-/// <summary>The style of a mark: kinds differ in shape, not only in colour. Its size is in pixels.</summary>
-internal sealed record MarkStyle(string Name, MarkerShape Shape, float Size, Color Colour)
-{
-    public LegendItem Item => new()
+    public override void Draw(Plot plot, PixelSize size)
     {
-        LabelText = Name,
-        MarkerShape = Shape,
-        MarkerSize = Size,
-        MarkerColor = Colour,
-        MarkerLineColor = Colour,
-        MarkerLineWidth = 1.5f,
-        LineWidth = 0,
-    };
+        if (Vehicles is not [])
+        {
+            plot.HideAxesAndGrid();
+            plot.Add.Plottable(new Sketch((pack, _) => DrawEach(pack)));
+            return;
+        }
 
-    public static MarkStyle Of(MarkKind kind) => kind switch
+        (double unit, string name) =
+            Math.Max(Bounds.Width, Bounds.Height) >= 5 * Kilometre ? (Kilometre, "km") : (1, "m");
+        double scale = ScaleFor(size.Width, size.Height);
+        double left = (Bounds.Centre.X - (scale * size.Width / 2)) / unit;
+        double right = (Bounds.Centre.X + (scale * size.Width / 2)) / unit;
+        double bottom = (Bounds.Centre.Y - (scale * size.Height / 2)) / unit;
+        double top = (Bounds.Centre.Y + (scale * size.Height / 2)) / unit;
+        plot.Axes.SetLimits(left, right, bottom, top);
+
+        // One step on both axes, so that the grid is square.
+        double step = Math.Max(
+            RoundTicks.StepOf(right - left, RoundTicks.Across(size.Width)),
+            RoundTicks.StepOf(top - bottom, RoundTicks.Up(size.Height)));
+        plot.Axes.Bottom.TickGenerator = Ticks(RoundTicks.Within(left, right, RoundTicks.Across(size.Width), step));
+        plot.Axes.Left.TickGenerator = Ticks(RoundTicks.Within(bottom, top, RoundTicks.Up(size.Height), step));
+        plot.XLabel($"{map.SideAxis ?? "east"} ({name})");
+        plot.YLabel($"{(map.SideAxis is null ? "north" : "altitude")} ({name})");
+        plot.Grid.IsVisible = map.Ground?.Credit is null;
+        plot.Add.Plottable(new Sketch((pack, _) =>
+        {
+            new MapView(pack, pack.DataRect.ToSKRect(), Bounds.Centre, scale, _styles).Draw(map);
+            WriteCredit(pack);
+        }));
+    }
+
+    private static bool IsTangled(MapPanel map)
     {
-        MarkKind.Start => new("start", MarkerShape.OpenCircle, 7, Palette.Ink),
-        MarkKind.End => new("end", MarkerShape.FilledCircle, 7, Palette.Ink),
-        MarkKind.Depot => new("depot", MarkerShape.FilledSquare, 13, Colors.Black),
-        MarkKind.Pickup => new("pickup", MarkerShape.FilledTriangleUp, 8, new Color(Hues.Green.Light)),
-        MarkKind.Delivery => new("delivery", MarkerShape.FilledTriangleDown, 8, new Color(Hues.Blue.Light)),
-        MarkKind.Slot => new("slot", MarkerShape.OpenDiamond, 12, Palette.Ink),
-        MarkKind.Failure => new("failure", MarkerShape.Eks, 13, Palette.Alarm),
-        MarkKind.Obstacle => new("obstacle", MarkerShape.FilledCircle, 10, new Color("#a0a0a0")),
-        MarkKind.Waypoint => new("waypoint", MarkerShape.Cross, 11, Palette.Ink),
-        MarkKind.Crossing => new("crossing", MarkerShape.OpenDiamond, 9, Palette.Ink),
-        MarkKind.Exit => new("exit", MarkerShape.OpenCircle, 7, Palette.Ink),
-        _ => new(kind.ToString().ToLowerInvariant(), MarkerShape.FilledCircle, 6, Palette.Ink),
-    };
+        var box = Box.Of(map);
+        return map.Tracks.Sum(track => track.Points.Zip(track.Points.Skip(1), (a, b) => a.DistanceTo(b)).Sum())
+            > MostCrossings * Math.Max(box.Width, box.Height);
+    }
+
+    /// <summary>Metres for each pixel: the tighter axis decides, and the other shows more of the surroundings.
+    /// </summary>
+    private double ScaleFor(float width, float height) => Math.Max(
+        Bounds.Width / Math.Max(0.8 * width, width - (2 * Margin)),
+        Bounds.Height / Math.Max(0.8 * height, height - (2 * Margin)));
+
+    private int RowsFor(int columns) => (Math.Max(1, Vehicles.Length) + columns - 1) / columns;
+
+    /// <summary>The columns in which the maps are largest.</summary>
+    private int ColumnsFor(PixelSize size) => Enumerable.Range(1, Math.Max(1, Vehicles.Length))
+        .MinBy(columns => ScaleFor(size.Width / columns, size.Height / RowsFor(columns)));
+
+    private void DrawEach(RenderPack pack)
+    {
+        PixelRect data = pack.DataRect;
+        int columns = ColumnsFor(new PixelSize(data.Width, data.Height));
+        var step = new SKSize((data.Width + Gap) / columns, (data.Height + Gap) / RowsFor(columns));
+        double scale = ScaleFor(step.Width - Gap, step.Height - Gap);
+        using var pen = new SKPaint { Color = Palette.Faint.ToSKColor(), IsStroke = true, StrokeWidth = 1 };
+        foreach ((int i, Track vehicle) in Vehicles.Index())
+        {
+            (int row, int column) = Math.DivRem(i, columns);
+            var frame = SKRect.Create(
+                data.Left + (column * step.Width), data.Top + (row * step.Height), step.Width - Gap, step.Height - Gap);
+            new MapView(pack, frame, Bounds.Centre, scale, _styles).Draw(map with
+            {
+                Tracks = [.. map.Tracks.Where(track => track.Colour == vehicle.Colour)],
+
+                // Labels would cover much of so small a map.
+                Marks =
+                [
+                    .. map.Marks.Where(mark => (mark.Colour ?? vehicle.Colour) == vehicle.Colour)
+                        .Select(mark => mark with { Name = "" }),
+                ],
+            });
+            pack.Canvas.DrawRect(SKRect.Inflate(frame, -1, -1), pen);
+            string name = PlotText.Normal.Fit(vehicle.Name, frame.Width - Gap);
+            PlotText.Normal.Label(pack.Canvas, name, SKRect.Create(
+                frame.Left + 3, frame.Top + 3, PlotText.Normal.WidthOf(name) + 6, PlotText.Normal.Height));
+            if (i == 0)
+            {
+                DrawScale(pack.Canvas, frame, scale);
+            }
+        }
+
+        WriteCredit(pack);
+    }
+
+    private static void DrawScale(SKCanvas canvas, SKRect frame, double scale)
+    {
+        double metres = RoundTicks.StepOf(scale * frame.Width, 10);
+        float right = frame.Left + Gap + (float)(metres / scale);
+        using var pen = new SKPaint { Color = Palette.Ink.ToSKColor(), StrokeWidth = 2 };
+        canvas.DrawLine(frame.Left + Gap, frame.Bottom - Gap, right, frame.Bottom - Gap, pen);
+        string length = metres >= Kilometre ? Invariant($"{metres / Kilometre:G6} km") : Invariant($"{metres:G6} m");
+        PlotText.Small.Write(canvas, length, right + 4, frame.Bottom - Gap, pen.Color);
+    }
+
+    private void WriteCredit(RenderPack pack)
+    {
+        if (map.Ground?.Credit is string credit)
+        {
+            float left = pack.DataRect.Right - 6 - PlotText.Small.WidthOf(credit);
+            PlotText.Small.Write(pack.Canvas, credit, left, pack.DataRect.Bottom - Gap, SKColors.DimGray);
+        }
+    }
+
+    /// <summary>The rectangle around all that a map shows, in metres; never flat.</summary>
+    private sealed record Box(Extent Extent)
+    {
+        private const double LeastSide = 1e-3;
+        private const double AroundPoint = 10;
+
+        public double Width => Math.Max(LeastSide, Extent.Max.X - Extent.Min.X);
+
+        public double Height => Math.Max(LeastSide, Extent.Max.Y - Extent.Min.Y);
+
+        public Vec3 Centre => (Extent.Min + Extent.Max) / 2;
+
+        public static Box Of(MapPanel map)
+        {
+            Extent extent = Extent.Empty.With(map.Tracks.SelectMany(track => track.Points))
+                .With(map.Areas.SelectMany(area => area.Corners)).With(
+                    from mark in map.Marks
+                    from sign in (int[])[-1, 1]
+                    select mark.At + new Vec3(sign * mark.Radius, sign * mark.Radius, 0));
+            var box = new Box(extent.IsEmpty ? extent.With(Vec3.Zero) : extent);
+            var around = new Vec3(AroundPoint, AroundPoint, 0);
+            return Math.Max(box.Width, box.Height) > LeastSide
+                ? box
+                : new Box(new Extent(box.Centre - around, box.Centre + around));
+        }
+
+        public Box With(Box other) => new(Extent.With(other.Extent.Corners));
+
+        public bool Touches(Box other) =>
+            With(other) is var both && both.Width <= Width + other.Width && both.Height <= Height + other.Height;
+    }
 }

@@ -1,3 +1,5 @@
+using System.Text;
+using System.Text.RegularExpressions;
 using ScottPlot;
 using SkiaSharp;
 using TaskSwarm.Kernel.Agents;
@@ -5,97 +7,62 @@ using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports.Export;
-using TaskSwarm.Reports.Playback;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Reports.Pictures;
 
-internal static class PlotFile
+internal static partial class PlotFile
 {
-    public const int Width = 1200;
-
-    private const int TitleHeight = 48;
-    private const float TitleSize = 20;
-
     public static bool IsSupported(string path) => Array.Exists([".png", ".csv", ".svg"], path.EndsWithIgnoringCase);
 
     /// <summary>Why this machine cannot write a plot in a file's format; null if it can.</summary>
     public static string? Objection(string path) =>
         path.EndsWithIgnoringCase(".csv") ? null : DrawingLibrary.Objection();
 
-    public static void Save(IReadOnlyList<Figure> figures, string path) =>
-        Save(figures[0].Plot, path, figures[0].Clock);
-
     /// <summary>Draws a plot to a file; the extension selects the format. Without a clock, times count from the start
     /// of the run.</summary>
-    public static void Save(RunPlot picture, string path, LocalClock? clock = null)
+    public static void Save(RunPlot picture, string path, LocalClock? clock = null) =>
+        Save([new Figure(picture) { Clock = clock }], path);
+
+    /// <summary>Draws figures side by side. A table has the curves of the first.</summary>
+    public static void Save(IReadOnlyList<Figure> figures, string path, PlotSize? size = null)
     {
         if (path.EndsWithIgnoringCase(".csv"))
         {
-            CurveTable.Save(picture, path);
+            CurveTable.Save(figures[0].Plot, path);
             return;
         }
 
-        EmbeddedFont.Use();
-        var colours = new ActivityColours(picture.Panels.OfType<GanttPanel>().SelectMany(p => p.Bars));
-        IEnumerable<double> seconds = picture.Panels.OfType<SeriesPanel>()
-            .SelectMany(p => p.Series.SelectMany(s => s.Seconds).Concat(p.Moments.Select(m => m.Seconds)));
-        var time = TimeAxis.Of(seconds, clock);
-        (Plot Plot, int Height)[] panels =
-            [.. picture.Panels.Select(p => PanelDrawing.Of(WithCaptions(p), colours, time, clock))];
-        int height = TitleHeight + panels.Sum(p => p.Height);
+        var sheet = new PlotSheet(figures, size);
+
         // Skia writes from native code, which cannot propagate exceptions: a full disk would end the process.
+        File.WriteAllBytes(path, path.EndsWithIgnoringCase(".png") ? PngOf(sheet) : SvgOf(sheet));
+    }
+
+    private static byte[] PngOf(PlotSheet sheet)
+    {
+        using var surface = SKSurface.Create(new SKImageInfo(sheet.Width, sheet.Height));
+        sheet.Draw(surface.Canvas, isSvg: false);
+        using SKImage image = surface.Snapshot();
+        using SKData data = image.Encode(SKEncodedImageFormat.Png, 100);
+        return data.ToArray();
+    }
+
+    private static byte[] SvgOf(PlotSheet sheet)
+    {
         using var memory = new MemoryStream();
-        if (path.EndsWithIgnoringCase(".png"))
+        using (SKCanvas canvas = SKSvgCanvas.Create(new SKRect(0, 0, sheet.Width, sheet.Height), memory))
         {
-            using var surface = SKSurface.Create(new SKImageInfo(Width, height));
-            Draw(surface.Canvas, picture.Title, panels);
-            using SKImage image = surface.Snapshot();
-            using SKData data = image.Encode(SKEncodedImageFormat.Png, 100);
-            data.SaveTo(memory);
-        }
-        else
-        {
-            foreach ((Plot plot, _) in panels)
-            {
-                SvgDashes.Keep(plot);
-            }
-
-            using SKCanvas canvas = SKSvgCanvas.Create(new SKRect(0, 0, Width, height), memory);
-            Draw(canvas, picture.Title, panels);
+            sheet.Draw(canvas, isSvg: true);
         }
 
-        File.WriteAllBytes(path, memory.ToArray());
+        // Skia places each letter. Converters such as librsvg ignore such lists, and put the whole text at 0.
+        string svg = Encoding.UTF8.GetString(memory.ToArray());
+        return Encoding.UTF8.GetBytes(LetterPlaces().Replace(svg, """$1x="$2" y="$3">"""));
     }
 
-    private static PlotPanel WithCaptions(PlotPanel panel)
-    {
-        if (panel is not SeriesPanel chart)
-        {
-            return panel;
-        }
-
-        return chart with
-        {
-            Title = chart.Caption is [var first, .. var rest] ? char.ToUpperInvariant(first) + rest : chart.Title,
-            YLabel = chart.YCaption ?? chart.YLabel,
-            Series = [.. chart.Series.Select(line => line with { Name = line.Caption ?? line.Name })],
-        };
-    }
-
-    private static void Draw(SKCanvas canvas, string title, IEnumerable<(Plot Plot, int Height)> panels)
-    {
-        canvas.Clear(SKColors.White);
-        using var font = new SKFont(EmbeddedFont.Typeface, TitleSize);
-        using var ink = new SKPaint { Color = SKColors.Black, IsAntialias = true };
-        canvas.DrawText(title, Width / 2f, TitleHeight * 0.66f, SKTextAlign.Center, font, ink);
-        int top = TitleHeight;
-        foreach ((Plot plot, int height) in panels)
-        {
-            plot.Render(canvas, new PixelRect(0, Width, top + height, top));
-            top += height;
-        }
-    }
+    [GeneratedRegex("""(<text [^>]*)x="([^,"]+),[^"]*" y="([^,"]+),[^"]*">""")]
+    private static partial Regex LetterPlaces();
 }
 
 /// <summary>
@@ -171,7 +138,8 @@ internal static class TaskChart
             Array.IndexOf(agents, t.Holder.Index), t.StartedAt.Seconds,
             SimTime.Min(t.EndedAt, result.SimulatedTime).Seconds, t.State == TaskState.Done ? Done(t) : "not done",
             t.Name));
-        string[] rows = Array.ConvertAll(agents, a => result.AgentNames[a]);
+        string[] rows =
+            Array.ConvertAll(agents, a => result.AgentNames.ElementAtOrDefault(a) ?? $"{new AgentId(a)}");
         return new RunPlot("Tasks", [new GanttPanel("Who did what when", rows, [.. bars], [])]);
     }
 }

@@ -10,22 +10,12 @@ internal static class SvgDashes
 {
     public static void Keep(Plot plot)
     {
-        AxisLimits limits = plot.Axes.GetLimits();
         for (int index = 0; index < plot.PlottableList.Count; index++)
         {
-            if (plot.PlottableList[index] is VerticalLine line)
-            {
-                Coordinates[] ends = [new(line.X, limits.Bottom), new(line.X, limits.Top)];
-                plot.PlottableList[index] = new Scatter(new ScottPlot.DataSources.ScatterSourceCoordinatesArray(ends))
-                {
-                    LineStyle = line.LineStyle,
-                    MarkerSize = 0,
-                };
-            }
-
             if (plot.PlottableList[index] is Scatter { LinePattern.Intervals: [_, ..] })
             {
-                plot.PlottableList.Insert(index + 1, new DashReset());
+                // The library draws all with one paint, in which a line leaves its dashes for the next shape.
+                plot.PlottableList.Insert(index + 1, new Sketch((pack, _) => pack.Paint.SKPathEffect = null!));
             }
         }
 
@@ -49,19 +39,5 @@ internal static class SvgDashes
             Drawing.DrawPath(canvas, paint, path, style);
             paint.SKPathEffect = null!;
         }
-    }
-
-    /// <summary>The library draws all with one paint, in which a line leaves its dashes for the next shape.</summary>
-    private sealed class DashReset : IPlottable
-    {
-        public bool IsVisible { get; set; } = true;
-
-        public IAxes Axes { get; set; } = new Axes();
-
-        public IEnumerable<LegendItem> LegendItems => [];
-
-        public AxisLimits GetAxisLimits() => AxisLimits.NoLimits;
-
-        public void Render(RenderPack rp) => rp.Paint.SKPathEffect = null!;
     }
 }

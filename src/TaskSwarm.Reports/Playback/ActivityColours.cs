@@ -56,7 +56,7 @@ internal sealed class ActivityColours
         new("late service", Wine), new("charging", Green), new("break", Sky, ActivityRole.Pause),
         new("set-up", Slate, ActivityRole.Pause), new("loading", Slate, ActivityRole.Pause),
         new("blocked", Slate, ActivityRole.Pause, ActivityPattern.Dotted),
-        new("queueing", Pink, ActivityRole.Pause, ActivityPattern.Hatched),
+        new("queueing", Pink, ActivityRole.Pause, ActivityPattern.Dotted),
         new("standing", Silver, ActivityRole.Pause), new("idle", Silver, ActivityRole.Pause),
         new("not done", Red, ActivityRole.Waste), new("lost", Red, ActivityRole.Waste),
         new("failed check", Red, ActivityRole.Waste, ActivityPattern.Dotted),
@@ -82,6 +82,11 @@ internal sealed class ActivityColours
 
     /// <summary>All looks, in the order of a legend; fewer than 256.</summary>
     public IReadOnlyList<ActivityLook> All { get; }
+
+    public static bool IsState(ActivityLook look) => States.Contains(look);
+
+    /// <summary>Whether a look says that nothing happens, so that a short time of it need not be seen.</summary>
+    public static bool IsIdle(ActivityLook look) => look.Colour == Silver || look.Role == ActivityRole.Closed;
 
     /// <summary>The look of a state, or of the activity of one of the bars.</summary>
     public ActivityLook Of(string activity) => _looks[activity];

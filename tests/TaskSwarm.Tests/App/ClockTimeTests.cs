@@ -85,7 +85,7 @@ public sealed class ClockTimeTests : DispatcherTest
         Run(Day + start, "--plot", PathOf("day.svg"));
 
         File.ReadAllText(PathOf("day.svg")).ShouldContain(label);
-        File.ReadAllText(PathOf("day.svg")).ShouldContain("08:18");
+        File.ReadAllText(PathOf("day.svg")).ShouldContain("08:15");
     }
 
     [Theory]

@@ -358,7 +358,7 @@ public sealed class FleetDayTests : FleetCommandTest
 
         Do(ExitCode.Done, "run", day, "--store", "none", "--plot", plot);
 
-        File.ReadAllText(plot).ShouldMatch("fill=\"#D55E00\" fill-opacity=\"0.8\\d*\" d=\"(M[^M\"]+){3}");
+        File.ReadAllText(plot).ShouldMatch("fill=\"#696969\"[^>]* d=\"(M[^M\"]+){3}");
     }
 
     private static double Mean(JsonNode fleet, string figure) => (double)fleet[figure]!["mean"]!;

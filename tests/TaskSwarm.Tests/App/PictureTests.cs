@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Shouldly;
 using SkiaSharp;
 using TaskSwarm.Kernel.Runs;
@@ -40,6 +41,7 @@ public sealed class PictureTests : IDisposable
         svg.ShouldContain("<svg");
         svg.ShouldContain("</svg>");
         svg.ShouldContain("DejaVu Sans");
+        Regex.Count(svg, @"<text [^>]* x=""[-\d.]+"" y=""[-\d.]+"">\s*truck-1\s*<").ShouldBe(1);
     }
 
     [Fact]
@@ -100,10 +102,27 @@ public sealed class PictureTests : IDisposable
     {
         GanttBar[] bars = [.. Enumerable.Range(0, 16).Select(i => new GanttBar(0, i, i + 1, "task-" + i))];
 
-        using SKBitmap picture = Draw(new RunPlot("Legend", [new GanttPanel("Agents", ["robot"], bars, [])]));
+        string file = Path.Combine(_folder, "legend.svg");
 
-        Enumerable.Range(0, picture.Height).SelectMany(y => Enumerable.Range(1120, 80).Select(x => (x, y)))
-            .All(at => picture.GetPixel(at.x, at.y) == SKColors.White).ShouldBeTrue();
+        PlotFile.Save(new RunPlot("Legend", [new GanttPanel("Agents", ["robot"], bars, [])]), file);
+
+        // The library moves each text to its place.
+        string[] lefts = [.. Regex.Matches(File.ReadAllText(file), @"translate\(([\d.]+)[^>]*>\s*task-\d+\s*<")
+            .Select(entry => entry.Groups[1].Value)];
+        lefts.Length.ShouldBe(16);
+        lefts.Distinct().ShouldHaveSingleItem();
+    }
+
+    [Fact]
+    public void A_short_time_down_is_seen_beside_a_day_of_work()
+    {
+        GanttBar[] bars = [new(0, 0, 40_000, "busy"), new(0, 40_000, 40_001, "down"), new(0, 40_001, 86_400, "busy")];
+
+        using SKBitmap picture = Draw(new RunPlot("Day", [new GanttPanel("Agents", ["robot"], bars, [])]));
+
+        // Left of the legend, in the middle of the row.
+        Enumerable.Range(0, 1000).Count(x => picture.GetPixel(x, 110) == new SKColor(0xd5, 0x5e, 0x00))
+            .ShouldBeGreaterThanOrEqualTo(2);
     }
 
     [Fact]

@@ -1,5 +1,7 @@
 using Shouldly;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Reports;
+using TaskSwarm.Reports.Playback;
 using TaskSwarm.Scenarios.Format;
 using Xunit;
 
@@ -24,6 +26,27 @@ public sealed class PlotContentTests
 
         chart.Bars.Single(bar => bar.Row == 0).ShouldBe(new GanttBar(0, 70, 120, "lost", "pump"));
         chart.Moments.ShouldBe([new Moment(120, "anna crashes")]);
+    }
+
+    [Theory]
+    [InlineData("workflow", "units: [{ name: a }, { name: b }]", "work: 30", "work: 20")]
+    [InlineData("assignment", "agents: [{ name: a }, { name: b }]", "duration: 30s", "duration: 20s")]
+    public void A_task_has_the_colour_of_its_place_in_the_scenario_whoever_crashes(
+        string kind, string agents, string longer, string shorter)
+    {
+        foreach (string crashed in (string[])["a", "b"])
+        {
+            GanttPanel chart = PanelOf<GanttPanel>($$"""
+                kind: {{kind}}
+                duration: 1h
+                {{agents}}
+                tasks: [{ name: weld, {{longer}} }, { name: cut, {{shorter}} }]
+                faults: [{ at: 15s, crash: {{crashed}}, permanent: true }]
+                """);
+
+            var colours = new ActivityColours(chart.Bars);
+            (colours.Of("weld").Colour, colours.Of("cut").Colour).ShouldBe((Hues.Sky, Hues.Orange));
+        }
     }
 
     [Fact]

@@ -47,12 +47,12 @@ internal static class FlightPicture
                 "search area", [.. leg.Search.Area, leg.Search.Area[0]], DashedBlack)),
             .. plan.Field is { } area ? [new Track("field", [.. area, area[0]], DashedBlack)] : Array.Empty<Track>(),
         ];
-        Mark[] obstacles = [.. plan.Obstacles.Where(o => o is not BoxObstacle).Select(MarkOf)];
         Mark[] marks =
         [
             .. ways.Select(t => new Mark("", t.Points[0], MarkKind.Start)),
-            .. obstacles,
+            .. plan.Obstacles.Where(o => o is not BoxObstacle).Select(MarkOf),
             .. FlightScene.MarksOf(plan),
+            .. VisitPicture.Marks(plan, reader.Visits),
             .. slots.Select(s => new Mark("", s, MarkKind.Slot)),
             .. failures,
         ];
@@ -63,13 +63,18 @@ internal static class FlightPicture
         return new RunPlot("Formation flight",
         [
             new MapPanel(
-                "Tracks and last slots", [.. ways.Select(way => TrackOf(way.Drone, way.Points)), .. outlines], marks)
+                "Tracks and last slots",
+                [
+                    .. ways.Select(way => TrackOf(way.Drone, way.Points)),
+                    .. outlines.Select(outline => outline with { IsOutline = true }),
+                ],
+                marks)
             {
                 Areas = [.. reader.Gaps],
             },
-            .. VisitPicture.Panels(plan, reader.Visits, TrackOf, new MapPanel("", outlines, obstacles), moments),
+            .. VisitPicture.Charts(plan, reader.Visits, moments),
             .. paths is [] ? [] : SideViews(plan, reader, paths, seconds).OfType<MapPanel>().Take(MaxSideViews),
-            .. Charts(plan, reader, moments),
+            .. Charts(plan, reader, paths, moments),
             new SeriesPanel("Height", "m", [.. Heights(paths, seconds)], moments) { Caption = "altitude" },
         ]);
     }
@@ -134,7 +139,7 @@ internal static class FlightPicture
     private static double Span(Vec3[] places, Func<Vec3, double> along) => places.Max(along) - places.Min(along);
 
     private static IEnumerable<SeriesPanel> Charts(
-        FlightPlan plan, FlightReader reader, IReadOnlyList<Moment> moments)
+        FlightPlan plan, FlightReader reader, TimedPath[] paths, IReadOnlyList<Moment> moments)
     {
         if (plan.IsFlock)
         {
@@ -150,11 +155,13 @@ internal static class FlightPicture
                 Line("distance from slots", i => i.Holders > 0 ? i.Error : double.NaN));
         }
 
-        if (reader.Instants.Any(i => double.IsFinite(i.Separation)))
+        Series nearest = SeparationCurve.Of(plan, paths, Line("nearest two drones", i => i.Separation));
+        if (nearest.Values.Count > 0)
         {
-            yield return Chart(
-                "Smallest separation", DroneMetrics.SeparationSmallestM.Label, "m",
-                Line("nearest two drones", i => double.IsFinite(i.Separation) ? i.Separation : double.NaN));
+            yield return Chart("Smallest separation", DroneMetrics.SeparationSmallestM.Label, "m", nearest) with
+            {
+                Limit = plan.Ideal || plan.Control.Separation <= 0 ? null : plan.Control.Separation,
+            };
         }
 
         // Of several groups, the worst counts. Max passes over NaN.

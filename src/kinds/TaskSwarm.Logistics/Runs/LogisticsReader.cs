@@ -501,9 +501,14 @@ internal sealed class LogisticsPicture(
         [.. _used.SelectMany(v => logs[v].PathsOf(fleet[v]).Select(path => new Track(fleet[v].Name, path, v)))],
         [
             .. LogisticsScene.DepotsOf(fleet),
-            .. _used.SelectMany(v => logs[v].Stops).Select(s => new Mark(
-                NameOf(s.Request), s.At, IsPickup(s.Kind, s.Request) ? MarkKind.Pickup : MarkKind.Delivery)),
-            .. failures.Select(f => new Mark(Breakdown(f.Vehicle), PlaceAt(f.Seconds, f.Vehicle), MarkKind.Failure)),
+            .. from v in _used
+               from stop in logs[v].Stops
+               let kind = IsPickup(stop.Kind, stop.Request) ? MarkKind.Pickup : MarkKind.Delivery
+               select new Mark(NameOf(stop.Request), stop.At, kind) { Colour = v },
+            .. failures.Select(f => new Mark(Breakdown(f.Vehicle), PlaceAt(f.Seconds, f.Vehicle), MarkKind.Failure)
+            {
+                Colour = f.Vehicle,
+            }),
         ]);
 
     private GanttPanel Gantt() => new(

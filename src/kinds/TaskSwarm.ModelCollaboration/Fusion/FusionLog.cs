@@ -89,14 +89,15 @@ internal sealed class FusionLog : IRunReader, IPlotSource
 
     public RunPlot Plot(IReadOnlyList<string> agentNames)
     {
+        Series[] members = [.. SeriesOf(agentNames, at => at.Accuracy)];
         Series Together(Func<OpinionsFused, double> value) =>
-            _curve.AsSeries("together", p => (p.Seconds, value(p.Fused)));
+            _curve.AsSeries("together", p => (p.Seconds, value(p.Fused))) with { Colour = members.Length };
         return new RunPlot(
             "Fusion",
             [
                 new SeriesPanel(
                     "Accuracy on test images", "share",
-                    [.. SeriesOf(agentNames, at => at.Accuracy), Together(fused => fused.Accuracy)], _changes),
+                    [.. members, Together(fused => fused.Accuracy)], _changes),
                 new SeriesPanel("Weights of members", "share", [.. SeriesOf(agentNames, at => at.Weight)], _changes),
                 new SeriesPanel(
                     "Loss on test images, together", "cross-entropy, nats", [Together(fused => fused.Loss)],

@@ -27,4 +27,27 @@ public sealed class FlightPictureTests
             .ShouldBe([(0, 10), (0, 22), (6, 10)], ignoreOrder: true);
         plot.Panels[^1].ShouldBeOfType<SeriesPanel>().Series.Max(drone => drone.Values[^1]).ShouldBe(22, 0.5);
     }
+
+    [Fact]
+    [Trait("Category", "Long")]
+    public void The_separation_of_drones_that_are_too_far_apart_to_sense_each_other_is_drawn_with_its_limit()
+    {
+        RunResult run = SequentialHost.Run(SomeFlight.Of("""
+            taskswarm: 1
+            kind: formation-flight
+            name: apart
+            duration: 120s
+            drones: { count: 2 }
+            control: { separation: 4m }
+            formations: { wide: { shape: custom, offsets: [[0, 0, 0], [0, 200, 0]] } }
+            mission: { at: [0, 0, 10], legs: [{ formation: wide }] }
+            """));
+
+        SeriesPanel chart = run.Reader<FlightReader>()!.Plot(run.AgentNames).Panels.OfType<SeriesPanel>()
+            .Single(panel => panel.Title == "Smallest separation");
+
+        chart.Limit.ShouldBe(4);
+        chart.Series[0].Values.ShouldAllBe(metres => double.IsFinite(metres));
+        chart.Series[0].Values.Max().ShouldBe(200, tolerance: 3);
+    }
 }

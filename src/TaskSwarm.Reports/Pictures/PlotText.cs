@@ -1,0 +1,45 @@
+using SkiaSharp;
+
+namespace TaskSwarm.Reports.Pictures;
+
+/// <summary>A size of text in plots, in pixels. The sizes can be read in a picture shown at half its width.</summary>
+internal sealed record PlotText(float Size)
+{
+    public static readonly PlotText Title = new(20), Heading = new(16), Normal = new(14), Small = new(13);
+
+    /// <summary>The height of a line.</summary>
+    public float Height => Size + 3;
+
+    public float WidthOf(string text)
+    {
+        using SKFont font = NewFont();
+        return font.MeasureText(text);
+    }
+
+    /// <summary>A text, with an ellipsis in place of what exceeds a width.</summary>
+    public string Fit(string text, float width)
+    {
+        using SKFont font = NewFont();
+        return font.MeasureText(text) <= width
+            ? text
+            : text[..font.BreakText(text, Math.Max(0, width - font.MeasureText("…")))].TrimEnd() + "…";
+    }
+
+    /// <summary>Writes a line from its left end, at the middle of its height.</summary>
+    public void Write(SKCanvas canvas, string text, float left, float middle, SKColor colour)
+    {
+        using SKFont font = NewFont();
+        using var ink = new SKPaint { Color = colour, IsAntialias = true };
+        canvas.DrawText(text, left, middle + (0.35f * Size), SKTextAlign.Left, font, ink);
+    }
+
+    /// <summary>Writes a line into a box, in which it dims what lies below.</summary>
+    public void Label(SKCanvas canvas, string text, SKRect box)
+    {
+        using var paper = new SKPaint { Color = SKColors.White.WithAlpha(215) };
+        canvas.DrawRect(box, paper);
+        Write(canvas, text, box.MidX - (WidthOf(text) / 2), box.MidY, Palette.Ink.ToSKColor());
+    }
+
+    private SKFont NewFont() => new(EmbeddedFont.Typeface, Size) { Subpixel = true, LinearMetrics = true };
+}
