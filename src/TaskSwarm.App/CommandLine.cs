@@ -102,6 +102,7 @@ internal static class CommandLine
             new ReportCommand(terminal, catalog).Build(), new RunsCommand(terminal, catalog).Build(),
             new ReplayCommand(terminal, catalog).Build(), new ResumeCommand(terminal, catalog).Build(),
             new ForkCommand(terminal, catalog).Build(), new ExplainCommand(terminal, catalog).Build(),
+            new PlotCommand(terminal, catalog).Build(),
             new DiffCommand(terminal, catalog).Build(), new ExportCommand(terminal, catalog).Build(),
             OfScenario(new CompareCommand(terminal, catalog).Build(), severalAreRuns: true),
             OfScenario(new SweepCommand(terminal, catalog).Build()),

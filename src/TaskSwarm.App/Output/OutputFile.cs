@@ -42,19 +42,19 @@ internal static class OutputFile
 
     /// <summary>Checks the value of <c>--plot</c> before the runs are made.</summary>
     /// <exception cref="UsageException">The format is unknown, or the file cannot be written.</exception>
-    public static void RequirePlot(string? path)
+    public static void RequirePlot(string? path, string option = "--plot")
     {
         if (path is not null && !PlotFile.IsSupported(path))
         {
-            throw new UsageException($"--plot {path}: expected a file that ends in .png, .svg or .csv");
+            throw new UsageException($"{option} {path}: expected a file that ends in .png, .svg or .csv");
         }
 
         if (path is not null && PlotFile.Objection(path) is string objection)
         {
-            throw new UsageException($"--plot {path}: {objection}");
+            throw new UsageException($"{option} {path}: {objection}");
         }
 
-        Require(path, mayReplace: true, "--plot");
+        Require(path, mayReplace: true, option);
     }
 
     /// <summary>Writes a file atomically: first to a temporary file beside it, which is then renamed.</summary>
