@@ -92,6 +92,11 @@ internal sealed class OwnedRoute(VehicleSpec vehicle)
     /// <summary>Whether the route has a request whose load is neither aboard nor about to be.</summary>
     public bool IsOpen(int request) => State.IsOpen(request);
 
+    /// <summary>Whether other stops deliver the same loads as the present tour, of those that it can no longer take on.
+    /// Stops that were planned before the vehicle left its depot may not.</summary>
+    public bool HasSameLoads(IReadOnlyList<Stop> stops) =>
+        Route.Start.InDepot || LoadsNeededBy(stops).SetEquals(LoadsNeededBy(Route.Stops));
+
     /// <summary>
     /// Finds awards that no stop of the route serves. A re-auction may take a load away before its award is cancelled;
     /// if the cancellation does not follow, as after a crash of the dispatcher, nobody would ever serve the request.
@@ -166,6 +171,14 @@ internal sealed class OwnedRoute(VehicleSpec vehicle)
         }
 
         return dropped;
+    }
+
+    /// <summary>The requests that the first tour of some stops delivers without picking them up.</summary>
+    private static HashSet<int> LoadsNeededBy(IReadOnlyList<Stop> stops)
+    {
+        ILookup<StopKind, int> requests = stops.TakeWhile(stop => stop.Kind != StopKind.Reload)
+            .ToLookup(stop => stop.Kind, stop => stop.Request.Id);
+        return [.. requests[StopKind.DropOff], .. requests[StopKind.Delivery].Except(requests[StopKind.Pickup])];
     }
 
     private void Apply(Action<Route> change)

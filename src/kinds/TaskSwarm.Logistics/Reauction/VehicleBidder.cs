@@ -177,12 +177,14 @@ internal sealed class VehicleBidder
             : _own.StateOf(route) with { Vehicle = Route.Vehicle with { Roads = null } });
 
     /// <summary>
-    /// Refuses the new route if the current one has changed since the session began. With loads aboard the new route
-    /// may be late, as the old one could be.
+    /// Refuses the new route if the current one has changed since the session began. The same stops do not rule that
+    /// out: the vehicle may have won another request, and left for it. With loads aboard the new route may be late, as
+    /// the old one could be.
     /// </summary>
     private bool TryFollow(FollowRoute follow)
     {
-        if (IsClosed || _own.OpenRound != 0 || !CentralRoutePlanner.IsSame(Route.Stops, follow.Before))
+        bool isUnchanged = CentralRoutePlanner.IsSame(Route.Stops, follow.Before) && _own.HasSameLoads(follow.Stops);
+        if (IsClosed || _own.OpenRound != 0 || !isUnchanged)
         {
             return false;
         }

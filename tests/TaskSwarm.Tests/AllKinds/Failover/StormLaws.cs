@@ -92,6 +92,18 @@ public sealed class StormLaws
             "faults[]={at: 923s, crash: van-2}", "faults[]={at: 1016s, crash: van-2, permanent: true}"))
         .Ledger.Done.ShouldBe(7);
 
+    /// <summary>The award of o7 comes after the opening of a re-auction, and van0-3 leaves for it with o11 aboard. Its
+    /// stops are then those with which it opened.</summary>
+    [Fact]
+    public void A_re_auction_passes_on_no_order_that_its_van_has_left_with()
+    {
+        RunResult run = SequentialHost.Run(
+            Load("fleets-22007", "network.jitter=0.095s", "network.loss=25%", "network.burst=2.3s"));
+
+        run.Violations.ShouldBeEmpty();
+        run.Ledger.Done.ShouldBe(14);
+    }
+
     /// <summary>After the cut, the report of the only task on offer arrives during its round.</summary>
     [Fact]
     public void An_auction_goes_on_when_all_its_tasks_turn_out_to_be_done() => SequentialHost.Run(Load(

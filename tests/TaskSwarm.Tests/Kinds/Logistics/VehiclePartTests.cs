@@ -7,6 +7,7 @@ using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Plans;
 using TaskSwarm.Logistics.Reauction;
 using TaskSwarm.Logistics.Routing;
 using TaskSwarm.Logistics.Runs;
@@ -51,6 +52,24 @@ public sealed class VehiclePartTests
         steps.NextLoad.ShouldBe(new LoadVector(4, 4));
         steps.AfterServing(steps.NextStop, ToEast, arrival: 6 * Minute)
             .ShouldBe(new RouteStart(East, 31 * Minute, LoadVector.Zero, 6_000_000, InDepot: false));
+    }
+
+    [Fact]
+    public void A_vehicle_that_has_left_its_depot_takes_no_route_that_drops_or_adds_a_load()
+    {
+        var own = new OwnedRoute(Vehicle());
+        own.TryTake(Request(0, null, East, load: 4));
+        Stop aboard = own.Route.Stops[0];
+        Stop inDepot = aboard with { Request = Request(1, null, East) };
+        Stop reload = PlanInput.ReloadOf(Vehicle());
+        own.HasSameLoads([inDepot]).ShouldBeTrue();
+
+        own.StartFrom(new RouteStart(East, 6 * Minute, new LoadVector(4, 4), 6_000_000, InDepot: false));
+
+        own.HasSameLoads([]).ShouldBeFalse();
+        own.HasSameLoads([reload, aboard]).ShouldBeFalse();
+        own.HasSameLoads([aboard, inDepot]).ShouldBeFalse();
+        own.HasSameLoads([aboard, reload, inDepot]).ShouldBeTrue();
     }
 
     [Fact]
