@@ -50,6 +50,13 @@ internal abstract class RoundInitiator
         return new ResendPolicy(new SimDuration(replyWithin.Micros / checks)) { MaxRepeats = MaxReplyTimes * checks };
     }
 
+    /// <summary>How long the radio needs for what it has queued, and for the unanswered calls or their replies,
+    /// whichever are larger; zero if the bandwidth is unlimited.</summary>
+    public SimDuration AirtimeOfStep(AgentContext context, Func<int, AgentId> addressOf, int replyBytes) =>
+        context.TimeToSend(
+            [.. Awaited.Keys.Select(addressOf)],
+            Awaited.Values.Select(call => call.SizeBytes).Append(replyBytes).Max());
+
     /// <summary>The longest time for a message to each of some agents: its delay, its airtime and that of the messages
     /// that the radio has queued.</summary>
     public static SimDuration TalkTimeTo(

@@ -56,7 +56,10 @@ internal sealed class BundleSession : RouteSession
         int[] members = [.. Fleet.Available.Except(Plan.Retired)];
         long now = context.Now.Micros;
         long reply = Plan.ContractNet.ReplyWithin.Micros;
-        long needed = reply + (2 * Plan.TalkTime.Micros * _market.StepsFor(open.Length, members.Length));
+        int callBytes = RoundCall.HeaderBytes + (RoundCall.NumberBytes * open.Length);
+        AgentId[] addresses = Array.ConvertAll(members, FleetDirectory.Vehicle);
+        long talk = RoundInitiator.TalkTimeTo(context, addresses, callBytes, Plan.TalkTime).Micros;
+        long needed = reply + (2 * talk * _market.StepsFor(open.Length, members.Length));
         bool isBeforeDay = now + Math.Min(needed, MaxMicros) < Plan.PlanningEndMicros;
         _deadline = isBeforeDay ? Plan.PlanningEndMicros : now + Math.Min(needed, MaxMicros);
         long until = isBeforeDay ? 0 : _deadline + (RepliesToClose * reply);

@@ -31,6 +31,9 @@ internal abstract class RouteSession(FleetPlan plan, FleetState fleet) : IAlloca
     /// <summary>The calls and replies since the last session has ended.</summary>
     private Volume _traffic;
 
+    /// <summary>The size of the largest reply so far, also of those that came too late.</summary>
+    private int _replyBytes;
+
     public bool IsOpen { get; private set; }
 
     /// <summary>Whether the last session has ended early, and another is to go on with its work.</summary>
@@ -48,8 +51,6 @@ internal abstract class RouteSession(FleetPlan plan, FleetState fleet) : IAlloca
     protected virtual Volume BetweenVehicles => default;
 
     protected virtual bool HasWork => fleet.HasOpenRequests;
-
-    private ResendPolicy Resends => Rounds.ResendsFor(plan.ContractNet.ReplyWithin, plan.TalkTime);
 
     /// <summary>The session for the plan's strategy. A re-auction ends early for requests that are waiting to be
     /// announced.</summary>
@@ -74,13 +75,19 @@ internal abstract class RouteSession(FleetPlan plan, FleetState fleet) : IAlloca
         IsOpen = true;
         _began = context.Now;
         Rounds.WatchProgress();
-        KeepWatching(context, Resends.Timeout);
+        KeepWatching(context, Resends(context).Timeout);
         return GoOn(context);
     }
 
     public IReadOnlyList<Decision> OnMessage(AgentContext context, AgentId sender, IMessage message)
     {
-        if (!IsOpen || message is not RoundReply reply)
+        if (message is not RoundReply reply)
+        {
+            return [];
+        }
+
+        _replyBytes = Math.Max(_replyBytes, reply.SizeBytes);
+        if (!IsOpen)
         {
             return [];
         }
@@ -98,8 +105,8 @@ internal abstract class RouteSession(FleetPlan plan, FleetState fleet) : IAlloca
             return [];
         }
 
-        Rounds.CheckProgress(Resends);
-        KeepWatching(context, Resends.Timeout);
+        Rounds.CheckProgress(Resends(context));
+        KeepWatching(context, Resends(context).Timeout);
         return GoOn(context);
     }
 
@@ -163,6 +170,14 @@ internal abstract class RouteSession(FleetPlan plan, FleetState fleet) : IAlloca
     protected static Decision.Transfer Move(int request, int from, int to, double bid = 0) => new(
         new TaskId(request), FleetDirectory.Vehicle(from), new Bid(FleetDirectory.Vehicle(to), bid),
         "passed on in a re-auction");
+
+    /// <summary>On a slow radio, calls that are repeated before their answers can be back would choke it, until all
+    /// vehicles count as silent.</summary>
+    private ResendPolicy Resends(AgentContext context)
+    {
+        SimDuration airtime = Rounds.AirtimeOfStep(context, FleetDirectory.Vehicle, _replyBytes);
+        return Rounds.ResendsFor(plan.ContractNet.ReplyWithin + (airtime * 2), plan.TalkTime + airtime);
+    }
 
     private void KeepWatching(AgentContext context, SimDuration delay)
     {

@@ -104,6 +104,12 @@ public sealed class StormLaws
         run.Ledger.Done.ShouldBe(14);
     }
 
+    /// <summary>The call that opens an auction of seven orders takes 0.16 s to send, and the latency is 0.6 ms.
+    /// </summary>
+    [Fact]
+    public void Repeated_calls_do_not_choke_a_slow_radio() =>
+        SequentialHost.Run(Load("fleets-21058", "network.bandwidth=37kbit/s")).Ledger.Done.ShouldBe(14);
+
     /// <summary>After the cut, the report of the only task on offer arrives during its round.</summary>
     [Fact]
     public void An_auction_goes_on_when_all_its_tasks_turn_out_to_be_done() => SequentialHost.Run(Load(
