@@ -31,7 +31,7 @@ internal sealed class LateStops(FleetPlan plan) : RunAudit
         int vehicle = FleetDirectory.IndexOf(record.Agent);
         switch (record.Event)
         {
-            case QueueJoined joined when !(Length(_longestWait.GetValueOrDefault(vehicle)) >= Length(joined)):
+            case QueueJoined joined when IsLongestWait(vehicle, joined):
                 _longestWait[vehicle] = joined;
                 break;
             case TourEnded:
@@ -43,7 +43,7 @@ internal sealed class LateStops(FleetPlan plan) : RunAudit
             case TaskReannounced { Reason.Code: ReasonCode.WindowMissed, Task.Number: int order }:
                 NoteWait(order, _holders.GetValueOrDefault(order, -1));
                 break;
-            case StopServed stop when stop.LateMicros > 0 || _rides.Excess.ContainsKey(stop.Request):
+            case StopServed stop when _rides.LatenessOf(stop) > 0:
                 _orders.Add(stop.Request);
                 NoteWait(stop.Request, vehicle);
                 break;
@@ -66,7 +66,7 @@ internal sealed class LateStops(FleetPlan plan) : RunAudit
             int order = task.Id.Number;
             string after = _heldUp.TryGetValue(order, out (int Vehicle, QueueJoined Wait) held)
                 ? $", after {plan.Fleet[held.Vehicle].Name} had queued at {held.Wait.Place} for "
-                    + FleetAudit.Span(Length(held.Wait)!.Value)
+                    + FleetAudit.Span(Length(held.Wait))
                 : "";
             if (_rides.Excess.TryGetValue(order, out long excess))
             {
@@ -79,7 +79,10 @@ internal sealed class LateStops(FleetPlan plan) : RunAudit
         }
     }
 
-    private static long? Length(QueueJoined? wait) => (wait?.Turn - wait?.Since)?.Micros;
+    private static long Length(QueueJoined wait) => (wait.Turn - wait.Since).Micros;
+
+    private bool IsLongestWait(int vehicle, QueueJoined wait) =>
+        !_longestWait.TryGetValue(vehicle, out QueueJoined? longest) || Length(wait) > Length(longest);
 
     private void NoteWait(int order, int vehicle)
     {

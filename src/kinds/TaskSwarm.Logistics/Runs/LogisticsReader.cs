@@ -40,6 +40,9 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
     private readonly RideLog _rides = new();
     private long _doneLate;
     private long _onTime;
+
+    /// <summary>The stops of <see cref="_onTime"/> that have ended a ride which was too long.</summary>
+    private long _lateByRide;
     private long _served;
     private long _unordered;
     private long _deliveredAgain;
@@ -177,7 +180,8 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
         }
 
         metrics.Set(FleetMetrics.StopsServed, _served);
-        metrics.Set(FleetMetrics.StopsOnTimeShare, (double)(_onTime - _unordered) / (_served - _unordered));
+        long punctual = _onTime - _lateByRide - _unordered;
+        metrics.Set(FleetMetrics.StopsOnTimeShare, (double)punctual / (_served - _unordered));
         metrics.Set(FleetMetrics.StopsLate, _served - _onTime);
         metrics.Set(FleetMetrics.StopsTardinessSeconds, _lateMicros / 1e6);
         metrics.Set(FleetMetrics.VehiclesStandingHours, _logs.Sum(l => l.StoodMicros) / 3.6e9);
@@ -274,8 +278,9 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
         _deliveredAgain += isFetched || _delivered.Add(stop.Request) ? 0 : 1;
         _onTime += stop.LateMicros == 0 && !isInDepot ? 1 : 0;
         _lateMicros += stop.LateMicros;
-        if (stop.LateMicros > 0 || _rides.Excess.ContainsKey(stop.Request))
+        if (_rides.LatenessOf(stop) > 0)
         {
+            _lateByRide += stop is { LateMicros: 0, Node: >= 0 } && !isInDepot ? 1 : 0;
             _servedLate.Add(stop.Request);
         }
 

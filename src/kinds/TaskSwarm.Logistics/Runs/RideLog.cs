@@ -17,6 +17,9 @@ internal sealed class RideLog
     /// <summary>By order, how much longer its ride was than its limit.</summary>
     public SortedDictionary<int, long> Excess { get; } = [];
 
+    /// <summary>By how much a stop that it has just read has missed its window, or the limit of its ride.</summary>
+    public long LatenessOf(StopServed stop) => Math.Max(stop.LateMicros, Excess.GetValueOrDefault(stop.Request));
+
     public void OnEvent(in EventRecord record, FleetPlan plan)
     {
         switch (record.Event)

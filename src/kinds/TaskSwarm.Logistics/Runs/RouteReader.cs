@@ -22,6 +22,7 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
     private readonly List<int>[] _loads = [.. plan.Fleet.Select(_ => new List<int>())];
     private readonly Dictionary<int, int> _formerCarriers = [];
     private readonly SheetNotes _notes = new();
+    private readonly RideLog _rides = new();
     private readonly (VehicleGroup? Group, long? Id)[] _declared =
     [
         .. from vehicles in sections.Vehicles ?? []
@@ -60,6 +61,7 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
             return;
         }
 
+        _rides.OnEvent(record, plan);
         VehicleDiary diary = _diaries[vehicle];
         switch (record.Event)
         {
@@ -104,13 +106,11 @@ internal sealed class RouteReader(FleetPlan plan, LogisticsSections sections, Wo
                 }
 
                 bool isTakenOver = _formerCarriers.Remove(stop.Request, out int former) && isPickup;
-                diary.Serve(stop, record.Time, kind, isTakenOver ? plan.Fleet[former].Name : null);
+                StopServed served = stop with { LateMicros = _rides.LatenessOf(stop) };
+                diary.Serve(served, record.Time, kind, isTakenOver ? plan.Fleet[former].Name : null);
                 break;
             case QueueJoined { For: StayFor.Stops } queue:
                 diary.Queue(queue.Since);
-                break;
-            case RideTooLong ride:
-                diary.NoteLate(ride.Missed.Late);
                 break;
             case StopFailed failed:
                 diary.Fail(failed, record.Time);

@@ -237,8 +237,6 @@ internal sealed class VehicleDiary(VehicleSpec vehicle)
     }
 
     /// <summary>Makes the stop that was served last at least so late.</summary>
-    public void NoteLate(SimDuration late) => Last = Last with { Late = late > Last.Late ? late : Last.Late };
-
     public void Fail(StopFailed stop, SimTime ended) =>
         Add(new DiaryStop(RouteStopKind.Failed, stop.Request, _position, stop.Arrived, stop.Arrived, ended, default)
         {

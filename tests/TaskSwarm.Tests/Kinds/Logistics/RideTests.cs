@@ -1,4 +1,5 @@
 using Shouldly;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Logistics.Runs;
 using Xunit;
 
@@ -36,8 +37,33 @@ public sealed class RideTests
         var day = new StopDay(Meal + "traffic: [{ during: 12:45-14:00, factor: 0.5 }]");
 
         (day.Metric("rides.late"), day.Metric("requests.late"), day.Metric("stops.late")).ShouldBe((1, 1, 0));
+        day.Metric("stops.on.time.share").ShouldBe(0.5);
         day.Result.Audit!.Causes.ShouldHaveSingleItem().Text.ShouldBe("its ride was 10 min too long");
         day.Events.Of<RideTooLong>().Single().Missed.Text.ShouldBe("its ride took 40 min, with a limit of 30 min");
+    }
+
+    /// <summary>The meal is picked up at 12:00 and stranded at 12:05, at 10 km. The other van has to come 10 km for it,
+    /// and bring it 5 km more: it is delivered at 12:20 or later, though in that van for only 5 minutes.</summary>
+    [Fact]
+    public void The_sheet_has_a_ride_as_late_that_took_too_long_in_two_vans()
+    {
+        var day = new StopDay("""
+            vehicles:
+              - { name: first, depot: hub, speed: 60km/h, shift: 08:00-17:00 }
+              - { name: second, depot: hub, speed: 60km/h, shift: 08:00-17:00, fixedCost: 100 }
+            requests:
+              - { name: meal, maxRide: 15min, load: { kg: 1 }, pickup: { at: [5km, 0km], window: 12:00-14:00 },
+                  delivery: { at: [15km, 0km] } }
+            faults: [{ at: '12:05', crash: first, permanent: true }]
+            """);
+
+        RouteStop delivery = day.Routes().Tours.SelectMany(tour => tour.Stops)
+            .Single(stop => stop.Kind == RouteStopKind.Delivery);
+
+        // The run begins with 10 minutes of planning.
+        double limitEnds = new TimeSpan(12, 25, 0).TotalSeconds;
+        delivery.Late.Seconds.ShouldBe(delivery.Began.Seconds - limitEnds, tolerance: 1);
+        delivery.Late.Seconds.ShouldBeGreaterThan(4 * 60);
     }
 
     /// <summary>In one tour the second would arrive after 10 + 20 minutes.</summary>

@@ -1,7 +1,9 @@
 using System.Globalization;
 using Shouldly;
+using TaskSwarm.Experiments.Robustness;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Tests.Kinds.Logistics;
 
@@ -10,9 +12,12 @@ internal sealed class StopDay
 {
     private static readonly TimeSpan Planning = TimeSpan.FromMinutes(10);
 
+    private readonly string _text;
+
     public StopDay(string sections, string duration = "20h")
     {
-        (Result, Events) = SomeTown.Watch(TextOf(sections, duration));
+        _text = TextOf(sections, duration);
+        (Result, Events) = SomeTown.Watch(_text);
         Result.Violations.ShouldBeEmpty();
         Result.Audit!.Findings.ShouldBeEmpty();
     }
@@ -25,6 +30,10 @@ internal sealed class StopDay
         $"taskswarm: 1\nkind: logistics\nname: day\nduration: {duration}\ndepots: {{ hub: [0km, 0km] }}\n{sections}";
 
     public double Metric(string name) => Result.Metrics.Find(name).ShouldNotBeNull(name);
+
+    /// <summary>The rows of its route sheet.</summary>
+    public DrivenRoutes Routes() => DayDriver.Run(
+        Shipped.Loader.LoadText("day.yaml", _text, ScenarioOverrides.None).Simulation!, keepsReaders: false).Routes;
 
     /// <summary>The times of day of some events, rounded to the minute.</summary>
     public string TimesOf<T>()
