@@ -1,10 +1,11 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Logistics.Queues;
 using TaskSwarm.Logistics.Routing;
 
 namespace TaskSwarm.Logistics.Agents;
 
-/// <content>At a stop: arriving, waiting for its window, serving it, or giving it up.</content>
+/// <content>At a stop: arriving, waiting for its window or its turn, serving it, or giving it up.</content>
 internal sealed partial class Driver
 {
     /// <summary>How long the service at the current stop takes on this day. The driver learns it only on arrival.
@@ -25,7 +26,7 @@ internal sealed partial class Driver
     public void SkipStop(AgentContext context)
     {
         _skipsStop = true;
-        LeaveQueue(context);
+        _queue.Leave(context);
         long free = _mode switch
         {
             DriverMode.Waiting => tour.Arrived,
@@ -40,6 +41,26 @@ internal sealed partial class Driver
         else if (CanTurnBefore(Current.Value.Place))
         {
             StopHere(context);
+        }
+    }
+
+    /// <summary>Learns when its stay begins, or that this has come forward. The wait is a delay like any other.
+    /// </summary>
+    public void Hear(AgentContext context, QueueTurn turn)
+    {
+        long? earlierEnd = visit.End;
+        if (!visit.Hear(context, turn) || IsSuspended)
+        {
+            return;
+        }
+
+        if (visit.For != StayFor.Stops)
+        {
+            AwaitDepot(context, earlierEnd);
+        }
+        else if (_mode == DriverMode.Waiting && Goal is { } stop)
+        {
+            AwaitTurn(context, stop, turn.Begin);
         }
     }
 
@@ -98,9 +119,34 @@ internal sealed partial class Driver
         RecordBreakBefore(context, begin);
         if (SleepsUntil(context, begin))
         {
-            LeaveQueue(context);
+            _queue.Leave(context);
         }
         else
+        {
+            BeginService(context);
+        }
+    }
+
+    private void AwaitTurn(AgentContext context, Stop stop, long turn)
+    {
+        WorkClock clock = _clock;
+        long begin = Rule?.Serve(ref clock, stop.Site, turn, stop.ServiceMicros) ?? stop.Site.BeginAt(turn);
+        long free = begin + stop.ServiceMicros;
+        if (free != Route.Start.Time)
+        {
+            own.StartFrom(Route.Start with { Time = free, Duty = Route.Start.Duty?.Work(clock) });
+            GiveUpWhatIsLate(context);
+        }
+
+        _queue.SetTurn(begin);
+        if (begin > turn)
+        {
+            // A break falls due, or a window closes, before its turn. It queues again afterwards.
+            _queue.Leave(context);
+            RecordBreakBefore(context, begin);
+        }
+
+        if (!SleepsUntil(context, begin))
         {
             BeginService(context);
         }
@@ -122,7 +168,7 @@ internal sealed partial class Driver
             return;
         }
 
-        if (TakeTurn(context, stop) is not long begin)
+        if (_queue.TakeTurn(context, stop) is not long begin)
         {
             return;
         }

@@ -14,13 +14,14 @@ namespace TaskSwarm.Logistics.Agents;
 /// </summary>
 /// <remarks>The route never contains the stop that the vehicle has set out for: it starts where and when the vehicle
 /// will be free again, so that bids are for what can still change. Each step here therefore moves the route's start.
-/// Its files share that state: this one for departures, and one each for legs, stops, queues, breaks and turns.
+/// Its files share that state: this one for departures, and one each for legs, stops, breaks and turns.
 /// </remarks>
 internal sealed partial class Driver(
     FleetPlan plan, int index, OwnedRoute own, Cargo cargo, TourLog tour, WakeTimer timer, PlaceVisit visit)
 {
     private readonly VehicleSpec _spec = plan.Fleet[index];
     private readonly DepotStay _depot = new(plan, plan.Fleet[index], own, visit, timer);
+    private readonly StopQueue _queue = new(plan, plan.Fleet[index], own.Route, visit);
     private DriverMode _mode;
 
     /// <summary>The wait of its own choice before the next leg; null for none.</summary>
@@ -106,7 +107,7 @@ internal sealed partial class Driver(
 
         if (_mode is not (DriverMode.Waiting or DriverMode.Serving or DriverMode.Suspended))
         {
-            LeaveQueue(context);
+            _queue.Leave(context);
         }
     }
 
@@ -152,12 +153,7 @@ internal sealed partial class Driver(
     }
 
     /// <summary>When it leaves for its next stop: as the route allows, or as a plan that was taken over says.</summary>
-    public long DepartureAt(long now)
-    {
-        long planned = Steps.DepartureAt(now);
-        long chosen = Math.Max(plan.Day?.Slack?.DepartureOf(Route, planned, now) ?? planned, Wait.WaitsUntil(now));
-        return plan.Kept.Times?.DepartureOf(Route, chosen, plan.Kept.IsAsIs) ?? chosen;
-    }
+    public long DepartureAt(long now) => ChooseDeparture(now, Steps.DepartureAt(now), Wait.WaitsUntil(now));
 
     /// <summary>When an idle vehicle leaves for its next stop if it hears nothing more.</summary>
     public long LeavesAt(long now) => Wait.LeavesAt(DepartureAt(now));
@@ -193,7 +189,7 @@ internal sealed partial class Driver(
 
         // A vehicle that has broken down is pushed aside.
         visit.Leave(context, at);
-        LeaveQueue(context);
+        _queue.Leave(context);
     }
 
     /// <summary>After <see cref="Interrupt"/>: a start from there and now, without loads.</summary>
@@ -241,13 +237,16 @@ internal sealed partial class Driver(
     private bool TryLeaveForStop(AgentContext context)
     {
         long now = context.Now.Micros;
-        NoteWait(now);
+        long planned = Steps.DepartureAt(now);
+        long waitsUntil = Wait.WaitsUntil(now);
+        _wait ??= OwnWait(now, planned, waitsUntil);
+        long departure = ChooseDeparture(now, planned, waitsUntil);
         if (_depot.LoadingAhead > 0)
         {
-            return TryBeginLoading(context);
+            return TryBeginLoading(context, departure);
         }
 
-        if (SleepsUntil(context, DepartureAt(now)))
+        if (SleepsUntil(context, departure))
         {
             return false;
         }
@@ -291,17 +290,43 @@ internal sealed partial class Driver(
         return Route.Count < stops;
     }
 
-    /// <summary>Notes why the vehicle does not leave as soon as its next stop allows, if it has a reason of its own.
-    /// </summary>
-    private void NoteWait(long now)
+    /// <summary>The departure, given that which the route allows, and the end of a wait for further orders.</summary>
+    private long ChooseDeparture(long now, long planned, long waitsUntil)
     {
-        if (_wait is null && Steps.HoldsRide(now))
+        long chosen = Math.Max(plan.Day?.Slack?.DepartureOf(Route, planned, now) ?? planned, waitsUntil);
+        return plan.Kept.Times?.DepartureOf(Route, chosen, plan.Kept.IsAsIs) ?? chosen;
+    }
+
+    /// <summary>Why the vehicle does not leave as soon as its next stop allows; null without a reason of its own.
+    /// </summary>
+    private VehicleWaited? OwnWait(long now, long planned, long waitsUntil)
+    {
+        if (Steps.HoldsRide(now))
         {
-            _wait = new VehicleWaited(new SimTime(Math.Max(now, Route.Start.Time)), WaitFor.ShortRide);
+            return new VehicleWaited(new SimTime(Math.Max(now, Route.Start.Time)), WaitFor.ShortRide);
         }
-        else if (_wait is null && Wait.WaitsUntil(now) is var until && until > now && until > Steps.DepartureAt(now))
+
+        return waitsUntil > Math.Max(now, planned)
+            ? new VehicleWaited(new SimTime(planned), WaitFor.FurtherOrders)
+            : null;
+    }
+
+    private bool TryBeginLoading(AgentContext context, long departure)
+    {
+        if (!_depot.TryBeginLoading(context, departure))
         {
-            _wait = new VehicleWaited(new SimTime(Steps.DepartureAt(now)), WaitFor.FurtherOrders);
+            return false;
+        }
+
+        AwaitDepot(context, earlierEnd: null);
+        return true;
+    }
+
+    private void AwaitDepot(AgentContext context, long? earlierEnd)
+    {
+        if (_depot.TryMoveStart(earlierEnd))
+        {
+            GiveUpWhatIsLate(context);
         }
     }
 

@@ -31,6 +31,9 @@ internal static class DutySteps
     /// <summary>Has a break with a window, by its index in <see cref="DutyRules.Breaks"/>.</summary>
     public static DutyLog Rest(this DutyLog log, int number) => log with { Rested = log.Rested | (1UL << number) };
 
+    /// <summary>Whether a driver has had a break, by its index in <see cref="DutyRules.Breaks"/>.</summary>
+    public static bool HasRested(this DutyLog? log, int number) => ((log?.Rested >> number) & 1) == 1;
+
     /// <summary>Ends a tour.</summary>
     public static DutyLog Return(this DutyLog log, long at) => log with { Back = at, AtDoor = 0 };
 

@@ -164,7 +164,7 @@ internal sealed class OrderWait(FleetPlan plan, VehicleSpec spec, Route route, T
     {
         IEnumerable<long> dues =
             from rest in (route.Start.InDepot ? [] : spec.Duty?.Breaks ?? []).Index()
-            where rest.Item.Window.Due >= now && ((route.Start.Duty?.Rested >> rest.Index) & 1) != 1
+            where rest.Item.Window.Due >= now && !route.Start.Duty.HasRested(rest.Index)
             select rest.Item.Window.Due;
         return dues.All(due => (route.ReturnTime <= due ? later.ReturnTime : later.Start.Time) <= due);
     }

@@ -7,19 +7,8 @@ namespace TaskSwarm.Logistics.Agents;
 internal static class RideLimits
 {
     /// <summary>Applies the limits of the loads aboard; false if the route has them all.</summary>
-    public static bool TryApply(OwnedRoute own, IReadOnlyDictionary<int, long> rideBegan)
-    {
-        if (rideBegan.Count == 0)
-        {
-            return false;
-        }
-
-        Stop Limited(Stop stop) => rideBegan.TryGetValue(stop.Request.Id, out long began)
-            && began + stop.Request.MaxRideMicros is long end && end < stop.Request.Delivery.Window.Due
-            ? EndingAt(stop, end)
-            : stop;
-        return TryChange(own, Limited);
-    }
+    public static bool TryApply(OwnedRoute own, IReadOnlyDictionary<int, long> rideBegan) =>
+        rideBegan.Count > 0 && TryChange(own, stop => Limited(stop, rideBegan));
 
     /// <summary>Applies the limit of the pickup that the vehicle has set out for, and after which its route starts.
     /// </summary>
@@ -30,6 +19,17 @@ internal static class RideLimits
             long end = Math.Min(order.Delivery.Window.Due, own.Route.Start.Time + limit);
             TryChange(own, stop => stop.Request.Id == order.Id && stop.Window.Due != end ? EndingAt(stop, end) : stop);
         }
+    }
+
+    private static Stop Limited(Stop stop, IReadOnlyDictionary<int, long> rideBegan)
+    {
+        if (stop.Request.MaxRideMicros is not long limit || !rideBegan.TryGetValue(stop.Request.Id, out long began))
+        {
+            return stop;
+        }
+
+        long end = began + limit;
+        return end < stop.Request.Delivery.Window.Due ? EndingAt(stop, end) : stop;
     }
 
     private static bool TryChange(OwnedRoute own, Func<Stop, Stop> change)

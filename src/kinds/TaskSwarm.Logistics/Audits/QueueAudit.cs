@@ -14,7 +14,8 @@ internal sealed class QueueAudit(FleetPlan plan) : RunAudit
 {
     public const string Queues = "queues";
 
-    private readonly List<PlaceLeft> _visits = [];
+    /// <summary>By place and instant, by how many the vehicles that are served there change.</summary>
+    private readonly Dictionary<string, SortedDictionary<long, int>> _changes = [];
     private readonly SortedDictionary<int, QueueJoined> _waiting = [];
 
     public override IReadOnlyList<string> Rules => [Queues];
@@ -29,17 +30,16 @@ internal sealed class QueueAudit(FleetPlan plan) : RunAudit
         else if (record.Event is PlaceLeft visit)
         {
             _waiting.Remove(vehicle);
-            _visits.Add(visit);
+            Count(visit.Place, visit.Began, 1);
+            Count(visit.Place, visit.Until, -1);
         }
     }
 
     public override IEnumerable<AuditFinding> Conclude(RunResult result)
     {
-        ILookup<string, PlaceLeft> byPlace = _visits.ToLookup(visit => visit.Place);
         foreach (SharedPlace place in plan.Places.All)
         {
-            (int count, long at) =
-                QueueReader.MostAtOnce(byPlace[place.Name].Select(visit => (visit.Began.Micros, visit.Until.Micros)));
+            (int count, long at) = MostServedAt(place.Name);
             if (count > place.Capacity)
             {
                 yield return new AuditFinding(
@@ -53,5 +53,25 @@ internal sealed class QueueAudit(FleetPlan plan) : RunAudit
                 Queues, plan.Fleet[vehicle].Name, $"still queues at {joined.Place} when the run ends", joined.Since,
                 IsDelay: true);
         }
+    }
+
+    private void Count(string place, SimTime at, int change)
+    {
+        SortedDictionary<long, int> changes = _changes.GetValueOrDefault(place) ?? (_changes[place] = []);
+        changes[at.Micros] = changes.GetValueOrDefault(at.Micros) + change;
+    }
+
+    /// <summary>The most vehicles that a place has served at once, and from when.</summary>
+    private (int Count, long At) MostServedAt(string place)
+    {
+        (int Count, long At) most = default;
+        int served = 0;
+        foreach ((long at, int change) in _changes.GetValueOrDefault(place) ?? [])
+        {
+            served += change;
+            most = served > most.Count ? (served, at) : most;
+        }
+
+        return most;
     }
 }

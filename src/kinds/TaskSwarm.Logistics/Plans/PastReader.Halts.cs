@@ -160,8 +160,7 @@ internal sealed partial class PastReader
         long earliest = (_leaves ?? _past.State.Time) + _past.MicrosTo(door);
         long arrival = attempt.Arrival ?? Math.Min(attempt.Departure ?? earliest, LastMoment);
         _past.Drive(door, _leaves, arrival, attempt.LegMillimetres);
-        long until = CutShort(arrival, Math.Min(LastMoment, attempt.Departure ?? arrival));
-        _past.Attempt(until, OrderOf(attempt.Attempted!), attempt.Failure);
+        RecordAttempt(attempt, arrival, OrderOf(attempt.Attempted!));
         _leaves = _past.State.Time;
     }
 

@@ -303,12 +303,15 @@ internal sealed partial class PastReader(
         }
         else
         {
-            long until = CutShort(arrived, Math.Min(LastMoment, planned.Row.Departure ?? arrived));
-            _past.Attempt(until, planned.Row.HasFailed ? stop.Request.Id : null, planned.Row.Failure);
+            RecordAttempt(planned.Row, arrived, planned.Row.HasFailed ? stop.Request.Id : null);
         }
 
         _leaves = times is null ? null : planned.Row.Departure;
     }
+
+    /// <summary>Records a stay in vain, with the order that has failed there, if any.</summary>
+    private void RecordAttempt(PlanRow row, long arrival, int? failed) =>
+        _past.Attempt(CutShort(arrival, Math.Min(LastMoment, row.Departure ?? arrival)), failed, row.Failure);
 
     /// <summary>Records the way to the end of a tour whose stops are all done, if the vehicle has got there.</summary>
     private bool TryReturn(PlanTour tour, bool isLast, bool isOver, Vec3? position)

@@ -326,7 +326,7 @@ internal sealed class PastRecorder(VehicleSpec van, int index, TrafficModel traf
         orderby off
         select rest.Index).FirstOrDefault(BreakBegan.ByRule);
 
-    private bool HasHad(int number) => (((State.Duty?.Rested ?? 0) >> number) & 1) != 0;
+    private bool HasHad(int number) => State.Duty.HasRested(number);
 
     /// <summary>A pause as long as the break of a <see cref="BreakRule"/> begins a new stretch of work.</summary>
     private void Work(long from, long until, bool isDriving)

@@ -30,8 +30,7 @@ internal sealed class PlanInput(
     private readonly SortedDictionary<int, Placement> _placements = [];
     private readonly SortedSet<string> _pinnedVehicles = new(StringComparer.Ordinal);
     private readonly HashSet<int> _pinnedOrders = [];
-
-    private Func<string, int> OrderIndex => field ??= PlanMatcher.OrderIndexOf(plan);
+    private readonly Func<string, int> _orderOf = PlanMatcher.OrderIndexOf(plan);
 
     public static Stop ReloadOf(VehicleSpec van) =>
         new(Tours.NoRequest, StopKind.Reload, new(van.Depot, TimeWindow.Always, van.TurnaroundMicros));
@@ -63,7 +62,7 @@ internal sealed class PlanInput(
         ReadPins();
         long? now = scenario.Sections.NowMicros;
         var breakdowns = new SheetBreakdowns(plan, now, _warnings);
-        var matcher = new PlanMatcher(scenario, plan, _warnings, breakdowns);
+        var matcher = new PlanMatcher(scenario, plan, _warnings, breakdowns, _orderOf);
         PlanStop[] known = matcher.Identify(rows);
         _pinnedOrders.UnionWith(known.Where(stop => stop.Row.IsPinned).Select(stop => stop.Request.Id));
         _pinnedVehicles.UnionWith(matcher.VehiclesPinnedBy(rows));
@@ -107,7 +106,7 @@ internal sealed class PlanInput(
         var reader = new PastReader(van, vehicle, now, TrafficOf(vehicle), _warnings, breakdowns)
         {
             LosesGoal = losesGoal,
-            OrderOf = name => OrderIndex(name) is >= 0 and int order ? order : null,
+            OrderOf = name => _orderOf(name) is >= 0 and int order ? order : null,
         };
         (VehiclePast past, PlanStop[] underWay, PlanStop[] later) =
             reader.Read(stops, others, Positions.ElementAtOrDefault(vehicle));

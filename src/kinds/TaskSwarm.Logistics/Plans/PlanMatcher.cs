@@ -39,7 +39,8 @@ internal sealed record PlanStop(
 /// <remarks>An order that is moved to a vehicle which already has a stop with the same number is inserted where it
 /// costs least.</remarks>
 internal sealed partial class PlanMatcher(
-    ScenarioReading<LogisticsSections> scenario, FleetPlan plan, PlanWarnings warnings, SheetBreakdowns breakdowns)
+    ScenarioReading<LogisticsSections> scenario, FleetPlan plan, PlanWarnings warnings, SheetBreakdowns breakdowns,
+    Func<string, int> orderOf)
 {
     private const int Unknown = -1;
 
@@ -47,7 +48,6 @@ internal sealed partial class PlanMatcher(
     private const int StartOfTour = -1;
 
     private readonly Func<string, int> _vehicleOf = VehicleIndexOf(plan);
-    private readonly Func<string, int> _orderOf = OrderIndexOf(plan);
 
     /// <summary>The skipped rows whose ways are unknown.</summary>
     private readonly HashSet<(int Vehicle, int Rank)> _gaps = [];
@@ -97,7 +97,7 @@ internal sealed partial class PlanMatcher(
                 continue;
             }
 
-            int order = _orderOf(row.Order);
+            int order = orderOf(row.Order);
             if (order == Unknown || plan.Cancelled.Contains(order))
             {
                 bool isUnderWay = scenario.Sections.FromPlan!.Now is not null;

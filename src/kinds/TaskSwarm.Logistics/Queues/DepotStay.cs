@@ -68,6 +68,21 @@ internal sealed class DepotStay(FleetPlan plan, VehicleSpec spec, OwnedRoute own
         return true;
     }
 
+    /// <summary>Lets the route start no sooner than the stay ends.</summary>
+    /// <param name="earlierEnd">When the stay was to end before the last news of its turn; null if unknown.</param>
+    /// <returns>Whether it has set the start of the route.</returns>
+    public bool TryMoveStart(long? earlierEnd)
+    {
+        bool wasHeldUp = Route.Start.Time == earlierEnd && visit.For == StayFor.Loading;
+        if (visit.End is not long end || (!wasHeldUp && end <= Route.Start.Time))
+        {
+            return false;
+        }
+
+        own.StartFrom(Route.Start with { Time = end });
+        return true;
+    }
+
     private static bool SharesDocks(VehicleSpec one, VehicleSpec other) =>
         other.Depot == one.Depot && other.Shift.Ready <= one.Shift.Due && one.Shift.Ready <= other.Shift.Due;
 

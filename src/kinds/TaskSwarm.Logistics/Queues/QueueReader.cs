@@ -29,26 +29,25 @@ internal sealed class QueueReader(FleetPlan plan) : IRunReader
             metrics.Set(FleetMetrics.PlaceUtilisation.Of(place.Name), UtilisationOf(visits, place.Capacity!.Value));
             metrics.Set(FleetMetrics.PlaceWaitMeanSeconds.Of(place.Name), waits.Average());
             metrics.Set(FleetMetrics.PlaceWaitMaxSeconds.Of(place.Name), waits.Max());
-            metrics.Set(
-                FleetMetrics.PlaceQueueMax.Of(place.Name),
-                MostAtOnce(visits.Select(visit => (visit.Joined.Micros, visit.Began.Micros))).Count);
+            metrics.Set(FleetMetrics.PlaceQueueMax.Of(place.Name), LongestQueueOf(visits));
         }
 
         metrics.Set(FleetMetrics.QueuesWaitSeconds, _visits.Sum(visit => (visit.Began - visit.Joined).Micros) / 1e6);
     }
 
-    /// <summary>The most periods that overlap, and from when.</summary>
-    public static (int Count, long At) MostAtOnce(IEnumerable<(long From, long Until)> periods)
+    /// <summary>The most vehicles that have waited at once.</summary>
+    private static int LongestQueueOf(PlaceLeft[] visits)
     {
-        (int Count, long At) most = default;
-        int count = 0;
-        foreach ((long at, int change) in periods.SelectMany(one => new[] { (one.From, 1), (one.Until, -1) }).Order())
+        int longest = 0;
+        int waiting = 0;
+        foreach ((_, int change) in
+            visits.SelectMany(visit => new[] { (visit.Joined.Micros, 1), (visit.Began.Micros, -1) }).Order())
         {
-            count += change;
-            most = count > most.Count ? (count, at) : most;
+            waiting += change;
+            longest = Math.Max(longest, waiting);
         }
 
-        return most;
+        return longest;
     }
 
     /// <summary>The share of the capacity that was used between the first arrival and the last departure.</summary>
