@@ -5,15 +5,22 @@ namespace TaskSwarm.Kernel.Routing.Schedules;
 /// <param name="Last">Its delivery.</param>
 /// <param name="Limit">See <see cref="TransportRequest.MaxRideMicros"/>.</param>
 /// <param name="IsFromDepot">Whether it begins as the vehicle leaves its depot.</param>
-internal readonly record struct Ride(int First, int Last, Duration Limit, bool IsFromDepot);
+internal readonly record struct Ride(int First, int Last, Duration Limit, bool IsFromDepot)
+{
+    public Instant BeginIn(ReadOnlySpan<Visit> visits)
+    {
+        ref readonly Visit first = ref visits[First];
+        return IsFromDepot ? first.AfterBreak(first.Free) : first.Begin + first.Stay;
+    }
+
+    public Duration LengthIn(ReadOnlySpan<Visit> visits) => visits[Last].Begin - BeginIn(visits);
+}
 
 /// <summary>The limited rides that have not begun on a route. One that has begun is not among them: its driver has
 /// ended the window of its delivery at the limit.</summary>
 internal sealed class Rides
 {
-    private readonly List<Ride> _all = [];
-
-    public List<Ride> All => _all;
+    public List<Ride> All { get; } = [];
 
     /// <summary>The part of a stop's window that the window at the other end of its ride leaves (Cordeau, Operations
     /// Research 54, 2006); null for all of it. With that, segments sort out most rides that are too long.</summary>
@@ -46,7 +53,7 @@ internal sealed class Rides
 
     public void Find(ReadOnlySpan<Visit> visits, bool startsInDepot)
     {
-        _all.Clear();
+        All.Clear();
         int firstOfTour = startsInDepot ? 0 : -1;
         for (int k = 0; k < visits.Length; k++)
         {
@@ -61,15 +68,28 @@ internal sealed class Rides
             int first = isFromDepot ? firstOfTour : PickupOf(visits, k);
             if (first >= 0)
             {
-                _all.Add(new Ride(first, k, new Duration(node.Stop.Request.MaxRideMicros!.Value), isFromDepot));
+                All.Add(new Ride(first, k, new Duration(node.Stop.Request.MaxRideMicros!.Value), isFromDepot));
             }
         }
+    }
+
+    public bool IsAnyTooLong(ReadOnlySpan<Visit> visits)
+    {
+        foreach (Ride ride in All)
+        {
+            if (ride.LengthIn(visits) > ride.Limit)
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     /// <summary>Whether some ride is too long even without any wait.</summary>
     public bool IsAnyHopeless(ReadOnlySpan<Visit> visits)
     {
-        foreach (Ride ride in _all)
+        foreach (Ride ride in All)
         {
             Duration least = visits[ride.Last].Trip.Duration;
             for (int k = ride.IsFromDepot ? ride.First : ride.First + 1; k < ride.Last; k++)

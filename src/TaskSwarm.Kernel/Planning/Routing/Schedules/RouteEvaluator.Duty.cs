@@ -63,7 +63,7 @@ internal sealed partial class RouteEvaluator
 
     /// <summary>Tries later departures as long as the day is too long. If none helps, the first one counts.</summary>
     /// <returns>Whether all windows, the breaks, the shift and the limits are kept.</returns>
-    private bool FindTimes()
+    public bool FindTimes()
     {
         _isByHour = Spec.Roads is { DependsOnTime: true };
 
@@ -322,7 +322,7 @@ internal sealed partial class RouteEvaluator
         {
             ref Visit visit = ref _visits[k];
             BreakWindow here = Before(k, window);
-            Instant over = IsReload(k - 1) ? here.EndFrom(AfterBreak(k, visit.Free)) : Instant.Never;
+            Instant over = IsReload(k - 1) ? here.EndFrom(_visits[k].AfterBreak(visit.Free)) : Instant.Never;
             if (over == Instant.Never)
             {
                 continue;

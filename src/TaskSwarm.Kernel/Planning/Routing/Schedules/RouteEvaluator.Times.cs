@@ -34,6 +34,26 @@ internal sealed partial class RouteEvaluator
     /// <summary>Sets <see cref="Visit.Latest"/> so that the last tour ends within the shift.</summary>
     public void FindLatest() => FindLatest(_vehicle.ShiftEnd, keepsBegins: false);
 
+    /// <summary>The latest time to leave for a visit, so as to be there by another.</summary>
+    public Instant DepartureFor(int index, Instant arrival) => _isByHour
+        ? new Instant(Spec.Roads!.LatestDeparture(Spec, WaypointAt(index - 1), WaypointAt(index), arrival.Micros))
+        : arrival - _visits[index].Trip.Duration;
+
+    /// <summary>Lets the trip to a visit begin no sooner than a time, as far as <see cref="Visit.Latest"/> allows. So
+    /// no window is missed for a ride, and a route that cannot keep both has times all the same.</summary>
+    /// <returns>False if it was held back as long already.</returns>
+    public bool TryHoldBack(int index, Instant until)
+    {
+        var release = Instant.Min(until, LatestDepartureFor(index));
+        if (release <= _visits[index].Release)
+        {
+            return false;
+        }
+
+        _visits[index].Release = release;
+        return true;
+    }
+
     private void FindLatest(Instant end, bool keepsBegins)
     {
         Instant leave = end;
@@ -54,11 +74,6 @@ internal sealed partial class RouteEvaluator
     }
 
     private Instant LatestDepartureFor(int index) => DepartureFor(index, _visits[index].Latest);
-
-    /// <summary>The latest time to leave for a visit, so as to be there by another.</summary>
-    private Instant DepartureFor(int index, Instant arrival) => _isByHour
-        ? new Instant(Spec.Roads!.LatestDeparture(Spec, WaypointAt(index - 1), WaypointAt(index), arrival.Micros))
-        : arrival - _visits[index].Trip.Duration;
 
     /// <summary>Finds the earliest times; false if a window is missed.</summary>
     private bool Walk(bool keepsBreaks)
@@ -96,14 +111,7 @@ internal sealed partial class RouteEvaluator
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private (Duration Trip, Instant Arrival, Instant Begin) Reach(int index, Instant free, ref WorkClock clock)
     {
-        return DriveTo(index, AfterBreak(index, free), ref clock);
-    }
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private Instant AfterBreak(int index, Instant free)
-    {
-        ref Visit visit = ref _visits[index];
-        return Instant.Max(visit.HasBreak ? visit.Break.BeginFrom(free) + visit.Break.Takes : free, visit.Release);
+        return DriveTo(index, _visits[index].AfterBreak(free), ref clock);
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -180,7 +188,7 @@ internal sealed partial class RouteEvaluator
         Instant tourBegin = !Start.InDepot && Start.Duty is { } tour ? new Instant(tour.Left) : Departure;
         for (int k = 0; k < _count; k++)
         {
-            time = AfterBreak(k, time);
+            time = _visits[k].AfterBreak(time);
             if (k > 0 && IsReload(k - 1))
             {
                 // A further tour begins after a break in the depot, which is not working time.

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace TaskSwarm.Kernel.Routing.Schedules;
 
 /// <summary>A node that a route visits, with the trip that leads there, and what the evaluator finds for it.</summary>
@@ -36,6 +38,11 @@ internal struct Visit
 
     public readonly bool HasBreak => Break.Takes > Duration.Zero || Break.Overlaps;
 
+    /// <summary>When its trip can begin, for a driver who is free at a time.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public readonly Instant AfterBreak(Instant free) =>
+        Instant.Max(HasBreak ? Break.BeginFrom(free) + Break.Takes : free, Release);
+
     /// <summary>The range that a trip takes with the load of the trip to this visit.</summary>
     public readonly Distance RangeFor(Trip trip) =>
         Extra == 0 ? trip.Distance : new Distance(trip.Millimetres + (long)(trip.Millimetres * Extra));
@@ -43,8 +50,8 @@ internal struct Visit
 
 /// <summary>
 /// Walks a route, and is the truth about it: whether it keeps all rules, when what happens, and what it costs. Call
-/// <see cref="Begin"/>, <see cref="Add"/> for each stop, and <see cref="Evaluate(Trip, bool)"/>. It has four
-/// files: this one for load, range and cost, and one each for the times, the rules of drivers, and rides.
+/// <see cref="Begin"/>, <see cref="Add"/> for each stop, and <see cref="Evaluate(Trip, bool)"/>. It has three
+/// files: this one for load, range and cost, and one each for the times and the rules of drivers.
 /// </summary>
 internal sealed partial class RouteEvaluator
 {
@@ -60,9 +67,13 @@ internal sealed partial class RouteEvaluator
     private bool _isIdle;
     private int _tours;
     private Duration _busy;
+    private Rides? _rides;
 
     /// <summary>The stops and chargers in order; the last visit is the end of the last tour.</summary>
     public ReadOnlySpan<Visit> Visits => _visits.AsSpan(0, _count);
+
+    /// <summary>Whether a delivery of the route has a limit on its ride.</summary>
+    public bool HasRides { get; private set; }
 
     /// <summary>From the start to the end, the ways to chargers included.</summary>
     public Distance Length { get; private set; }
@@ -191,6 +202,13 @@ internal sealed partial class RouteEvaluator
         return index;
     }
 
+    /// <summary>The deliveries whose rides are too long, each with the length of its ride.</summary>
+    public IEnumerable<(Stop Delivery, Duration Length)> LongRides() =>
+        from ride in HasRides ? _rides?.All ?? [] : []
+        let length = ride.LengthIn(Visits)
+        where length > ride.Limit
+        select (_visits[ride.Last].Node.Stop, length);
+
     private bool IsReload(int index) => index < Last && _visits[index].Node.EndsTour;
 
     /// <summary>Follows the load, and sets <see cref="InitialLoad"/> and <see cref="Visit.Extra"/>.</summary>
@@ -290,6 +308,19 @@ internal sealed partial class RouteEvaluator
         bool holdsRides = HasRides && (isInRange || !_vehicle.Charges);
         _rides?.All.Clear();
         return (holdsRides ? FindTimesWithRides() : FindTimes()) && allTripsExist;
+    }
+
+    private bool FindTimesWithRides()
+    {
+        _rides ??= new Rides();
+        _rides.Find(Visits, Start.InDepot);
+        bool areTripsByHour = Spec.Roads is { DependsOnTime: true };
+        if (_isTrial && !areTripsByHour && _rides.IsAnyHopeless(Visits))
+        {
+            return false;
+        }
+
+        return RideDelays.FindTimes(this, _rides, areTripsByHour);
     }
 
     private Duration TurnaroundAt(Node depot, Distance rangeUsed) => _vehicle.HasRoads
