@@ -1,6 +1,8 @@
 namespace TaskSwarm.Kernel;
 
-/// <summary>Where data sets are installed. Here, because scenarios and learning both have some.</summary>
+/// <summary>
+/// The folders in which data sets are installed. It is in the kernel because both Scenarios and Learning need it.
+/// </summary>
 internal static class DataHome
 {
     /// <summary><c>$TASKSWARM_DATA</c>, or else <c>taskswarm/data</c> in <c>$XDG_CACHE_HOME</c> or <c>~/.cache</c>.
@@ -12,8 +14,8 @@ internal static class DataHome
             Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".cache"),
         "taskswarm");
 
-    /// <summary><c>$TASKSWARM_DATA_FROM</c>: a folder in which the makers' files lie, at any depth; null if it is not
-    /// set.</summary>
+    /// <summary><c>$TASKSWARM_DATA_FROM</c>: a folder that holds the original files of data sets, at any depth; null if
+    /// it is not set.</summary>
     public static string? From => Variable("TASKSWARM_DATA_FROM");
 
     private static string? Variable(string name) =>

@@ -2,7 +2,7 @@ namespace TaskSwarm.Kernel;
 
 internal static class Dictionaries
 {
-    /// <summary>The value of a key; a new one if there is none.</summary>
+    /// <summary>The value of a key, which is created and added first if the key is missing.</summary>
     public static TValue GetOrAdd<TKey, TValue>(
         this IDictionary<TKey, TValue> values, TKey key, Func<TKey, TValue> create)
     {

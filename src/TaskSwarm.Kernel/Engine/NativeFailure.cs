@@ -3,26 +3,29 @@ using System.Runtime.InteropServices;
 
 namespace TaskSwarm.Kernel;
 
-/// <summary>Words for a native library that cannot be loaded. Here, because solvers, models and pictures each have one.
-/// </summary>
+/// <summary>Error messages for a native library that cannot be loaded. It is in the kernel because solvers, models and
+/// pictures each use such a library.</summary>
 internal static class NativeFailure
 {
     private const string Reinstall = "build or install TaskSwarm again on this machine";
 
-    /// <summary>Whether a library is found as an assembly's own calls would find it, with all that it needs.</summary>
+    /// <summary>
+    /// Whether a native library and its dependencies can be loaded by the search rules of the calling assembly.
+    /// </summary>
     public static bool CanLoad(string library, Assembly caller) => NativeLibrary.TryLoad(library, caller, null, out _);
 
-    /// <summary>One sentence, without its full stop.</summary>
-    /// <param name="name">The library's name for people.</param>
-    /// <param name="remedy">What makes it load.</param>
-    /// <param name="rest">What runs without it, in the plural.</param>
+    /// <summary>The error message: one sentence, without a full stop.</summary>
+    /// <param name="name">The library's display name.</param>
+    /// <param name="remedy">What the user can do to make the library load.</param>
+    /// <param name="rest">The features that work without the library, as a plural noun.</param>
     public static string Describe(string name, string remedy, string rest) =>
         $"{name} cannot be loaded: {remedy} ({rest} run without it)";
 
     /// <summary>The remedy for a library that its makers build for some systems only, and that needs the C++ runtime.
     /// </summary>
     /// <param name="system">The runtime identifier of this process, such as <c>win-x64</c>.</param>
-    /// <param name="lacking">The identifier of a system without a build. Neither is there one for musl.</param>
+    /// <param name="lacking">The runtime identifier of a system for which the library has no build. Systems with musl
+    /// never have one.</param>
     public static string Remedy(string system, string lacking)
     {
         if (system.Contains("musl", StringComparison.Ordinal) || system.StartsWith("alpine", StringComparison.Ordinal))
@@ -40,6 +43,6 @@ internal static class NativeFailure
             : Reinstall;
     }
 
-    /// <summary>The sentence for a library that has a build for every system, and needs nothing beside it.</summary>
+    /// <summary>The error message for a library that has a build for every system, and no dependencies.</summary>
     public static string Describe(string name, string rest) => Describe(name, Reinstall, rest);
 }

@@ -4,7 +4,7 @@ namespace TaskSwarm.Kernel;
 
 internal static class Sequences
 {
-    /// <summary>The sums of the first 0, 1, ... and all terms, added from left to right.</summary>
+    /// <summary>The sums of the first 0, 1, ..., n terms, added from left to right.</summary>
     public static T[] PrefixSums<T>(this IEnumerable<T> terms)
         where T : INumber<T>
     {
@@ -17,7 +17,7 @@ internal static class Sequences
         return [.. sums];
     }
 
-    /// <summary>The starts and all that can be reached from them, each once, breadth first.</summary>
+    /// <summary>The start nodes and all nodes that can be reached from them, each once, breadth first.</summary>
     public static IEnumerable<T> Reachable<T>(IEnumerable<T> starts, Func<T, IEnumerable<T>> successors)
     {
         var open = new Queue<T>(starts.Distinct());

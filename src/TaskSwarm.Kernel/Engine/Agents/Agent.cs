@@ -46,8 +46,8 @@ public abstract class Agent
     /// <param name="restored">Whether the state of the last checkpoint was restored.</param>
     public virtual void OnRestart(AgentContext context, bool restored) => OnStart(context);
 
-    /// <summary>Called one lookahead after an agent that this one has spawned has crashed, or is stopped with its
-    /// squad. The network cannot lose this, and a parent that is down hears it after its restart.</summary>
+    /// <summary>Called one lookahead after a child of this agent has crashed, or was stopped with its squad. The
+    /// network cannot lose this notice, and a parent that is down gets it after its restart.</summary>
     /// <param name="context">The agent's context.</param>
     /// <param name="child">The spawned agent.</param>
     /// <param name="crash">The cause, and what the child's supervisor has decided.</param>
@@ -55,7 +55,8 @@ public abstract class Agent
     {
     }
 
-    /// <summary>Whether it overrides <see cref="OnChildFailed"/>. Others get no event, so their digests stay.</summary>
+    /// <summary>Whether the agent overrides <see cref="OnChildFailed"/>. Agents that do not are sent no notice, so that
+    /// their digests do not change.</summary>
     internal bool WatchesChildren =>
         new Action<AgentContext, AgentId, AgentCrashed>(OnChildFailed).Method.DeclaringType != typeof(Agent);
 
@@ -70,23 +71,30 @@ public abstract class Agent
     /// </summary>
     public virtual bool IsOutdated => false;
 
-    /// <summary>Lets a base class follow the speed, whether or not an override calls it.</summary>
+    /// <summary>Calls <see cref="OnSpeedChanged"/>. A base class overrides this to see each change of speed, even if a
+    /// subclass does not call the base method.</summary>
     internal virtual void ReactToSpeed(AgentContext context) => OnSpeedChanged(context);
 
-    /// <summary>The agent that has the body: another one if this one only decides for it.</summary>
+    /// <summary>
+    /// The agent that has the position and moves: this one, unless it only makes decisions for another.
+    /// </summary>
     internal virtual Agent Embodied => this;
 
-    /// <summary>How far it has travelled by an instant, in metres; null if it does not, or its events say so.</summary>
+    /// <summary>Metres that the agent has travelled up to an instant; null if it does not travel, or reports its
+    /// distance in events.</summary>
     internal virtual double? MetresUntil(SimTime at) => null;
 
-    /// <summary>Called at the instant of a fork, or when the agent is up again, while it is
-    /// <see cref="IsOutdated"/>.</summary>
+    /// <summary>
+    /// Called while the agent <see cref="IsOutdated"/>: at the instant of a fork, or when the agent restarts.
+    /// </summary>
     public virtual void OnScenarioChanged(AgentContext context)
     {
     }
 }
 
-/// <summary>An agent that moves between its reactions, and so has to learn where a crash stops it.</summary>
+/// <summary>
+/// An agent that moves between its reactions. It is told of its own crash, so that it can work out where it stops.
+/// </summary>
 public interface IStopsAtCrash
 {
     /// <summary>Called at a simulated crash, before the agent goes down or is lost for good.</summary>
@@ -116,16 +124,13 @@ public sealed record AgentBlueprint(string Name, Func<Agent> Create)
     public int NetworkGroup { get; init; }
 
     /// <summary>
-    /// Whether the agent is part of the simulated world, such as a road or a board, instead of somebody in it. The
-    /// network then has no influence on its messages, in either direction: each takes one lookahead. Faults of a
-    /// scenario file do not concern it.
+    /// Whether the agent models the environment, such as a road or a board, instead of a participant. Its messages, in
+    /// either direction, bypass the network and take one lookahead. Faults of a scenario file do not affect it.
     /// </summary>
     public bool IsEnvironment { get; init; }
 
-    /// <summary>
-    /// Whether the others depend on the agent, as on a dispatcher. In a scenario file its role is then taken over when
-    /// it is lost or cut off: it restarts from its journal or checkpoint on the machine of another agent.
-    /// </summary>
+    /// <summary>Whether other agents depend on this one, as on a dispatcher. In a scenario file, a leader that is lost
+    /// or cut off fails over: it restarts from its journal or checkpoint on the machine of another agent.</summary>
     public bool IsLeader { get; init; }
 
     /// <summary>Boxes the body, to save memory: most agents of large runs have no position.</summary>

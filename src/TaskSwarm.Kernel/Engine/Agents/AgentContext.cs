@@ -50,10 +50,11 @@ public sealed class AgentContext
         }
     }
 
-    /// <summary>The <see cref="SpeedFactor"/> for the kernel's own use.</summary>
+    /// <summary>The <see cref="SpeedFactor"/>, without setting <see cref="HasReadSpeed"/>.</summary>
     internal double Speed => Reading.Reacting.SpeedFactor;
 
-    /// <summary>Whether the agent's code has read its speed since this was reset, and so has allowed for it.</summary>
+    /// <summary>Whether the agent's code has read <see cref="SpeedFactor"/> since this flag was reset, and so is taken
+    /// to have applied the factor itself.</summary>
     internal bool HasReadSpeed { get; set; }
 
     /// <summary>The product of the scenario's misreporting factors on the agent's bids; 1 without any.</summary>
@@ -112,7 +113,8 @@ public sealed class AgentContext
     /// stored with the run, and the same question is never asked again.
     /// </summary>
     /// <param name="question">The question.</param>
-    /// <param name="delay">Above zero. All questions that are asked within it can be under way together.</param>
+    /// <param name="delay">The simulated time until the answer; above zero. All questions that are asked within this
+    /// time can be in flight together.</param>
     public void Ask(Question question, SimDuration delay)
     {
         ArgumentNullException.ThrowIfNull(question);
@@ -164,7 +166,8 @@ public sealed class AgentContext
     /// <param name="reason">Display text.</param>
     public void FinishRun(string reason) => Acting.Finish(reason);
 
-    /// <summary>Takes back the messages that this reaction has sent to an agent so far, in their order.</summary>
+    /// <summary>Moves the messages that this reaction has sent to an agent so far into a queue, in order, so that they
+    /// are not transmitted.</summary>
     internal void Intercept(AgentId to, Queue<IMessage> taken) => Acting.Intercept(to, taken);
 
     /// <summary>Whether the user's code makes bids, as a class of this program or from outside the run.</summary>
@@ -184,7 +187,7 @@ public sealed class AgentContext
     [EditorBrowsable(EditorBrowsableState.Never)]
     public bool HasOutsideAwards => Reading.Run.Simulation.HasOutsideAwards;
 
-    /// <summary>The answer to a question, within the reaction.</summary>
+    /// <summary>Blocks the reaction until a question is answered; no simulated time passes.</summary>
     internal string Consult(Question question) => Acting.Run.Questions.AwaitAnswer(question).Text;
 
     /// <inheritdoc cref="AnswerDoor.Converse"/>
@@ -193,20 +196,23 @@ public sealed class AgentContext
     /// <inheritdoc cref="Simulation.ForkKey"/>
     internal ulong ForkKey => Reading.Run.Simulation.ForkKey;
 
-    /// <summary>How many agents the run had at its start, whatever forks have added.</summary>
+    /// <summary>How many agents the run had at its start, not counting those that forks have added.</summary>
     internal int AgentsAtStart =>
         (Reading.Run.Simulation.Past is [var (_, first), ..] ? first : Reading.Run.Simulation).Agents.Count;
 
-    /// <summary>The message that the agent gets next in this same instant, if any.</summary>
+    /// <summary>
+    /// The next message or timer tag that the agent will handle at the current instant; null if there is none.
+    /// </summary>
     internal IMessage? Following => Reading.Due.NextAt(Now);
 
-    /// <summary>The agent of the reacting machine, for the companions beside it.</summary>
+    /// <summary>The main agent of the reacting machine. A <see cref="Companion"/> uses this to reach the agent that it
+    /// runs beside.</summary>
     internal Agent Machine => Reading.Reacting.Agent;
 
-    /// <summary>Whether that agent has a timer that is due within a heartbeat.</summary>
+    /// <summary>Whether the machine's main agent has a pending timer whose delay is at most one heartbeat.</summary>
     internal bool IsWokenSoon => Reading.Reacting.NearTimerAt > Now;
 
-    /// <summary>What the scenario says about a leader's successors; null if it has none.</summary>
+    /// <summary>How a leader is replaced when it fails; null if the scenario gives it no successors.</summary>
     internal Role? RoleOf(AgentId leader) => Reading.Run.Succession.RoleOf(leader);
 
     /// <inheritdoc cref="RegionCore.SendControl"/>
@@ -241,7 +247,8 @@ public sealed class AgentContext
     }
 
     /// <summary>The delays of the link to an agent, as the scenario states them.</summary>
-    /// <returns>The least time until an answer, and the most by which a message can overtake an earlier one.</returns>
+    /// <returns>The shortest round-trip time, and the longest time by which a message can overtake an earlier
+    /// message.</returns>
     internal (SimDuration RoundTrip, SimDuration Reordering) DelaysTo(AgentId other)
     {
         RegionCore region = Reading;
@@ -252,7 +259,7 @@ public sealed class AgentContext
     /// <inheritdoc cref="NetworkModel.LongestDelay"/>
     internal SimDuration LongestDelay => Reading.Run.Simulation.Network.LongestDelay;
 
-    /// <summary>The most time for a short message to an agent and its answer, if neither waits in a queue.</summary>
+    /// <summary>The longest round-trip time of a short message to an agent and its answer, without queueing.</summary>
     internal SimDuration LongestRoundTripTo(AgentId other)
     {
         const int Bytes = 128;
@@ -260,8 +267,8 @@ public sealed class AgentContext
         return there.LongestDelay + back.LongestDelay + ((there.AirtimeOf(Bytes) + back.AirtimeOf(Bytes)) * there.Hops);
     }
 
-    /// <summary>Whether the scenario has another agent whose class fits. A spawned agent takes that for granted.
-    /// </summary>
+    /// <summary>Whether the scenario has another agent whose class matches a predicate. Always true if the reacting
+    /// agent was spawned.</summary>
     internal bool HasOtherAgent(Func<Type, bool> fits)
     {
         RunAgents agents = Reading.Run.Agents;
@@ -273,7 +280,9 @@ public sealed class AgentContext
     internal bool IsNetworkLossy =>
         Reading.Run.Simulation.Network is var network && (network.IsLossy || (network.Fades && World.HasBody(Self)));
 
-    /// <summary>Whether the stated link to an agent, or that back, has a limited bandwidth.</summary>
+    /// <summary>
+    /// Whether messages to or from an agent can queue, because the link has a limited bandwidth in either direction.
+    /// </summary>
     internal bool MayQueueTo(AgentId other) =>
         LinksTo(other) is { There.BitsPerSecond: > 0 } or { Back.BitsPerSecond: > 0 };
 
@@ -296,20 +305,22 @@ public sealed class AgentContext
     internal bool IsInRange(AgentId other) => Reading.Run.Simulation.Network.IsInRange(
         new(Self, Reading.Reacting.NetworkGroup, other, Reading.Run.Agents.NetworkGroupOf(other), 0, Now), World);
 
-    /// <summary>Decides which of the broadcasts that are no messages an agent hears.</summary>
+    /// <summary>Decides which agents hear the frequent broadcasts that are not simulated as messages.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public Broadcasts Broadcasts => Reading.Run.Broadcasts;
 
-    /// <summary>When data that the agent has been receiving from another stopped coming before its end; null if it has
-    /// not.</summary>
+    /// <summary>
+    /// When a data transfer from another agent to this one was interrupted before its end; null if it was not.
+    /// </summary>
     internal SimTime? BrokeOffAt(AgentId sender, SimTime since, SimTime end) =>
         Reading.Run.Transfers.BrokeOffAt(sender, Self, since, SimTime.Min(end, Now), World);
 
-    /// <summary>How long a transfer to or from the place where another agent started has stood still so far.</summary>
+    /// <summary>How long a transfer to or from another agent's starting place has been stalled so far, by network cuts
+    /// or by this agent's silence.</summary>
     internal SimDuration TimeCutFrom(AgentId place, SimTime since, SimTime end) =>
         Reading.Run.Transfers.TimeCut(Self, place, since, SimTime.Min(end, Now));
 
-    /// <summary>Whether a load is at hand where the agent is. Nothing else about it can be sensed.</summary>
+    /// <summary>Whether a load can be taken at the agent's position. Agents cannot sense loads anywhere else.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public bool FindsLoad(int load, Vec3 here) => Reading.Run.Loads.IsAtHand(load, here);
 
@@ -317,21 +328,25 @@ public sealed class AgentContext
     [EditorBrowsable(EditorBrowsableState.Never)]
     public bool HoldsLoad(int load) => Reading.HoldsLoad(load);
 
-    /// <summary>Takes a load that the agent has found; it may then get <see cref="AnotherWasQuicker"/>.</summary>
+    /// <summary>Takes a load that the agent has found. If another agent took it earlier in the same window, this agent
+    /// gets <see cref="AnotherWasQuicker"/>.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public void TakeLoad(int load, Vec3 here) => Acting.MoveLoad(load, here, isTaken: true);
 
-    /// <summary>Lets a load that the agent holds lie where it is, for whoever takes it next.</summary>
+    /// <summary>Puts down a load that the agent holds, so that any agent can take it there.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public void LeaveLoad(int load, Vec3 here) => Acting.MoveLoad(load, here, isTaken: false);
 
-    /// <summary>Whether an agent is of a type; its state is not for other agents to read.</summary>
+    /// <summary>Whether an agent's class is or derives from a type. Agents may know each other's class, but not each
+    /// other's state.</summary>
     internal bool IsA<TAgent>(AgentId agent) => Reading.Run.Agents.TypeOf(agent).IsAssignableTo(typeof(TAgent));
 
-    /// <summary>The region, while this context's reaction lasts.</summary>
+    /// <summary>The region, for reading; throws once this context's reaction has returned.</summary>
     private RegionCore Reading => _region.OpenContext == _number ? _region : ThrowExpired();
 
-    /// <summary>The region, while this context's reaction lasts, and only on its thread.</summary>
+    /// <summary>
+    /// The region, for changes; throws once this context's reaction has returned, and on any other thread.
+    /// </summary>
     private RegionCore Acting => _region.OpenContext == _number && _region.IsOnItsThread ? _region : ThrowExpired();
 
     [DoesNotReturn]

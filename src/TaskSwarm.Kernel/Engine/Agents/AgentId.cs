@@ -23,7 +23,7 @@ public readonly record struct AgentId(int Index) : IComparable<AgentId>
     /// <inheritdoc/>
     public int CompareTo(AgentId other) => Index.CompareTo(other.Index);
 
-    /// <summary>The number as display text; the directory has the name.</summary>
+    /// <summary>The number as display text, such as <c>#7</c>.</summary>
     public override string ToString() => "#" + Index.ToString(System.Globalization.CultureInfo.InvariantCulture);
 
     /// <summary>Whether <paramref name="a"/> has the lower number.</summary>

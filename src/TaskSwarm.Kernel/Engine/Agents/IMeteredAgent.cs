@@ -8,7 +8,7 @@ namespace TaskSwarm.Kernel.Agents;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public interface IMeteredAgent
 {
-    /// <summary>The events that record the work which a crash cuts off. Not called after an exception, which may have
-    /// spoilt the agent's state.</summary>
+    /// <summary>The events that record the work in progress when the agent crashes. Not called after an exception,
+    /// which may have corrupted the agent's state.</summary>
     IEnumerable<DomainEvent> UsageAtCrash(SimTime now);
 }

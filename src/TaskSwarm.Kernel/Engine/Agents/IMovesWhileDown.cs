@@ -5,14 +5,14 @@ using TaskSwarm.Kernel.Faults;
 namespace TaskSwarm.Kernel.Agents;
 
 /// <summary>
-/// An agent whose body goes on moving after a crash, as a drone does under its flight controller. While it is down it
-/// gets no messages, but the timers that it has set since. If it is lost for good, it stays down until it calls
-/// <see cref="AgentContext.Stop"/>.
+/// An agent whose body keeps moving after a crash, as a drone does under its flight controller. While the agent is
+/// down, it gets no messages, only the timers that it has set since the crash. After a permanent crash, it stays down
+/// until it calls <see cref="AgentContext.Stop"/>.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public interface IMovesWhileDown
 {
-    /// <summary>Whether <see cref="OnDown"/> has told it of a loss.</summary>
+    /// <summary>Whether <see cref="OnDown"/> has been called for a permanent crash.</summary>
     bool IsLost { get; }
 
     /// <summary>Called when the agent has gone down; its earlier timers are gone.</summary>
@@ -24,7 +24,7 @@ public interface IMovesWhileDown
     /// instance.</summary>
     void OnTimerWhileDown(AgentContext context, IMessage tag);
 
-    /// <summary>Called on the new instance before <see cref="Agent.OnRestart"/>, since no checkpoint takes a body back.
-    /// </summary>
+    /// <summary>Copies the physical state from the failed instance, since restoring a checkpoint must not move the body
+    /// back. Called on the new instance before <see cref="Agent.OnRestart"/>.</summary>
     void TakeBodyOf(IMovesWhileDown failed);
 }

@@ -3,14 +3,16 @@ using TaskSwarm.Kernel.Events;
 
 namespace TaskSwarm.Kernel.Agents;
 
-/// <summary>A message came from outside the run. It is an input, like the scenario: the run is repeated with it.
+/// <summary>
+/// A message came from outside the run. Like the scenario, it is an input: a replay of the run delivers it again.
 /// </summary>
 /// <param name="Number">The input's number in the run, from 0; for an answer, that of its agent's question.</param>
 /// <param name="Message">The message, which the agent handles next.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record InputReceived(long Number, IMessage Message) : DomainEvent
 {
-    /// <summary>Whether an event is an input that came unasked. Answers come again by their questions.</summary>
+    /// <summary>Whether an event is an input other than an answer. A replay need not deliver answers: the agents ask
+    /// their questions again.</summary>
     internal static bool IsUnasked(DomainEvent what) => what is InputReceived { Message: not Answers.Answer };
 }
 

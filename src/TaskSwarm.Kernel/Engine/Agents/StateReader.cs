@@ -17,22 +17,24 @@ public sealed class StateReader(ReadOnlyMemory<byte> data)
     private ReadOnlyMemory<byte> _piece = data;
     private int _position;
 
-    /// <summary>The pieces after it.</summary>
+    /// <summary>The pieces of the input that follow the current piece.</summary>
     private ReadOnlySequence<byte> _later = ReadOnlySequence<byte>.Empty;
     private long _laterBytes;
     private long _total = data.Length;
 
-    /// <summary>A reader of bytes of any size, in pieces that may end anywhere; see also
+    /// <summary>Creates a reader for bytes of any size, which may be split into pieces at any point; see also
     /// <see cref="Former"/>.</summary>
     public static StateReader Of(in ReadOnlySequence<byte> bytes, FormerLayout? former = null) => bytes.IsSingleSegment
         ? new(bytes.First) { Former = former }
         : new(default) { Former = former, _later = bytes, _laterBytes = bytes.Length, _total = bytes.Length };
 
-    /// <summary>How the bytes are laid out, if another version wrote them; null if this one did.</summary>
+    /// <summary>
+    /// The layout of the bytes if another version of the program wrote them; null if this version did.
+    /// </summary>
     public FormerLayout? Former { get; init; }
 
     /// <summary>Objects already read, for shared references; null outside an agent's state.</summary>
-    internal ReadObjects? Objects { get; set; }
+    internal RestoredObjectTable? Objects { get; set; }
 
     /// <summary>Whether the state was written without parts of the allocation strategy.</summary>
     internal bool LeavesOutStrategy { get; set; }
@@ -40,7 +42,7 @@ public sealed class StateReader(ReadOnlyMemory<byte> data)
     /// <inheritdoc cref="StateWriter.AddsAgents"/>
     internal bool AddsAgents { get; set; }
 
-    /// <summary>What has not been read yet; a copy if it is in pieces.</summary>
+    /// <summary>The bytes that have not been read yet; a copy if they span several pieces.</summary>
     public ReadOnlyMemory<byte> Left =>
         _laterBytes == 0 ? _piece[_position..] : (byte[])[.. _piece.Span[_position..], .. _later.ToArray()];
 
@@ -49,7 +51,7 @@ public sealed class StateReader(ReadOnlyMemory<byte> data)
 
     private long BytesLeft => _piece.Length - _position + _laterBytes;
 
-    /// <summary>Reads a value as its type's codec wrote it, or as another version's did.</summary>
+    /// <summary>Reads a value with its type's codec, or by the <see cref="Former"/> layout if there is one.</summary>
     internal T Read<T>() => Former is null ? FieldCodec<T>.Read(this) : Former.ReadValue<T>(this);
 
     /// <summary>Reads a whole number.</summary>
@@ -140,7 +142,7 @@ public sealed class StateReader(ReadOnlyMemory<byte> data)
     /// <summary>Reads all that is left, without copying.</summary>
     public ReadOnlySequence<byte> TakeRest() => TakeSequence(BytesLeft);
 
-    /// <summary>Reads model parameters.</summary>
+    /// <summary>Reads an array of single-precision numbers, such as model parameters.</summary>
     public ImmutableArray<float> ReadSingles()
     {
         int count = ReadInt32();

@@ -36,15 +36,15 @@ public sealed class StateWriter
     /// it again after reading; null outside an agent's state.</summary>
     internal Dictionary<object, int>? Objects { get; set; }
 
-    /// <summary>Whether records, arrays and collections are written wherever they occur. Such bytes serve only to be
-    /// counted, and cannot be read.</summary>
+    /// <summary>Whether a shared record, array or collection is written in full each time that it occurs. Such output
+    /// serves only to measure a size, and cannot be read back.</summary>
     internal bool RepeatsValues { get; init; }
 
-    /// <summary>Whether parts of the allocation strategy are left out, because another one takes over.</summary>
+    /// <summary>Whether parts of the allocation strategy are left out, because a fork changes the strategy.</summary>
     internal bool LeavesOutStrategy { get; init; }
 
-    /// <summary>Whether the state is for a fork with more agents. Arrays that constructors make are longer there, so
-    /// their lengths are written.</summary>
+    /// <summary>Whether the state is for a fork with more agents. Arrays that constructors create are longer in that
+    /// fork, so their lengths are written too.</summary>
     internal bool AddsAgents { get; init; }
 
     /// <summary>The codec of the message or event that was written last.</summary>
@@ -192,8 +192,8 @@ public sealed class StateWriter
         bytes.CopyTo(Reserve(bytes.Length));
     }
 
-    /// <summary>Writes bytes of any size without a length prefix. If they are in several pieces, these are kept instead
-    /// of copied, and must not change any more.</summary>
+    /// <summary>Writes bytes of any size without a length prefix. If the bytes are in several pieces, the writer keeps
+    /// references to the pieces, which must not change afterwards.</summary>
     internal void WriteSequenceRaw(in ReadOnlySequence<byte> bytes)
     {
         if (bytes.IsSingleSegment)

@@ -3,31 +3,31 @@ using System.Collections.Immutable;
 
 namespace TaskSwarm.Kernel.Answers;
 
-/// <summary>
-/// The one way by which answers from outside enter a run. A question that is on the shelf is not asked again, so a run
-/// that is repeated needs no responder. Thread-safe; the runs of a comparison share one door.
-/// </summary>
-/// <remarks>A door without responders calls nothing. That is the default of every run, so only commands that the user
-/// has typed can reach an address or spend money.</remarks>
+/// <summary>The only way by which answers from outside enter a run. A question with a cached answer is not asked again,
+/// so a replay needs no responder. Thread-safe; the runs of a comparison share one instance.</summary>
+/// <remarks>Without responders, nothing outside is called. That is the default of every run, so only commands that the
+/// user has typed can reach a server or spend money.</remarks>
 internal sealed class AnswerDoor(IReadOnlyDictionary<string, IResponder> responders, AnswerShelf shelf) : IDisposable
 {
-    /// <summary>A user's function may ignore the cancellation.</summary>
+    /// <summary>How long <see cref="Dispose"/> waits, since a user's function may ignore the cancellation.</summary>
     private static readonly TimeSpan CancelTimeout = TimeSpan.FromSeconds(5);
 
-    private readonly ConcurrentDictionary<UInt128, Lazy<Task<Response>>> _underWay = [];
+    private readonly ConcurrentDictionary<UInt128, Lazy<Task<Response>>> _inFlight = [];
     private readonly ConcurrentDictionary<string, bool> _needed = new(StringComparer.Ordinal);
     private readonly CancellationTokenSource _closing = new();
 
-    /// <summary>A door that has only the answers on a shelf.</summary>
+    /// <summary>Creates an instance without responders, which gives cached answers only.</summary>
     public static AnswerDoor Offline(AnswerShelf shelf) => new(ImmutableDictionary<string, IResponder>.Empty, shelf);
 
-    /// <summary>Why a run has last stopped for want of an answer; null if none has.</summary>
+    /// <summary>Why the last unanswered question stopped its run; null if all questions were answered.</summary>
     public string? Trouble { get; private set; }
 
     /// <summary>Whether an agent has waited for an answer of a responder, stored or not.</summary>
     public bool HasNeeded(string responder) => _needed.ContainsKey(responder);
 
-    /// <summary>Notes that a responder was needed, or a class of this program in its place.</summary>
+    /// <summary>
+    /// Records that an agent needed a responder, or a class of this program that replaces the responder.
+    /// </summary>
     public void NoteNeeded(string responder) => _needed.GetOrAdd(responder, true);
 
     /// <summary>Sends a question off without waiting, so that many can be under way together. A failure shows only
@@ -50,13 +50,15 @@ internal sealed class AnswerDoor(IReadOnlyDictionary<string, IResponder> respond
         }
     }
 
-    /// <summary>Holds a dialogue, or repeats its stored actions if nobody is there for it.</summary>
-    /// <exception cref="UnansweredException">It has failed, or has not gone as it is stored.</exception>
+    /// <summary>
+    /// Runs a dialogue with its responder, or replays its stored actions if there is no such responder.
+    /// </summary>
+    /// <exception cref="UnansweredException">The dialogue has failed, or differs from the stored one.</exception>
     public void Converse(object run, Dialogue dialogue)
     {
         try
         {
-            Hold(run, dialogue);
+            RunDialogue(run, dialogue);
         }
         catch (UnansweredException e)
         {
@@ -65,16 +67,16 @@ internal sealed class AnswerDoor(IReadOnlyDictionary<string, IResponder> respond
         }
     }
 
-    /// <summary>Cancels the questions that are under way, and waits for their end: an answer that has just arrived is
-    /// paid for, and must be on the shelf before the run's store is closed.</summary>
+    /// <summary>Cancels the questions in flight, and waits until they have ended. An answer that has just arrived is
+    /// already paid for, so it must be cached before the run's store is closed.</summary>
     public void Dispose()
     {
         _closing.Cancel();
-        Task ended = Task.WhenAll(_underWay.Values.Select(static asked => asked.Value));
+        Task ended = Task.WhenAll(_inFlight.Values.Select(static asked => asked.Value));
         Task.WaitAny([ended], CancelTimeout);
     }
 
-    private void Hold(object run, Dialogue dialogue)
+    private void RunDialogue(object run, Dialogue dialogue)
     {
         Question key = dialogue.Key;
         UInt128 hash = key.Hash();
@@ -109,7 +111,7 @@ internal sealed class AnswerDoor(IReadOnlyDictionary<string, IResponder> respond
         UInt128 hash = question.Hash();
         return shelf.Find(hash) is Response known
             ? Task.FromResult(known)
-            : _underWay.GetOrAdd(hash, _ => new Lazy<Task<Response>>(() => AskAsync(question, hash))).Value;
+            : _inFlight.GetOrAdd(hash, _ => new Lazy<Task<Response>>(() => AskAsync(question, hash))).Value;
     }
 
     private async Task<Response> AskAsync(Question question, UInt128 hash)
@@ -123,7 +125,7 @@ internal sealed class AnswerDoor(IReadOnlyDictionary<string, IResponder> respond
             await shelf.KeepAsync(hash, answer, responder.IsCheap).ConfigureAwait(false);
         }
 
-        _underWay.TryRemove(hash, out _);
+        _inFlight.TryRemove(hash, out _);
         return answer;
     }
 

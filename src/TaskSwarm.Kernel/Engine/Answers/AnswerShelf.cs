@@ -3,8 +3,8 @@ using System.Collections.Immutable;
 
 namespace TaskSwarm.Kernel.Answers;
 
-/// <summary>The answers of a run, by the hashes of their questions. This one holds them in memory. Thread-safe.
-/// </summary>
+/// <summary>Caches the answers of a run by the hashes of their questions. This base class keeps them in memory only.
+/// Thread-safe.</summary>
 internal class AnswerShelf
 {
     private readonly ConcurrentDictionary<UInt128, Response> _answers = [];
@@ -14,7 +14,8 @@ internal class AnswerShelf
 
     public virtual Response? Find(UInt128 question) => _answers.GetValueOrDefault(question);
 
-    /// <summary>Keeps a new answer. Once the task is complete, an answer that was not cheap is safe.</summary>
+    /// <summary>Stores a new answer. When the task completes, the answer has been saved, unless it is cheap (see
+    /// <see cref="IResponder.IsCheap"/>).</summary>
     public virtual Task KeepAsync(UInt128 question, Response answer, bool isCheap)
     {
         if (!isCheap)

@@ -24,7 +24,8 @@ public sealed record ChatEndpoint(
 }
 
 /// <summary>The text of a question to a language model, which has to reply with a JSON object of one field.</summary>
-/// <param name="Server">Its address, since another server may have another model under the same id.</param>
+/// <param name="Server">The server's address. It is part of the question, since another server may have another model
+/// under the same id.</param>
 /// <param name="Model">The model's id at its server.</param>
 /// <param name="Instructions">The system message. It never contains a user's text.</param>
 /// <param name="Data">The user message: a JSON object with the task's text as a value.</param>
@@ -35,7 +36,9 @@ public sealed record ChatEndpoint(
 public sealed record ChatQuestion(
     string? Server, string Model, string Instructions, string Data, bool AsksChance, int MaxTokens, double? Temperature)
 {
-    /// <summary>Writes JSON for a model to read, which would stumble over escaped letters and signs.</summary>
+    /// <summary>
+    /// Options for JSON that a language model reads. Letters and signs are not escaped, since escapes confuse models.
+    /// </summary>
     public static JsonSerializerOptions Readable { get; } = new()
     {
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,

@@ -2,11 +2,13 @@ using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Kernel.Answers;
 
-/// <summary>Somebody outside the run who answers questions. Thread-safe.</summary>
+/// <summary>
+/// Answers agents' questions from outside the run, such as a language model or a user's function. Thread-safe.
+/// </summary>
 internal interface IResponder
 {
-    /// <summary>Whether it answers thousands of questions in a second, for nothing. Its answers are then stored in
-    /// batches, and not kept at all for a run without a store.</summary>
+    /// <summary>Whether the responder answers thousands of questions a second at no cost. Its answers are then stored
+    /// in batches, and not kept at all for a run without a store.</summary>
     bool IsCheap => false;
 
     /// <exception cref="UnansweredException">The run has to stop.</exception>
@@ -20,7 +22,7 @@ internal sealed record Response(
 /// <summary>A question cannot be answered now. The message is for users; the run can be resumed.</summary>
 internal sealed class UnansweredException(string message, Exception? cause = null) : Exception(message, cause);
 
-/// <summary>A function of a user's program.</summary>
+/// <summary>Answers questions by calling a function of the user's program.</summary>
 internal sealed class FunctionResponder(Func<string, CancellationToken, Task<string>> function) : IResponder
 {
     public static Dictionary<string, IResponder> AllOf(Simulation simulation) => simulation.Responders.ToDictionary(
@@ -40,7 +42,7 @@ internal sealed class FunctionResponder(Func<string, CancellationToken, Task<str
     }
 }
 
-/// <summary>The names under which the program that has started a run answers.</summary>
+/// <summary>The responder names of the functions that a calling program, such as Python, can supply.</summary>
 internal static class OutsideFunctions
 {
     public const string Bid = "bid";

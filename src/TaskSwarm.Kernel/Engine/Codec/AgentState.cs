@@ -61,8 +61,11 @@ public static class AgentState
         writer.Objects = outer;
     }
 
-    /// <summary>The size of the state in bytes, for use within a simulation. The length of <see cref="Write"/> will not
-    /// do: it depends on which equal values are one object, and that differs after a restore or across nodes.</summary>
+    /// <summary>
+    /// The size of the state in bytes, for use within a simulation. The output of <see cref="Write"/> has no
+    /// deterministic length: it depends on which equal values share one object, and that differs after a restore or
+    /// across nodes.
+    /// </summary>
     internal static int SizeOf(object owner)
     {
         var writer = new StateWriter { RepeatsValues = true };
@@ -75,8 +78,8 @@ public static class AgentState
     /// it.</exception>
     public static void Read(StateReader reader, object owner)
     {
-        ReadObjects? outer = reader.Objects;
-        var objects = new ReadObjects();
+        RestoredObjectTable? outer = reader.Objects;
+        var objects = new RestoredObjectTable();
         reader.Objects = objects;
         PartCodec.Read(reader, owner);
         reader.Objects = outer;
@@ -104,8 +107,8 @@ public interface IRestorable
     /// <summary>Called after all fields of the owning agent, reader or strategy have been restored.</summary>
     void OnRestored();
 
-    /// <summary>Called before the fields of an agent, a reader or one of their parts are written, so that it can put
-    /// into them what it holds in another form.</summary>
+    /// <summary>Called before the fields of an agent, a reader or one of their parts are saved, so that the object can
+    /// copy transient data into its saved fields.</summary>
     void OnSaving()
     {
     }

@@ -3,7 +3,7 @@ using System.ComponentModel;
 
 namespace TaskSwarm.Kernel.Codec;
 
-/// <summary>Bytes spread over several arrays, since one holds at most 2 GB.</summary>
+/// <summary>Helpers for bytes that are spread over several arrays, since one array holds at most 2 GB.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class BytePieces
 {

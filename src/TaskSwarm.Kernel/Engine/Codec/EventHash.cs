@@ -114,7 +114,7 @@ public static class EventHash
             throw new ArgumentException($"An event holds the number {value}, which is not finite.");
         }
 
-        // A number too large to have such decimals is used unrounded.
+        // A number whose scaled value would overflow is hashed by its bits.
         double scaled = Math.Round(value * scale, MidpointRounding.ToEven);
         return Math.Abs(scaled) < 9e18 ? (long)scaled : BitConverter.DoubleToInt64Bits(value);
     }

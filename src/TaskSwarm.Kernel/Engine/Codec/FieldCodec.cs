@@ -9,7 +9,7 @@ namespace TaskSwarm.Kernel.Codec;
 /// Writes and reads values of one static type. Compiled once for each type from its layout, so that a record costs as
 /// much as with code written by hand.
 /// </summary>
-/// <remarks>.NET compiles the methods of this class anew for each value type, so they only refer to
+/// <remarks>.NET compiles the methods of this class again for each value type, so the logic is in the non-generic
 /// <see cref="FieldCodecs"/>.</remarks>
 internal static class FieldCodec<T>
 {
@@ -39,15 +39,15 @@ internal static class FieldCodecs
     public static object? CompositeOf(Type type) => FieldTypes.KindOf(type) switch
     {
         FieldKind.Plain or FieldKind.Struct => null,
-        FieldKind.Nullable => ByMethod(nameof(Composite.OfNullable), FieldTypes.ArgumentsOf(type)),
-        FieldKind.ImmutableArray => ByMethod(nameof(Composite.OfImmutableArray), FieldTypes.ArgumentsOf(type)),
-        FieldKind.Array => ByMethod(nameof(Composite.OfArray), FieldTypes.ArgumentsOf(type)),
-        FieldKind.List => ByMethod(nameof(Composite.OfList), FieldTypes.ArgumentsOf(type)),
-        FieldKind.Map => ByMethod(nameof(Composite.OfMap), FieldTypes.ArgumentsOf(type)),
-        FieldKind.Collection => ByMethod(nameof(Composite.OfCollection), type),
-        FieldKind.Open => ByMethod(nameof(Composite.OfOpen), type),
-        FieldKind.Record => ByMethod(nameof(Composite.OfRecord), type),
-        FieldKind.Object => ByMethod(nameof(Composite.OfObject), type),
+        FieldKind.Nullable => ByMethod(nameof(CompositeCodecs.OfNullable), FieldTypes.ArgumentsOf(type)),
+        FieldKind.ImmutableArray => ByMethod(nameof(CompositeCodecs.OfImmutableArray), FieldTypes.ArgumentsOf(type)),
+        FieldKind.Array => ByMethod(nameof(CompositeCodecs.OfArray), FieldTypes.ArgumentsOf(type)),
+        FieldKind.List => ByMethod(nameof(CompositeCodecs.OfList), FieldTypes.ArgumentsOf(type)),
+        FieldKind.Map => ByMethod(nameof(CompositeCodecs.OfMap), FieldTypes.ArgumentsOf(type)),
+        FieldKind.Collection => ByMethod(nameof(CompositeCodecs.OfCollection), type),
+        FieldKind.Open => ByMethod(nameof(CompositeCodecs.OfOpen), type),
+        FieldKind.Record => ByMethod(nameof(CompositeCodecs.OfRecord), type),
+        FieldKind.Object => ByMethod(nameof(CompositeCodecs.OfObject), type),
         _ => throw new NotSupportedException($"{type} cannot be kept."),
     };
 
@@ -63,15 +63,15 @@ internal static class FieldCodecs
         _ = Create(type, Expression.Parameter(typeof(StateReader)));
         ParameterExpression writer = Expression.Parameter(typeof(StateWriter));
         ParameterExpression value = Expression.Parameter(type);
-        Expression[] writes = Plain.Contains(type)
-            ? [Plain.WriteCall(type, writer, value)]
+        Expression[] writes = PrimitiveTypes.Contains(type)
+            ? [PrimitiveTypes.WriteCall(type, writer, value)]
             : [.. MembersOf(type).Select(
                 m => FieldTypes.WriteOf(TypeOf(m), writer, Expression.MakeMemberAccess(value, m)))];
         return Expression.Lambda(function, Expression.Block(typeof(void), writes), writer, value).Compile();
     }
 
-    /// <summary>A delegate that reads the fields and creates the value. Few runs restore anything, so it is compiled
-    /// only then.</summary>
+    /// <summary>Compiles a delegate that reads the fields and creates the value. Called on first use, since few runs
+    /// restore anything.</summary>
     public static Delegate CompileRead(Type type, Type function)
     {
         if (type == typeof(TaskId))
@@ -83,8 +83,8 @@ internal static class FieldCodecs
         return Expression.Lambda(function, Create(type, reader), reader).Compile();
     }
 
-    /// <summary>Compiles a statement for each field of an object that is passed as a <typeparamref name="T"/>, when it
-    /// is first needed: few runs restore anything.</summary>
+    /// <summary>Lazily compiles a delegate that executes a statement for each field of an object, which is passed as a
+    /// <typeparamref name="T"/>. Lazy, because few runs restore anything.</summary>
     public static Lazy<Action<TStream, T>> ForEach<TStream, T>(
         Type type, IEnumerable<FieldInfo> fields, Func<Expression, MemberExpression, Expression> statement) => new(() =>
     {
@@ -98,9 +98,9 @@ internal static class FieldCodecs
 
     private static Expression Create(Type type, Expression reader)
     {
-        if (Plain.Contains(type))
+        if (PrimitiveTypes.Contains(type))
         {
-            return Plain.ReadCall(type, reader);
+            return PrimitiveTypes.ReadCall(type, reader);
         }
 
         if (FieldTypes.IsTuple(type))
@@ -118,10 +118,10 @@ internal static class FieldCodecs
         return Construct(type, RecordLayout.Of(type), reader);
     }
 
-    private static object ByMethod(string name, params Type[] arguments) => typeof(Composite)
+    private static object ByMethod(string name, params Type[] arguments) => typeof(CompositeCodecs)
         .GetMethod(name, BindingFlags.Static | BindingFlags.Public)!.MakeGenericMethod(arguments).Invoke(null, null)!;
 
-    /// <summary>What is written of a value, in order.</summary>
+    /// <summary>The members that are written for a value of a type, in order.</summary>
     public static IEnumerable<MemberInfo> MembersOf(Type type)
     {
         if (FieldTypes.IsTuple(type))

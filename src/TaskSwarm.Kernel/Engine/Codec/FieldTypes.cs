@@ -51,7 +51,7 @@ internal static class FieldTypes
 
     public static FieldKind KindOf(Type type)
     {
-        if (Plain.Contains(type))
+        if (PrimitiveTypes.Contains(type))
         {
             return FieldKind.Plain;
         }
@@ -137,12 +137,12 @@ internal static class FieldTypes
             ? type.GetFields(Declared)
             : FieldsOf(type.BaseType).Concat(type.GetFields(Declared));
 
-    public static Expression WriteOf(Type type, Expression writer, Expression value) => Plain.Contains(type)
-        ? Plain.WriteCall(type, writer, value)
+    public static Expression WriteOf(Type type, Expression writer, Expression value) => PrimitiveTypes.Contains(type)
+        ? PrimitiveTypes.WriteCall(type, writer, value)
         : Expression.Invoke(Member(type, nameof(FieldCodec<>.Write)), writer, value);
 
-    public static Expression ReadOf(Type type, Expression reader) => Plain.Contains(type)
-        ? Plain.ReadCall(type, reader)
+    public static Expression ReadOf(Type type, Expression reader) => PrimitiveTypes.Contains(type)
+        ? PrimitiveTypes.ReadCall(type, reader)
         : Expression.Invoke(Member(type, nameof(FieldCodec<>.Read)), reader);
 
     private static MemberExpression Member(Type type, string name) =>
@@ -154,9 +154,11 @@ internal static class FieldTypes
 
 /// <summary>The calls that write and read enumerations and the types that <see cref="StateWriter"/> supports
 /// directly.</summary>
-internal static class Plain
+internal static class PrimitiveTypes
 {
-    /// <summary>Each type with its word in stored layouts, and a reader for values of older versions.</summary>
+    /// <summary>
+    /// Each primitive type with its name in stored layouts, and a reader for values of older versions.
+    /// </summary>
     private static readonly Entry[] Entries =
     [
         new("agent", typeof(AgentId), static r => r.ReadAgentId()),
@@ -187,10 +189,12 @@ internal static class Plain
 
     public static bool Contains(Type type) => type.IsEnum || Words.ContainsKey(type);
 
-    /// <summary>The word for a type in stored layouts; null for enumerations and types that are not plain.</summary>
+    /// <summary>The name of a primitive type in stored layouts; null for enumerations and all other types.</summary>
     public static string? WordOf(Type type) => Words.GetValueOrDefault(type);
 
-    /// <summary>The reader for a word of a stored layout; null if the word names no plain type.</summary>
+    /// <summary>
+    /// The reader for a type name of a stored layout; null if the name is not that of a primitive type.
+    /// </summary>
     public static Func<StateReader, object?>? ReaderOf(string word) => Readers.GetValueOrDefault(word);
 
     public static Expression WriteCall(Type type, Expression writer, Expression value) =>

@@ -49,7 +49,9 @@ public sealed class FormerLayout(StoredLayout stored, StoredLayout current)
             && (stored.FindLike(now) is TypeShape then ? then.Text != now.Text : stored.Covers(now.Type.Assembly))
         select now.Type!;
 
-    /// <summary>Whether the stored data could hold an event, a message or a part of one.</summary>
+    /// <summary>
+    /// Whether the stored layout describes a type, so that the stored data may contain values of that type.
+    /// </summary>
     internal bool Describes(Type type) => stored.Find(FieldShape.NameOf(type)) is not null;
 
     /// <summary>Reads the fields of an object.</summary>
@@ -62,8 +64,8 @@ public sealed class FormerLayout(StoredLayout stored, StoredLayout current)
             ? found
             : throw new InvalidOperationException($"the stored {typeof(T).Name} cannot be converted to this version's");
 
-    /// <summary>The codec for the number of an event, a message or another object; null if this program's own codec
-    /// reads it.</summary>
+    /// <summary>The codec that reads the stored type with this type number; null if its layout has not changed, so that
+    /// this program's own codec reads it.</summary>
     internal RecordTypes.Codec? CodecOf(uint number) => _codecs.GetOrAdd(
         number, n => _numbers.TryGetValue(n, out TypeShape? type) && !IsCurrentType(type)
             ? new FormerCodec(this, type, n)
@@ -152,7 +154,7 @@ public sealed class FormerLayout(StoredLayout stored, StoredLayout current)
     {
         static IEnumerable<string> WordsOf(TypeShape shape) => shape.Fields.SelectMany(static f => f.Shape.AllWords);
 
-        // An object that may be of any type is read by name, since its type may be gone.
+        // A type with a polymorphic field counts as changed, since the type of the stored value may no longer exist.
         return _isCurrent.GetOrAdd(type, IsSame, (stored, current));
 
         static bool IsSame(TypeShape type, (StoredLayout Then, StoredLayout Now) layouts) =>
@@ -214,7 +216,7 @@ public sealed class FormerLayout(StoredLayout stored, StoredLayout current)
             ReadReference(reader, static r => r.ReadBytes().ToArray()),
         FieldShape.Array or FieldShape.Collection => ReadReference(reader, r => ReadItems(r, shape.Parts[0])!),
         FieldShape.Message or FieldShape.Any => ReadReference(reader, RecordTypes.Read),
-        _ when Plain.ReaderOf(shape.Word) is { } plain => plain(reader),
+        _ when PrimitiveTypes.ReaderOf(shape.Word) is { } plain => plain(reader),
         _ => ReadNamed(reader, stored.Find(shape.ToString()) ?? throw new InvalidOperationException(
             $"The layout does not describe {shape}.")),
     };
@@ -230,7 +232,9 @@ public sealed class FormerLayout(StoredLayout stored, StoredLayout current)
         ? RecordTypes.CodecOf(current.Find(type.Name)!.Type!).Read(reader)
         : ReadBody(reader, type);
 
-    /// <summary>The name of a member of an enumeration; of a value without one, its digits.</summary>
+    /// <summary>
+    /// The name of the enumeration member with a value; the value's digits if there is no such member.
+    /// </summary>
     private static string NameOf(TypeShape type, long value)
     {
         string digits = value.ToString(CultureInfo.InvariantCulture);
@@ -239,7 +243,7 @@ public sealed class FormerLayout(StoredLayout stored, StoredLayout current)
 
     private static object? ReadReference(StateReader reader, Func<StateReader, object> read)
     {
-        if (References.Read(reader, out object? value, out int number))
+        if (ReferenceCodec.Read(reader, out object? value, out int number))
         {
             value = read(reader);
             reader.Objects?.Set(number, (value as FormerRecord)?.Current ?? value);

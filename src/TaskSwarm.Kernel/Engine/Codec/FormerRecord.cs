@@ -33,12 +33,13 @@ public sealed class FormerRecord(string typeName, IReadOnlyList<FormerField> fie
     /// <summary>The record as an object of this program; null if there is none.</summary>
     public object? Current => current;
 
-    /// <summary>The value to show for the record where it is a field of another one: numbers of agents and tasks,
-    /// places and reasons have a form of their own.</summary>
+    /// <summary>The value to display when this record is a field of another: the current object for ids of agents and
+    /// tasks, positions and other types with their own display text; otherwise this record.</summary>
     public object Shown => current is AgentId or TaskId or Vec3 or IShownWhole ? current : this;
 
-    /// <summary>An event or a message as another version stored it; null if its layout is the current
-    /// one.</summary>
+    /// <summary>
+    /// The stored form of an event or a message that another version wrote; null if its layout is the current one.
+    /// </summary>
     public static FormerRecord? Of(object record) => record switch
     {
         FormerEvent former => former.Content,
@@ -87,7 +88,9 @@ public sealed class FormerRecord(string typeName, IReadOnlyList<FormerField> fie
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FormerField(string Name, object? Value, bool IsTime);
 
-/// <summary>A stored event that this program has no type for, or that does not fit into it.</summary>
+/// <summary>
+/// A stored event whose type this program no longer has, or whose values cannot be converted to that type.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FormerEvent(FormerRecord Content) : DomainEvent
 {
@@ -95,7 +98,9 @@ public sealed record FormerEvent(FormerRecord Content) : DomainEvent
     public override string Name => Content.Name;
 }
 
-/// <summary>A stored message that this program has no type for, or that does not fit into it.</summary>
+/// <summary>
+/// A stored message whose type this program no longer has, or whose values cannot be converted to that type.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FormerMessage(FormerRecord Content) : INegotiationMessage;
 

@@ -1,9 +1,11 @@
 namespace TaskSwarm.Kernel.Codec;
 
-/// <summary>A value that stored runs show in its own words, not field by field.</summary>
+/// <summary>Marks a value that is displayed by its own text, not field by field, when a stored run is shown.</summary>
 internal interface IShownWhole;
 
-/// <summary>Such a value of which only the text counts for the digest.</summary>
+/// <summary>
+/// A value that is displayed by its own text, and of which only <see cref="Text"/> enters the digest.
+/// </summary>
 internal interface IHashedAsText : IShownWhole
 {
     string Text { get; }

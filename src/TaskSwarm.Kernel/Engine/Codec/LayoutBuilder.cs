@@ -5,7 +5,8 @@ using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Kernel.Codec;
 
-/// <summary>Describes how this program lays out types: the counterpart of the codecs, from the same rules.</summary>
+/// <summary>Builds the descriptions of this program's types for a <see cref="StoredLayout"/>, by the same rules that
+/// the codecs follow.</summary>
 internal sealed class LayoutBuilder(Assembly root, Predicate<Type>? isAbsent = null)
 {
     private readonly Type[] _known = [.. RecordTypes.ConcreteTypes([root])
@@ -78,7 +79,7 @@ internal sealed class LayoutBuilder(Assembly root, Predicate<Type>? isAbsent = n
     /// <summary>Describes a type by its members, and then the types that it contains.</summary>
     private void AddType(Type type)
     {
-        if (!_met.Add(type) || Plain.WordOf(type) is not null)
+        if (!_met.Add(type) || PrimitiveTypes.WordOf(type) is not null)
         {
             return;
         }
@@ -86,7 +87,8 @@ internal sealed class LayoutBuilder(Assembly root, Predicate<Type>? isAbsent = n
         FieldKind kind = FieldTypes.KindOf(type);
         if (kind == FieldKind.Open)
         {
-            // The field may hold any subtype. Of the subtypes of object, events and messages are described anyway.
+            // The field may hold any subtype. For a field of type object none are added: events and messages are
+            // described anyway.
             Add(type == typeof(object) ? [] : SubtypesOf(type));
             if (type.IsAbstract || type == typeof(object))
             {
@@ -99,7 +101,7 @@ internal sealed class LayoutBuilder(Assembly root, Predicate<Type>? isAbsent = n
             return;
         }
 
-        if (Known(() => MembersOf(type, kind)) is not { } members)
+        if (TryList(() => MembersOf(type, kind)) is not { } members)
         {
             return;
         }
@@ -126,7 +128,7 @@ internal sealed class LayoutBuilder(Assembly root, Predicate<Type>? isAbsent = n
     private void AddState(Type type)
     {
         if (_states.ContainsKey(type) || type.IsAbstract || type.ContainsGenericParameters
-            || ObjectLayout.IsImmutable(type) || Known(() => ObjectLayout.StateOf(type)) is not { } fields
+            || ObjectLayout.IsImmutable(type) || TryList(() => ObjectLayout.StateOf(type)) is not { } fields
             || (fields.Length == 0 && !type.IsAssignableTo(typeof(IRestorable))))
         {
             return;
@@ -153,7 +155,7 @@ internal sealed class LayoutBuilder(Assembly root, Predicate<Type>? isAbsent = n
     };
 
     /// <summary>The members of a type; null if the type cannot be stored and so never was.</summary>
-    private static T[]? Known<T>(Func<IEnumerable<T>> members)
+    private static T[]? TryList<T>(Func<IEnumerable<T>> members)
     {
         try
         {

@@ -41,16 +41,21 @@ internal static class ObjectLayout
     /// configuration.</summary>
     /// <returns>True, so that the check can be cached.</returns>
     /// <exception cref="NotSupportedException">The message names the field.</exception>
-    public static bool RequireWhole(Type type) => NonTransientOf(type).FirstOrDefault(IsConfiguration) is { } field
-        ? throw Unkept(field, $"a {type.Name} is made anew from the state, which holds no configuration; give it to "
-            + "the methods that need it, or let the constructor of the agent make the object")
-        : true;
+    public static bool RequireRecreatable(Type type) =>
+        NonTransientOf(type).FirstOrDefault(IsConfiguration) is { } field
+            ? throw CannotSave(
+                field,
+                $"a {type.Name} is made anew from the state, which holds no configuration; give it to "
+                + "the methods that need it, or let the constructor of the agent make the object")
+            : true;
 
     /// <summary>Creates an object to be restored, by its parameterless constructor if it has one.</summary>
     public static object Create(Type type) =>
         type.GetConstructor(FieldTypes.Instance, [])?.Invoke(null) ?? RuntimeHelpers.GetUninitializedObject(type);
 
-    /// <summary>Whether objects of the type are configuration when a read-only field holds them.</summary>
+    /// <summary>
+    /// Whether objects of a type never change. In a read-only field, they count as configuration and are not saved.
+    /// </summary>
     public static bool IsImmutable(Type type) =>
         type.IsDefined(typeof(ImmutableAttribute), inherit: true)
         || (FieldTypes.IsRecord(type) && FieldTypes.FieldsOf(type).All(static f => f.IsInitOnly));
@@ -67,7 +72,7 @@ internal static class ObjectLayout
         FieldKind kind = FieldTypes.KindOf(type);
         if (kind == FieldKind.None)
         {
-            throw Unkept(
+            throw CannotSave(
                 holder, $"{SourceNames.Of(type)} is unknown to it; use a type that can, or mark the field [Transient]");
         }
 
@@ -97,7 +102,7 @@ internal static class ObjectLayout
             FieldKind.Map => true,
             FieldKind.None => IsKnownToBeConstant(field.FieldType)
                 ? true
-                : throw Unkept(field, "use a type that can, or mark it [Transient]"),
+                : throw CannotSave(field, "use a type that can, or mark it [Transient]"),
             _ => false,
         };
 
@@ -106,11 +111,11 @@ internal static class ObjectLayout
         _ when IsTransient(field) => FieldRole.None,
         var kind when !IsReadOnly(field) => kind != FieldKind.None
             ? FieldRole.Value
-            : throw Unkept(field, "use a type that can, or mark it [Transient] and set it in OnRestored"),
+            : throw CannotSave(field, "use a type that can, or mark it [Transient] and set it in OnRestored"),
         FieldKind.Array or FieldKind.Collection => IsParameter(field) ? FieldRole.None : FieldRole.Contents,
         FieldKind.Open or FieldKind.Object or FieldKind.Record when !IsImmutable(field.FieldType) => FieldRole.Part,
         FieldKind.None when !IsKnownToBeConstant(field.FieldType) =>
-            throw Unkept(field, "use a type that can, or mark it [Transient] if no reaction depends on it"),
+            throw CannotSave(field, "use a type that can, or mark it [Transient] if no reaction depends on it"),
         _ => FieldRole.None,
     };
 
@@ -125,8 +130,9 @@ internal static class ObjectLayout
 
         return !IsAssigned(field)
             ? true
-            : throw Unkept(field, "a constructor's parameter is configuration, and this one is assigned to later: make "
-                + "it a field");
+            : throw CannotSave(
+                field,
+                "a constructor's parameter is configuration, and this one is assigned to later: make it a field");
     }
 
     /// <summary>Whether a method assigns to a parameter of the primary constructor, which C# allows.</summary>
@@ -155,7 +161,7 @@ internal static class ObjectLayout
         || (field.Name.EndsWith(">k__BackingField", StringComparison.Ordinal) && field.DeclaringType!
             .GetProperty(NameOf(field), FieldTypes.Declared)?.IsDefined(typeof(TransientAttribute)) == true);
 
-    /// <summary>.NET types without state that a reaction could change.</summary>
+    /// <summary>Whether a .NET type is known to have no state that a reaction could change.</summary>
     private static bool IsKnownToBeConstant(Type type) =>
         typeof(Delegate).IsAssignableFrom(type) || typeof(MemberInfo).IsAssignableFrom(type) || type.IsValueType
         || type.Name.StartsWith("IReadOnly", StringComparison.Ordinal)
@@ -164,7 +170,7 @@ internal static class ObjectLayout
             or "System.Text.RegularExpressions"
         || type.Name.EndsWith("Comparer`1", StringComparison.Ordinal);
 
-    private static NotSupportedException Unkept(FieldInfo field, string remedy) => new(
+    private static NotSupportedException CannotSave(FieldInfo field, string remedy) => new(
         $"{field.DeclaringType!.Name}.{NameOf(field)} has the type {SourceNames.Of(field.FieldType)}, which cannot "
         + $"be kept with the agent's state: {remedy}.");
 
@@ -183,7 +189,7 @@ internal static class ObjectCodec<T>
     private static readonly Lazy<Action<StateReader, T>> Reader =
         FieldCodecs.ForEach<StateReader, T>(typeof(T), ObjectLayout.AllOf(typeof(T)), ReadOf);
 
-    private static readonly Lazy<bool> CanBeMade = new(static () => ObjectLayout.RequireWhole(typeof(T)));
+    private static readonly Lazy<bool> CanBeMade = new(static () => ObjectLayout.RequireRecreatable(typeof(T)));
 
     private static readonly Func<T> New = typeof(T).GetConstructor(FieldTypes.Instance, []) is { } made
         ? Expression.Lambda<Func<T>>(Expression.New(made)).Compile()
@@ -211,17 +217,17 @@ internal static class ObjectCodec<T>
     /// <summary>Writes the object held by a field of an agent, or of a part of it.</summary>
     public static void WriteHeld(StateWriter writer, T? value)
     {
-        if (References.Write(writer, value))
+        if (ReferenceCodec.Write(writer, value))
         {
             Writer.Value(writer, value!);
         }
     }
 
-    /// <summary>Reads such an object into the instance that the constructor made, if there is one: only that instance
-    /// has its configuration.</summary>
+    /// <summary>Reads what <see cref="WriteHeld"/> wrote into the instance that the owner's constructor created, if
+    /// there is one, since only that instance has its configuration.</summary>
     public static T? ReadHeld(StateReader reader, T? made)
     {
-        if (!References.Read(reader, out object? known, out int number))
+        if (!ReferenceCodec.Read(reader, out object? known, out int number))
         {
             return (T?)known;
         }

@@ -25,8 +25,8 @@ internal sealed class RecordBinder
         _members = [.. members.Select((member, i) => Member.Of(stored, member, parameters.ElementAtOrDefault(i)))];
     }
 
-    /// <summary>Whether a member has a name, or had it in an earlier version, in which not all private fields
-    /// began with an underscore.</summary>
+    /// <summary>Whether a member has a name, or had it in an earlier version: by <see cref="FormerNameAttribute"/>, or
+    /// without its leading underscore.</summary>
     public static bool HasName(MemberInfo member, string name) =>
         ObjectLayout.NameOf(member) == name || member.Name == "_" + name
         || member.GetCustomAttributes<FormerNameAttribute>().Any(a => a.Name == name);
@@ -72,8 +72,8 @@ internal sealed class RecordBinder
         return RecordTypes.CodecOf(_type).Read(new StateReader(default));
     }
 
-    /// <summary>A field or property with the index of its stored field; -1 if none was stored, and it takes the
-    /// default.</summary>
+    /// <summary>A field or property with the index of its stored field. The index is -1 if none was stored; the member
+    /// then gets its default.</summary>
     private sealed record Member(int Index, MemberInfo Info, object? Default)
     {
         public static Member Of(TypeShape stored, MemberInfo member, ParameterInfo? parameter)

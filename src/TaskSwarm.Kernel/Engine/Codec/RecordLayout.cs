@@ -4,9 +4,9 @@ using System.Reflection;
 namespace TaskSwarm.Kernel.Codec;
 
 /// <summary>
-/// The members written for an immutable record: the parameters of its longest constructor, in order, then its other
-/// settable properties, by name. A record without any is read as the instance in a static field of the type, if there
-/// is one.
+/// The members that are written for an immutable record: the parameters of its longest constructor, in order, then its
+/// other settable properties, by name. A record without members is read as its singleton instance, if a static field of
+/// the type holds one.
 /// </summary>
 /// <param name="Constructor">Null for a value type without one.</param>
 /// <param name="Parameters">The property of each parameter, in order.</param>

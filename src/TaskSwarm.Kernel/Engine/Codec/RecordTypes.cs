@@ -71,7 +71,8 @@ public static class RecordTypes
 
     internal static uint NumberOf(string fullName) => (uint)StableHash.Of(fullName);
 
-    /// <summary>Spares reading a type the search for its number, which loads every type of every kind.</summary>
+    /// <summary>Registers a type under its number, so that reading it needs no search, which would load every type of
+    /// every kind.</summary>
     internal static void Expect(Type type) => Expected.TryAdd(NumberOf(type), type);
 
     internal static Codec CodecOf(Type type) => Codecs.GetOrAdd(type, static t =>

@@ -29,7 +29,7 @@ internal static class SourceNames
     {
         if (type.IsPrimitive)
         {
-            return Plain.WordOf(type);
+            return PrimitiveTypes.WordOf(type);
         }
 
         if (type.FullName is "System.String" or "System.Object" or "System.Decimal")

@@ -71,11 +71,13 @@ public sealed class StoredLayout
     /// <summary>The state of an agent, a reader or a part of them; null if the layout has none of that name.</summary>
     internal TypeShape? FindState(string name) => _types.GetValueOrDefault(KeyOf(TypeKind.State, name));
 
-    /// <summary>The type of the same name and kind as one of another layout; null if there is none.</summary>
+    /// <summary>
+    /// This layout's type with the same name and kind as a type of another layout; null if there is none.
+    /// </summary>
     internal TypeShape? FindLike(TypeShape type) => _types.GetValueOrDefault(KeyOf(type.Kind, type.Name));
 
-    /// <summary>Whether the states of an assembly's types are described, so that those without a description were
-    /// empty.</summary>
+    /// <summary>Whether the layout describes all states of an assembly's types. If so, a type without a description had
+    /// no state.</summary>
     internal bool Covers(Assembly assembly) =>
         _types.ContainsKey(KeyOf(TypeKind.Assembly, assembly.GetName().Name!));
 

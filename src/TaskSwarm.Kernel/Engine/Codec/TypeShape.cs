@@ -36,7 +36,7 @@ internal sealed class TypeShape(TypeKind kind, string name, IReadOnlyList<FieldL
 
     public IReadOnlyList<FieldLayout> Fields => fields;
 
-    /// <summary>The type of this program; null in a layout that was read.</summary>
+    /// <summary>The .NET type that is described; null in a layout that was parsed from text.</summary>
     public Type? Type { get; init; }
 
     /// <summary>The type as a line of a layout. Types are laid out alike exactly if their texts are equal.</summary>
@@ -66,9 +66,9 @@ internal sealed record FieldLayout(string Name, FieldShape Shape)
 }
 
 /// <summary>
-/// The type of a stored field: a word with parts in parentheses. The words are those of <see cref="Plain"/> for
-/// simple values; <c>nullable</c>, <c>list</c>, <c>array</c>, <c>collection</c> and <c>tuple</c>; <c>message</c> and
-/// <c>any</c> for values that name their own type; in states <c>part</c>, <c>contents</c> and <c>items</c>; and the
+/// The type of a stored field: a word with parts in parentheses. The words are those of <see cref="PrimitiveTypes"/>
+/// for simple values; <c>nullable</c>, <c>list</c>, <c>array</c>, <c>collection</c> and <c>tuple</c>; <c>message</c>
+/// and <c>any</c> for values that name their own type; in states <c>part</c>, <c>contents</c> and <c>items</c>; and the
 /// full names of other types.
 /// </summary>
 internal sealed class FieldShape(string word, params IReadOnlyList<FieldShape> parts)
@@ -91,7 +91,7 @@ internal sealed class FieldShape(string word, params IReadOnlyList<FieldShape> p
     /// <summary>Whether it is an instant or a duration, possibly nullable.</summary>
     public bool IsTime => word is "time" or "duration" || (word == Nullable && parts[0].IsTime);
 
-    /// <summary>All words in it, at any depth; types with arguments as a whole.</summary>
+    /// <summary>The text of this shape, and of each shape that is nested in it at any depth.</summary>
     public IEnumerable<string> AllWords => parts.SelectMany(static p => p.AllWords).Prepend(ToString());
 
     /// <summary>The shape of a value of a type, as <see cref="FieldCodec{T}"/> writes it.</summary>
@@ -100,7 +100,7 @@ internal sealed class FieldShape(string word, params IReadOnlyList<FieldShape> p
         Type[] arguments = FieldTypes.ArgumentsOf(type);
         return FieldTypes.KindOf(type) switch
         {
-            FieldKind.Plain when Plain.WordOf(type) is string plain => new FieldShape(plain),
+            FieldKind.Plain when PrimitiveTypes.WordOf(type) is string plain => new FieldShape(plain),
             FieldKind.Nullable => new FieldShape(Nullable, Of(arguments[0])),
             FieldKind.List or FieldKind.ImmutableArray => new FieldShape(List, Of(arguments[0])),
             FieldKind.Array => new FieldShape(Array, Of(arguments[0])),
@@ -113,11 +113,11 @@ internal sealed class FieldShape(string word, params IReadOnlyList<FieldShape> p
         };
     }
 
-    /// <summary>What a collection writes for each item: a dictionary, or a queue with priorities, two values.</summary>
+    /// <summary>The shape of one item of a collection: a pair for a dictionary or a priority queue.</summary>
     public static FieldShape ItemOf(Type[] arguments) =>
         arguments.Length == 1 ? Of(arguments[0]) : new FieldShape(Tuple, [.. arguments.Select(Of)]);
 
-    /// <summary>A type's full name, of a generic type with its arguments.</summary>
+    /// <summary>A type's full name, with the arguments of a generic type in parentheses.</summary>
     public static string NameOf(Type type) => !type.IsGenericType
         ? type.FullName!
         : $"{type.GetGenericTypeDefinition().FullName}({string.Join(',', type.GetGenericArguments().Select(Of))})";

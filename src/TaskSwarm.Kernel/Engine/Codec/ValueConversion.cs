@@ -20,7 +20,7 @@ internal static class ValueConversion
         return converted is not null || (value is null && (!target.IsValueType || plain != target));
     }
 
-    /// <summary>The value as another type; null if that cannot hold it.</summary>
+    /// <summary>Converts a value to another type; null if that type cannot represent it exactly.</summary>
     private static object? ToOtherType(object value, Type target, Conversion parts)
     {
         if (IsNumber(value.GetType()) && IsNumber(target))
@@ -47,7 +47,9 @@ internal static class ValueConversion
         return value is object?[] tuple && isTuple ? Tuple(tuple, target, parts) : Wrapped(value, target);
     }
 
-    /// <summary>Whether two values have the same content; records that hold lists are not equal otherwise.</summary>
+    /// <summary>
+    /// Whether two values have the same content. Unlike the equality of records, this compares lists item by item.
+    /// </summary>
     public static bool AreEqual(object? one, object? other) => Equals(one, other)
         || (one is IEnumerable items && other is IEnumerable others && items.Cast<object?>().SequenceEqual(
             others.Cast<object?>(), EqualityComparer<object?>.Create(AreEqual)))
@@ -70,7 +72,7 @@ internal static class ValueConversion
             .MakeGenericMethod(FieldTypes.ArgumentsOf(type)).Invoke(null, [items, kind == FieldKind.ImmutableArray])!,
     };
 
-    /// <summary>Converts each item into what a collection holds; those of dictionaries into tuples.</summary>
+    /// <summary>Converts each item to the item type of a collection; for a dictionary, that is a tuple.</summary>
     /// <returns>The items; null if one cannot be converted exactly.</returns>
     public static object?[]? Items(IEnumerable items, Type target, Conversion parts)
     {
@@ -85,7 +87,7 @@ internal static class ValueConversion
 
     private static bool IsNumber(Type type) => type.IsPrimitive && type != typeof(bool) && type != typeof(char);
 
-    /// <summary>The same number in another type; null if that cannot hold it.</summary>
+    /// <summary>Converts a number to another numeric type; null if that type cannot represent it exactly.</summary>
     private static object? Number(object value, Type target)
     {
         try
@@ -162,7 +164,9 @@ internal static class ValueConversion
         return IsNumber(value.GetType()) && IsNumber(target) ? Number(value, target) : null;
     }
 
-    /// <summary>The only field of a value type; null if it is no such type.</summary>
+    /// <summary>
+    /// The value of the only field of a struct; null if the value is not a struct with exactly one field.
+    /// </summary>
     private static object? Unwrapped(object value) =>
         value.GetType() is { IsValueType: true, IsEnum: false } type && FieldTypes.IsOfAgents(type)
         && FieldTypes.FieldsOf(type).ToArray() is [FieldInfo only]

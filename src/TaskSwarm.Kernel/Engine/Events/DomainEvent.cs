@@ -23,10 +23,8 @@ public abstract record DomainEvent
 /// <param name="Event">The event.</param>
 public readonly record struct EventRecord(SimTime Time, AgentId Agent, long Ordinal, DomainEvent Event);
 
-/// <summary>
-/// A domain event of a kind that appears when a run is explained. The kernel's own task and failure events always
-/// appear.
-/// </summary>
+/// <summary>A domain event of a kind of scenario that <c>explain</c> should show. The kernel's own task and failure
+/// events are always shown.</summary>
 public interface IExplainedEvent
 {
     /// <summary>The event's entry in the history of a task; null for none.</summary>

@@ -2,8 +2,9 @@ namespace TaskSwarm.Kernel.Events;
 
 /// <summary>
 /// Declares the sentence and the importance of the domain events of an assembly, for the story of a run, the log and
-/// the page: derive from it and apply it to the assembly. An event without a sentence is told by its explanation or its
-/// note, or else by its name and its fields. Nothing of this is stored, so stored runs get today's words.
+/// the web page: derive from it and apply it to the assembly. An event without a sentence is described by its
+/// explanation or its note, or else by its name and its fields. The wording is not stored, so stored runs are shown in
+/// the current version's words.
 /// </summary>
 [AttributeUsage(AttributeTargets.Assembly)]
 public abstract class EventWordingAttribute : Attribute

@@ -23,19 +23,21 @@ public interface IMessage
 /// </summary>
 public interface INegotiationMessage : IMessage;
 
-/// <summary>A message that no stored window holds, since it is neither a negotiation message nor a part of one. So it
-/// can be added or get new fields, and older runs still continue under their id.</summary>
+/// <summary>A message that is never stored with a window, since it is neither a negotiation message nor a part of one.
+/// So such a type can be added or get new fields, and older runs still resume under their own id.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public interface IUnrecordedMessage : IMessage;
 
-/// <summary>Wraps a negotiation message to tell its receiver more. Readers get only the content.</summary>
+/// <summary>
+/// Wraps a negotiation message with extra information for its receiver. Readers get only the wrapped message.
+/// </summary>
 internal interface IFlaggedMessage : IUnrecordedMessage
 {
     IMessage Content { get; }
 }
 
-/// <summary>A report that replaces all earlier ones of its sender, and may be its last. While the role of an elected
-/// leader is vacant, its journal keeps the latest of each sender for the successor.</summary>
+/// <summary>A status report that replaces all earlier reports of its sender, and may never be sent again. So while an
+/// elected leader's role is vacant, its journal keeps each sender's latest report for the successor.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public interface IStatusMessage : IMessage;
 
@@ -72,10 +74,8 @@ public sealed record DataTransfer(string Content, int Bytes) : INegotiationMessa
     }
 }
 
-/// <summary>
-/// A message as one agent sent or handled it. The records of an agent are its knowledge, in order of acquisition; a
-/// lost message has a record of its sender only.
-/// </summary>
+/// <summary>A record that an agent has sent or handled a message. An agent's records show what it knew, in the order in
+/// which it learnt it. A lost message has only its sender's record.</summary>
 /// <param name="Time">When it was sent or handled.</param>
 /// <param name="Agent">The agent that sent or handled it.</param>
 /// <param name="IsSent">True if sent, false if received.</param>
@@ -91,8 +91,8 @@ internal record struct Envelope(
     SimTime Time, AgentId Receiver, AgentId Sender, long Sequence, IMessage Payload, int TimerOf = 0)
     : IComparable<Envelope>
 {
-    /// <summary>Writes the event to this place: copying one that was just created would wait for its parts to reach the
-    /// cache.</summary>
+    /// <summary>Sets the fields in place. Copying a newly created envelope would be slower: the copy waits until the
+    /// preceding writes reach the cache.</summary>
     public void Set(SimTime time, AgentId receiver, AgentId sender, long sequence, IMessage payload, int timerOf)
     {
         Time = time;
@@ -103,7 +103,7 @@ internal record struct Envelope(
         TimerOf = timerOf;
     }
 
-    /// <summary>Copies an event, faster than an assignment, for which the compiler emits a string
+    /// <summary>Copies an envelope field by field. This is faster than an assignment, which compiles to an x86 string
     /// instruction.</summary>
     public void Set(in Envelope other) =>
         Set(other.Time, other.Receiver, other.Sender, other.Sequence, other.Payload, other.TimerOf);
@@ -123,7 +123,8 @@ internal record struct Envelope(
         return byReceiver != 0 ? byReceiver : CompareForReceiver(other);
     }
 
-    /// <summary>Whether <paramref name="a"/> comes first; like the operator, without copying.</summary>
+    /// <summary>Whether <paramref name="a"/> comes first in the order of <see cref="CompareTo"/>, without copying
+    /// either envelope.</summary>
     internal static bool IsBefore(in Envelope a, in Envelope b)
     {
         if (a.Time.Micros != b.Time.Micros)

@@ -8,12 +8,12 @@ namespace TaskSwarm.Kernel.Tasks;
 /// <param name="Number">0 and up, unique in the run.</param>
 public readonly record struct TaskId(int Number) : IComparable<TaskId>
 {
-    /// <summary>Precedes an id with a <see cref="NameHash"/> in stored bytes. It is neither a number nor an alias, so
-    /// all other ids keep their bytes.</summary>
+    /// <summary>Precedes an id with a <see cref="NameHash"/> in stored bytes. The value is neither a task number nor an
+    /// alias, so ids without a hash are stored as before.</summary>
     private const int NameHashMark = -(1 << 30);
 
-    /// <summary>For a task that has no number yet, 32 further bits of the hash of its name; else 0. Among 40,000
-    /// names, two would share the bits that fit in <see cref="Number"/>.</summary>
+    /// <summary>For a task that has no number yet, 32 further bits of the hash of its name; otherwise 0. The bits that
+    /// fit in <see cref="Number"/> alone would collide among 40,000 names.</summary>
     [Transient]
     internal uint NameHash { get; init; }
 

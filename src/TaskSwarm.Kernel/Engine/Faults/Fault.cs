@@ -18,7 +18,7 @@ public abstract record Fault
     /// users.</summary>
     public sealed record Crash(AgentId Agent, SimTime At, string Cause) : Fault
     {
-        /// <summary>The cause of a crash that states none.</summary>
+        /// <summary>The cause that is shown for a crash for which the scenario gives none.</summary>
         internal const string UnstatedCause = "crash in the scenario";
 
         /// <summary>An agent crashes at a time since the start of the run.</summary>
@@ -58,7 +58,7 @@ public abstract record Fault
         AgentId Agent, SimDuration MeanTimeBetweenFailures, SimDuration MeanTimeToRepair) : Fault;
 }
 
-/// <summary>What a drone does that is lost for good.</summary>
+/// <summary>What a drone does after a permanent crash.</summary>
 public enum Aftermath
 {
     /// <summary>Its flight controller brakes, lands where it is, and broadcasts its position until then.</summary>
@@ -90,6 +90,6 @@ public sealed record AgentStopped(string Reason) : DomainEvent;
 /// <param name="Failed">The agent considered failed.</param>
 public sealed record FailureDetected(Agents.AgentId Failed) : DomainEvent;
 
-/// <summary>An agent believes that it has dealt with the failure of another. The metrics of recovery ignore this: they
-/// follow from what becomes of the tasks.</summary>
+/// <summary>An agent believes that it has dealt with the failure of another. The recovery metrics ignore this event:
+/// they are computed from what happens to the tasks.</summary>
 public sealed record FailureRecovered(Agents.AgentId Failed) : DomainEvent;

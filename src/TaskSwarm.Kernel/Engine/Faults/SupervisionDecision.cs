@@ -37,7 +37,7 @@ public sealed record SupervisionDecision
     /// parent. Beyond the top squad, the run fails.</summary>
     public static SupervisionDecision Escalate { get; } = new(SupervisionDirective.Escalate, SimDuration.Zero);
 
-    /// <summary>Which of the three it is.</summary>
+    /// <summary>Whether to restart, stop or escalate.</summary>
     public SupervisionDirective Directive { get; }
 
     /// <summary>The time until the restart; zero without one.</summary>

@@ -67,7 +67,9 @@ public sealed record SupervisionPolicy
         }
     }
 
-    /// <summary>All that a stored run keeps of the <see cref="Decider"/>.</summary>
+    /// <summary>
+    /// Whether there is a <see cref="Decider"/>. A stored run keeps only this flag, not the function.
+    /// </summary>
     internal bool HasDecider { get; init; }
 
     internal bool EscalatesAtLimit =>
@@ -90,7 +92,7 @@ public sealed record SupervisionPolicy
 
     /// <summary>Decides about a failure, for an agent or a squad.</summary>
     /// <param name="failure">The failure.</param>
-    /// <param name="restarts">What <see cref="NoteRestart"/> has kept.</param>
+    /// <param name="restarts">The earlier restarts, as recorded by <see cref="NoteRestart"/>.</param>
     /// <param name="now">When the decision takes effect.</param>
     /// <exception cref="UserCodeException">The decider has failed.</exception>
     internal SupervisionDecision Decide(AgentFailure failure, ReadOnlySpan<SimTime> restarts, SimTime now)
@@ -124,7 +126,8 @@ public sealed record SupervisionPolicy
         }
     }
 
-    /// <summary>Adds a restart to the earlier ones. Only a decider needs those before <see cref="Within"/>.</summary>
+    /// <summary>Records a restart. Restarts older than <see cref="Within"/> are dropped, unless there is a
+    /// <see cref="Decider"/>, which is told the total.</summary>
     internal void NoteRestart(List<SimTime> restarts, SimTime now)
     {
         if (Decider is null)
@@ -167,8 +170,8 @@ public sealed record SquadSpec(string Name, SupervisionPolicy Policy)
     public SupervisionPolicy OnEscalation { get; init; } = SupervisionPolicy.Default;
 }
 
-/// <summary>How a run handles an exception in agent code, which is a bug, unless a
-/// <see cref="SupervisionPolicy.Decider"/> supervises the agent.</summary>
+/// <summary>How a run handles an exception in agent code, which is a bug. If a <see cref="SupervisionPolicy.Decider"/>
+/// supervises the agent, the decider chooses instead.</summary>
 public enum ErrorPolicy
 {
     /// <summary>The run stops and reports agent, time, event, seed and the command that reproduces it.</summary>

@@ -11,20 +11,23 @@ namespace TaskSwarm;
 /// only operations that IEEE 754 specifies exactly. Reordering any of them changes digests.</remarks>
 public static class StableMath
 {
-    /// <summary>Points of the tables per doubling, per unit and per half turn.</summary>
+    /// <summary>Table entries per factor of 2 (exp), per unit (log) and per half turn (sin).</summary>
     private const int Steps = 128;
 
-    /// <summary>Below this, sin x and its like round to x.</summary>
+    /// <summary>Below this magnitude, sin x, tan x and similar functions round to x.</summary>
     private const double Tiny = 1e-9;
 
-    /// <summary>ln 2 in two parts, the first so short that its multiples are exact; and what Math.PI lacks.</summary>
+    /// <summary>ln 2 split into two parts; the first has so few bits that its multiples are exact. The constants after
+    /// them are the error of Math.PI, also in two parts.</summary>
     private const double Ln2Head = 2977044471.0 / (1L << 32), Ln2Tail = 1.9082149292705877e-10;
     private const double PiSecond = 1.2246467991473532e-16, PiThird = -2.9947698097183397e-33;
 
-    private static readonly Wide Ln2 = Wide.Sum(Ln2Head, Ln2Tail), Arc = new(Math.PI / Steps, PiSecond / Steps);
-    private static readonly Wide[] Powers = Table(Steps, j => Series(1, n => Ln2 * j / (Steps * n)));
-    private static readonly Wide[] Logs = Table(2 * Steps, j => 2 * AtanhSeries((Wide)(j - Steps) / (j + Steps)));
-    private static readonly Wide[] Sines = Table(2 * Steps, j => SinSeries(
+    private static readonly DoubleDouble Ln2 = DoubleDouble.Sum(Ln2Head, Ln2Tail);
+    private static readonly DoubleDouble Arc = new(Math.PI / Steps, PiSecond / Steps);
+    private static readonly DoubleDouble[] Powers = Table(Steps, j => Series(1, n => Ln2 * j / (Steps * n)));
+    private static readonly DoubleDouble[] Logs =
+        Table(2 * Steps, j => 2 * AtanhSeries((DoubleDouble)(j - Steps) / (j + Steps)));
+    private static readonly DoubleDouble[] Sines = Table(2 * Steps, j => SinSeries(
         Arc * (j < Steps ? Math.Min(j, Steps - j) : Math.Max(Steps - j, j - (2 * Steps)))));
 
     /// <summary>e to the power of x.</summary>
@@ -149,7 +152,7 @@ public static class StableMath
             return x;
         }
 
-        if (((Wide)1 + x) / ((Wide)1 - x) is { High: > 0 } ratio)
+        if (((DoubleDouble)1 + x) / ((DoubleDouble)1 - x) is { High: > 0 } ratio)
         {
             return (LogOf(ratio.High) + (ratio.Low / ratio.High)).High / 2;
         }
@@ -161,8 +164,8 @@ public static class StableMath
     public static double Hypot(double x, double y)
     {
         double size = Math.Max(Math.Abs(x), Math.Abs(y));
-        Wide a = Scaled(x, size);
-        Wide b = Scaled(y, size);
+        DoubleDouble a = Scaled(x, size);
+        DoubleDouble b = Scaled(y, size);
         if (HasLog(size))
         {
             return Math.ScaleB(((a * a) + (b * b)).Sqrt().High, Math.ILogB(size));
@@ -171,11 +174,11 @@ public static class StableMath
         return double.IsInfinity(x) || double.IsInfinity(y) ? double.PositiveInfinity : size;
     }
 
-    /// <summary>Of an angle in half turns, so exact at right angles.</summary>
+    /// <summary>The sine and cosine of x times pi; exact at right angles.</summary>
     public static (double Sin, double Cos) SinCosPi(double x)
     {
         int k = (int)Math.Round(x % 2 * Steps);
-        Wide rest = Arc * ((x % 2 * Steps) - k);
+        DoubleDouble rest = Arc * ((x % 2 * Steps) - k);
         return (SinNear(k, rest).High, SinNear(k + (Steps / 2), rest).High);
     }
 
@@ -186,14 +189,16 @@ public static class StableMath
 
     private static double Scaled(double x, double size) => Math.ScaleB(x, -Math.ILogB(size));
 
-    private static Wide OtherLeg(Wide x) => ((1 - x) * (1 + x)).Sqrt();
+    private static DoubleDouble OtherLeg(DoubleDouble x) => ((1 - x) * (1 + x)).Sqrt();
 
-    /// <summary>(e^x + sign e^-x) / 2, for x from 0.</summary>
+    /// <summary>(e^x + sign e^-x) / 2, for x of at least 0.</summary>
     private static double Hyperbolic(double x, int sign) => x < 750 && ExpOf(x, out int twos) is var rising
         ? Math.ScaleB((rising + (Math.ScaleB(sign, -2 * twos) / rising)).High, twos - 1) : Exp(x);
 
-    /// <summary>e^x without a factor of 2^twos, which may be out of range.</summary>
-    private static Wide ExpOf(Wide x, out int twos)
+    /// <summary>
+    /// e^x divided by 2^twos. That factor is returned separately, since it may be outside the range of a double.
+    /// </summary>
+    private static DoubleDouble ExpOf(DoubleDouble x, out int twos)
     {
         double k = Math.Round(x.High * (Steps / Ln2Head));
         double most = x.High - (k * (Ln2Head / Steps));
@@ -201,16 +206,17 @@ public static class StableMath
         double r = most + least;
         double curve = r * r * (0.5 + (r * (1.0 / 6)) + (r * r * ((1.0 / 24) + (r * (1.0 / 120)) + (r * r / 720))));
         twos = (int)k >> BitOperations.Log2(Steps);
-        Wide power = Powers[(int)k & (Steps - 1)];
-        double p = Wide.Head(power.High);
-        double m = Wide.Head(most);
-        (double high, double low) = Wide.Sum(power.High, p * m);
+        DoubleDouble power = Powers[(int)k & (Steps - 1)];
+        double p = DoubleDouble.Head(power.High);
+        double m = DoubleDouble.Head(most);
+        (double high, double low) = DoubleDouble.Sum(power.High, p * m);
         low += power.Low + ((power.High - p + power.Low) * m);
-        return Wide.Sum(high, low + (power.High * (most - m + least + curve)));
+        return DoubleDouble.Sum(high, low + (power.High * (most - m + least + curve)));
     }
 
-    /// <summary>With x = 2^twos (point + f), the table lacks 2 atanh(s), where s = f / (2 point + f).</summary>
-    private static Wide LogOf(double x)
+    /// <summary>With x = 2^twos (point + f), ln x is twos ln 2, plus the table's ln(point), plus 2 atanh(s),
+    /// where s = f / (2 point + f).</summary>
+    private static DoubleDouble LogOf(double x)
     {
         // The mantissa lies between 0.75 and 1.5, so that nothing cancels near 1.
         int lift = x < 1e-300 ? 62 : 0;
@@ -221,26 +227,29 @@ public static class StableMath
         double j = Math.Round(mantissa * Steps);
         double point = j / Steps;
         double f = mantissa - point;
-        double f1 = Wide.Head(f);
+        double f1 = DoubleDouble.Head(f);
         double inverse = 1 / (mantissa + point);
         double s = f * inverse;
-        double s1 = Wide.Head(s);
+        double s1 = DoubleDouble.Head(s);
         double q = s * s;
         double s2 = (f - (2 * point * s1) - (f1 * s1) - ((f - f1) * s1)) * inverse;
         double curve = s * q * ((1.0 / 3) + (q * (0.2 + (q * (1.0 / 7)))));
-        Wide log = Logs[(int)j];
-        var coarse = Wide.Sum(twos * Ln2Head, log.High);
-        var fine = Wide.Sum(coarse.High, 2 * s1);
-        return Wide.Sum(fine.High, (twos * Ln2Tail) + log.Low + coarse.Low + fine.Low + (2 * (s2 + curve)));
+        DoubleDouble log = Logs[(int)j];
+        var coarse = DoubleDouble.Sum(twos * Ln2Head, log.High);
+        var fine = DoubleDouble.Sum(coarse.High, 2 * s1);
+        return DoubleDouble.Sum(fine.High, (twos * Ln2Tail) + log.Low + coarse.Low + fine.Low + (2 * (s2 + curve)));
     }
 
-    /// <summary>The sine of x plus some arcs. Large angles are reduced in integers, with pi by Machin.</summary>
-    private static Wide SinOf(double x, int arcs)
+    /// <summary>The sine of x + arcs * pi / <see cref="Steps"/>. Large angles are reduced with big integers, with pi
+    /// from Machin's formula.</summary>
+    private static DoubleDouble SinOf(double x, int arcs)
     {
         if (Math.Abs(x) < 1e11)
         {
             double k = Math.Round(x * (Steps / Math.PI));
-            return SinNear((long)k + arcs, x - ((Wide)k * Arc.High) - ((Wide)k * Arc.Low) - (k * (PiThird / Steps)));
+            return SinNear(
+                (long)k + arcs,
+                x - ((DoubleDouble)k * Arc.High) - ((DoubleDouble)k * Arc.Low) - (k * (PiThird / Steps)));
         }
 
         const int Bits = 1200;
@@ -250,42 +259,45 @@ public static class StableMath
         BigInteger angle = new BigInteger(Scaled(x, x) * (1L << 52)) << (Bits + Math.ILogB(x) - 52);
         BigInteger whole = (angle + (angle.Sign * arc / 2)) / arc;
         BigInteger rest = (angle - (whole * arc)) >> (Bits - 200);
-        var wide = Wide.Sum((double)rest, (double)(rest - new BigInteger((double)rest)));
+        var wide = DoubleDouble.Sum((double)rest, (double)(rest - new BigInteger((double)rest)));
         return SinNear((long)(whole % (2 * Steps)) + arcs, wide * Math.ScaleB(1, -200));
     }
 
-    private static Wide SinNear(long arcs, Wide rest)
+    private static DoubleDouble SinNear(long arcs, DoubleDouble rest)
     {
-        (Wide sin, Wide cos) = SinCosAt(arcs);
+        (DoubleDouble sin, DoubleDouble cos) = SinCosAt(arcs);
         double q = rest.High * rest.High;
         double even = q * (-0.5 + (q * ((1.0 / 24) + (q * ((-1.0 / 720) + (q * (1.0 / 40320)))))));
         double odd = rest.High * q * ((-1.0 / 6) + (q * ((1.0 / 120) - (q * (1.0 / 5040)))));
         return sin + ((sin.High * even) + (cos.High * odd)) + (cos * rest);
     }
 
-    private static (Wide Sin, Wide Cos) SinCosAt(long arcs) =>
+    private static (DoubleDouble Sin, DoubleDouble Cos) SinCosAt(long arcs) =>
         (Sines[arcs & ((2 * Steps) - 1)], Sines[(arcs + (Steps / 2)) & ((2 * Steps) - 1)]);
 
-    /// <summary>Turns a point of the upper half plane back by a guess, which a cubic gives to within an arc.</summary>
-    private static double Angle(Wide y, Wide x)
+    /// <summary>The angle of a point in the upper half plane. A cubic estimates it to within one table step; the point
+    /// is rotated back by that estimate, and a series gives the remaining angle.</summary>
+    private static double Angle(DoubleDouble y, DoubleDouble x)
     {
         double lean = (y.High - Math.Abs(x.High)) / (y.High + Math.Abs(x.High));
         int acute = (int)Math.Round(Steps / 4 * (1 + (lean * (1.24 - (0.24 * lean * lean)))));
         int arcs = x.High < 0 ? Steps - acute : acute;
-        (Wide sin, Wide cos) = SinCosAt(arcs);
-        Wide tan = ((y * cos) - (x * sin)) / ((x * cos) + (y * sin));
+        (DoubleDouble sin, DoubleDouble cos) = SinCosAt(arcs);
+        DoubleDouble tan = ((y * cos) - (x * sin)) / ((x * cos) + (y * sin));
         double q = tan.High * tan.High;
         double curve = tan.High * q * ((-1.0 / 3) + (q * (0.2 + (q * ((-1.0 / 7) + (q * ((1.0 / 9) - (q / 11))))))));
         return ((Arc * arcs) + tan + curve).High;
     }
 
-    private static Wide[] Table(int count, Func<int, Wide> at) => [.. Enumerable.Range(0, count).Select(at)];
+    private static DoubleDouble[] Table(int count, Func<int, DoubleDouble> at) =>
+        [.. Enumerable.Range(0, count).Select(at)];
 
-    private static Wide SinSeries(Wide x) => Series(x, n => x * x / (-2 * n * ((2 * n) + 1)));
+    private static DoubleDouble SinSeries(DoubleDouble x) => Series(x, n => x * x / (-2 * n * ((2 * n) + 1)));
 
-    private static Wide AtanhSeries(Wide x) => Series(x, n => x * x * ((2 * n) - 1) / ((2 * n) + 1));
+    private static DoubleDouble AtanhSeries(DoubleDouble x) => Series(x, n => x * x * ((2 * n) - 1) / ((2 * n) + 1));
 
-    /// <summary>Sums a series, given the ratios of successive terms, far enough for the points in use.</summary>
-    private static Wide Series(Wide term, Func<int, Wide> ratio, int n = 1) =>
+    /// <summary>Sums a series, given its first term and the ratios of successive terms. The number of terms suffices
+    /// for the entries of the tables.</summary>
+    private static DoubleDouble Series(DoubleDouble term, Func<int, DoubleDouble> ratio, int n = 1) =>
         n > 22 ? term : term + Series(term * ratio(n), ratio, n + 1);
 }

@@ -226,7 +226,9 @@ public static class StableHash
         return x ^ (x >> 31);
     }
 
-    /// <summary>A hash as a number from 0 to below 1, for a draw that is a function of what was hashed.</summary>
+    /// <summary>
+    /// Maps a hash to a uniform number in [0, 1), for a random draw that depends only on the hashed values.
+    /// </summary>
     internal static double Share(ulong hash) => (long)(hash >> 11) * (1.0 / (1L << 53));
 
     /// <summary>Folds one more number into a chain; the order of calls matters.</summary>

@@ -47,20 +47,20 @@ internal interface IAgentInspector : IRunReader
 {
     /// <summary>Called before each window, and at the end of a run that was not interrupted.</summary>
     /// <param name="run">The run.</param>
-    /// <param name="next">The agents stay as they are until this instant.</param>
+    /// <param name="next">The agents' states do not change before this instant.</param>
     /// <param name="isEnd">Whether the run is over.</param>
     /// <returns>A failure that ends the run; null for none.</returns>
     RunFailure? Inspect(RunCore run, SimTime next, bool isEnd);
 }
 
-/// <summary>The first reader of every run. It counts the work, and makes one history of what the sides of a partition
-/// have said.</summary>
+/// <summary>The first reader of every run. It counts the tasks, and reconciles conflicting events from the sides of a
+/// network partition into one history.</summary>
 internal interface IRunLedger : IRunReader
 {
     int Count { get; }
 
     int Done { get; }
 
-    /// <summary>An event as all readers are to get it; null if it does not count.</summary>
+    /// <summary>The version of an event that all readers get; null if the event is discarded.</summary>
     EventRecord? Reconcile(in EventRecord record);
 }

@@ -17,18 +17,19 @@ public sealed record MetricDefinition(string Key, string Label, string Unit = ""
     /// <summary>Whether more or less is better.</summary>
     public MetricDirection Direction { get; init; }
 
-    /// <summary>Whether it improves if tasks are left undone, as a distance or a cost does. It is compared only between
-    /// runs that did as much.</summary>
+    /// <summary>Whether the metric improves if tasks are left undone, as a distance or a cost does. Such a metric is
+    /// compared only between runs that did the same amount of work.</summary>
     public bool GainsByUndoneTasks { get; init; }
 
-    /// <summary>What it is traded against, such as a price. A sweep then also draws it over that.</summary>
+    /// <summary>The metric that this one is traded against, such as a price. A sweep then also plots this metric
+    /// against that one.</summary>
     public MetricDefinition? TradedAgainst { get; init; }
 
     /// <summary>The statistics that are reported instead of one value, such as <see cref="Distribution.Statistics"/>.
     /// </summary>
     public IReadOnlyList<string> Statistics { get; init; } = [];
 
-    /// <summary>What the star stands for, if that is the same in all scenarios.</summary>
+    /// <summary>The names that replace the star in <see cref="Key"/>, if they are the same in all scenarios.</summary>
     public IReadOnlyList<string> Parts { get; init; } = [];
 
     /// <summary>Whether a summary shows a value, given all metrics of the run; null for always.</summary>
@@ -52,16 +53,21 @@ public sealed record MetricDefinition(string Key, string Label, string Unit = ""
     /// <summary>Its largest value.</summary>
     public MetricDefinition Max => Statistic("max")!;
 
-    /// <summary>Whether the summaries of a scenario show it; null for all scenarios.</summary>
+    /// <summary>Whether the summaries of a scenario show the metric; null for all scenarios.</summary>
     internal Func<Simulation, bool>? AppliesTo { get; init; }
 
-    /// <summary>Whether it would mislead in a run that leaves work undone, so that a summary has to say so.</summary>
+    /// <summary>Whether the metric is a time to finish. That misleads in a run that leaves work undone, so the summary
+    /// has to say so.</summary>
     internal bool IsTimeToFinish { get; init; }
 
-    /// <summary>What has replaced the star; empty for a metric of the whole run.</summary>
+    /// <summary>
+    /// The name that has replaced the star in <see cref="Key"/>; empty for a metric of the whole run.
+    /// </summary>
     internal string Part { get; private init; } = "";
 
-    /// <summary>The keys that runs report, with a star for a name in the scenario.</summary>
+    /// <summary>
+    /// All keys that runs report for this metric. A star remains where the name depends on the scenario.
+    /// </summary>
     internal IEnumerable<string> Keys =>
         from metric in Parts.Select(Of).DefaultIfEmpty(this)
         from ending in Statistics.Select(static statistic => "." + statistic).DefaultIfEmpty("")
@@ -82,7 +88,9 @@ public sealed record MetricDefinition(string Key, string Label, string Unit = ""
     public MetricDefinition Of(string part) =>
         this with { Key = Key.Replace("*", part, StringComparison.Ordinal), Part = part, Parts = [] };
 
-    /// <summary>This metric, or that of one of its parts, if it has a key; otherwise null.</summary>
+    /// <summary>
+    /// The definition that matches a reported key: this metric, or the metric of one of its parts; otherwise null.
+    /// </summary>
     public MetricDefinition? For(string key)
     {
         ArgumentNullException.ThrowIfNull(key);
@@ -101,7 +109,7 @@ public sealed record MetricDefinition(string Key, string Label, string Unit = ""
     /// <summary>The key.</summary>
     public override string ToString() => Key;
 
-    /// <summary>A statistic by the last word of its key; null if that word is none.</summary>
+    /// <summary>The definition of a statistic of this metric, such as <c>p95</c>; null for an unknown name.</summary>
     internal MetricDefinition? Statistic(string name)
     {
         string? word = name switch

@@ -7,7 +7,9 @@ public sealed class MetricSet
 {
     private readonly SortedDictionary<string, double> _values = new(StringComparer.Ordinal);
 
-    /// <summary>The simulated time that the run has reached: what is open now and was due before is late.</summary>
+    /// <summary>
+    /// The simulated time that the run has reached. An open task that was due before then counts as late.
+    /// </summary>
     public SimTime At { get; init; }
 
     /// <summary>All metrics, ordered by name.</summary>

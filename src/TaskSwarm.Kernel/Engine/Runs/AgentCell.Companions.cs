@@ -20,8 +20,9 @@ public sealed partial class AgentCell
 
     internal long NextControl() => ControlChannel.SequenceOf(Rare.SentControl++);
 
-    /// <summary>Gives the machine a companion for each of some roles. Those that it has keep their state.</summary>
-    /// <param name="protocols">The protocols of the roles; null if it has a part in none.</param>
+    /// <summary>Gives the machine a companion for each protocol. Existing companions keep their state.</summary>
+    /// <param name="protocols">The protocols of which the agent is a member; null if it takes part in none, not even as
+    /// the leader.</param>
     internal void Seat(IEnumerable<IRoleProtocol>? protocols)
     {
         if (protocols is null)
@@ -36,7 +37,9 @@ public sealed partial class AgentCell
 
     internal Companion? CompanionFor(AgentId leader) => Array.Find(Companions, companion => companion.Leader == leader);
 
-    /// <summary>Notes a timer that the agent has set.</summary>
+    /// <summary>
+    /// Updates <see cref="LastTimerAt"/> and <see cref="NearTimerAt"/> for a timer that the agent has set.
+    /// </summary>
     internal void NoteTimer(SimTime now, SimTime due, SimDuration heartbeat)
     {
         RareState rare = Rare;
@@ -57,7 +60,8 @@ public sealed partial class AgentCell
         WakeCompanions(region, now, heard: AgentId.None);
     }
 
-    /// <summary>Tells the companions that the machine has been active, and whose message it has got.</summary>
+    /// <summary>Tells the companions that the machine's main agent has handled an event from the sender
+    /// <paramref name="heard"/>.</summary>
     private void WakeCompanions(RegionCore region, SimTime now, AgentId heard, long sequence = 0)
     {
         foreach (Companion companion in ActiveCompanions())
@@ -73,7 +77,8 @@ public sealed partial class AgentCell
         }
     }
 
-    /// <summary>The cell of a leader whose role has moved no longer stands for its own machine.</summary>
+    /// <summary>The companions that may react: none while the agent is down, or if it is a leader that has failed over
+    /// to another machine.</summary>
     private Companion[] ActiveCompanions() => Status == AgentStatus.Up && Holder == Id ? Companions : [];
 
     private AgentCrash? HandleControl(RegionCore region, in Envelope envelope)

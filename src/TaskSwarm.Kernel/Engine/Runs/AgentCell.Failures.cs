@@ -11,13 +11,13 @@ namespace TaskSwarm.Kernel.Runs;
 /// <content>Crashes, restarts and the other faults of a cell.</content>
 public sealed partial class AgentCell
 {
-    /// <summary>Begins the cause of a crash or stop that an exception has caused.</summary>
+    /// <summary>The prefix of the cause of a crash or stop that is due to an exception.</summary>
     internal const string ErrorPrefix = "error: ";
 
     /// <summary>When the agent crashed, while it awaits its restart; else <see cref="SimTime.Never"/>.</summary>
     internal SimTime DownSince => Status == AgentStatus.Down ? Rare.CrashedAt : SimTime.Never;
 
-    /// <summary>The agent that has the body, if that moves while it is down.</summary>
+    /// <summary>The agent that has the body, if it keeps moving while down; otherwise null.</summary>
     private IMovesWhileDown? MovingBody => Agent.Embodied as IMovesWhileDown;
 
     private AgentCrash? HandleCommand(RegionCore region, SimTime now, KernelCommand command)
@@ -34,7 +34,7 @@ public sealed partial class AgentCell
                 return Incarnation == 1 ? Start(region, now) : null;
             case KernelCommand.Crash crash:
                 SimTime repaired = crash.Permanent ? SimTime.Never : now + (crash.RepairAfter ?? SimDuration.Zero);
-                return !StrikesFormerHolder(repaired) && Status == AgentStatus.Up
+                return !NoteCrashOfFormerHolder(repaired) && Status == AgentStatus.Up
                     ? CrashByScenario(region, now, crash)
                     : null;
             case KernelCommand.RandomCrash random:
@@ -42,17 +42,17 @@ public sealed partial class AgentCell
                     ? CrashByRate(region, now)
                     : null;
             case KernelCommand.Revive revive:
-                return Status == AgentStatus.Down && revive.Incarnation == Incarnation && TryFill(region, now)
+                return Status == AgentStatus.Down && revive.Incarnation == Incarnation && TryFillRole(region, now)
                     ? Revive(region, now)
                     : null;
             case KernelCommand.SquadRestart restart:
                 var upAt = SimTime.Max(restart.UpAt, Rare.RepairedAt);
                 return Halt(region, now, $"squad {restart.Squad} restarts", SupervisionDirective.Restart, upAt);
             case KernelCommand.SquadStop stop:
-                return StrikesFormerHolder(upAt: SimTime.Never) ? null : Strike(
+                return NoteCrashOfFormerHolder(upAt: SimTime.Never) ? null : CrashMachine(
                     region, now, $"squad {stop.Squad} is stopped", SupervisionDirective.Stop, SimTime.Never);
             case KernelCommand.ChildFailed notice:
-                return HearOfChild(region, now, notice);
+                return HandleChildFailure(region, now, notice);
             case KernelCommand.Silence silence:
                 Rare.Silences += silence.Begins ? 1 : -1;
                 return null;
@@ -123,7 +123,7 @@ public sealed partial class AgentCell
             (isOfUser ? error.Message : $"{error.GetType().Name}: {error.Message}").ReplaceLineEndings(" ");
         ErrorPolicy usual = AreBugsSupervised ? ErrorPolicy.Restart : region.OnError;
 
-        // Lack of memory depends on the machine, so a run must not go on with it as a crash.
+        // Running out of memory depends on the computer, so treating it as a simulated crash would break determinism.
         ErrorPolicy policy = error is OutOfMemoryException ? ErrorPolicy.Escalate : usual;
         bool isInBody = Status == AgentStatus.Down && MovingBody is not null;
         if (policy == ErrorPolicy.Restart && !isInBody)
@@ -139,7 +139,7 @@ public sealed partial class AgentCell
 
         if (isInBody)
         {
-            // Going down once more would run the same code again.
+            // The agent is already down, and crashing it again would run the same failing code.
             Leave(region, now, ErrorPrefix + message);
             return null;
         }
@@ -149,7 +149,7 @@ public sealed partial class AgentCell
 
     private AgentCrash? CrashByScenario(RegionCore region, SimTime now, KernelCommand.Crash crash) => crash switch
     {
-        { Permanent: true } => Strike(region, now, crash.Cause, SupervisionDirective.Stop, SimTime.Never),
+        { Permanent: true } => CrashMachine(region, now, crash.Cause, SupervisionDirective.Stop, SimTime.Never),
         { RepairAfter: { } repair } => BreakDown(region, now, crash.Cause, now + repair),
         _ => CrashUnderPolicy(region, now, crash.Cause, bug: null),
     };
@@ -163,10 +163,12 @@ public sealed partial class AgentCell
     private AgentCrash? BreakDown(RegionCore region, SimTime now, string cause, SimTime repairedAt)
     {
         Rare.RepairedAt = repairedAt;
-        return Strike(region, now, cause, SupervisionDirective.Restart, repairedAt);
+        return CrashMachine(region, now, cause, SupervisionDirective.Restart, repairedAt);
     }
 
-    /// <summary>Asks the supervisors about a crash or a bug. If one of them fails, so does the run.</summary>
+    /// <summary>
+    /// Applies the supervision policy to a crash or a bug. If a user's decider throws, the run fails.
+    /// </summary>
     private AgentCrash? CrashUnderPolicy(RegionCore region, SimTime now, string cause, Exception? bug)
     {
         try
@@ -182,8 +184,8 @@ public sealed partial class AgentCell
         }
     }
 
-    /// <summary>Applies the squad's policy by <see cref="Strike"/>, or after a bug by <see cref="GoDown"/>: a successor
-    /// would have the same bug.</summary>
+    /// <summary>Applies the squad's policy. An injected crash can cause a failover (<see cref="CrashMachine"/>); a bug
+    /// cannot (<see cref="GoDown"/>), since the successor would have the same bug.</summary>
     private AgentCrash? Supervise(RegionCore region, AgentFailure failure)
     {
         SimTime now = failure.At;
@@ -206,7 +208,7 @@ public sealed partial class AgentCell
         }
 
         return failure.Exception is null
-            ? Strike(region, now, cause, decision.Directive, upAt)
+            ? CrashMachine(region, now, cause, decision.Directive, upAt)
             : GoDown(region, now, cause, decision.Directive, upAt);
     }
 
@@ -237,7 +239,7 @@ public sealed partial class AgentCell
         region.Report(new RunFailure(Name, now, nameof(AgentCrashed), message, region.Seed, details), isResumable);
     }
 
-    private AgentCrash? HearOfChild(RegionCore region, SimTime now, KernelCommand.ChildFailed notice)
+    private AgentCrash? HandleChildFailure(RegionCore region, SimTime now, KernelCommand.ChildFailed notice)
     {
         if (Status == AgentStatus.Down)
         {
@@ -352,7 +354,7 @@ public sealed partial class AgentCell
             ?? Update(region, now);
         while (Status == AgentStatus.Up && rare.MissedNotices is { Count: > 0 } missed)
         {
-            crash = HearOfChild(region, now, missed.Dequeue());
+            crash = HandleChildFailure(region, now, missed.Dequeue());
         }
 
         rare.Tenure?.State?.OnRevived(region, this, now);
@@ -382,10 +384,8 @@ public sealed partial class AgentCell
     internal Envelope ToItself(SimTime at, KernelCommand command) =>
         new(at, Id, Id, Sequence++, command, Incarnation);
 
-    /// <summary>
-    /// An exception may leave an agent partially changed. If its supervisor restarts it, the journal must be written
-    /// after each reaction; otherwise the failed instance still has the journalled state.
-    /// </summary>
+    /// <summary>Saves the journal after a reaction, if the agent may be restarted after an exception, which can leave
+    /// its state half changed. In other cases the journal is taken from the failed instance at the restart.</summary>
     private void KeepJournal(SimTime now)
     {
         if (AreBugsSupervised && Agent.KeepsJournal)
@@ -413,8 +413,8 @@ public sealed partial class AgentCell
         _rare.Checkpoint = writer.ToArray();
     }
 
-    /// <summary>An agent that could not crash before a fork has no checkpoint, and would get its first only with its
-    /// next reaction. The time of the last checkpoint stays, so that those which follow fall where they did.</summary>
+    /// <summary>Saves a first checkpoint for an agent that could not crash before a fork, and would otherwise have none
+    /// until its next reaction. The checkpoint time is kept, so that later checkpoints do not shift.</summary>
     internal void EnsureCheckpoint()
     {
         if (Status == AgentStatus.Up && NeedsCheckpoint && Rare.Checkpoint is null)
@@ -432,8 +432,8 @@ public sealed partial class AgentCell
         }
     }
 
-    /// <summary>A journal is written when it is needed, unless a bug can spoil the state: see
-    /// <see cref="KeepJournal"/>.</summary>
+    /// <summary>Whether the agent needs a checkpoint in advance of a crash. An agent with a journal does not, unless a
+    /// bug can corrupt its state: see <see cref="KeepJournal"/>.</summary>
     private bool NeedsCheckpoint => Checkpoints && (!Agent.KeepsJournal || AreBugsSupervised);
 
     private void SaveCheckpoint(SimTime now)
@@ -451,15 +451,15 @@ internal sealed class RareState
     private readonly List<(int Fault, double Factor)> _speed = [];
     private readonly List<(int Fault, double Factor)> _bids = [];
 
-    /// <summary>The agent's streams after its first, with their purposes.</summary>
+    /// <summary>The agent's random streams other than its first, with their purposes.</summary>
     [Transient]
     public List<(string Purpose, RandomStream Stream)>? OtherStreams { get; set; }
 
-    /// <summary>The rest of a turn that waits for the supervisor.</summary>
+    /// <summary>The remaining events of a turn that a crash has interrupted, until the supervisor has acted.</summary>
     [Transient]
     public Envelope[]? InterruptedTurn { get; set; }
 
-    /// <summary>What another process has reported of the agent's travel at the end of the run.</summary>
+    /// <summary>The metres that the agent has travelled, as reported by its process at the end of the run.</summary>
     [Transient]
     public double? RemoteMetres { get; set; }
 
@@ -482,22 +482,26 @@ internal sealed class RareState
 
     public SimTime CrashedAt { get; set; }
 
-    /// <summary>When its present repair ends, which no supervisor can shorten; zero without one.</summary>
+    /// <summary>
+    /// When the agent's current repair ends; no supervisor can restart it earlier. Zero if it is not in repair.
+    /// </summary>
     public SimTime RepairedAt { get; set; }
 
-    /// <summary>Null unless the agent is a leader whose role has been in doubt.</summary>
+    /// <summary>The failover state of a leader; null until the first failure or election concerns it.</summary>
     public Tenure? Tenure { get; set; }
 
-    /// <summary>One for each role of whose protocol the agent is a member; null if it has a part in none.</summary>
+    /// <summary>
+    /// A companion for each role protocol of which the agent is a member; null if it takes part in none.
+    /// </summary>
     public Companion[]? Companions { get; set; }
 
-    /// <summary>How many control messages and timers it has made.</summary>
+    /// <summary>How many control messages and control timers the machine has created.</summary>
     public long SentControl { get; set; }
 
-    /// <summary>When the last of the agent's timers is due; kept only if it has a part in a role's protocol.</summary>
+    /// <summary>The latest due time of the agent's timers; tracked only if it takes part in a role protocol.</summary>
     public SimTime LastTimerAt { get; set; }
 
-    /// <summary>When the last of those timers is due that were set for at most a heartbeat.</summary>
+    /// <summary>The latest due time of the agent's timers whose delay was at most one heartbeat.</summary>
     public SimTime NearTimerAt { get; set; }
 
     /// <summary>

@@ -6,29 +6,31 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Runs;
 
-/// <content>How the role of a leader moves to another machine, and how the supervisor chooses that machine where no
-/// protocol does; see <see cref="Role"/>.</content>
+/// <content>Failover: how the role of a leader moves to another machine, and how the supervisor chooses that machine if
+/// there is no election protocol; see <see cref="Role"/>.</content>
 public sealed partial class AgentCell
 {
-    /// <summary>Whether the agent has a role that a fault of this run could take from its holder.</summary>
+    /// <summary>Whether the agent is a leader that can fail over in this run.</summary>
     [Transient]
     internal bool MayBeSucceeded { get; set; }
 
-    /// <summary>Null unless the agent is a leader whose successors the agents find themselves.</summary>
+    /// <summary>The protocol that elects this leader's successors; null for all other agents.</summary>
     [Transient]
     internal IRoleProtocol? Protocol { get; init; }
 
     /// <summary>The agent on whose machine this one runs: itself, unless its role has been taken over.</summary>
     internal AgentId Holder => _rare?.Tenure?.Holder ?? Id;
 
-    /// <summary>Null unless the agent's role has ever been taken over.</summary>
+    /// <summary>Where the agent's role is now; null if it has never been taken over.</summary>
     internal RoleHolder? MovedRole =>
         _rare?.Tenure?.FirstSequence is long first ? new RoleHolder(Id, Holder, first) : null;
 
     internal Tenure Tenure => Rare.Tenure ??= new Tenure { Holder = Id };
 
-    /// <summary>Takes the agent's own machine down. A leader that would be missed for long is succeeded.</summary>
-    private AgentCrash? Strike(
+    /// <summary>
+    /// Crashes the agent's own machine. A leader fails over if it would be down for longer than its role's timeout.
+    /// </summary>
+    private AgentCrash? CrashMachine(
         RegionCore region, SimTime now, string cause, SupervisionDirective directive, SimTime upAt)
     {
         if (Protocol is not null)
@@ -52,7 +54,9 @@ public sealed partial class AgentCell
         return Vacate(region, now, cause, now, now + role.Timeout);
     }
 
-    /// <summary>Takes an agent down that has no bug, and so can still put down what it holds.</summary>
+    /// <summary>
+    /// Crashes an agent for a reason other than a bug, so that it can first handle <see cref="IStopsAtCrash.OnCrash"/>.
+    /// </summary>
     private AgentCrash? Halt(RegionCore region, SimTime now, string cause, SupervisionDirective directive, SimTime upAt)
     {
         bool isLost = directive == SupervisionDirective.Stop;
@@ -63,8 +67,8 @@ public sealed partial class AgentCell
     }
 
     /// <summary>Notes a crash of the leader's own machine while its role is elsewhere or vacant.</summary>
-    /// <returns>False if the role is on that machine.</returns>
-    private bool StrikesFormerHolder(SimTime upAt)
+    /// <returns>False if the role is on the leader's own machine, so that the crash must be handled as usual.</returns>
+    private bool NoteCrashOfFormerHolder(SimTime upAt)
     {
         if (_rare?.Tenure is not Tenure tenure || (tenure.Holder == Id && !tenure.IsVacant))
         {
@@ -75,10 +79,8 @@ public sealed partial class AgentCell
         return true;
     }
 
-    /// <summary>
-    /// Ends the term of a holder that is down, or cut off from most agents. Called before each reaction, which is soon
-    /// enough: between its reactions a leader does nothing.
-    /// </summary>
+    /// <summary>Ends the term of a holder that is down, or cut off from most agents. Checking before each reaction of
+    /// the leader is soon enough, since a leader does nothing between its reactions.</summary>
     private AgentCrash? CheckHolder(RegionCore region, SimTime now)
     {
         if (Protocol is not null)
@@ -97,7 +99,7 @@ public sealed partial class AgentCell
         }
 
         _rare?.Tenure?.IsHolderSilent = Holder != Id && succession.IsSilent(Holder, now, now);
-        if (succession.HinderedSince(Holder, now - timeout, now) is not SimTime hindered || now < Tenure.NextCount)
+        if (succession.DisconnectedSince(Holder, now - timeout, now) is not SimTime hindered || now < Tenure.NextCount)
         {
             return null;
         }
@@ -117,8 +119,9 @@ public sealed partial class AgentCell
     }
 
     /// <summary>Gives a vacant role to its next holder.</summary>
-    /// <returns>False if no machine is up: the role waits for one, or ends if none is left.</returns>
-    private bool TryFill(RegionCore region, SimTime now)
+    /// <returns>False if no machine is up. The attempt is then repeated after the role's timeout, or the leader stops
+    /// if no machine can come back.</returns>
+    private bool TryFillRole(RegionCore region, SimTime now)
     {
         if (_rare?.Tenure is not { IsVacant: true } tenure)
         {
@@ -158,13 +161,15 @@ public sealed partial class AgentCell
     }
 }
 
-/// <summary>Who holds the role of a leader.</summary>
+/// <summary>The failover state of a leader: which machine holds its role, and in which term.</summary>
 internal sealed class Tenure
 {
     /// <summary>The present holder; the last one while the role is vacant.</summary>
     public AgentId Holder { get; set; }
 
-    /// <summary>The number of the role's first message since it has last moved.</summary>
+    /// <summary>
+    /// The sequence number of the leader's first message since its last failover; null before any failover.
+    /// </summary>
     public long? FirstSequence { get; set; }
 
     public int Term { get; set; } = 1;
@@ -178,8 +183,8 @@ internal sealed class Tenure
     /// <summary>When the leader's own machine is up again.</summary>
     public SimTime OwnUpAt { get; set; }
 
-    /// <summary>When the agents in reach are next counted during a cut; that takes as long as there are agents.
-    /// </summary>
+    /// <summary>When the reachable agents may next be counted during a network cut. Counts are spaced out, since each
+    /// takes time linear in the number of agents.</summary>
     public SimTime NextCount { get; set; }
 
     public RoleState? State { get; set; }

@@ -13,8 +13,8 @@ namespace TaskSwarm.Kernel.Runs;
 /// One agent with its kernel state: the agent object, its streams, counters, digest and failures. Hosts decide where
 /// and when a cell takes its turn; the cell defines what the turn does, so every host produces the same run.
 /// </summary>
-/// <remarks>Four files: turns, failures, succession and companions. All change the same fields in the middle of a
-/// turn.</remarks>
+/// <remarks>The class has four files: turns, failures, succession and companions. They are one class because all change
+/// the same fields during a turn.</remarks>
 public sealed partial class AgentCell
 {
     private readonly AgentBlueprint _blueprint;
@@ -78,7 +78,7 @@ public sealed partial class AgentCell
 
     internal double BidFactor => _rare?.BidFactor ?? 1;
 
-    /// <summary>Whether the machine on which it runs sends nothing.</summary>
+    /// <summary>Whether the machine on which the agent runs is under a <see cref="Fault.Silence"/>.</summary>
     internal bool IsSilent => _rare is not null && (Holder == Id ? _rare.Silences > 0 : _rare.Tenure!.IsHolderSilent);
 
     /// <summary>Whether the agent's state is checkpointed for a restart.</summary>
@@ -93,7 +93,8 @@ public sealed partial class AgentCell
 
     internal int NextChild() => Rare.Children++;
 
-    /// <summary>Fast path: most agents have at most one stream, and a purpose is usually the same object.</summary>
+    /// <summary>The agent's random stream for a purpose. The first stream has a fast path: most agents have at most
+    /// one, and a purpose is usually the same string object.</summary>
     internal RandomStream Stream(string purpose, ulong seed) =>
         ReferenceEquals(_firstPurpose, purpose) ? _firstStream! : FindOrOpen(purpose, seed);
 
@@ -152,7 +153,7 @@ public sealed partial class AgentCell
     internal void CreateAgent()
     {
         Agent = _blueprint.Create();
-        AsyncReactions.Refuse(Agent.GetType());
+        AsyncReactionCheck.Refuse(Agent.GetType());
         AgentState.RequireKept(Agent);
     }
 
@@ -175,7 +176,8 @@ public sealed partial class AgentCell
     /// <summary>Marks the agent as stopped by the process that runs it.</summary>
     internal void StopRemotely() => Status = AgentStatus.Stopped;
 
-    /// <summary>What the agent has sent and travelled. One that is down has stopped at its crash.</summary>
+    /// <summary>How many messages the agent has sent, and how far it has travelled. An agent that is down counts its
+    /// travel up to its crash.</summary>
     internal AgentTally TallyAt(SimTime end)
     {
         SimTime until = Status == AgentStatus.Up ? end : _rare?.CrashedAt ?? end;
@@ -215,8 +217,8 @@ public sealed partial class AgentCell
     /// <summary>Prefetches what a turn accesses.</summary>
     internal void ReadAhead()
     {
-        ProcessorCache.ReadObject(_agent);
-        ProcessorCache.ReadObject(_firstStream);
+        Prefetch.ReadObject(_agent);
+        Prefetch.ReadObject(_firstStream);
     }
 
     private AgentCrash? HandleEvents(RegionCore region)
@@ -236,8 +238,8 @@ public sealed partial class AgentCell
         return null;
     }
 
-    /// <summary>Reactions handle their own exceptions; this covers creating, capturing and restoring an
-    /// agent.</summary>
+    /// <summary>Handles an event, and catches exceptions from creating, saving or restoring the agent. Reactions catch
+    /// their own exceptions.</summary>
     private AgentCrash? HandleSafely(RegionCore region, in Envelope envelope)
     {
         try
@@ -253,7 +255,7 @@ public sealed partial class AgentCell
 
     private AgentCrash? HandleOne(RegionCore region, in Envelope envelope)
     {
-        // The shared channel carries the frames of control messages like all others.
+        // A control message in a frame for the shared channel is handled like any other frame, so check the type too.
         if (ControlChannel.Has(envelope.Sequence) && envelope.Payload is IControlMessage)
         {
             return HandleControl(region, envelope);
@@ -310,7 +312,7 @@ public sealed partial class AgentCell
             return deposed;
         }
 
-        // A journal is later than any checkpoint.
+        // An agent with a journal needs no periodic checkpoints: the journal is always more recent.
         if (Checkpoints && !Agent.KeepsJournal
             && envelope.Time - Rare.CheckpointAt >= region.PolicyOf(this).CheckpointEvery)
         {
@@ -320,7 +322,8 @@ public sealed partial class AgentCell
         return Protocol?.TryDefer(region, this, envelope) == true ? null : React(region, envelope, isRecorded: false);
     }
 
-    /// <summary>Records a message from outside, also if the agent cannot handle it, since the run is repeated with it.
+    /// <summary>
+    /// Records a message from outside as an event, even if the agent is down, since a replay must deliver it again.
     /// </summary>
     private void RecordInput(RegionCore region, in Envelope envelope)
     {
@@ -336,7 +339,8 @@ public sealed partial class AgentCell
     internal bool IsObsolete(in Envelope timer) =>
         timer.TimerOf != Incarnation || _rare?.CancelledTimers?.Remove(timer.Sequence) == true;
 
-    /// <summary>Lets the agent react to a timer, or to a message whose arrival may be recorded already.</summary>
+    /// <summary>Lets the agent react to a timer or a message. <paramref name="isRecorded"/> says that the message's
+    /// arrival has already been recorded for readers.</summary>
     internal AgentCrash? React(RegionCore region, in Envelope envelope, bool isRecorded)
     {
         ulong digest = Digest;
@@ -379,7 +383,8 @@ public sealed partial class AgentCell
         return null;
     }
 
-    /// <summary>An answer is an input like any message from outside, so the digest covers it.</summary>
+    /// <summary>Passes a timer to the agent. For an <see cref="AnswerDue"/>, delivers the answer instead and records it
+    /// as an input, so that the digest covers it.</summary>
     private void HandleTimer(RegionCore region, AgentContext context, in Envelope timer)
     {
         if (timer.Payload is not AnswerDue due)

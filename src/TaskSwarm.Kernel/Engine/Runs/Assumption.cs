@@ -1,12 +1,12 @@
 namespace TaskSwarm.Kernel.Runs;
 
-/// <summary>A reading of a table that the file does not prove and that could change the result. Runs store it as JSON.
-/// </summary>
+/// <summary>A guess about how to read an input table, which the file does not confirm and which could change the
+/// result. Runs store it as JSON.</summary>
 /// <param name="File">The name of the file.</param>
 /// <param name="Column">The title of the column; empty if it is about the whole table.</param>
-/// <param name="Reading">How it was read, as a clause.</param>
-/// <param name="Alternatives">Each other reading with the way to choose it, as a clause.</param>
-/// <param name="Rows">The lines that it is about; none if it holds for all.</param>
+/// <param name="Reading">How the column was interpreted, as a clause.</param>
+/// <param name="Alternatives">Each other interpretation and how to choose it, as a clause.</param>
+/// <param name="Rows">The rows that the guess concerns; empty if it concerns all.</param>
 internal sealed record Assumption(
     string File, string Column, string Reading, IReadOnlyList<string> Alternatives, IReadOnlyList<int> Rows)
 {

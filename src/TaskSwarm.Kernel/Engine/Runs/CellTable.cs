@@ -5,8 +5,8 @@ using TaskSwarm.Kernel.Agents;
 namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>The cells of a run by agent number. Only the agents of this process have one.</summary>
-/// <param name="standIn">Makes a cell without an agent for whoever asks about one of another process; it is not kept.
-/// </param>
+/// <param name="standIn">Creates a temporary cell, without an agent, when the cell of another process's agent is
+/// requested.</param>
 internal sealed class CellTable(Func<AgentId, AgentCell> standIn) : IReadOnlyList<AgentCell>
 {
     private readonly List<AgentCell?> _cells = [];
@@ -16,15 +16,17 @@ internal sealed class CellTable(Func<AgentId, AgentCell> standIn) : IReadOnlyLis
     /// <summary>The cells that this process keeps, by ascending number.</summary>
     public IEnumerable<AgentCell> Own => _cells.OfType<AgentCell>();
 
-    /// <summary>For the turns, which read only the cells that this process keeps.</summary>
+    /// <summary>
+    /// All entries, for fast access in turns. The entries of other processes' agents are null, and must not be read.
+    /// </summary>
     public ReadOnlySpan<AgentCell> Span => CollectionsMarshal.AsSpan(_cells)!;
 
     public AgentCell this[int index] => _cells[index] ?? standIn(new AgentId(index));
 
-    /// <summary>Null for an agent of another process.</summary>
+    /// <summary>An agent's cell; null for an agent of another process.</summary>
     public AgentCell? Find(AgentId agent) => _cells[agent.Index];
 
-    /// <summary>Numbers one more agent, which has no cell yet.</summary>
+    /// <summary>Reserves the next agent number, without a cell.</summary>
     public AgentId Add()
     {
         _cells.Add(null);

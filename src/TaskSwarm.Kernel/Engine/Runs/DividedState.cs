@@ -5,10 +5,14 @@ using TaskSwarm.Kernel.Events;
 
 namespace TaskSwarm.Kernel.Runs;
 
-/// <summary>A snapshot of which each node has written the parts of its regions.</summary>
-/// <remarks>Layout: the number of agents; counters and readers; bodies; then parts, in any order. A part is its cells,
-/// each after its number, and its pending events. All but numbers are preceded by their lengths, so that any version
-/// can join the parts without knowing the agents.</remarks>
+/// <summary>
+/// The format of a snapshot of a distributed run, in which each node writes the parts for its own regions.
+/// </summary>
+/// <remarks>
+/// Layout: the number of agents; counters and readers; bodies; then the parts, in any order. A part holds its cells,
+/// each after its agent's number, and then its pending events. Everything except numbers has a length prefix, so that
+/// any version can join the parts without knowing the agents' types.
+/// </remarks>
 internal static class DividedState
 {
     public static void WritePart(StateWriter writer, IEnumerable<AgentCell> cells, IEnumerable<Envelope> pending)
@@ -35,7 +39,7 @@ internal static class DividedState
         }
     }
 
-    /// <summary>Writes something after its length.</summary>
+    /// <summary>Writes the output of <paramref name="write"/> with a length prefix.</summary>
     public static void Nest(StateWriter writer, Action<StateWriter> write)
     {
         var inner = new StateWriter { PieceBytes = writer.PieceBytes };
@@ -43,8 +47,8 @@ internal static class DividedState
         writer.WriteSequence(inner.Content);
     }
 
-    /// <summary>The snapshot as <see cref="RunCore.Capture"/> writes it, but for the order of pending events. It shares
-    /// the reader's memory.</summary>
+    /// <summary>Joins the parts into the snapshot that <see cref="RunCore.Capture"/> would write, except for the order
+    /// of pending events. The result shares the reader's memory.</summary>
     /// <exception cref="InvalidOperationException">A part is missing.</exception>
     public static ReadOnlySequence<byte> Join(StateReader reader)
     {

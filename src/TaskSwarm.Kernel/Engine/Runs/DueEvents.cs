@@ -5,10 +5,8 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Runs;
 
-/// <summary>
-/// A region's events of one window, by receiver, and the turn of the agent that handles its events. Only the events'
-/// indices are sorted, since an event holds a reference, which is slow to move.
-/// </summary>
+/// <summary>A region's events of one window, grouped by receiver, and the position in the current agent's turn. Only
+/// the events' indices are sorted, since an event holds a reference, which is slow to move.</summary>
 internal sealed class DueEvents(RunAgents runAgents)
 {
     private const int Few = 16;
@@ -24,7 +22,8 @@ internal sealed class DueEvents(RunAgents runAgents)
     private int[] _receivers = new int[256];
     private int[] _byReceiver = new int[256];
 
-    // The agents that have events, and where those of each begin in _byReceiver; the last agent's end follows.
+    // The agents that have events, and where each agent's events begin in _byReceiver, followed by the end of the last
+    // agent's events.
     private int[] _agents = new int[64];
     private int[] _firsts = new int[64];
     private int _agentCount;
@@ -54,7 +53,9 @@ internal sealed class DueEvents(RunAgents runAgents)
         _listed = 0;
     }
 
-    /// <summary>Adds a message whose memory belongs to another region. All of these come before any other.</summary>
+    /// <summary>
+    /// Adds a message whose memory belongs to another region. All such messages must be added before any other event.
+    /// </summary>
     public void AddBorrowed(in Envelope message)
     {
         Add(message);
@@ -64,7 +65,7 @@ internal sealed class DueEvents(RunAgents runAgents)
     /// <summary>Whether the memory of the last taken message belongs, or may belong, to another region.</summary>
     public bool IsBorrowed => _isContinued || _turn[_next - 1] < _borrowed;
 
-    /// <summary>Returns the event's index.</summary>
+    /// <summary>Adds an event, and returns its index.</summary>
     public int Add(in Envelope envelope)
     {
         if (_count == _events.Length)
@@ -176,7 +177,9 @@ internal sealed class DueEvents(RunAgents runAgents)
     /// <summary>Whether the turn has events that were not taken.</summary>
     public bool HasNext => _next < _turnCount;
 
-    /// <summary>The message of the turn's next event, if that is due at an instant.</summary>
+    /// <summary>
+    /// The payload of the turn's next event, if that event is due exactly at the instant; otherwise null.
+    /// </summary>
     public IMessage? NextAt(SimTime instant) =>
         HasNext && _events[_turn[_next]].Time == instant ? _events[_turn[_next]].Payload : null;
 
@@ -185,9 +188,9 @@ internal sealed class DueEvents(RunAgents runAgents)
     {
         if (_readAhead < _listed)
         {
-            // First an event, later its message.
-            ProcessorCache.ReadValue(_events[_byReceiver[_readAhead]]);
-            ProcessorCache.ReadObject(_events[_byReceiver[_readAhead++ - Ahead]].Payload, 24);
+            // Prefetch in two stages: an envelope far ahead, and the payload of an envelope that was fetched earlier.
+            Prefetch.ReadValue(_events[_byReceiver[_readAhead]]);
+            Prefetch.ReadObject(_events[_byReceiver[_readAhead++ - Ahead]].Payload, 24);
         }
 
         return ref _events[_turn[_next++]];
@@ -214,8 +217,8 @@ internal sealed class DueEvents(RunAgents runAgents)
         _turn[_turnCount++] = index;
     }
 
-    /// <summary>Lists the marked agents, and replaces the number of events of each with the index of its first.
-    /// </summary>
+    /// <summary>Lists the agents that are marked as having events, and replaces each agent's event count with the index
+    /// of its first event.</summary>
     private void ListMarked(int firstWord, int lastWord)
     {
         int events = 0;
@@ -242,7 +245,9 @@ internal sealed class DueEvents(RunAgents runAgents)
         _firsts[_agentCount] = events;
     }
 
-    /// <summary>Moves an event before those that it precedes; the events in front of it are in order.</summary>
+    /// <summary>
+    /// One step of insertion sort: moves an event of the turn back to its place among the sorted events before it.
+    /// </summary>
     private void MoveForward(int from, int first)
     {
         int moving = _turn[from];

@@ -5,7 +5,7 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Runs;
 
-/// <summary>Messages in transit to a region of another process, as bytes.</summary>
+/// <summary>Serialises messages in transit to a region of another process.</summary>
 internal static class EnvelopeCodec
 {
     /// <summary>Numbers are written as differences from the previous message.</summary>

@@ -5,9 +5,9 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>
-/// The pending events of one region: a calendar queue (Brown 1988) with days of one lookahead, and a heap for events
-/// beyond the year. Taking a window costs constant time per event; events are sorted later, for each receiver, so days
-/// need no sorting.
+/// The pending events of one region: a calendar queue (Brown 1988) whose buckets ("days") are one lookahead wide, and a
+/// heap for events beyond the last bucket. Taking a window costs constant time per event. Buckets are not sorted, since
+/// events are sorted later, for each receiver.
 /// </summary>
 internal sealed class EventQueue(SimDuration lookahead)
 {
@@ -30,8 +30,8 @@ internal sealed class EventQueue(SimDuration lookahead)
         }
     }
 
-    /// <summary>Number of events before an instant; later ones of the same day are counted too, those beyond the year
-    /// are not.</summary>
+    /// <summary>Estimates the number of events before an instant. Later events of the same bucket are counted too;
+    /// events in the heap are not.</summary>
     public int CountBefore(SimTime end)
     {
         int events = 0;
@@ -131,7 +131,7 @@ internal sealed class EventQueue(SimDuration lookahead)
 
         public readonly ReadOnlySpan<Envelope> Items => _items.AsSpan(0, _count);
 
-        /// <summary>The place of one more event.</summary>
+        /// <summary>Appends an entry, and returns it for the caller to fill.</summary>
         public ref Envelope Add(SimTime time, Stack<Envelope[]> spare)
         {
             _items ??= spare.TryPop(out Envelope[]? used) ? used : new Envelope[16];
@@ -145,8 +145,8 @@ internal sealed class EventQueue(SimDuration lookahead)
             return ref _items[_count++];
         }
 
-        /// <summary>Delivers the events that are due. The array of an emptied day, still in the cache, is reused for
-        /// the next.</summary>
+        /// <summary>Moves the events before <paramref name="end"/> to <paramref name="due"/>, and returns how many
+        /// remain. The array of an emptied bucket is reused, since it is still in the processor's cache.</summary>
         public int TakeBefore(SimTime end, DueEvents due, Stack<Envelope[]> spare)
         {
             Envelope[] items = _items!;

@@ -4,14 +4,14 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Runs;
 
-/// <summary>Sees every message of a run with one region, also those that no store keeps. It cannot change the run.
-/// </summary>
+/// <summary>Observes every message of a run with one region, including the messages that are not stored. It cannot
+/// change the run.</summary>
 internal interface IMessageTap
 {
-    /// <summary>Sees a message before the network does. Its memory is reused; see <see cref="MessageBoxes.Keep"/>.
-    /// </summary>
+    /// <summary>Called for a message before it enters the network. The message's memory is reused afterwards; see
+    /// <see cref="MessageBoxes.Keep"/>.</summary>
     void OnSent(AgentCell sender, AgentId to, long sequence, IMessage message, SimTime at);
 
-    /// <summary>Sees a message or a timer before its receiver does, which may be down.</summary>
+    /// <summary>Called for a message or a timer before its receiver handles it, even if the receiver is down.</summary>
     void OnDue(AgentCell receiver, in Envelope envelope);
 }

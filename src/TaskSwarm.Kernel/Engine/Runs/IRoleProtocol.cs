@@ -6,9 +6,9 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>
-/// How the agents themselves keep a leader's <see cref="Faults.Role"/> filled. The protocol gets a
-/// <see cref="Companion"/> on each member's machine, the <see cref="ControlChannel"/>, and a say in each event of the
-/// role. Immutable: its state is that of its companions, and a <see cref="RoleState"/>.
+/// A protocol by which the agents themselves replace a failed leader (see <see cref="Faults.Role"/>), such as an
+/// election. It has a <see cref="Companion"/> on each member's machine, uses the <see cref="ControlChannel"/>, and can
+/// intercept each event of the leader. Immutable: its state is in the companions and in a <see cref="RoleState"/>.
 /// </summary>
 internal interface IRoleProtocol
 {
@@ -16,32 +16,35 @@ internal interface IRoleProtocol
 
     IReadOnlyList<AgentId> Members { get; }
 
-    /// <summary>A timer of at most this length is near; see <see cref="AgentContext.IsWokenSoon"/>.</summary>
+    /// <summary>The heartbeat interval; see also <see cref="AgentContext.IsWokenSoon"/>.</summary>
     SimDuration Heartbeat { get; }
 
     Companion CreateCompanion();
 
-    /// <summary>Handles a control message to the role, also while that is vacant.</summary>
+    /// <summary>Handles a control message to the leader, even while its role is vacant.</summary>
     AgentCrash? OnControl(RegionCore region, AgentCell role, in Envelope message);
 
-    /// <summary>Sees an <see cref="IStatusMessage"/> to the role, also while that is vacant.</summary>
+    /// <summary>Observes an <see cref="IStatusMessage"/> to the leader, even while its role is vacant.</summary>
     void OnStatus(RegionCore region, AgentCell role, in Envelope status);
 
-    /// <summary>Ends the term of a holder that cannot go on; called before each reaction of the role.</summary>
+    /// <summary>Ends the term of a holder that can no longer lead; called before each reaction of the leader.</summary>
     AgentCrash? CheckHolder(RegionCore region, AgentCell role, SimTime now);
 
-    /// <returns>Whether it has taken an event from the role, to pass it on later.</returns>
+    /// <returns>Whether the protocol has held the event back, to deliver it to the leader later.</returns>
     bool TryDefer(RegionCore region, AgentCell role, in Envelope envelope);
 
-    /// <summary>The machines between which a control message travels; no sender for the usual one.</summary>
+    /// <summary>The machines between which a control message travels. <c>From</c> is null if the message leaves from
+    /// its sender's machine, as usual.</summary>
     (AgentId? From, AgentId To) RouteOf(IControlMessage message, AgentId receiver, WorldView world);
 
-    /// <summary>The delay of a message from or to the role, given that of its direct way; null if it is lost.</summary>
+    /// <summary>
+    /// The delay of a message from or to the leader, given its delay over the direct link; null if it is lost.
+    /// </summary>
     SimDuration? DelayOf(
         RegionCore region, AgentCell sender, AgentId receiver, in NetworkModel.Crossing direct, SimDuration? delay);
 }
 
-/// <summary>What a protocol keeps with its role. It outlives the role's holders.</summary>
+/// <summary>The state that a protocol keeps in the leader's cell. It survives failovers.</summary>
 internal abstract class RoleState
 {
     public abstract void OnDown();
@@ -49,7 +52,9 @@ internal abstract class RoleState
     public abstract void OnRevived(RegionCore region, AgentCell role, SimTime now);
 }
 
-/// <summary>A step that a protocol has planned for its role. It is void once the role has gone down again.</summary>
+/// <summary>
+/// A command that a protocol has scheduled for the leader's cell. It is ignored if the leader has gone down since.
+/// </summary>
 internal abstract record RoleCommand(int Incarnation) : KernelCommand, IUnrecordedMessage
 {
     public abstract AgentCrash? Execute(RegionCore region, AgentCell role, SimTime now);

@@ -4,7 +4,7 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Runs;
 
-/// <summary>Receives what a run has to log. It cannot change the run, and throws nothing.</summary>
+/// <summary>Receives the log output of a run. It cannot change the run, and never throws.</summary>
 internal interface IRunLog
 {
     /// <summary>Called after each window in the process that commits events, with its content in commit order.

@@ -11,7 +11,7 @@ namespace TaskSwarm.Kernel.Runs;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public interface IRunRecorder
 {
-    /// <summary>Whether it can accept another window. Hosts open none before.</summary>
+    /// <summary>Whether the recorder can accept another window. Hosts do not open a window until it can.</summary>
     bool IsReady { get; }
 
     /// <summary>Whether the recorder will save a snapshot of the run after the next window. Other processes then send
@@ -30,12 +30,12 @@ public interface IRunRecorder
     void WhenReady(Action resume);
 }
 
-/// <summary>A recorder that looks at bodies after some windows only. In a distributed run it must not look after
-/// others.</summary>
+/// <summary>A recorder that reads the bodies only after certain windows. In a distributed run, it must not read them
+/// after any other window.</summary>
 internal interface IBodySampler
 {
-    /// <summary>After a window that ends at an instant, it next looks when a window ends at the result or later.
-    /// </summary>
+    /// <summary>When the next sample is due, given the end of the last window. The recorder reads the bodies after the
+    /// first window that ends at or after the result.</summary>
     SimTime NextSample(SimTime after);
 }
 

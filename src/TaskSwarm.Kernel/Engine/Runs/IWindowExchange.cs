@@ -34,11 +34,11 @@ public interface IWindowExchange
     void AcceptEnd(RunCore run);
 }
 
-/// <summary>An exchange between whose windows agents move to other processes.</summary>
+/// <summary>An exchange that can migrate agents to other processes between two windows.</summary>
 internal interface IMovingExchange : IWindowExchange
 {
-    /// <summary>Called after each commit. Blocks while agents move.</summary>
-    /// <returns>False if all have stayed.</returns>
+    /// <summary>Called after each commit. Blocks while agents migrate.</summary>
+    /// <returns>False if no agent has migrated.</returns>
     /// <exception cref="WindowExchangeException">Another process was lost.</exception>
     bool HandOver(RunCore run);
 }

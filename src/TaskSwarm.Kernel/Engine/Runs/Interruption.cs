@@ -4,7 +4,7 @@ namespace TaskSwarm.Kernel.Runs;
 /// Lets a long computation within a reaction end when its run is interrupted. The window is then dropped: nothing of it
 /// is committed, so a resumed run repeats the whole computation and has the digest of an uninterrupted one.
 /// </summary>
-/// <remarks>Outside of reactions, nothing is ever requested.</remarks>
+/// <remarks>Outside a reaction, an interruption is never requested.</remarks>
 internal static class Interruption
 {
     /// <summary>Ends the reaction, and drops its window, if the run is to stop.</summary>
@@ -18,9 +18,9 @@ internal static class Interruption
         }
     }
 
-    /// <summary>Calls a solver that cannot check for itself. The result of a stopped solver is never returned.
-    /// </summary>
-    /// <param name="solve">Solves.</param>
+    /// <summary>Calls a solver that cannot poll for an interruption, and stops it if the run is interrupted. The result
+    /// of a stopped solver is never returned.</summary>
+    /// <param name="solve">Runs the solver.</param>
     /// <param name="stop">Makes <paramref name="solve"/> return soon. Called on another thread, repeatedly: solvers
     /// ignore a request that comes just before their start.</param>
     /// <exception cref="OperationCanceledException">The run is to stop.</exception>

@@ -43,7 +43,7 @@ internal abstract record KernelCommand : IMessage
 
     internal sealed record Silence(bool Begins) : KernelCommand;
 
-    /// <summary>A fork has added trouble, so the agent's companions begin to watch.</summary>
+    /// <summary>A fork has added a fault, so the agent's companions start to monitor the leaders.</summary>
     internal sealed record WatchLeaders : KernelCommand, IUnrecordedMessage;
 }
 
@@ -85,7 +85,8 @@ internal readonly record struct PlannedCommand(AgentId Agent, SimTime At, Kernel
 internal sealed class FaultRevision(
     IReadOnlyList<Fault> old, IReadOnlyList<Fault> changed, SimTime from, SimTime now)
 {
-    /// <summary>Changes a run of which so many agents have started; others draw their crashes when they do.</summary>
+    /// <summary>Applies the changed faults to a run in which the first <paramref name="started"/> agents have started.
+    /// The other agents draw their random crashes when they start.</summary>
     public void Apply(RunCore run, int started)
     {
         var left = Enumerable.Range(0, old.Count).ToList();

@@ -9,29 +9,30 @@ namespace TaskSwarm.Kernel.Runs;
 /// </summary>
 internal sealed class MessageBoxes
 {
-    private Shelf[] _shelves = [];
+    private Pool[] _pools = [];
 
-    /// <summary>A message that outlives the window, after which the box of a structure is reused.</summary>
+    /// <summary>Returns a message that stays valid after the window: a copy if it is a boxed struct, since that box
+    /// will be reused.</summary>
     public static IMessage Keep(IMessage message) => (IMessage)RuntimeHelpers.GetObjectValue(message);
 
     public IMessage Box<TMessage>(in TMessage message)
-        where TMessage : struct, IMessage => ((Shelf<TMessage>)ShelfOf(typeof(TMessage))).Box(message);
+        where TMessage : struct, IMessage => ((Pool<TMessage>)PoolOf(typeof(TMessage))).Box(message);
 
-    /// <summary>A copy of a message; a message that is an object is not copied.</summary>
+    /// <summary>Copies a struct message into a pooled box. A message of a class is returned unchanged.</summary>
     public IMessage CopyOf(IMessage message) =>
-        message is ValueType ? ShelfOf(message.GetType()).CopyOf(message) : message;
+        message is ValueType ? PoolOf(message.GetType()).CopyOf(message) : message;
 
-    /// <summary>A box with a message until <see cref="Rewind"/>. These boxes lie in memory in the order of the calls,
-    /// in which another processor then reads them.</summary>
+    /// <summary>Boxes a message until the next <see cref="Rewind"/>. These boxes lie in memory in the order of the
+    /// calls, which is also the order in which another processor reads them.</summary>
     public IMessage LineUp<TMessage>(in TMessage message)
-        where TMessage : struct, IMessage => ((Shelf<TMessage>)ShelfOf(typeof(TMessage))).LineUp(message);
+        where TMessage : struct, IMessage => ((Pool<TMessage>)PoolOf(typeof(TMessage))).LineUp(message);
 
-    /// <summary>Reuses all boxes that were lined up.</summary>
+    /// <summary>Makes all boxes that <see cref="LineUp"/> has handed out available again.</summary>
     public void Rewind()
     {
-        foreach (Shelf shelf in _shelves)
+        foreach (Pool pool in _pools)
         {
-            shelf.Rewind();
+            pool.Rewind();
         }
     }
 
@@ -40,36 +41,36 @@ internal sealed class MessageBoxes
     {
         if (message is ValueType)
         {
-            ShelfOf(message.GetType()).Return(message);
+            PoolOf(message.GetType()).Return(message);
         }
     }
 
     /// <summary>Leaves all free boxes to the garbage collector.</summary>
-    public void Clear() => _shelves = [];
+    public void Clear() => _pools = [];
 
-    private Shelf ShelfOf(Type type)
+    private Pool PoolOf(Type type)
     {
-        foreach (Shelf shelf in _shelves)
+        foreach (Pool pool in _pools)
         {
-            if (ReferenceEquals(shelf.Type, type))
+            if (ReferenceEquals(pool.Type, type))
             {
-                return shelf;
+                return pool;
             }
         }
 
-        var added = (Shelf)Activator.CreateInstance(typeof(Shelf<>).MakeGenericType(type))!;
-        _shelves = [.. _shelves, added];
+        var added = (Pool)Activator.CreateInstance(typeof(Pool<>).MakeGenericType(type))!;
+        _pools = [.. _pools, added];
         return added;
     }
 
     /// <summary>The free boxes of one type.</summary>
-    private abstract class Shelf(Type type)
+    private abstract class Pool(Type type)
     {
         /// <summary>Boxes kept of each type; more are left to the garbage collector.</summary>
         private const int MaxBoxes = 1 << 20;
 
         /// <summary>Prefetch distance, in boxes: a free box is rarely still in the cache.</summary>
-        private const int Ahead = 8;
+        private const int PrefetchDistance = 8;
 
         private object[] _boxes = new object[64];
         private int _count;
@@ -102,7 +103,7 @@ internal sealed class MessageBoxes
                 return null;
             }
 
-            ProcessorCache.ReadObject(_boxes[Math.Max(0, _count - Ahead)], 24);
+            Prefetch.ReadObject(_boxes[Math.Max(0, _count - PrefetchDistance)], 24);
             return _boxes[--_count];
         }
 
@@ -115,7 +116,7 @@ internal sealed class MessageBoxes
         }
     }
 
-    private sealed class Shelf<TMessage>() : Shelf(typeof(TMessage))
+    private sealed class Pool<TMessage>() : Pool(typeof(TMessage))
         where TMessage : struct, IMessage
     {
         public IMessage Box(in TMessage message)

@@ -34,7 +34,8 @@ internal sealed class Outbox
     [Transient]
     public List<MessageRecord> Messages { get; } = [];
 
-    /// <summary>What the process of a remote region has summed up of its events.</summary>
+    /// <summary>The aggregates that a remote region's process has computed from the region's events; see
+    /// <see cref="IRegionReader"/>.</summary>
     [Transient]
     public List<ReaderSum> Sums { get; } = [];
 
@@ -49,7 +50,8 @@ internal sealed class Outbox
 
     public List<int> Removed { get; } = [];
 
-    /// <summary>Agents that went down, with the instant, or came up again, with <see cref="SimTime.Never"/>.</summary>
+    /// <summary>Changes of agents' availability: the instant at which an agent went down, or
+    /// <see cref="SimTime.Never"/> if it is up again.</summary>
     public List<(int Agent, SimTime Since)> Outages { get; } = [];
 
     /// <summary>Roles that were taken over.</summary>
@@ -70,10 +72,12 @@ internal sealed class Outbox
     public bool HasRareOutput =>
         Spawns.Count + FailedChildren.Count + LoadMoves.Count + Escalations.Count + Finishes.Count + Failures.Count > 0;
 
-    /// <summary>Whether it changes what every process of the run knows.</summary>
+    /// <summary>
+    /// Whether the output changes state that every process of the run keeps, so that all must receive it.
+    /// </summary>
     public bool ConcernsAll => HasRareOutput || Removed.Count + Outages.Count + Holders.Count > 0;
 
-    /// <summary>The place of one more message to another region.</summary>
+    /// <summary>Appends an entry for a message to another region, and returns it for the caller to fill.</summary>
     public ref Envelope Add(int region, SimTime arrival)
     {
         if (region >= _byRegion.Length)

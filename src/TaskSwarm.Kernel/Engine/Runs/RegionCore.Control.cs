@@ -5,7 +5,7 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Runs;
 
-/// <content>The ways of the <see cref="ControlChannel"/>.</content>
+/// <content>Sends the messages and timers of the <see cref="ControlChannel"/>.</content>
 public sealed partial class RegionCore
 {
     /// <summary>Broadcasts a control message.</summary>
@@ -24,8 +24,8 @@ public sealed partial class RegionCore
     internal void ScheduleControl(SimDuration delay, IControlMessage tag) =>
         NextOutgoing().Set(_reacting.Id, tag, _now + delay, _reacting.NextControl());
 
-    /// <summary>The time that one packet takes between two machines, by a cell's draws; null if it is lost.
-    /// </summary>
+    /// <summary>Simulates and counts one packet between two machines, with random numbers from the cell's control
+    /// stream. Returns its delay; null if it is lost.</summary>
     internal SimDuration? Cross(AgentCell cell, AgentId from, AgentId to, int bytes, SimTime at)
     {
         int group = _agents.NetworkGroupOf(from);
@@ -34,7 +34,7 @@ public sealed partial class RegionCore
             Seed = Seed,
         };
         LinkSpec link = Network.LinkOf(crossing);
-        (SimDuration? delay, int relays) = FindWay(cell.Stream(ControlChannel.Stream, Seed), crossing, link);
+        (SimDuration? delay, int relays) = FindPath(cell.Stream(ControlChannel.Stream, Seed), crossing, link);
         bool isLost = delay is null || _run.Succession.IsSilent(from, at, at);
         _outbox.Traffic.Sent++;
         cell.Sent++;

@@ -10,7 +10,8 @@ public sealed partial class RegionCore
     internal void MoveLoad(int load, Vec3 place, bool isTaken) =>
         _loadMoves.Add(new LoadMove(_now, _reacting.Id, load, place, isTaken));
 
-    /// <summary>The table does not show yet what the agent has taken in this window.</summary>
+    /// <summary>Whether the reacting agent holds a load. Pending moves are checked too, since the table is updated only
+    /// at the end of the window.</summary>
     internal bool HoldsLoad(int load) => _run.Loads.HolderOf(load) == _reacting.Id
         || _outbox.LoadMoves.Concat(_loadMoves)
             .Any(move => move.IsTaken && move.Load == load && move.Agent == _reacting.Id);

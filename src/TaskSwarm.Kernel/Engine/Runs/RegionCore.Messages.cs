@@ -6,20 +6,22 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Runs;
 
-/// <content>The way of a committed message through the network, to the queue of its receiver.</content>
+/// <content>Routes a committed message through the network to the queue of its receiver.</content>
 public sealed partial class RegionCore
 {
-    private Relays? _relays;
+    private RelayFlooding? _relays;
 
     private NetworkModel Network => _run.Simulation.Network;
 
-    /// <summary>Delivers a message that the shared channel carries from an instant on.</summary>
+    /// <summary>
+    /// Delivers a message whose transmission on the shared channel begins at <paramref name="start"/>.
+    /// </summary>
     internal void PassOn(AgentId sender, AirFrame frame, SimTime start)
     {
         _outbox.Traffic.Waited += frame.Airtime.Micros > 0 ? (start - frame.SentAt).Micros : 0;
         if (frame.Payload is not null)
         {
-            // A latency of one microsecond cannot be halved.
+            // The lookahead is half the latency, but at least 1 microsecond; nothing may arrive sooner.
             var at = SimTime.Max(start + frame.Airtime + frame.Delay, _now + Network.Lookahead);
             Deliver(at, frame.To, sender, frame.Sequence, frame.Payload);
         }
@@ -80,7 +82,9 @@ public sealed partial class RegionCore
         }
     }
 
-    /// <summary>A role that has been taken over uses the links of its holder.</summary>
+    /// <summary>
+    /// Describes a transmission to a machine. A leader that has failed over sends from its holder's machine.
+    /// </summary>
     private NetworkModel.Crossing CrossingTo(AgentCell cell, AgentId machine, int size)
     {
         AgentId from = cell.Holder;
@@ -91,7 +95,7 @@ public sealed partial class RegionCore
     private void CommitOverLink(AgentCell cell, in Outgoing message, in NetworkModel.Crossing crossing, string stream)
     {
         LinkSpec link = Network.LinkOf(crossing);
-        (SimDuration? delay, int relays) = FindWay(cell.Stream(stream, Seed), crossing, link);
+        (SimDuration? delay, int relays) = FindPath(cell.Stream(stream, Seed), crossing, link);
         bool isSilent = cell.IsSilent;
         if (isSilent)
         {
@@ -110,7 +114,7 @@ public sealed partial class RegionCore
         }
         else if (_run.Simulation.Channel is AgentId channel)
         {
-            // All who hear a broadcast hear one transmission, but each relay makes another.
+            // A broadcast is one transmission for all its receivers, but each relay transmits again.
             int bySender = message.IsCopy ? 0 : 1;
             int transmissions = isSilent ? 0 : bySender + relays;
             _outbox.Traffic.Bytes -= message.IsCopy ? crossing.SizeBytes : 0;
@@ -126,7 +130,7 @@ public sealed partial class RegionCore
 
     /// <summary>The delay of a message without any airtime, and how many agents relay it; no delay if it is lost.
     /// </summary>
-    private (SimDuration? Delay, int Relays) FindWay(
+    private (SimDuration? Delay, int Relays) FindPath(
         RandomStream random, in NetworkModel.Crossing crossing, LinkSpec link)
     {
         SimDuration? direct = Network.Propagate(crossing, random, World);
@@ -136,7 +140,7 @@ public sealed partial class RegionCore
         }
 
         ulong draw = random.NextUInt64();
-        _relays ??= new Relays(_run, World);
+        _relays ??= new RelayFlooding(_run, World);
         return direct is null && _relays.Find(crossing, draw) is { } way ? way : (direct, 0);
     }
 
@@ -159,7 +163,7 @@ public sealed partial class RegionCore
         }
         else if (at < _windowEnd)
         {
-            ReportBreach(cell, message, at);
+            ReportLookaheadViolation(cell, message, at);
         }
         else
         {
@@ -179,8 +183,9 @@ public sealed partial class RegionCore
         _outbox.Add(region, at).Set(at, to, sender, sequence, payload, 0);
     }
 
-    /// <summary>Fatal under every error policy: the receiver may already have handled later events.</summary>
-    private void ReportBreach(AgentCell cell, in Outgoing message, SimTime at)
+    /// <summary>Fails the run because a message would arrive within the current window. That is fatal under every error
+    /// policy: the receiver may already have handled later events.</summary>
+    private void ReportLookaheadViolation(AgentCell cell, in Outgoing message, SimTime at)
     {
         string breach = $"A message of {cell.Name} sent at {_now} would arrive at {at}, inside the window that " +
             $"ends at {_windowEnd}; the lookahead is {Network.Lookahead}.";

@@ -10,8 +10,10 @@ namespace TaskSwarm.Kernel.Runs;
 /// <content>The effects of a reaction are collected first and count only when the reaction has returned.</content>
 public sealed partial class RegionCore
 {
-    /// <summary>Size of the ring of contexts. It detects a context that an agent has kept, without an allocation per
-    /// reaction. A kept context that comes round again is the current one, and so is harmless.</summary>
+    /// <summary>
+    /// Size of the ring of reused contexts. The ring detects a context that an agent has kept beyond its reaction,
+    /// without an allocation per reaction. A kept context that is in use again is the current one, and so is harmless.
+    /// </summary>
     private const int Contexts = 61;
 
     private const int NoContext = -1;
@@ -23,9 +25,9 @@ public sealed partial class RegionCore
     private readonly AgentContext[] _contexts = new AgentContext[Contexts];
     private int _lastContext;
     private readonly MessageBoxes _boxes = new();
-    private Outgoing[] _outgoing = new Outgoing[Ample];
+    private Outgoing[] _outgoing = new Outgoing[InitialCapacity];
     private int _outgoingCount;
-    private readonly List<DomainEvent> _emitted = new(Ample);
+    private readonly List<DomainEvent> _emitted = new(InitialCapacity);
     private readonly List<AgentBlueprint> _spawned = [];
     private AgentCell _reacting = null!;
     private SimTime _now;
@@ -39,7 +41,7 @@ public sealed partial class RegionCore
 
     internal AgentCell Reacting => _reacting;
 
-    /// <summary>The number of the context that is valid now.</summary>
+    /// <summary>The index of the context that is valid now.</summary>
     internal int OpenContext { get; private set; } = NoContext;
 
     internal bool IsOnItsThread => s_onThread == this;
@@ -48,7 +50,7 @@ public sealed partial class RegionCore
     internal static RegionCore? OnThread => s_onThread;
 
     /// <summary>Lets agents act on the calling thread, until <see cref="LeaveThread"/>.</summary>
-    /// <returns>The region that had the thread: a reaction may run a simulation of its own.</returns>
+    /// <returns>The region that was using the thread before, since a reaction may run a nested simulation.</returns>
     internal RegionCore? EnterThread()
     {
         RegionCore? outer = s_onThread;
@@ -84,7 +86,7 @@ public sealed partial class RegionCore
         where TMessage : struct, IMessage => Enqueue(
             to, IsHere(to) || _recordsMessages ? _boxes.Box(message) : _outbox.Boxes.LineUp(message));
 
-    /// <summary>Whether an agent is in this region; an agent that does not exist may be anywhere.</summary>
+    /// <summary>Whether an agent is in this region. Also true for an agent that does not exist.</summary>
     private bool IsHere(AgentId agent) =>
         (uint)agent.Index >= (uint)_agents.Count || _agents.RegionOf(agent) == Number;
 
@@ -315,7 +317,7 @@ public sealed partial class RegionCore
         public SimTime DueAt;
         public long Sequence;
 
-        /// <summary>Whether it is a broadcast that an earlier receiver gets too.</summary>
+        /// <summary>Whether this is a further copy of a broadcast that is also sent to an earlier receiver.</summary>
         public bool IsCopy;
 
         public void Set(AgentId to, IMessage payload, SimTime dueAt, long sequence)

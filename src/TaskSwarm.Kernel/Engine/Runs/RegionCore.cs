@@ -17,10 +17,10 @@ public sealed partial class RegionCore
 {
     /// <summary>Initial capacity of lists. Small arrays of several regions would share cache lines, and
     /// slow their threads down (false sharing).</summary>
-    private const int Ample = 64;
+    private const int InitialCapacity = 64;
 
     /// <summary>Prefetch distance, in turns.</summary>
-    private const int Ahead = 4;
+    private const int PrefetchDistance = 4;
 
     /// <summary>Number of agents whose cells stay in the processor's cache.</summary>
     private const int CachedCells = 400;
@@ -62,7 +62,7 @@ public sealed partial class RegionCore
     /// <summary>The region's number, from 0.</summary>
     public int Number { get; }
 
-    /// <summary>The events of the window, and the turn of the agent that handles its own.</summary>
+    /// <summary>The events of the window, and the position in the current agent's turn.</summary>
     internal DueEvents Due { get; }
 
     /// <summary>The window that the run has opened.</summary>
@@ -118,12 +118,13 @@ public sealed partial class RegionCore
         bool readsAhead = cells.Length > CachedCells;
         for (int turn = 0; turn < agents.Length; turn++)
         {
-            if (readsAhead && turn + (2 * Ahead) < agents.Length)
+            if (readsAhead && turn + (2 * PrefetchDistance) < agents.Length)
             {
-                // First a cell, later what it refers to. A little in each turn: prefetches in bursts stall.
-                ProcessorCache.ReadObject(cells[agents[turn + (2 * Ahead)]], 120);
-                cells[agents[turn + Ahead]].ReadAhead();
-                caller?.ReadAhead(agents.Slice(turn + Ahead, Ahead));
+                // Prefetch in two stages: a cell far ahead, then the objects of a nearer cell. Each turn prefetches
+                // only a little, since bursts of prefetches stall the processor.
+                Prefetch.ReadObject(cells[agents[turn + (2 * PrefetchDistance)]], 120);
+                cells[agents[turn + PrefetchDistance]].ReadAhead();
+                caller?.ReadAhead(agents.Slice(turn + PrefetchDistance, PrefetchDistance));
             }
 
             AgentCell cell = cells[agents[turn]];
@@ -155,7 +156,9 @@ public sealed partial class RegionCore
         _queue.RemoveAll(static _ => true);
     }
 
-    /// <summary>A sum over the agents that reacted, independent of their order.</summary>
+    /// <summary>
+    /// The sum of the hashes of the agents that reacted in the window, which does not depend on their order.
+    /// </summary>
     internal ulong ChainSum()
     {
         if (Remote is not null)
@@ -172,19 +175,22 @@ public sealed partial class RegionCore
         return sum;
     }
 
-    /// <summary>Empties the outbox for a window. Other regions still read that of the window before.</summary>
+    /// <summary>
+    /// Switches to the outbox of a window, and clears it. Other regions still read the previous window's outbox.
+    /// </summary>
     internal void BeginOutbox(in Window window)
     {
         _outbox = _outboxes[window.Number & 1];
         _outbox.Clear();
     }
 
-    /// <summary>Number of events of the window; events of its last lookahead that come later may be counted too.
+    /// <summary>
+    /// Estimates the number of events in the window. Events up to one lookahead after its end may be counted too.
     /// </summary>
     internal int CountEvents(in Window window) => _queue.CountBefore(window.End) + _outbox.Count;
 
     /// <summary>Receives the messages that another region of this process sent in the last window. The sender reuses
-    /// their memory after this one, so later messages are copied.</summary>
+    /// their memory after the current window, so messages that are due later are copied.</summary>
     internal void Receive(ReadOnlySpan<Envelope> messages)
     {
         int read = 0;
@@ -192,7 +198,8 @@ public sealed partial class RegionCore
         {
             if (message.Time < _windowEnd)
             {
-                // The turns read the messages in another order, which the hardware prefetcher cannot predict.
+                // Load each payload into the cache now: the turns read the messages in another order, which the
+                // hardware prefetcher cannot predict.
                 read += message.Payload.GetType() == typeof(object) ? 1 : 0;
                 Due.AddBorrowed(message);
             }
@@ -223,7 +230,9 @@ public sealed partial class RegionCore
     /// <summary>All events that this region has yet to deliver or has sent to others.</summary>
     internal IEnumerable<Envelope> Pending => Remote?.Pending ?? _queue.Pending.Concat(_outbox.OnTheWay);
 
-    /// <summary>Queues what this region has sent to the local ones in the last window.</summary>
+    /// <summary>
+    /// Moves the messages that this region sent in the last window into the queues of this process's regions.
+    /// </summary>
     internal void Settle(RegionCore[] here)
     {
         if (Remote is not null)
@@ -240,8 +249,8 @@ public sealed partial class RegionCore
         }
     }
 
-    /// <summary>Delivers the messages that this region has sent to others, between two windows, and ends what is left
-    /// of its last window: it may execute none for some time.</summary>
+    /// <summary>Delivers the messages that this region has sent to other regions, and clears the buffers of its last
+    /// window. Called between two windows, since the region may then be idle for some time.</summary>
     /// <param name="now">No pending event is earlier.</param>
     internal void EndWindow(SimTime now)
     {
@@ -269,7 +278,8 @@ public sealed partial class RegionCore
         _boxes.Clear();
     }
 
-    /// <summary>Moves events to the regions in which their receivers live now, and returns them.</summary>
+    /// <summary>Moves the pending events whose receivers now live in other regions to those regions, and returns the
+    /// moved events.</summary>
     internal Envelope[] MoveEvents()
     {
         Envelope[] moving = [.. _queue.Pending.Where(LivesElsewhere)];

@@ -12,10 +12,13 @@ internal sealed class RegionReporter(RegionCore region)
 {
     private readonly StateWriter _envelopes = new();
 
-    /// <summary>With a <paramref name="halo"/>, only the bodies that concern it are written. <paramref name="store"/>
-    /// may take the state, and return a reference to it.</summary>
-    /// <returns>False if a receiver that commits no events learns nothing from it but the time of the next event.
-    /// </returns>
+    /// <summary>
+    /// Writes the report of the window. With a <paramref name="halo"/>, only bodies that are new, in that area, or
+    /// leaving it are written. <paramref name="store"/> may save the region's state elsewhere, and return a reference
+    /// that is sent instead.
+    /// </summary>
+    /// <returns>False if the report holds nothing new for a receiver that commits no events, except the time of the
+    /// next event.</returns>
     public bool Write(
         StateWriter writer, int[] to, bool commitsEvents, bool withState, Area? halo,
         Func<ReadOnlySequence<byte>, byte[]?>? store)
@@ -33,7 +36,7 @@ internal sealed class RegionReporter(RegionCore region)
         writer.Write(region.Earliest);
         ObjectCodec<Outbox>.Write(writer, outbox);
 
-        // After a crash, the bodies of one agent do not follow each other.
+        // The filter needs each agent's updates to be adjacent in the list, and after a crash they are not.
         Area? filter = region.Crashed.Count > 0 ? null : halo;
         bool hasNews = region.World.Table.WriteChanges(writer, outbox.Bodies, filter) > 0;
         foreach (int receiver in to)

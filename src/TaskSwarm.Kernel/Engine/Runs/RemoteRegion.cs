@@ -14,7 +14,9 @@ internal sealed class RemoteRegion(RegionCore region, SimTime firstEvent)
     private readonly ReadOnlyMemory<byte>[][] _arrived = [[], []];
     private readonly List<Envelope> _pushedHere = [];
 
-    /// <summary>Its part of a <see cref="DividedState"/>; empty if its process has stored it.</summary>
+    /// <summary>
+    /// The region's part of a <see cref="DividedState"/>; empty if the region's own process has stored that part.
+    /// </summary>
     private ReadOnlySequence<byte>? _state;
 
     /// <summary>No event of the region is earlier.</summary>
@@ -43,7 +45,9 @@ internal sealed class RemoteRegion(RegionCore region, SimTime firstEvent)
         }
     }
 
-    /// <summary>Notes the time of an event that waits in another process.</summary>
+    /// <summary>
+    /// Lowers <see cref="Earliest"/> to the time of an event that is pending in the region's process.
+    /// </summary>
     public void Expect(SimTime time) => Earliest = SimTime.Min(Earliest, time);
 
     public void Push(in Envelope envelope)
@@ -62,7 +66,7 @@ internal sealed class RemoteRegion(RegionCore region, SimTime firstEvent)
         StoredPart = null;
     }
 
-    /// <summary>Forgets the last window of a remote region, whose next event is now at an instant or later.</summary>
+    /// <summary>Clears the region's previous report, and sets the earliest time of its next event.</summary>
     public void BeginReport(in Window window, SimTime earliest)
     {
         region.BeginOutbox(window);

@@ -12,10 +12,10 @@ internal sealed class RunAgents
     private readonly RunCore _run;
     private readonly Dictionary<AgentId, Fault.RandomCrashes> _crashRates = [];
 
-    /// <summary>The agents that faults of the scenario make crash.</summary>
-    private readonly HashSet<AgentId> _fragile;
+    /// <summary>The agents that a fault of the scenario can crash.</summary>
+    private readonly HashSet<AgentId> _crashable;
 
-    /// <summary>The classes of those agents of other processes about which an agent has asked.</summary>
+    /// <summary>Caches the classes of other processes' agents, for <see cref="TypeOf"/>.</summary>
     private readonly ConcurrentDictionary<AgentId, Type> _remoteTypes = new();
 
     /// <summary>The parents of the spawned agents, in the order of their numbers.</summary>
@@ -26,7 +26,7 @@ internal sealed class RunAgents
     private int[] _due = [];
     private bool _hasOneRegion;
 
-    /// <summary>Whether no agent exists yet, since most may live in other processes.</summary>
+    /// <summary>Whether the agents are not created yet, because the run may still be divided among processes.</summary>
     private bool _awaitsDivision = true;
 
     public RunAgents(RunCore run)
@@ -38,7 +38,7 @@ internal sealed class RunAgents
             _crashRates[rate.Agent] = rate;
         }
 
-        _fragile =
+        _crashable =
             [.. Simulation.Faults.OfType<Fault.Crash>().Select(static crash => crash.Agent), .. _crashRates.Keys];
         _hasGroups = Simulation.Network.Groups > 1
             || (Simulation.Network.FixedDelay is null && Simulation.Agents.Any(static agent => agent.IsEnvironment));
@@ -53,10 +53,14 @@ internal sealed class RunAgents
     /// <summary>The region of each agent, by its number.</summary>
     public ReadOnlySpan<int> Placement => _regionOf.AsSpan(0, Count);
 
-    /// <summary>Whether the cells come from a snapshot of another version, which may have counted nothing.</summary>
+    /// <summary>
+    /// Whether the cells come from another version's snapshot, which may lack the counts for <see cref="Tallies"/>.
+    /// </summary>
     public bool LacksTallies { get; set; }
 
-    /// <summary>Those of all agents that are no parts of the world; none if some are not known here.</summary>
+    /// <summary>
+    /// The messages and distance of each agent, except environment agents; empty if any is unknown in this process.
+    /// </summary>
     public IReadOnlyList<AgentTally> Tallies => LacksTallies || Ids.Any(agent => Cells.Find(agent) is null)
         ? []
         : [.. Cells.Where(static cell => !cell.IsEnvironment).Select(cell => cell.TallyAt(_run.Now))];
@@ -67,8 +71,10 @@ internal sealed class RunAgents
 
     public bool IsLocal(AgentId agent) => !_run.AllRegions[RegionOf(agent)].IsRemote;
 
-    /// <summary>One more than the index of the agent's last event among its region's <see cref="DueEvents"/>; 0: it has
-    /// none. All agents' together are compact, because every event is added before its receiver's turn.</summary>
+    /// <summary>
+    /// A counter for each agent, for the counting sort in <see cref="DueEvents"/>: first the number of its events in
+    /// the window, then an index into the sorted events. It is reset to 0 when the agent's turn begins.
+    /// </summary>
     public ref int DueOf(AgentId agent) => ref _due[agent.Index];
 
     public int NetworkGroupOf(AgentId agent) => _hasGroups ? _groupOf[agent.Index] : 0;
@@ -84,7 +90,9 @@ internal sealed class RunAgents
     public Type TypeOf(AgentId agent) => Cells.Find(agent)?.Agent.GetType()
         ?? _remoteTypes.GetOrAdd(agent, static (id, agents) => agents[id.Index].Create().GetType(), Simulation.Agents);
 
-    /// <summary>Gives the machines of this process their companions, and takes away those that no role needs.</summary>
+    /// <summary>
+    /// Creates the companions of this process's agents, and removes the companions that no role protocol needs.
+    /// </summary>
     public void SeatCompanions()
     {
         ILookup<AgentId, IRoleProtocol> protocolsOf = Simulation.RoleProtocols
@@ -109,7 +117,7 @@ internal sealed class RunAgents
     }
 
     /// <summary>Creates the agents of this process, unless they exist.</summary>
-    public void CreateAwaited()
+    public void EnsureCreated()
     {
         if (_awaitsDivision)
         {
@@ -178,7 +186,9 @@ internal sealed class RunAgents
         }
     }
 
-    /// <summary>Numbers an agent, and notes what every process knows of it.</summary>
+    /// <summary>
+    /// Gives an agent its number, and records what every process must know: its network group and its body.
+    /// </summary>
     private AgentId AddAgent(AgentBlueprint blueprint)
     {
         AgentId id = Cells.Add();
@@ -209,9 +219,9 @@ internal sealed class RunAgents
 
     /// <summary>Whether the agent can crash: by a bug, by a fault, or with its squad after the fault of another.
     /// </summary>
-    private bool MayCrash(AgentId agent) => Simulation.OnError == ErrorPolicy.Restart || _fragile.Contains(agent)
+    private bool MayCrash(AgentId agent) => Simulation.OnError == ErrorPolicy.Restart || _crashable.Contains(agent)
         || _run.Squads.HasDecider
-        || (_fragile.Count > 0 && Simulation.Squads.Any(static squad => squad.Policy.MayEscalate));
+        || (_crashable.Count > 0 && Simulation.Squads.Any(static squad => squad.Policy.MayEscalate));
 
     private void Reserve(int count)
     {

@@ -12,7 +12,7 @@ internal sealed class RunCommits(RunCore run)
 {
     private readonly List<EventRecord> _committed = [];
     private readonly List<ReaderSum> _sums = [];
-    private List<MessageRecord> _said = [];
+    private List<MessageRecord> _messages = [];
 
     /// <summary>The number of events that agents have handled.</summary>
     public long Events { get; private set; }
@@ -38,7 +38,7 @@ internal sealed class RunCommits(RunCore run)
             return;
         }
 
-        // All nodes have the failures of all regions, so all drop the window.
+        // Every node receives the failures of all regions, so all nodes drop the same window.
         bool hasRareOutput = Array.Exists(run.AllRegions, static region => region.Outbox.HasRareOutput);
         if (hasRareOutput && FirstFailure() is (RunFailure failure, IsResumable: true))
         {
@@ -51,7 +51,7 @@ internal sealed class RunCommits(RunCore run)
         if (run.CommitsEvents)
         {
             CommitEvents();
-            run.Log?.OnWindow(run, _committed, _said);
+            run.Log?.OnWindow(run, _committed, _messages);
         }
 
         CommitWorld();
@@ -68,7 +68,7 @@ internal sealed class RunCommits(RunCore run)
             CommitEnds();
         }
 
-        WindowTally tally = run.Observer is null ? default : TallyHere();
+        WindowTally tally = run.Observer is null ? default : LocalTally();
         foreach (RegionCore region in run.AllRegions)
         {
             Events += region.Events;
@@ -94,7 +94,7 @@ internal sealed class RunCommits(RunCore run)
     }
 
     /// <summary>Counts of this process's regions in the window, before they are added to the totals.</summary>
-    private WindowTally TallyHere()
+    private WindowTally LocalTally()
     {
         long handled = 0;
         long delivered = 0;
@@ -116,7 +116,7 @@ internal sealed class RunCommits(RunCore run)
         // A sum does not depend on the order of its terms, and so not on the partition.
         ulong sum = run.AllRegions.Aggregate(0UL, static (sum, region) => unchecked(sum + region.ChainSum()));
         Chain = StableHash.Combine(StableHash.Combine(Chain, (ulong)run.Window.Start.Micros), sum);
-        recorder.OnWindow(run, new WindowCommit(run.Window, _committed, _said, Chain));
+        recorder.OnWindow(run, new WindowCommit(run.Window, _committed, _messages, Chain));
     }
 
     private void CommitEvents()
@@ -129,7 +129,7 @@ internal sealed class RunCommits(RunCore run)
 
         ReadOnlySpan<ReaderSum> sums = CollectionsMarshal.AsSpan(_sums);
         ReadOnlySpan<EventRecord> events = CollectionsMarshal.AsSpan(_committed);
-        ReadOnlySpan<MessageRecord> messages = CollectionsMarshal.AsSpan(_said);
+        ReadOnlySpan<MessageRecord> messages = CollectionsMarshal.AsSpan(_messages);
         if (run.Readers.Trail is null)
         {
             run.Readers.Read(sums, events, messages);
@@ -180,20 +180,20 @@ internal sealed class RunCommits(RunCore run)
     /// <summary>An agent lives in one region, so that region's list already has its messages in order.</summary>
     private void GatherMessages()
     {
-        _said.Clear();
+        _messages.Clear();
         bool inOrder = true;
         foreach (RegionCore region in run.AllRegions)
         {
             foreach (MessageRecord message in region.Outbox.Messages)
             {
-                inOrder &= _said.Count == 0 || IsBefore(_said[^1], message);
-                _said.Add(message);
+                inOrder &= _messages.Count == 0 || IsBefore(_messages[^1], message);
+                _messages.Add(message);
             }
         }
 
         if (!inOrder)
         {
-            _said = [.. _said.OrderBy(static m => m.Time.Micros).ThenBy(static m => m.Agent.Index)];
+            _messages = [.. _messages.OrderBy(static m => m.Time.Micros).ThenBy(static m => m.Agent.Index)];
         }
     }
 
@@ -226,7 +226,9 @@ internal sealed class RunCommits(RunCore run)
         }
     }
 
-    /// <summary>Rare output of all regions by time and agent, then in the agent's own order.</summary>
+    /// <summary>
+    /// Collects one list from the outboxes of all regions, ordered by time and agent, then in the agent's own order.
+    /// </summary>
     private List<T> InOrder<T>(Func<Outbox, List<T>> output, Func<T, (SimTime, AgentId)> key) =>
         [.. run.AllRegions.SelectMany(region => output(region.Outbox)).OrderBy(key)];
 
@@ -255,8 +257,8 @@ internal sealed class RunCommits(RunCore run)
         }
     }
 
-    /// <summary>Agents see loads as they were when the window opened, so two may take the same. The first has it.
-    /// </summary>
+    /// <summary>Applies the moves of loads. Agents see loads as they were when the window opened, so two agents may
+    /// take the same load; the earlier one gets it.</summary>
     private void CommitLoads()
     {
         foreach (LoadMove move in InOrder(o => o.LoadMoves, m => (m.At, m.Agent)))
@@ -268,7 +270,8 @@ internal sealed class RunCommits(RunCore run)
         }
     }
 
-    /// <summary>The first in key order, not in arrival order: the result must not depend on the regions' speed.
+    /// <summary>
+    /// The first failure by time and agent, not by arrival: the result must not depend on the regions' speed.
     /// </summary>
     private (RunFailure Failure, bool IsResumable)? FirstFailure() =>
         InOrder(o => o.Failures, f => (f.At, f.Agent)) is [var first, ..] ? (first.Failure, first.IsResumable) : null;

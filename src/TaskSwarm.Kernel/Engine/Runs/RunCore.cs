@@ -28,7 +28,7 @@ public sealed class RunCore
         : this(regions, simulation) => PlanStart();
 
     /// <summary>Creates a run without pending events, into which a snapshot is restored.</summary>
-    /// <remarks>A share is the regions of a process that commits no events.</remarks>
+    /// <remarks><c>share</c> lists the regions of a process that commits no events; null for a whole run.</remarks>
     private RunCore(int regions, Simulation simulation, IReadOnlyList<int>? share = null, bool awaitsDivision = false)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(regions, 1);
@@ -55,7 +55,7 @@ public sealed class RunCore
         Agents.Populate();
         if (!awaitsDivision)
         {
-            Agents.CreateAwaited();
+            Agents.EnsureCreated();
         }
     }
 
@@ -73,8 +73,8 @@ public sealed class RunCore
     [EditorBrowsable(EditorBrowsableState.Never)]
     public IReadOnlyList<RegionCore> Regions => _regions;
 
-    /// <summary>All cells, by agent number; grows when agents spawn. That of an agent of another process is made when
-    /// it is asked for, and has only its name, its squad and whether it has stopped.</summary>
+    /// <summary>All cells, by agent number; grows when agents spawn. The cell of another process's agent is created on
+    /// request, and has only the agent's name, its squad and whether it has stopped.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public IReadOnlyList<AgentCell> Cells => Agents.Cells;
 
@@ -152,7 +152,7 @@ public sealed class RunCore
 
     internal Transfers Transfers { get; }
 
-    /// <summary>Where the loads are; agents sense them only at their own places.</summary>
+    /// <summary>Where the loads are. An agent can sense a load only at the agent's own position.</summary>
     internal LoadTable Loads { get; } = new();
 
     /// <summary>The heartbeat of all roles' protocols; zero without any.</summary>
@@ -169,7 +169,9 @@ public sealed class RunCore
     /// <summary>Cancelled when long computations of agents should end; see <see cref="Interruption"/>.</summary>
     internal CancellationToken Stopping { get; set; }
 
-    /// <summary>Whether a reaction of the open window was cut short. The run can then only be finished.</summary>
+    /// <summary>
+    /// Whether the open window was abandoned because a reaction was cut short. The run can then only be finished.
+    /// </summary>
     internal bool IsWindowDropped => _isWindowDropped;
 
     /// <summary>The <see cref="Regions"/>, for loops in every window, which must not allocate.</summary>
@@ -198,8 +200,8 @@ public sealed class RunCore
             : throw new InvalidOperationException("the state holds more than the scenario's agents and readers");
     }
 
-    /// <summary>The result of a run up to a snapshot. Of a snapshot by another version, the agents' digests are missing
-    /// if this one cannot read them.</summary>
+    /// <summary>The result of a run up to a snapshot. If another version wrote the snapshot, and this version cannot
+    /// read its agents, their digests are missing.</summary>
     /// <param name="simulation">The simulation of the captured run.</param>
     /// <param name="state">A snapshot by <see cref="Capture"/>.</param>
     /// <exception cref="InvalidOperationException">The snapshot is of another simulation, or its tasks cannot be read.
@@ -223,8 +225,8 @@ public sealed class RunCore
         return run.Finish(interrupted: true);
     }
 
-    /// <summary>Creates the share of a process that commits no events and never creates the agents of other regions. It
-    /// has to be given its exchange by <see cref="Distribute"/>.</summary>
+    /// <summary>Creates the part of a run that one process executes, for a process that commits no events. The agents
+    /// of other regions are never created. Call <see cref="Distribute"/> afterwards to set the exchange.</summary>
     /// <param name="simulation">The simulation.</param>
     /// <param name="regions">Number of regions of the whole run, the same in every process.</param>
     /// <param name="here">The numbers of the regions that the process executes, ascending.</param>
@@ -275,7 +277,7 @@ public sealed class RunCore
     /// <returns>False when the run is over.</returns>
     public bool TryOpenWindow(out Window window)
     {
-        Agents.CreateAwaited();
+        Agents.EnsureCreated();
         SimTime start = NextEvent;
         window = default;
         if (Termination.HasEnded || _isWindowDropped || start > Simulation.End || !Readers.Inspect(start, isEnd: false))
@@ -318,7 +320,7 @@ public sealed class RunCore
     /// <summary>The number of the region in which an agent lives.</summary>
     public int RegionOf(AgentId agent) => Agents.RegionOf(agent);
 
-    /// <summary>The region in which an agent begins if all are of one squad and have no places.</summary>
+    /// <summary>The initial region of an agent, if all agents are in one squad and have no positions.</summary>
     public static int RegionFor(int agent, int agents, int regions) => (int)((long)agent * regions / agents);
 
     /// <summary>Changes the number of regions between two windows. The result of the run stays the same.</summary>
@@ -399,8 +401,8 @@ public sealed class RunCore
     public void Distribute(IReadOnlyList<int> here, bool commitsEvents, IWindowExchange exchange) =>
         Distribution.Distribute(here, commitsEvents, exchange);
 
-    /// <summary>Makes a whole run of a distributed one, whose last window's reports included the states of all regions.
-    /// This run releases its agents and cannot continue.</summary>
+    /// <summary>Gathers a distributed run into a new run in this process. The last window's reports must have included
+    /// the states of all regions. This run releases its agents and cannot continue.</summary>
     /// <exception cref="InvalidOperationException"><see cref="CanCapture"/> is false.</exception>
     public RunCore Gather() => Distribution.Gather();
 
@@ -418,8 +420,11 @@ public sealed class RunCore
     [EditorBrowsable(EditorBrowsableState.Never)]
     public void AcceptEnd(StateReader reader) => Distribution.AcceptEnd(reader);
 
-    /// <summary>Creates a run at its start, without the agents if it is to be divided: <see cref="Distribute"/> then
-    /// creates those that stay in this process. A first window or a capture before that creates all.</summary>
+    /// <summary>
+    /// Creates a run at its start. With <paramref name="awaitsDivision"/>, no agents are created yet:
+    /// <see cref="Distribute"/> creates only those that stay in this process. If a window or a capture comes first, all
+    /// agents are created then.
+    /// </summary>
     internal static RunCore AtStart(Simulation simulation, int regions, bool awaitsDivision)
     {
         var run = new RunCore(regions, simulation, share: null, awaitsDivision);
@@ -432,10 +437,10 @@ public sealed class RunCore
     /// <summary>Keeps the open window from being committed. Thread-safe.</summary>
     internal void DropWindow() => _isWindowDropped = true;
 
-    /// <summary>Lets the open window count, also if the run is interrupted.</summary>
+    /// <summary>Marks the open window as committed, so that an interruption no longer rolls it back.</summary>
     internal void CloseWindow() => _isOpen = false;
 
-    /// <summary>Goes back to the last committed window.</summary>
+    /// <summary>Rolls back to the last committed window.</summary>
     internal void ForgetOpenWindow()
     {
         if (_isOpen)
@@ -444,7 +449,7 @@ public sealed class RunCore
         }
     }
 
-    /// <summary>Takes the last window of a snapshot.</summary>
+    /// <summary>Restores the last window and the environment's sequence number from a snapshot.</summary>
     internal void ContinueAfter(Window window, long environmentSequence)
     {
         _window = window;
@@ -503,8 +508,8 @@ public sealed class RunCore
         }
     }
 
-    /// <summary>Creates the regions that there are not yet. Each is followed by some unused memory: processors slow
-    /// each other down if they write to the same cache lines.</summary>
+    /// <summary>Creates the missing regions. Each is followed by some unused memory, so that regions share no cache
+    /// lines (false sharing).</summary>
     private RegionCore[] CreateRegions(int count, RegionCore[] existing)
     {
         var regions = new RegionCore[Math.Clamp(count, 1, Math.Max(1, Simulation.Agents.Count))];
@@ -518,7 +523,7 @@ public sealed class RunCore
     }
 
     /// <summary>The state of a run between two windows, except agents, bodies, pending events and readers.</summary>
-    /// <remarks>Stored layouts know it by this full name.</remarks>
+    /// <remarks>Stored layouts refer to this type by its full name, so it must not be renamed or moved.</remarks>
     internal readonly record struct RunState(
         int Agents, Window Window, long EnvironmentSequence, long SupervisorSequence, ulong Chain, long Events,
         TrafficCounts Traffic, IReadOnlyList<List<SimTime>> SquadRestarts, IReadOnlyList<LoadPlace>? Loads);

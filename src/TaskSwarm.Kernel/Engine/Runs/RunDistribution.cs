@@ -19,12 +19,14 @@ internal sealed class RunDistribution(RunCore run)
     /// <inheritdoc cref="RunCore.CommitsEvents"/>
     public bool CommitsEvents { get; private set; } = true;
 
-    /// <summary>The instant of the next event that a region of this process has or has sent.</summary>
+    /// <summary>
+    /// The time of the earliest event that is pending in this process's regions, or that they have sent.
+    /// </summary>
     public SimTime NextEventHere =>
         _here.Aggregate(SimTime.Never, (next, i) => SimTime.Min(next, run.AllRegions[i].Earliest));
 
-    /// <summary>Readers or the recorder look at all bodies after the first later window that reaches this instant.
-    /// </summary>
+    /// <summary>When all bodies are next needed: readers or the recorder read them after the first later window that
+    /// reaches this instant.</summary>
     public SimTime BodiesDue => run.Recorder switch
     {
         _ when run.Readers.ReadsWorld => SimTime.Zero,
@@ -52,10 +54,10 @@ internal sealed class RunDistribution(RunCore run)
             Agents.Cells.Drop(agent);
         }
 
-        Agents.CreateAwaited();
+        Agents.EnsureCreated();
     }
 
-    /// <summary>Leaves all regions but some to other processes.</summary>
+    /// <summary>Marks all regions except <paramref name="here"/> as executed by other processes.</summary>
     public void Detach(IReadOnlyList<int> here, bool commitsEvents)
     {
         _here = [.. here];
@@ -117,8 +119,11 @@ internal sealed class RunDistribution(RunCore run)
     public void WriteOwnBodies(StateWriter writer) =>
         run.World.Table.Write(writer, Agents.Cells.Own.Select(static cell => cell.Id.Index));
 
-    /// <summary>Gives agents to other processes, and tells these where all local bodies are. Every process calls it
-    /// after the same window, and then <see cref="TakeOver"/> with what each other has written for it.</summary>
+    /// <summary>
+    /// Writes, for each other process, the agents that migrate to it and the bodies of all local agents. Every process
+    /// calls this after the same window, and then calls <see cref="TakeOver"/> with what each other process has written
+    /// for it.
+    /// </summary>
     /// <param name="placement">The region of each agent from now on; null if all stay.</param>
     /// <param name="others">The regions of each other process, and its output.</param>
     public void HandOver(int[]? placement, IEnumerable<(int[] Regions, StateWriter Writer)> others)

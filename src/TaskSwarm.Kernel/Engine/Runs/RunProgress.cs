@@ -32,7 +32,9 @@ public sealed class RunProgress
     /// <summary>Tasks known so far.</summary>
     public long Tasks => Volatile.Read(ref _tasks);
 
-    /// <summary>What an agent says of a long computation that is under way; null if there is none.</summary>
+    /// <summary>
+    /// The progress that an agent reports of a long computation, such as planning routes; null if there is none.
+    /// </summary>
     internal object? Computation { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
 
     /// <summary>Sets the properties of the same names, for a run that is executed elsewhere.</summary>

@@ -5,10 +5,10 @@ namespace TaskSwarm.Kernel.Runs;
 /// <summary>The questions that the agents of a run put to somebody outside it.</summary>
 internal sealed class RunQuestions(RunCore run)
 {
-    /// <summary>Why the run has stopped for want of an answer; null if it has not.</summary>
+    /// <summary>Why the run has stopped at an unanswered question; null if it has not.</summary>
     public string? Unanswered { get; private set; }
 
-    /// <summary>One object for a run and the forks that go on from it in this process.</summary>
+    /// <summary>An identity that a run shares with the forks that continue from it in this process.</summary>
     public object Lineage { get; set; } = new();
 
     public Response AwaitAnswer(Question question)

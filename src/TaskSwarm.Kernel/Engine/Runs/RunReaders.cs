@@ -13,19 +13,20 @@ internal sealed class RunReaders(RunCore run, IRunReader[] all)
     private readonly IAgentInspector[] _inspectors = [.. all.OfType<IAgentInspector>()];
     private bool? _readsWorld;
 
-    /// <summary>The ledger first.</summary>
+    /// <summary>All readers; the ledger is the first.</summary>
     public IRunReader[] All { get; } = all;
 
     public IRunLedger Ledger { get; } = (IRunLedger)all[0];
 
-    /// <summary>Lets the readers fall behind the windows; null: they read in the commit. Only for a distributed run
-    /// that does not <see cref="ReadsWorld"/>.</summary>
+    /// <summary>Lets the readers run asynchronously, behind the windows; null if they read during the commit. Only for
+    /// a distributed run for which <see cref="ReadsWorld"/> is false.</summary>
     public IReaderTrail? Trail { get; set; }
 
     public bool ReadsMessages => _messageReaders.Length > 0;
 
-    /// <summary>Whether a reader has an <see cref="IRunReader.OnWindow"/> of its own, and so may look at any body after
-    /// any window.</summary>
+    /// <summary>
+    /// Whether a reader implements <see cref="IRunReader.OnWindow"/>, and so may read any body after any window.
+    /// </summary>
     public bool ReadsWorld => _readsWorld ??= Array.Exists(All, HasOwnOnWindow);
 
     /// <summary>The readers' sums of one region's events in a window.</summary>
@@ -82,7 +83,7 @@ internal sealed class RunReaders(RunCore run, IRunReader[] all)
         run.Progress.SetTasks(Ledger.Count, Ledger.Done);
     }
 
-    /// <summary>Shows the agents to the inspectors, unless other processes have some of them.</summary>
+    /// <summary>Lets the inspectors examine the agents. Does nothing in a distributed run.</summary>
     /// <returns>False if an inspector has ended the run.</returns>
     public bool Inspect(SimTime next, bool isEnd)
     {
@@ -112,7 +113,7 @@ internal sealed class RunReaders(RunCore run, IRunReader[] all)
 /// </summary>
 internal interface IReaderTrail
 {
-    /// <summary>Takes a window, whose memory the run reuses afterwards.</summary>
+    /// <summary>Queues a window's data. The run reuses that memory afterwards, so the data must be copied.</summary>
     void Add(ReadOnlySpan<ReaderSum> sums, ReadOnlySpan<EventRecord> events, ReadOnlySpan<MessageRecord> messages);
 
     /// <summary>Blocks until all windows are read, and throws what a reader has thrown.</summary>

@@ -34,7 +34,7 @@ internal sealed class RunSnapshots(RunCore run)
 
     public void CaptureWith(IReadOnlyList<IRunReader> readers, StateWriter writer)
     {
-        Agents.CreateAwaited();
+        Agents.EnsureCreated();
         CaptureHead(readers, writer);
         CaptureCells(writer);
         CaptureBodies(writer);
@@ -71,8 +71,8 @@ internal sealed class RunSnapshots(RunCore run)
         run.Progress.SetTasks(run.Readers.Ledger.Count, run.Readers.Ledger.Done);
     }
 
-    /// <summary>Restores the states of readers, in order; of those by another version, as many as can be read, and at
-    /// least the first, which has the tasks.</summary>
+    /// <summary>Restores the states of readers, in order. From another version's snapshot, restores as many as can be
+    /// read; only the first reader, which has the tasks, is required.</summary>
     public static void RestoreReaders(StateReader state, IReadOnlyList<IRunReader> readers)
     {
         for (int i = 0; i < readers.Count; i++)
@@ -96,7 +96,7 @@ internal sealed class RunSnapshots(RunCore run)
             throw new InvalidOperationException("Only a whole run that can be captured can be divided.");
         }
 
-        Agents.CreateAwaited();
+        Agents.EnsureCreated();
         bool[] isShared = [.. run.AllRegions.Select(region => regions.Contains(region.Number))];
         CaptureCounters(writer);
         FieldCodec<int[]>.Write(writer, [.. Agents.Placement]);
@@ -137,7 +137,7 @@ internal sealed class RunSnapshots(RunCore run)
     {
         RestoreCounters(state);
         Agents.Place(state.Read<int[]>());
-        Agents.CreateAwaited();
+        Agents.EnsureCreated();
         foreach (AgentId agent in Agents.Ids)
         {
             if (Agents.Cells.Find(agent) is AgentCell cell)
@@ -168,8 +168,8 @@ internal sealed class RunSnapshots(RunCore run)
         run.Progress.Advance(run.Window.End, run.Commits.Events, run.Window.Number);
     }
 
-    /// <summary>Writes a <see cref="DividedState"/>, but for the <see cref="RunDistribution.StoredParts"/>, which
-    /// follow it.</summary>
+    /// <summary>Writes a <see cref="DividedState"/> without the <see cref="RunDistribution.StoredParts"/>, which are
+    /// appended to it later.</summary>
     public void CaptureDivided(StateWriter writer)
     {
         writer.Write(Agents.Cells.Count);
@@ -193,7 +193,8 @@ internal sealed class RunSnapshots(RunCore run)
         run.Readers.Trail?.CatchUp();
         CaptureCounters(writer);
 
-        // First, since later versions still show them when agents have changed.
+        // Readers come before agents, so that a later version can still read their results after the agents' fields
+        // have changed.
         foreach (IRunReader reader in readers)
         {
             AgentState.Write(writer, reader);

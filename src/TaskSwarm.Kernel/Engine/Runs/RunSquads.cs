@@ -39,7 +39,8 @@ internal sealed class RunSquads(RunCore run)
             ? squad
             : throw new ArgumentException($"Agent {name} belongs to squad {blueprint.Squad}, which is not declared.");
 
-    /// <summary>Whether the failure of a squad's member can come before a decider.</summary>
+    /// <summary>Whether the failure of a squad's member can reach a <see cref="SupervisionPolicy.Decider"/>, directly
+    /// or by escalation.</summary>
     public bool ReachesDecider(int squad)
     {
         if (!HasDecider)
@@ -52,9 +53,9 @@ internal sealed class RunSquads(RunCore run)
         return policies.TakeWhile(static policy => policy.MayEscalate).Any(static policy => policy.HasDecider);
     }
 
-    /// <summary>Passes a failure upwards until a squad restarts or stops. It is called in the agent's turn, since an
-    /// exception cannot travel to other nodes, and so it changes nothing.</summary>
-    /// <returns>With the directive to escalate if even the top squad does so.</returns>
+    /// <summary>Passes a failure up the hierarchy until a squad restarts or stops. Called in the agent's turn, since
+    /// the exception cannot be sent to other nodes; so it must not change any state.</summary>
+    /// <returns>The decision. Its directive is to escalate if even the top squad escalates.</returns>
     /// <exception cref="UserCodeException">A decider has failed.</exception>
     public Escalation Escalate(int squad, AgentFailure failure)
     {
@@ -80,7 +81,8 @@ internal sealed class RunSquads(RunCore run)
         SimTime at = escalation.At + Simulation.Network.Lookahead;
         if (!policy.MayEscalate)
         {
-            // Stored runs rely on such a policy counting each of simultaneous failures, which only the commit knows.
+            // Decide again: stored runs rely on this policy counting simultaneous failures one by one, and only the
+            // commit sees them all.
             var failure = new AgentFailure(
                 escalation.Agent, run.Agents.NameOf(escalation.Agent), escalation.At, escalation.Cause);
             escalation = Decide(squad, failure, CollectionsMarshal.AsSpan(restarts));
@@ -112,12 +114,15 @@ internal sealed class RunSquads(RunCore run)
         return new Escalation(failure.At, failure.Agent, squad, failure.Cause, decision.Directive, decision.Pause);
     }
 
-    /// <summary>The restarts that have begun by an instant. Every process has them from earlier windows.</summary>
+    /// <summary>A squad's restarts that have begun by an instant. They were committed in earlier windows, so every
+    /// process knows them.</summary>
     private ReadOnlySpan<SimTime> RestartsUntil(int squad, SimTime now) => _restarts[squad] is { } restarts
         ? CollectionsMarshal.AsSpan(restarts)[..(restarts.FindLastIndex(at => at <= now) + 1)]
         : [];
 
-    /// <summary>A squad and those above it. It also ends for invalid parents, which the host reports.</summary>
+    /// <summary>
+    /// A squad and its ancestors. The walk also ends at an unknown parent or in a cycle; the host reports those errors.
+    /// </summary>
     private IEnumerable<int> AncestryOf(int squad)
     {
         for (int depth = 0; depth < Simulation.Squads.Count; depth++)

@@ -24,9 +24,9 @@ public enum RunOutcome
 /// <param name="Details">The exception in full, for the log file.</param>
 public sealed record RunFailure(string Agent, SimTime Time, string Event, string Message, ulong Seed, string Details);
 
-/// <summary>How far a run has come when it stops.</summary>
+/// <summary>The state of a run at the moment when it stops.</summary>
 /// <param name="At">The simulated time that it has reached.</param>
-/// <param name="IsInterrupted">Whether it could go on.</param>
+/// <param name="IsInterrupted">Whether the run can be resumed.</param>
 /// <param name="Reason">Why it stops, as display text.</param>
 /// <param name="Failure">The error that has stopped it, if any.</param>
 /// <param name="Events">The number of events handled.</param>
@@ -34,7 +34,8 @@ public sealed record RunFailure(string Agent, SimTime Time, string Event, string
 internal sealed record RunStop(
     SimTime At, bool IsInterrupted, string Reason, RunFailure? Failure, long Events, TrafficCounts Traffic)
 {
-    /// <summary>Whether the window of the failure is not committed; see <see cref="UserCodeException"/>.</summary>
+    /// <summary>Whether the failure's window was left uncommitted, so that the run can be resumed; see
+    /// <see cref="UserCodeException"/>.</summary>
     public bool IsFailureResumable { get; init; }
 
     public RunOutcome Outcome => this switch

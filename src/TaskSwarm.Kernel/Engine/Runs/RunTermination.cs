@@ -3,7 +3,7 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Runs;
 
-/// <summary>Whether a run has been ended before its time, and why it stops.</summary>
+/// <summary>Tracks whether a run has been ended early, and works out why it stops.</summary>
 internal sealed class RunTermination(RunCore run)
 {
     public const string FailureReason = "an error has stopped the run";
@@ -55,7 +55,9 @@ internal sealed class RunTermination(RunCore run)
     private string WhyEnded(SimTime end) =>
         _reason ?? ((end < run.Simulation.End ? "no events left" : "end of the simulated time") + LostLeader());
 
-    /// <summary>Says why a run has had to wait for its end, if it was left without a leader.</summary>
+    /// <summary>
+    /// The clause to add to the reason for the end if the run was left without a leader; otherwise empty.
+    /// </summary>
     private string LostLeader()
     {
         foreach ((int number, AgentBlueprint agent) in

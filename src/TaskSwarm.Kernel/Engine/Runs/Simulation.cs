@@ -51,11 +51,13 @@ public sealed record Simulation
     /// <summary>The shape of space.</summary>
     public WorldSpec World { get; init; } = WorldSpec.Unbounded;
 
-    /// <summary>The period in which bodies move and must see each other move; null if there is none.</summary>
+    /// <summary>
+    /// The interval at which bodies move and must see each other's new positions; null if there is none.
+    /// </summary>
     public SimDuration? BodyPeriod { get; init; }
 
-    /// <summary>The lookahead, or the period of the bodies if that is shorter: they are published between windows.
-    /// </summary>
+    /// <summary>The lookahead, or the <see cref="BodyPeriod"/> if that is shorter, since bodies are published only
+    /// between windows.</summary>
     internal SimDuration WindowLength =>
         BodyPeriod is SimDuration period && period < Network.Lookahead ? period : Network.Lookahead;
 
@@ -87,11 +89,11 @@ public sealed record Simulation
     /// <summary>Whether a program outside the run makes the bids; see <see cref="OutsideRules"/>.</summary>
     internal bool HasOutsideBids { get; init; }
 
-    /// <summary>Whether it chooses the winners.</summary>
+    /// <summary>Whether a program outside the run chooses the winners.</summary>
     internal bool HasOutsideAwards { get; init; }
 
-    /// <summary>Whether it holds a part of the agents' state, which no snapshot has; see <see cref="Dialogue"/>.
-    /// </summary>
+    /// <summary>Whether a program outside the run holds a part of the agents' state, which snapshots do not contain;
+    /// see <see cref="Dialogue"/>.</summary>
     internal bool HasOutsideState { get; init; }
 
     /// <summary>The class of this program that makes the bids; null if there is none.</summary>
@@ -102,25 +104,28 @@ public sealed record Simulation
     /// <summary>The agents whose bids the user's code makes; null for all.</summary>
     internal IReadOnlySet<AgentId>? Bidders { get; init; }
 
-    /// <summary>Tells the dialogues of a fork from those of its parent; 0 if this is no fork's scenario.</summary>
+    /// <summary>
+    /// Distinguishes the dialogues of a fork from those of its parent run; 0 if the run is not a fork.
+    /// </summary>
     internal ulong ForkKey { get; init; }
 
     /// <summary>Whether agents get answers from outside the run, as from a Python function.</summary>
     public bool AsksOutside =>
         HasOutsideBids || HasOutsideAwards || HasOutsideState || Responders.Count + ChatEndpoints.Count > 0;
 
-    /// <summary>The roles of the leaders that are succeeded.</summary>
+    /// <summary>The failover settings of each leader that can be replaced.</summary>
     internal IReadOnlyDictionary<AgentId, Role> Roles { get; init; } = ReadOnlyDictionary<AgentId, Role>.Empty;
 
     /// <summary>The protocols of the roles that have one, by the leaders' numbers.</summary>
     internal IEnumerable<IRoleProtocol> RoleProtocols =>
         Roles.OrderBy(static role => role.Key).Select(static role => role.Value.Protocol).OfType<IRoleProtocol>();
 
-    /// <summary>The agent that stands for what the others sense and act on; null if there is none. No radio is needed
-    /// for that, so it is no traffic, and goes on when an agent is silent.</summary>
+    /// <summary>The agent that models what other agents sense and act on directly; null if there is none. Its messages
+    /// need no radio, so they do not count as traffic, and pass even if an agent is silent.</summary>
     internal AgentId? SensedWorld { get; init; }
 
-    /// <summary>A further such agent, for the queues that the others stand in; null if there is none.</summary>
+    /// <summary>The agent that models the queues in which other agents wait; null if there is none. Its messages bypass
+    /// the network.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public AgentId? SensedQueues { get; init; }
 
@@ -133,14 +138,16 @@ public sealed record Simulation
     /// <summary>The longest time until missing heartbeats reveal a failure; null if the kind does not say.</summary>
     public SimDuration? FailureNoticedWithin { get; init; }
 
-    /// <summary>Whether that time grows where heartbeats get lost.</summary>
+    /// <summary>
+    /// Whether the failure detector adapts, so that <see cref="FailureNoticedWithin"/> grows where heartbeats get lost.
+    /// </summary>
     internal bool HasAccrualDetector { get; init; }
 
-    /// <summary>The heartbeat if it follows from the work; null if the scenario states it.</summary>
+    /// <summary>The heartbeat interval if it was derived from the workload; null if the scenario states it.</summary>
     internal SimDuration? DerivedHeartbeat { get; init; }
 
-    /// <summary>The values to suggest for a sweep, as <c>path=a,b,c</c>, in a scenario that has no other strategy to
-    /// compare with; empty for no suggestion, and null if it has such a strategy.</summary>
+    /// <summary>The sweep to suggest, as <c>path=a,b,c</c>, if the scenario has no other strategy to compare with.
+    /// Empty for no suggestion; null if there is another strategy.</summary>
     public string? Sweep { get; init; }
 
     /// <summary>Static facts about tasks and agents; null if there are none.</summary>
@@ -150,27 +157,27 @@ public sealed record Simulation
     /// <summary>Makes the lines that a user should read before the run; null if the kind has none.</summary>
     public Func<IEnumerable<string>>? Briefing { get; init; }
 
-    /// <summary>What was guessed in reading its tables, and is not confirmed.</summary>
+    /// <summary>The unconfirmed guesses that were made in reading the scenario's tables.</summary>
     internal IReadOnlyList<Assumption> Assumptions { get; init; } = [];
 
     /// <summary>How many agents could do tasks, in a run that has neither facts nor a leader.</summary>
     internal int Workers { get; init; }
 
-    /// <summary>The metrics that a program computes at the end. They may read any agent, so the processes of such a
-    /// run send the final states of theirs to the one that makes the result.</summary>
+    /// <summary>The metrics that a user's program computes at the end. They may read any agent, so in a distributed run
+    /// every process sends its agents' final states to the process that computes the result.</summary>
     internal IReadOnlyList<(string Name, bool? HigherIsBetter)> Measures { get; init; } = [];
 
     /// <summary>Stands in for <see cref="IScenarioFacts.Unannounced"/> in a kind without facts.</summary>
     public Func<Predicate<TaskId>, IEnumerable<TaskSpec>>? Unannounced { get; init; }
 
-    /// <summary>What <c>stress</c> finds the limits of; null if the kind has no such rule.</summary>
+    /// <summary>The safety rule whose limits <c>stress</c> searches for; null if the kind has no such rule.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public Safeguard? Safeguard { get; init; }
 
     /// <summary>What forks may change; null if the kind has no rules of its own for them.</summary>
     public ForkPolicy? Forks { get; init; }
 
-    /// <summary>Null for a kind without routes.</summary>
+    /// <summary>The randomly varying days on which the routes can be driven; null for a kind without routes.</summary>
     public IVaryingDays? Days { get; init; }
 
     /// <summary>For a fork, the scenarios before this one, oldest first. Only readers may depend on them: the nodes of
@@ -183,7 +190,7 @@ public sealed record Simulation
     /// <summary>How the kind describes its runs.</summary>
     public KindVocabulary Vocabulary { get; internal init; } = KindVocabulary.Default;
 
-    /// <summary>The files that the kind offers of its runs.</summary>
+    /// <summary>The file formats in which the kind can export its runs.</summary>
     internal IReadOnlyList<RunExport> Exports { get; init; } = [];
 
     /// <summary>Desired directions of the kind's own metrics.</summary>
@@ -206,8 +213,8 @@ public sealed record Simulation
     /// <summary>Makes the kind's referee for one run of <c>stress --storms</c>.</summary>
     public Func<StormReferee> CreateReferee { get; init; } = static () => new StormReferee();
 
-    /// <summary>Events marked <see cref="Codec.OfNewScenariosAttribute"/> that this scenario can cause although older
-    /// versions could load it. Their runs of it cannot go on under their own id.</summary>
+    /// <summary>Events marked <see cref="Codec.OfNewScenariosAttribute"/> that this scenario can cause, although older
+    /// versions could load it. Runs of this scenario by those versions cannot resume under their own id.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public IReadOnlyList<Type> AddedEvents { get; init; } = [];
 

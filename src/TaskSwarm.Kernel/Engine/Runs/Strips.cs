@@ -3,19 +3,21 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Runs;
 
-/// <summary>Assigns agents to regions, which are strips of the world: any block of regions is then a strip too, with
-/// two borders, and a change of shares moves only the agents at these.</summary>
+/// <summary>Assigns agents to regions by cutting the world into parallel strips. Adjacent regions then form a strip
+/// too, with only two borders, and resizing the regions moves only the agents at the borders.</summary>
 internal static class Strips
 {
-    /// <summary>A squad stays together if it is at most so many times as large as the mean region.</summary>
+    /// <summary>A squad stays in one region if its size is at most this multiple of the mean region size.</summary>
     private const double LargestSquad = 1.25;
 
     /// <summary>The region of each agent, with equal shares.</summary>
     public static int[] Even(RunCore run) => Of(run, [.. run.Regions.Select(static _ => 1.0)]);
 
-    /// <summary>The region of each agent of the scenario. Agents that sense each other are ordered by where they are;
-    /// others by squad, place at the start, and number. <paramref name="shares"/> are the regions' relative sizes,
-    /// positive. The run's cells need not exist yet.</summary>
+    /// <summary>
+    /// The region of each agent of the scenario. Agents that sense each other are ordered by their current positions;
+    /// other agents by squad, initial position and number. <paramref name="shares"/> are the regions' relative sizes,
+    /// all positive. The run's cells need not exist yet.
+    /// </summary>
     public static int[] Of(RunCore run, double[] shares)
     {
         int[] regions = new int[run.Simulation.Agents.Count];
@@ -54,7 +56,7 @@ internal static class Strips
             (isSensed ? world.BodyOf(new AgentId(agent)) : agents[agent].Body.GetValueOrDefault()).Position;
         Area all = Enumerable.Range(0, agents.Count).Aggregate(Area.None, (area, i) => area.With(PlaceOf(i), 0));
 
-        // A change of the axis moves most agents, so a round swarm must not waver between the two.
+        // Changing the axis moves most agents, so X is preferred: a round swarm must not flip between the axes.
         Vec3 axis = all.Height > 2 * all.Width ? new(0, 1, 0) : new(1, 0, 0);
         (int, double, int)[] line =
             [.. agents.Select((a, i) => (isSensed ? 0 : run.Squads.NumberOf(a, a.Name), PlaceOf(i).Dot(axis), i))];

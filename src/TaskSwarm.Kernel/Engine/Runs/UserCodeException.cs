@@ -2,10 +2,8 @@ using TaskSwarm.Kernel.Answers;
 
 namespace TaskSwarm.Kernel.Runs;
 
-/// <summary>
-/// Thrown by a kind when a class that a program has added to its agents fails, such as a bid or a control law. The run
-/// then fails without committing the window, so it can be resumed with a corrected class.
-/// </summary>
+/// <summary>Thrown by a kind when a user's class fails, such as a bid or a control law. The run then fails without
+/// committing the window, so it can be resumed with a corrected class.</summary>
 public sealed class UserCodeException : Exception
 {
     /// <summary>The method has thrown an exception.</summary>
@@ -14,7 +12,8 @@ public sealed class UserCodeException : Exception
     {
     }
 
-    /// <summary>The method has made a mistake, in words that follow its name: <c>returned NaN</c>.</summary>
+    /// <summary>The method has misbehaved. <paramref name="mistake"/> follows the method's name in the message:
+    /// <c>returned NaN</c>.</summary>
     public UserCodeException(Type type, string method, string mistake)
         : base($"{type.Name}.{method} {mistake}")
     {

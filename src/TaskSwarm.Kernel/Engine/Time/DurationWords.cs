@@ -3,12 +3,12 @@ using static System.FormattableString;
 
 namespace TaskSwarm.Kernel.Time;
 
-/// <summary>Writes durations for the sentences of kinds.</summary>
+/// <summary>Formats durations for messages to users.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class DurationWords
 {
-    /// <summary>A duration that is not negative: <c>4.25 s</c>, <c>25 min</c>, <c>3 h 24 min</c>. Minutes are rounded
-    /// up, so that a remedy in these words is enough.</summary>
+    /// <summary>Formats a duration that is not negative: <c>4.25 s</c>, <c>25 min</c>, <c>3 h 24 min</c>. Minutes are
+    /// rounded up, so that a duration suggested to the user is never too short.</summary>
     public static string InWords(this SimDuration duration)
     {
         long minutes = (long)Math.Ceiling(duration.Seconds / 60);

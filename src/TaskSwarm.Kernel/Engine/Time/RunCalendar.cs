@@ -1,9 +1,7 @@
 namespace TaskSwarm.Kernel.Time;
 
-/// <summary>
-/// When a run takes place, for people: simulated time itself has no date. In a time zone, an hour of the night in which
-/// clocks are changed counts as it passes, so that the time between two instants is true.
-/// </summary>
+/// <summary>Maps simulated time, which has no date, to local dates and times. Changes to and from daylight saving time
+/// are taken into account, so that the time between two instants is the time that really passes.</summary>
 /// <param name="Start">The local date and time at which the run begins.</param>
 /// <param name="Zone">The time zone; null: clocks are never changed.</param>
 public sealed record RunCalendar(DateTime Start, TimeZoneInfo? Zone = null)
@@ -16,7 +14,9 @@ public sealed record RunCalendar(DateTime Start, TimeZoneInfo? Zone = null)
     public TimeSpan? OffsetAt(SimTime time) => Zone?.GetUtcOffset(
         new DateTimeOffset(ToUniversal(Start), TimeSpan.Zero).AddTicks(time.Micros * TimeSpan.TicksPerMicrosecond));
 
-    /// <summary>The time from the run's begin to a local date and time; negative if it is earlier.</summary>
+    /// <summary>
+    /// The time from the start of the run to a local date and time; negative if that is before the start.
+    /// </summary>
     public SimDuration Until(DateTime local) =>
         new((ToUniversal(local) - ToUniversal(Start)).Ticks / TimeSpan.TicksPerMicrosecond);
 

@@ -18,13 +18,16 @@ internal sealed class BodyTable
     /// <summary>Number of agents, with or without a body.</summary>
     public int Count { get; set; }
 
-    /// <summary>Changes with each body.</summary>
+    /// <summary>Incremented whenever a body is published or removed.</summary>
     public int Version { get; private set; }
 
-    /// <summary>The bodies up to the last agent that has had one.</summary>
+    /// <summary>The bodies by agent number. The span may be shorter than <see cref="Count"/> if the last agents have
+    /// never had a body.</summary>
     public ReadOnlySpan<Body> Bodies => _bodies.AsSpan(0, Math.Min(Count, _bodies.Length));
 
-    /// <summary>Where the bodies of other processes are known; null: everywhere.</summary>
+    /// <summary>
+    /// The area in which this process knows the bodies of other processes' agents; null if it knows all.
+    /// </summary>
     public Halo? Halo { get; set; }
 
     /// <summary>Whether an agent has looked for its neighbours.</summary>
@@ -34,8 +37,9 @@ internal sealed class BodyTable
     public void Write(StateWriter writer, IEnumerable<int> agents) =>
         WriteChanges(writer, [.. agents.Where(IsPresent).Select(agent => (agent, _bodies[agent]))], halo: null);
 
-    /// <summary>Writes those bodies, not yet published, that are new, in a halo, or leave it.</summary>
-    /// <returns>How many it has written.</returns>
+    /// <summary>Writes updates of bodies that are not published yet. With a <paramref name="halo"/>, only bodies that
+    /// are new, in that area, or leaving it are written.</summary>
+    /// <returns>The number of bodies written.</returns>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public int WriteChanges(StateWriter writer, List<(int Agent, Body Body)> bodies, Area? halo)
     {
@@ -95,8 +99,8 @@ internal sealed class BodyTable
     public AgentId HolderOf(AgentId agent) =>
         _holders.Count > 0 && _holders.TryGetValue(agent, out RoleHolder holder) ? holder.Machine : agent;
 
-    /// <summary>The machine that a message of a role names as its source; null if the role has left that since.
-    /// </summary>
+    /// <summary>The machine that sent a leader's message, given the message's sequence number; null if the leader has
+    /// failed over since.</summary>
     public AgentId? SourceOf(AgentId leader, long sequence) =>
         sequence >= _holders.GetValueOrDefault(leader).FirstSequence ? HolderOf(leader) : null;
 
@@ -106,7 +110,8 @@ internal sealed class BodyTable
     {
         if (index >= _bodies.Length)
         {
-            // Most agents of many scenarios have no position, so memory is reserved for the first that has one.
+            // Most agents of many scenarios have no position, so the arrays are allocated only when a body is
+            // published.
             int capacity = Math.Max(Count, _bodies.Length * 2);
             Array.Resize(ref _bodies, capacity);
             Array.Resize(ref _present, capacity);
@@ -135,5 +140,7 @@ internal sealed class BodyTable
     }
 }
 
-/// <summary>The machine to which a leader's role has moved, and the number of its first message from there.</summary>
+/// <summary>
+/// The machine to which a leader has failed over, and the sequence number of its first message from that machine.
+/// </summary>
 internal readonly record struct RoleHolder(AgentId Leader, AgentId Machine, long FirstSequence);

@@ -10,14 +10,14 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.Kernel.World;
 
 /// <summary>
-/// Decides who hears the frequent broadcasts of which no message is made, such as the positions of drones. The answer
-/// is a function of seed, sender, receiver, instant and link, so a listener gets it on any node, and a broadcast costs
-/// nothing for those who do not listen. They use no bandwidth. Immutable.
+/// Decides who hears frequent broadcasts that are not simulated as messages, such as the positions of drones. The
+/// answer is a function of seed, sender, receiver, instant and link, so a listener can compute it on any node, and a
+/// broadcast costs nothing for agents that do not listen. These broadcasts use no bandwidth. Immutable.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Broadcasts(RunCore run)
 {
-    /// <summary>Sets these draws apart from others.</summary>
+    /// <summary>Hashed with the seed, so that these draws are independent of all others.</summary>
     private const string Purpose = "broadcast";
 
     private readonly NetworkModel _network = run.Simulation.Network;
@@ -32,11 +32,13 @@ public sealed class Broadcasts(RunCore run)
         .GroupBy(static crash => crash.Agent)
         .ToDictionary(static crashes => crashes.Key, static crashes => crashes.ToArray());
 
-    /// <summary>Before this instant, every broadcast arrives. It is no knowledge of agents: it only lets a model skip
-    /// work that cannot change the run.</summary>
+    /// <summary>Before this instant, every broadcast arrives. Agents must not base decisions on it: it only lets a
+    /// model skip work that cannot change the run.</summary>
     public SimTime CertainUntil { get; } = FirstLossIn(run.Simulation);
 
-    /// <summary>How long a broadcast takes to a receiver, with the whole jitter; null if it never arrives.</summary>
+    /// <summary>
+    /// How long a broadcast takes to reach a receiver, with maximum jitter; null if it never arrives.
+    /// </summary>
     /// <param name="sender">Who broadcasts.</param>
     /// <param name="receiver">Who listens.</param>
     /// <param name="at">The instant of the broadcast.</param>
@@ -63,8 +65,10 @@ public sealed class Broadcasts(RunCore run)
         return _losses.Count > 0 && HasNoPower(sender, at) ? null : link.Latency + link.Jitter;
     }
 
-    /// <summary>The same between the published places of two agents. One that has left broadcasts nothing, and a role
-    /// that has been taken over listens where its holder is.</summary>
+    /// <summary>
+    /// How long a broadcast takes between the published positions of two agents; null if it never arrives. An agent
+    /// that has left the run broadcasts nothing, and a leader that has failed over listens at its holder's position.
+    /// </summary>
     public SimDuration? DelayOf(AgentId sender, AgentId receiver, SimTime at, WorldView world)
     {
         if (!world.HasBody(sender))
@@ -79,8 +83,8 @@ public sealed class Broadcasts(RunCore run)
         return DelayOf(sender, holder, at, metres);
     }
 
-    /// <summary>What the scenario says of an agent that is lost at an instant. A fork begins a fault up to a window
-    /// late.</summary>
+    /// <summary>What an agent's body does after its permanent crash at an instant, according to the scenario. The
+    /// instant may be up to one window after the stated time, since a fork can start a fault late.</summary>
     internal Aftermath AftermathOf(AgentId agent, SimTime lostAt)
     {
         foreach (Fault.Crash crash in _losses.GetValueOrDefault(agent, []))

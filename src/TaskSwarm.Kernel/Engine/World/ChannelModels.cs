@@ -13,7 +13,7 @@ namespace TaskSwarm.Kernel.World;
 /// <param name="Exponent">The path-loss exponent: 2 in free space, up to 6 in buildings.</param>
 internal sealed record Fading(double Distance, double Exponent)
 {
-    /// <summary>The chance that a message over some metres is lost, 0 to 1.</summary>
+    /// <summary>The chance, from 0 to 1, that a message is lost over a distance in metres.</summary>
     public double OutageAt(double metres) => 1 - StableMath.Exp(-StableMath.Pow(metres / Distance, Exponent));
 }
 
@@ -21,9 +21,11 @@ internal sealed record Fading(double Distance, double Exponent)
 /// Losses in bursts, by the two-state Markov chain of Gilbert (1960) and Elliott (1963) in continuous time. A link
 /// loses all messages in its bad state, in both directions, and none in its good state.
 /// </summary>
-/// <remarks>The state is a function of the link and the instant, so no agent keeps it, and it does not depend on who
-/// has sent what. At the points of a Poisson process the link draws its state anew. With a chance p of the bad state
-/// and a rate r, a burst then lasts 1 / (r (1 - p)) on average.</remarks>
+/// <remarks>
+/// The state is a function of the link and the instant, so no agent keeps it, and it does not depend on who has sent
+/// what. The link draws a new state at each point of a Poisson process. With a chance p of the bad state and a rate r,
+/// a burst then lasts 1 / (r (1 - p)) on average.
+/// </remarks>
 internal static class Bursts
 {
     private const double InverseOfE = 0.36787944117144233;
@@ -41,7 +43,8 @@ internal static class Bursts
         int high = Math.Max(one.Index, other.Index);
         ulong pair = StableHash.Combine(StableHash.Combine(seed, (ulong)low), (ulong)high);
 
-        // Time is counted in cells that hold one point on average. The latest point before the instant decides.
+        // Time is divided into cells that hold one Poisson point on average. The latest point before the instant
+        // determines the state.
         double cells = at.Micros / (link.Burst.Micros * (1 - link.Loss));
         for (long cell = (long)cells; ; cell--)
         {
@@ -52,8 +55,8 @@ internal static class Bursts
         }
     }
 
-    /// <summary>The draw, 0 to 1, at the latest point of a cell up to a share of its length; null if there is none.
-    /// </summary>
+    /// <summary>The random number, 0 to 1, of the latest Poisson point in the first fraction <paramref name="until"/>
+    /// of a time cell; null if there is no such point.</summary>
     private static double? LatestDraw(ulong cell, double until)
     {
         ulong count = 0;

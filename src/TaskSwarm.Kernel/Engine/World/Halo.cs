@@ -3,10 +3,12 @@ using TaskSwarm.Kernel.Agents;
 
 namespace TaskSwarm.Kernel.World;
 
-/// <summary>The area in which a node of a cluster knows the bodies of other nodes' agents. It grows with what its
-/// agents look at, until it is fixed. From then on the node is sent only bodies that are in it or have just left it, so
-/// one that seems to be outside is outside, but may be elsewhere. Agents may still look anywhere: the node then fetches
-/// all bodies. Thread-safe.</summary>
+/// <summary>
+/// The area in which a node of a cluster knows the bodies of other nodes' agents (a ghost region). It grows to cover
+/// the queries of the node's agents, until it is fixed. From then on, the node is sent only bodies that are in the area
+/// or have just left it. So a body last seen outside is still outside, but its position may be stale. A query outside
+/// the area makes the node fetch all bodies. Thread-safe.
+/// </summary>
 /// <remarks>In a world that wraps around at its edges, every node is sent all positions. If a reader implements
 /// <c>OnWindow</c>, the coordinator is sent all positions, and the nodes wait for that code.</remarks>
 /// <param name="isLocal">Whether an agent is this node's, so that its body is always known.</param>
@@ -23,7 +25,8 @@ internal sealed class Halo(Predicate<AgentId> isLocal, Func<BodyTable> fetch)
 
     public BodyTable Whole => _whole.Value;
 
-    /// <summary>Fixes the area, with a margin that is a share of its shorter side; while no agent reacts.</summary>
+    /// <summary>Stops the area from growing, after adding a margin, given as a fraction of its shorter side. Call it
+    /// only while no agent reacts.</summary>
     public Area Fix(double margin)
     {
         _area = new(_area.Value.Widened(margin));
@@ -35,7 +38,7 @@ internal sealed class Halo(Predicate<AgentId> isLocal, Func<BodyTable> fetch)
 
     public bool Covers(Vec3 at, double radius)
     {
-        // A little more, so that rounding cannot hide a body on the border.
+        // Enlarge the radius slightly, so that rounding cannot hide a body on the border.
         radius *= 1 + 1e-6;
         if (_area.Value.Holds(at, radius))
         {
@@ -54,7 +57,7 @@ internal sealed class Halo(Predicate<AgentId> isLocal, Func<BodyTable> fetch)
     }
 }
 
-/// <summary>A rectangle in X and Y with its border, in metres.</summary>
+/// <summary>An axis-aligned rectangle in X and Y, including its border, in metres.</summary>
 internal readonly record struct Area(double Left, double Right, double Bottom, double Top)
 {
     public static Area None => new(double.MaxValue, double.MinValue, double.MaxValue, double.MinValue);
@@ -66,7 +69,7 @@ internal readonly record struct Area(double Left, double Right, double Bottom, d
     public bool Holds(Vec3 at, double radius) =>
         at.X - radius >= Left && at.X + radius <= Right && at.Y - radius >= Bottom && at.Y + radius <= Top;
 
-    /// <summary>With a margin on all sides, which is a share of its shorter side.</summary>
+    /// <summary>The area with a margin on all sides, given as a fraction of its shorter side.</summary>
     public Area Widened(double margin)
     {
         double by = margin * Math.Max(0, Math.Min(Width, Height));

@@ -6,8 +6,9 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.Kernel.World;
 
 /// <summary>
-/// Where the loads of a run really are. Like bodies, they change only between windows, in every process alike. A load
-/// that nobody has taken yet has no entry: it lies where its scenario says. A delivered one stays with its last holder.
+/// The true positions of the loads that vehicles carry. Like bodies, they change only between windows, and in the same
+/// way in every process. A load that has never been taken has no entry: it lies where the scenario says. A delivered
+/// load stays with its last holder.
 /// </summary>
 /// <remarks>
 /// Loads are shared state, and not kept by an agent of their own: a new agent would change the digest of every run, and
@@ -17,7 +18,7 @@ namespace TaskSwarm.Kernel.World;
 /// </remarks>
 internal sealed class LoadTable
 {
-    /// <summary>From how near a load can be taken, metres.</summary>
+    /// <summary>The maximum distance from which a load can be taken, in metres.</summary>
     private const double Reach = 1;
 
     private readonly SortedDictionary<int, LoadPlace> _places = [];
@@ -28,8 +29,8 @@ internal sealed class LoadTable
     /// <summary>The agent that took a load last; <see cref="AgentId.None"/> if none has.</summary>
     public AgentId HolderOf(int load) => _places.TryGetValue(load, out LoadPlace place) ? place.Holder : AgentId.None;
 
-    /// <summary>Whether a load can be taken at a place. Only its origin is ever tried for one without an entry.
-    /// </summary>
+    /// <summary>Whether a load can be taken at a position. True for a load without an entry, since agents look for such
+    /// a load only at its origin.</summary>
     public bool IsAtHand(int load, Vec3 at) => !_places.TryGetValue(load, out LoadPlace place)
         || (place.LiesAt is Vec3 lying && lying.DistanceTo(at) <= Reach);
 
@@ -63,16 +64,18 @@ internal sealed class LoadTable
     }
 }
 
-/// <summary>Where a load is that has left its origin.</summary>
+/// <summary>The holder and position of a load that has been taken at least once.</summary>
 /// <param name="Load">Its number.</param>
 /// <param name="Holder">The agent that took it last.</param>
 /// <param name="LiesAt">Where others can take it; null while it moves with its holder, and once it is
 /// delivered.</param>
 internal readonly record struct LoadPlace(int Load, AgentId Holder, Vec3? LiesAt);
 
-/// <summary>An agent takes a load, or lets it lie where it is.</summary>
+/// <summary>An agent takes a load, or puts it down.</summary>
 internal readonly record struct LoadMove(SimTime At, AgentId Agent, int Load, Vec3 Place, bool IsTaken);
 
-/// <summary>The world tells an agent that another has taken a load a moment before it, in the same window.</summary>
+/// <summary>
+/// Tells an agent that it did not get a load, because another agent took it earlier in the same window.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AnotherWasQuicker(int Load) : IUnrecordedMessage;

@@ -11,7 +11,7 @@ public sealed class MapLine(MapLineKind kind, IEnumerable<Vec3> points) : List<V
     internal static MapLineKind KindOf(IReadOnlyList<Vec3> line) => (line as MapLine)?.Kind ?? MapLineKind.Street;
 }
 
-/// <summary>The page knows these by their numbers.</summary>
+/// <summary>What a line of a map represents. The web page relies on the numeric values.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum MapLineKind : byte
 {

@@ -40,7 +40,7 @@ public sealed record MapProjection(GeoPoint Origin)
         4397 * N4 / 161280,
     ];
 
-    private readonly double _north = North(Origin.Latitude, 0).Y;
+    private readonly double _north = Project(Origin.Latitude, 0).Y;
 
     /// <summary>Height of the plane above sea level, m; null if it is unknown.</summary>
     public double? Altitude { get; init; }
@@ -48,7 +48,7 @@ public sealed record MapProjection(GeoPoint Origin)
     /// <summary>Metres east and north of the origin, to the millimetre: every computer gets the same place.</summary>
     public Vec3 ToPlane(GeoPoint place)
     {
-        (double x, double y) = North(place.Latitude, Math.IEEERemainder(place.Longitude - Origin.Longitude, 360));
+        (double x, double y) = Project(place.Latitude, Math.IEEERemainder(place.Longitude - Origin.Longitude, 360));
         return new Vec3(Math.Round(x, 3) + 0.0, Math.Round(y - _north, 3) + 0.0, 0);
     }
 
@@ -64,8 +64,8 @@ public sealed record MapProjection(GeoPoint Origin)
             Math.IEEERemainder(Origin.Longitude + double.RadiansToDegrees(longitude), 360));
     }
 
-    /// <summary>Metres from the equator and the central meridian.</summary>
-    private static (double X, double Y) North(double latitude, double east)
+    /// <summary>Projects a place: metres east of the central meridian, and metres north of the equator.</summary>
+    private static (double X, double Y) Project(double latitude, double east)
     {
         double sin = StableMath.Sin(double.DegreesToRadians(latitude));
         double isometric = StableMath.Atanh(sin) - (Eccentricity * StableMath.Atanh(Eccentricity * sin));

@@ -53,7 +53,8 @@ public sealed class NetworkModel
         _cuts = [.. cuts ?? []];
         LinkSpec first = _links[0];
 
-        // A message to the shared channel and one from it must each leave their window.
+        // With a shared channel, a message takes two steps, to the channel and from it, and each step must end in a
+        // later window.
         SimDuration latency = _links.Min(l => l.Latency);
         Lookahead = first.IsShared ? new SimDuration(Math.Max(1, latency.Micros / 2)) : latency;
         bool plain = groups == 1 && _cuts.Length == 0
@@ -78,7 +79,9 @@ public sealed class NetworkModel
     /// <summary>Whether any link loses messages by chance. Agents may know that, but not which links do.</summary>
     internal bool IsLossy { get; }
 
-    /// <summary>Whether any link loses messages by their distance, which only agents with a place have.</summary>
+    /// <summary>
+    /// Whether any link loses messages depending on the distance. That affects only agents with a position.
+    /// </summary>
     internal bool Fades { get; }
 
     /// <summary>The number of agent groups.</summary>
@@ -119,7 +122,7 @@ public sealed class NetworkModel
         return departure + Propagate(crossing, random, world);
     }
 
-    /// <summary>Whether a message is from or to a part of the world, and so passes by the network.</summary>
+    /// <summary>Whether a message is from or to an environment agent, and so bypasses the network.</summary>
     internal static bool IsOfEnvironment(in Crossing crossing) =>
         crossing.SenderGroup == Environment || crossing.ReceiverGroup == Environment;
 
@@ -166,8 +169,7 @@ public sealed class NetworkModel
         return link.Latency + new SimDuration(jitter);
     }
 
-    /// <summary>Whether the range of its link lets a message between two agents pass, with relays at the best
-    /// places.</summary>
+    /// <summary>Whether two agents are close enough for a message to pass, assuming ideally placed relays.</summary>
     internal bool IsInRange(in Crossing crossing, WorldView world)
     {
         LinkSpec link = Link(crossing.SenderGroup, crossing.ReceiverGroup);
@@ -243,17 +245,18 @@ public sealed record LinkSpec(SimDuration Latency)
     /// <summary>Null if the loss does not depend on the distance.</summary>
     internal Fading? Fading { get; init; }
 
-    /// <summary>The most links that a message may cross, from 1; the same for all links of a network.</summary>
+    /// <summary>The maximum number of hops of a message, at least 1; the same for all links of a network.</summary>
     internal int Hops { get; init; } = 1;
 
     /// <summary>Whether all agents share the bandwidth of one <see cref="SharedChannel"/>; the same for all links of a
     /// network.</summary>
     public bool IsShared { get; internal init; }
 
-    /// <summary>The delay of a message with all jitter and relays, without its airtime.</summary>
+    /// <summary>The delay of a message with maximum jitter and hops, without its airtime.</summary>
     internal SimDuration LongestDelay => (Latency + Jitter) * Hops;
 
-    /// <summary>Whether it loses messages by chance. Total loss is a cut, which no agent may know of.</summary>
+    /// <summary>Whether the link loses messages by chance. A loss of 1 does not count: it is a cut, and agents must not
+    /// know of cuts.</summary>
     internal bool IsLossy => Loss is > 0 and < 1;
 
     /// <summary>How long a message of some bytes occupies the link.</summary>

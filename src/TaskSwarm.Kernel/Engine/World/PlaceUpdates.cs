@@ -3,13 +3,13 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.World;
 
-/// <summary>The network measures distances between published places, so an agent on its way publishes its place often
-/// enough for the range of its radio.</summary>
+/// <summary>How often a moving agent publishes its position. The network measures distances between published
+/// positions, so they must be accurate compared with the radio's range.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class PlaceUpdates
 {
-    /// <summary>How often an agent publishes its place while it travels the length of the range.</summary>
-    private const int InRange = 20;
+    /// <summary>How many updates an agent publishes while it travels a distance of one radio range.</summary>
+    private const int UpdatesPerRange = 20;
 
     /// <summary>Limits the events on a leg that is many times as long as the range.</summary>
     private const int MaxOnLeg = 500;
@@ -19,5 +19,5 @@ public static class PlaceUpdates
     /// <param name="takes">Its duration.</param>
     /// <param name="reach">The shortest range of a radio, m.</param>
     public static SimDuration IntervalOf(double metres, SimDuration takes, double reach) =>
-        new(1 + (long)(takes.Micros / Math.Clamp(metres / reach * InRange, 1, MaxOnLeg)));
+        new(1 + (long)(takes.Micros / Math.Clamp(metres / reach * UpdatesPerRange, 1, MaxOnLeg)));
 }

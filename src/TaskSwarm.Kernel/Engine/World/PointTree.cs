@@ -3,15 +3,17 @@ using System.ComponentModel;
 namespace TaskSwarm.Kernel.World;
 
 /// <summary>
-/// Finds among fixed points those near a place: a k-d tree (Bentley 1975), searched nearest box first. Points are known
-/// by their index in the list, and can be hidden from searches. What is found does not depend on the shape of the tree.
+/// A k-d tree (Bentley 1975) that finds which of a fixed set of points are near a place, searching the nearest box
+/// first. Points are identified by their index in the list, and can be hidden from searches. The results do not depend
+/// on the shape of the tree.
 /// </summary>
 /// <remarks>Built in O(n log² n); a search for k points takes O(k log n), however the points lie. Threads may share a
 /// tree whose points are not hidden or shown any more. An agent keeps one in a transient field.</remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class PointTree
 {
-    /// <summary>The node of a range of this array is in its middle; the two halves are its children.</summary>
+    /// <summary>The tree, stored implicitly: the root of each range of the array is its middle element, and the two
+    /// halves are the subtrees.</summary>
     private readonly Node[] _nodes;
     private readonly int[] _nodeOf;
 
@@ -45,11 +47,11 @@ public sealed class PointTree
         }
     }
 
-    /// <summary>The points that are shown, the nearest first, and of equally near ones the lower index. They are found
-    /// as they are asked for; meanwhile, only points already found may be hidden.</summary>
+    /// <summary>Enumerates the points that are shown, lazily, by ascending distance and then by index. During the
+    /// enumeration, only points that it has already returned may be hidden.</summary>
     public IEnumerable<(int Point, double Distance)> Nearest(Vec3 place)
     {
-        // A point waits as an empty subtree.
+        // The queue holds subtrees and single points; a point is queued as an empty subtree.
         var open = new PriorityQueue<Subtree, (double Distance, int Index)>();
         Open(new Subtree(0, _nodes.Length));
         while (open.TryDequeue(out Subtree tree, out (double Distance, int Index) rank))
@@ -171,7 +173,9 @@ public sealed class PointTree
         public Subtree Right => new(Root + 1, To);
     }
 
-    /// <summary>A point, and of its subtree the box, the lowest index and the number of points shown.</summary>
+    /// <summary>
+    /// A point, with the bounding box, the lowest index and the number of shown points of its subtree.
+    /// </summary>
     private record struct Node(Vec3 At, int Index, bool IsShown, Vec3 Low, Vec3 High, int LowestIndex, int Shown)
     {
         public readonly double SquaredDistanceOfBox(Vec3 place) => (place - new Vec3(

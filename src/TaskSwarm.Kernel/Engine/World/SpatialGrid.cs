@@ -9,9 +9,9 @@ using TaskSwarm.Kernel.Runs;
 namespace TaskSwarm.Kernel.World;
 
 /// <summary>
-/// A uniform grid over X and Y, filled by counting sort: positions are stored by cell, those of one cell in the order
-/// of the agents' numbers, so that a query compares contiguous positions by vector instructions. Heights are compared
-/// exactly but not indexed, since swarms are wide and flat. Filled anew in the same memory when bodies have moved.
+/// A uniform grid over X and Y, filled by counting sort. Positions are stored by cell, and within a cell by agent
+/// number, so that a query compares contiguous positions with vector instructions. Heights are compared exactly but not
+/// indexed, since swarms are wide and flat. The grid is filled again, in the same memory, when bodies have moved.
 /// </summary>
 /// <remarks>The loops that fill it run once a window: too seldom for the runtime to optimise them by itself.</remarks>
 internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
@@ -31,7 +31,8 @@ internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
     private int _columns;
     private int _rows;
 
-    /// <summary>Keys of the agents found: number and place, so they sort by number.</summary>
+    /// <summary>Keys of the agents found: the agent's number in the high 32 bits, so that they sort by number, and its
+    /// index in the position arrays in the low 32 bits.</summary>
     private long[] _hits = new long[FewNeighbours];
     private long[] _sorted = new long[FewNeighbours];
     private int _hitCount;
@@ -99,7 +100,8 @@ internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
             Array.Resize(ref _hits, 2 * (count + end - first + FewNeighbours));
         }
 
-        // A little more, because positions brought back onto the torus are rounded; the exact comparison follows.
+        // The limit is slightly too large, because positions wrapped onto the torus are rounded; an exact comparison
+        // follows.
         var limit = Vector256.Create(radius * radius * (1 + 1e-9));
         var x = Vector256.Create(at.X);
         var y = Vector256.Create(at.Y);
@@ -112,7 +114,7 @@ internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
             uint near = Vector256.LessThanOrEqual((dx * dx) + (dy * dy) + (dz * dz), limit)
                 .ExtractMostSignificantBits() & ~(~0u << Math.Min(end - i, Vector256<double>.Count));
 
-            // No branch depends on who is near, which nothing predicts.
+            // Branch-free, since the processor cannot predict which agents are near.
             Span<long> keys = _keys.AsSpan(i, Vector256<double>.Count);
             Span<long> hits = _hits;
             for (int lane = 0; lane < Vector256<double>.Count; lane++)
@@ -121,8 +123,8 @@ internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
                 count += (int)(near >> lane) & 1;
             }
 
-            ProcessorCache.ReadValue(_velocities[i]);
-            ProcessorCache.ReadValue(_velocities[i + 2]);
+            Prefetch.ReadValue(_velocities[i]);
+            Prefetch.ReadValue(_velocities[i + 2]);
         }
 
         _hitCount = count;
@@ -166,7 +168,7 @@ internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
         CollectionsMarshal.SetCount(found, count);
     }
 
-    /// <returns>The extent of the agents that it has selected.</returns>
+    /// <returns>The bounding box of the selected agents.</returns>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private Area Select(Area? within)
     {
@@ -223,11 +225,11 @@ internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
 
         Array.Clear(_starts, 0, cells + 1);
 
-        // Vectors of the last positions reach beyond them.
+        // Add padding, since a vector that is loaded at the last position reads beyond it.
         int places = present + Vector256<double>.Count;
         if (_x.Length < places)
         {
-            // The agents in an area come and go.
+            // Add spare capacity, since the number of agents in the area varies.
             places += places / 8;
             _keys = new long[places];
             _velocities = new Vec3[places];
@@ -256,7 +258,7 @@ internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
 
         _isInside = true;
 
-        // Each agent takes the last free place of its cell, so that a start moves from the cell's end to its begin.
+        // Fill each cell from its end, so that its entry in _starts ends up at the cell's first index.
         for (int i = agents.Length - 1; i >= 0; i--)
         {
             ref readonly Body body = ref bodies[agents[i]];
@@ -287,7 +289,8 @@ internal sealed class SpatialGrid(WorldView world, WorldSpec spec)
             return hits;
         }
 
-        // The place of each is the number of smaller ones: no branch depends on the order, which nothing predicts.
+        // Rank sort: each hit's index is the number of smaller hits. It is branch-free, since the processor cannot
+        // predict the order.
         Vector256.Create(long.MaxValue).CopyTo(_hits, hits.Length);
         foreach (long hit in hits)
         {

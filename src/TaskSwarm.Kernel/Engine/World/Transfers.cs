@@ -5,8 +5,10 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.World;
 
-/// <summary>Decides what becomes of long transfers of data, of whose packets no messages are made. Lost packets are
-/// repeated unnoticed, but a cut, a silence or a crash of the sender breaks a transfer off. Immutable.</summary>
+/// <summary>
+/// Decides when long data transfers are interrupted; their packets are not simulated as messages. Lost packets count as
+/// resent without effect, but a cut, a silence or a crash of the sender aborts a transfer. Immutable.
+/// </summary>
 internal sealed class Transfers(Simulation simulation)
 {
     private readonly ILookup<AgentId, (SimTime From, SimTime Until)> _mute =
@@ -15,8 +17,8 @@ internal sealed class Transfers(Simulation simulation)
     private readonly ILookup<AgentId, SimTime> _permanentCrashes = simulation.Faults.OfType<Fault.Crash>()
         .Where(static crash => crash.Permanent).ToLookup(static crash => crash.Agent, static crash => crash.At);
 
-    /// <summary>When a transfer broke off between two instants, of which the second is not in the future; null if it
-    /// did not.</summary>
+    /// <summary>When a transfer was interrupted between <paramref name="since"/> and <paramref name="until"/>, which
+    /// must not be in the future; null if it was not.</summary>
     public SimTime? BrokeOffAt(AgentId sender, AgentId receiver, SimTime since, SimTime until, WorldView world)
     {
         if (until <= since)
@@ -56,8 +58,8 @@ internal sealed class Transfers(Simulation simulation)
         return sum;
     }
 
-    /// <summary>A permanent crash has no effect on an agent that is down, so the world has to confirm it, which takes
-    /// up to a window.</summary>
+    /// <summary>The times of the agent's permanent crashes that count. Such a crash has no effect on an agent that is
+    /// down, so after one window it counts only if the agent has left the run.</summary>
     private IEnumerable<SimTime> LossesOf(AgentId agent, SimTime until, WorldView world) =>
         _permanentCrashes[agent].Where(at => world.HasLeft(agent) || until <= at + simulation.Network.Lookahead);
 

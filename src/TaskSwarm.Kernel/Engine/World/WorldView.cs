@@ -11,7 +11,7 @@ public sealed class WorldView
 {
     private readonly WorldSpec _spec;
     private readonly SpatialGrid _grid;
-    private readonly FieldOfView _view = new();
+    private readonly QueryAreaTracker _view = new();
     private int _indexed = -1;
     private WorldView? _whole;
 
@@ -104,11 +104,11 @@ public sealed class WorldView
         _grid.Collect(at, radius, except.Index, found);
     }
 
-    /// <summary>The same world with an index of its own, for one region: it then neither waits for others nor reads
-    /// what another processor has just written.</summary>
+    /// <summary>A view of the same bodies with its own spatial index, for one region. The region then neither waits for
+    /// other regions, nor reads an index that another processor has just written.</summary>
     internal WorldView ForRegion() => new(_spec, Table);
 
-    /// <summary>The same world for one look at all bodies, which a halo does not learn from.</summary>
+    /// <summary>A view of all bodies, for a one-off read that should not enlarge the halo.</summary>
     internal WorldView Everywhere() => Table.Halo is Halo halo ? new WorldView(_spec, halo.Whole) : this;
 
     internal void Resize(int count) => Table.Count = count;

@@ -3,7 +3,7 @@ using TaskSwarm.Kernel.Agents;
 namespace TaskSwarm.Kernel.Codec;
 
 /// <summary>The objects read from one state, by their numbers in <see cref="StateWriter.Objects"/>.</summary>
-internal sealed class ReadObjects
+internal sealed class RestoredObjectTable
 {
     private readonly List<object?> _objects = [];
     private readonly HashSet<object> _parts = new(ReferenceEqualityComparer.Instance);
@@ -50,7 +50,7 @@ internal sealed class ReadObjects
 }
 
 /// <summary>Writes and reads references: null, an object that occurred before, or a new object.</summary>
-internal static class References
+internal static class ReferenceCodec
 {
     private const int Null = 0;
     private const int New = 1;
@@ -73,7 +73,8 @@ internal static class References
         return mark == New;
     }
 
-    /// <summary>Follows the fields of a new object; see <see cref="StateWriter.RepeatsValues"/>.</summary>
+    /// <summary>Called after the fields of a new object are written. With <see cref="StateWriter.RepeatsValues"/>,
+    /// forgets an object without identity, so that it is written again wherever it occurs.</summary>
     public static void EndWrite(StateWriter writer, object value)
     {
         if (writer.RepeatsValues && !HasIdentity(value.GetType()))
@@ -88,7 +89,8 @@ internal static class References
     /// <summary>Reads a reference.</summary>
     /// <param name="reader">The state.</param>
     /// <param name="value">Null, or the object that occurred before.</param>
-    /// <param name="number">The number of the object whose fields follow, for <see cref="ReadObjects.Set"/>.</param>
+    /// <param name="number">The number of the object whose fields follow, for <see cref="RestoredObjectTable.Set"/>.
+    /// </param>
     /// <returns>Whether the fields of a new object follow.</returns>
     public static bool Read(StateReader reader, out object? value, out int number)
     {
@@ -99,7 +101,7 @@ internal static class References
         {
             value = null;
         }
-        else if (reader.Objects is ReadObjects known)
+        else if (reader.Objects is RestoredObjectTable known)
         {
             value = known[mark - FirstKnown];
         }

@@ -7,7 +7,7 @@ namespace TaskSwarm.Kernel.Codec;
 internal sealed record Codec<T>(Action<StateWriter, T> Write, Func<StateReader, T> Read);
 
 /// <summary>The codecs of types that contain other values.</summary>
-internal static class Composite
+internal static class CompositeCodecs
 {
     /// <summary>A presence flag, then the value.</summary>
     public static Codec<T?> OfNullable<T>()
@@ -89,15 +89,15 @@ internal static class Composite
         where T : class => new(
         (writer, value) =>
         {
-            if (References.Write(writer, value))
+            if (ReferenceCodec.Write(writer, value))
             {
                 write(writer, value!);
-                References.EndWrite(writer, value!);
+                ReferenceCodec.EndWrite(writer, value!);
             }
         },
         reader =>
         {
-            if (!References.Read(reader, out object? known, out int number))
+            if (!ReferenceCodec.Read(reader, out object? known, out int number))
             {
                 return (T?)known;
             }
@@ -124,7 +124,7 @@ internal sealed record CollectionCodec<TCollection>(
 /// states have equal bytes.</summary>
 internal static class Collections
 {
-    /// <summary>The factory method below for each collection type.</summary>
+    /// <summary>For each supported collection type, the name of the method that creates its codec.</summary>
     public static readonly IReadOnlyDictionary<Type, string> Codecs = new Dictionary<Type, string>
     {
         [typeof(List<>)] = nameof(OfList),

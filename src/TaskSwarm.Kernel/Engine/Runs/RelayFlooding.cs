@@ -10,14 +10,14 @@ namespace TaskSwarm.Kernel.Runs;
 /// repeats it once, until it has crossed <see cref="LinkSpec.Hops"/> links. Each link loses it independently.
 /// </summary>
 /// <remarks>Relaying is the work of the radios, so no agent reacts. One instance serves one region.</remarks>
-internal sealed class Relays(RunCore run, WorldView world)
+internal sealed class RelayFlooding(RunCore run, WorldView world)
 {
     private readonly HashSet<AgentId> _heard = [];
     private readonly List<Neighbour> _near = [];
 
-    /// <summary>The way with the fewest links, and among those the fastest; null if there is none.</summary>
+    /// <summary>Finds the path with the fewest hops, and among those the fastest; null if there is none.</summary>
     /// <param name="direct">The message, as its sender has sent it.</param>
-    /// <param name="draw">A random number of the sender, from which the luck of each link follows.</param>
+    /// <param name="draw">A random number of the sender, which seeds the loss and jitter of each hop.</param>
     /// <returns>The delay from the end of the sender's airtime, and the number of relays.</returns>
     public (SimDuration Delay, int Relays)? Find(in NetworkModel.Crossing direct, ulong draw)
     {
@@ -67,8 +67,8 @@ internal sealed class Relays(RunCore run, WorldView world)
         return hearers;
     }
 
-    /// <summary>The agents that may hear one, ascending. An agent without a place is in everybody's range, but cannot
-    /// bridge a distance for them.</summary>
+    /// <summary>The agents that may hear a sender, in ascending order. An agent without a position is in range of all
+    /// agents, but cannot relay for a sender that has a position.</summary>
     private IEnumerable<AgentId> Around(AgentId sender)
     {
         NetworkModel network = run.Simulation.Network;
@@ -97,7 +97,7 @@ internal sealed class Relays(RunCore run, WorldView world)
             Receiver = to,
             ReceiverGroup = run.Agents.NetworkGroupOf(to),
         };
-        var luck = new RandomStream(draw, StableHash.Combine((ulong)from.Index, (ulong)to.Index));
-        return run.Simulation.Network.Propagate(hop, luck, world);
+        var random = new RandomStream(draw, StableHash.Combine((ulong)from.Index, (ulong)to.Index));
+        return run.Simulation.Network.Propagate(hop, random, world);
     }
 }

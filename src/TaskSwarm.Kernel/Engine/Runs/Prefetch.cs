@@ -5,7 +5,7 @@ namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>Prefetch hints, so that memory is read while the processor does other work. They have no effect on
 /// processors other than x86.</summary>
-internal static unsafe class ProcessorCache
+internal static unsafe class Prefetch
 {
     /// <summary>Size of a cache line in bytes.</summary>
     private const int Line = 64;
@@ -19,7 +19,9 @@ internal static unsafe class ProcessorCache
     /// <summary>Prefetches a value in an array.</summary>
     public static void ReadValue<T>(in T value) => Read((byte*)Unsafe.AsPointer(in value), Unsafe.SizeOf<T>());
 
-    /// <summary>Objects are not aligned to lines, so even a small one may end in the next.</summary>
+    /// <summary>
+    /// Prefetches each cache line of a range. Objects are not aligned to lines, so even a small object may span two.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static void Read(byte* start, int bytes)
     {

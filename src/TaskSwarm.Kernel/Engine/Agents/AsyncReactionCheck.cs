@@ -7,7 +7,7 @@ namespace TaskSwarm.Kernel.Agents;
 
 /// <summary>Refuses reactions that are <c>async</c>: what follows an <c>await</c> would run by the wall clock, on any
 /// thread, beside the simulation.</summary>
-internal static class AsyncReactions
+internal static class AsyncReactionCheck
 {
     private static readonly ConcurrentDictionary<Type, bool> Checked = new();
 
