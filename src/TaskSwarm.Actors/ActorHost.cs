@@ -39,7 +39,8 @@ public static class ActorHost
         }
         catch (HostEndedException ended)
         {
-            // An application that shuts down may first cancel its run, and not wait for the result.
+            // An application that shuts down may cancel its run and then terminate the actor system without waiting.
+            // That is an interruption, not an error.
             return cancellation.IsCancellationRequested ? run.Finish(interrupted: true) : throw Interrupted(run, ended);
         }
     }
@@ -84,7 +85,7 @@ public static class ActorHost
                 nameof(run), run.Regions.Count, $"A run has at most {MaxRegions} regions.");
         }
 
-        RunPace? pace = options.Pace is double speed ? new RunPace(speed, run.Now, options.Actors) : null;
+        RealTimePacer? pace = options.Pace is double speed ? new RealTimePacer(speed, run.Now, options.Actors) : null;
         using ActorTree? actors = options.HasActors ? new ActorTree(run, options, pace) : null;
         using var workers = new WorkerTeam(run, options, actors);
         options.Actors?.Set(actors ?? throw new ArgumentException("The agents have no actors.", nameof(options)));
@@ -103,8 +104,10 @@ public sealed record ActorHostOptions
     /// takes less time and memory.</summary>
     public bool HasActors { get; init; } = true;
 
-    /// <summary>The actor system in which the agents live; null: one that all such runs of the process share, or with a
-    /// <see cref="Log"/> one of the run's own. The run ends when this one does, also without actors.</summary>
+    /// <summary>
+    /// The actor system in which the agents live. If null, runs share one system for the process, but a run with a
+    /// <see cref="Log"/> gets its own. Terminating the given system ends the run, even a run without actors.
+    /// </summary>
     public ActorSystem? System { get; init; }
 
     /// <summary>Gives the agents' actors to participants outside the run; null: there are none.</summary>
@@ -121,8 +124,8 @@ public sealed record ActorHostOptions
     /// needs the same cores.</summary>
     public bool Spins { get; init; } = true;
 
-    /// <summary>Whether the host changes the number of regions: one while one worker executes the run alone, else one
-    /// for each worker. The run should then begin with one.</summary>
+    /// <summary>Whether the host adapts the number of regions: one region while a single thread is faster, and
+    /// otherwise one for each worker. The run should then begin with one region.</summary>
     public bool AdaptsRegions { get; init; }
 
     /// <summary>The run's name in actor paths: <c>/user/runs/NAME</c>.</summary>

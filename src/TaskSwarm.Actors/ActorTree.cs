@@ -7,8 +7,8 @@ using TaskSwarm.Kernel.Runs;
 namespace TaskSwarm.Actors;
 
 /// <summary>
-/// The actors of a run: <c>/user/runs/RUN/region-K/SQUAD/AGENT</c>. The threads that execute the regions tell the
-/// agents' actors their turns; between two windows, the supervisors act on what has crashed.
+/// The actors of a run: <c>/user/runs/RUN/region-K/SQUAD/AGENT</c>. The threads that execute the regions send each
+/// agent's actor its turn as a message. Between two windows, the supervisors handle the actors that have crashed.
 /// </summary>
 internal sealed class ActorTree : ITurnCaller, IDisposable
 {
@@ -17,19 +17,21 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
     private readonly RunSystem _system;
     private readonly IActorRef _root;
     private readonly Deploy _deploy;
-    private readonly Dictionary<SquadSeat, IActorRef?> _supervisors = [];
+    private readonly Dictionary<SupervisorKey, IActorRef?> _supervisors = [];
     private readonly RegionTurns[] _turns;
-    private readonly RunPace? _pace;
-    private readonly Outsiders _outsiders = new();
+    private readonly RealTimePacer? _pace;
+    private readonly OutsideSenders _outsideSenders = new();
 
-    /// <summary>By agent; empty for one that has stopped, or that another node executes.</summary>
-    private ActorSeat[] _actors = [];
+    /// <summary>
+    /// The actors by agent number; the default value for an agent that has stopped, or that another node executes.
+    /// </summary>
+    private AgentActorHandle[] _actors = [];
     private int _known;
 
     /// <summary>Creates the actors of all agents that this process executes. Without a <paramref name="pace"/>,
     /// messages from outside arrive at the next window.</summary>
     /// <exception cref="ArgumentException">The squads are invalid.</exception>
-    public ActorTree(RunCore run, ActorHostOptions options, RunPace? pace = null)
+    public ActorTree(RunCore run, ActorHostOptions options, RealTimePacer? pace = null)
     {
         _run = run;
         _pace = pace;
@@ -37,25 +39,26 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
         _system = new RunSystem(options);
         Dispatcher = _system.Runs.RentDispatcher();
         _deploy = Deploy.Local.WithDispatcher(Dispatcher.Id).WithMailbox(HostMailbox.Id);
-        _root = _system.Runs.StartRun(SupervisorProps(SquadSeat.Run), options.RunName);
+        _root = _system.Runs.StartRun(SupervisorProps(SupervisorKey.Run), options.RunName);
 
         // A run that adapts its regions has at most one for each worker; its agents keep their addresses.
         _regions = options.AdaptsRegions ? options.Workers : run.Regions.Count;
         _turns = new RegionTurns[Math.Max(_regions, run.Regions.Count)];
         foreach (RegionCore region in run.Regions)
         {
-            // Older than the actors, so that the garbage collector need not note each one that is told a turn.
+            // Allocate the turn messages before the actors. They are then never in a younger generation, so the garbage
+            // collector need not track references to them from each actor.
             _ = TurnsOf(region);
         }
 
-        run.Outlet = _outsiders.Send;
+        run.Outlet = _outsideSenders.Send;
         try
         {
             Follow();
         }
         catch
         {
-            // Actors whose dispatcher nobody drives would keep their system from ending.
+            // Stop the actors: if nobody processes their dispatcher, they keep the actor system from terminating.
             Dispose();
             throw;
         }
@@ -66,18 +69,18 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
     public HostDispatcher Dispatcher { get; }
 
     /// <summary>Processes the messages of supervision, and those from outside the run.</summary>
-    /// <exception cref="HostEndedException">They have stopped the run's actors.</exception>
+    /// <exception cref="HostEndedException">One of the messages has stopped the run's actors.</exception>
     public void Process()
     {
         Dispatcher.Process();
-        _ = Seated(SquadSeat.Run);
+        _ = RequireSupervisor(SupervisorKey.Run);
     }
 
-    /// <summary>Creates the actors of agents that were spawned, or came here, in the last window.</summary>
+    /// <summary>Creates the actors of agents that were spawned, or migrated to this node, in the last window.</summary>
     /// <exception cref="HostEndedException">The run's actors have been stopped.</exception>
     public void Follow()
     {
-        _ = Seated(SquadSeat.Run);
+        _ = RequireSupervisor(SupervisorKey.Run);
         if (_known == _run.Cells.Count)
         {
             return;
@@ -100,8 +103,10 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
         }
     }
 
-    /// <summary>Stops the actors of agents that have moved to other nodes. <see cref="Follow"/> comes next.</summary>
-    public void DropLeavers()
+    /// <summary>
+    /// Stops the actors of agents that have migrated to other nodes. Call <see cref="Follow"/> afterwards.
+    /// </summary>
+    public void StopMigratedActors()
     {
         for (int agent = 0; agent < _known; agent++)
         {
@@ -115,20 +120,21 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
         _known = 0;
     }
 
-    /// <summary>Registers an agent's actor; an empty seat when it has stopped.</summary>
-    public void Seat(AgentId agent, ActorSeat actor) => _actors[agent.Index] = actor;
+    /// <summary>Registers an agent's actor; the default value when the actor has stopped.</summary>
+    public void Register(AgentId agent, AgentActorHandle actor) => _actors[agent.Index] = actor;
 
     /// <summary>Registers a supervisor; null when it has stopped.</summary>
-    public void Seat(SquadSeat seat, IActorRef? supervisor) => _supervisors[seat] = supervisor;
+    public void Register(SupervisorKey key, IActorRef? supervisor) => _supervisors[key] = supervisor;
 
     public AgentCrash? Call(AgentCell agent, RegionCore region) => _actors[agent.Id.Index].Address is { } actor
-        ? TurnsOf(region).Begin.Pass(actor)
+        ? TurnsOf(region).Begin.SendTo(actor)
         : agent.TakeTurn(region); // It has stopped; the kernel counts what still arrives.
 
-    /// <summary>Each agent is the last once, and later the first: first its seat, then what that refers to.</summary>
+    /// <summary>Prefetches in two stages: the array entry of the last agent in the list, and the actor objects of the
+    /// first agent, whose entry an earlier call has fetched.</summary>
     public void ReadAhead(ReadOnlySpan<int> agents)
     {
-        ProcessorCache.ReadValue(in _actors[agents[^1]]);
+        Prefetch.ReadValue(in _actors[agents[^1]]);
         _actors[agents[0]].ReadAhead();
     }
 
@@ -137,11 +143,13 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
     public AgentCrash? GoOn(AgentCell agent, RegionCore region)
     {
         Dispatcher.Process();
-        return _actors[agent.Id.Index].Address is { } actor ? TurnsOf(region).GoOn.Pass(actor) : agent.Resume(region);
+        return _actors[agent.Id.Index].Address is { } actor
+            ? TurnsOf(region).Resume.SendTo(actor)
+            : agent.Resume(region);
     }
 
     /// <summary>The actor of an agent; null if the run has none of this name, or if it has stopped.</summary>
-    public IActorRef? Find(string agent) => _actors.Select(seat => seat.Address)
+    public IActorRef? Find(string agent) => _actors.Select(handle => handle.Address)
         .Where((actor, index) => actor is not null && _run.Cells[index].Name == agent).FirstOrDefault();
 
     /// <summary>Takes a message from outside for an agent; its answers go to the sender.</summary>
@@ -153,7 +161,7 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
             return false;
         }
 
-        _outsiders.NoteMessage(agent, actor, sender);
+        _outsideSenders.NoteMessage(agent, actor, sender);
         _run.Deliver(agent, message, _pace?.Now ?? _run.Now);
         return true;
     }
@@ -162,12 +170,12 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
     public void Dispose()
     {
         _system.End(_root, Dispatcher);
-        _outsiders.FailAsks();
+        _outsideSenders.FailAsks();
     }
 
-    private IActorRef Seated(SquadSeat seat)
+    private IActorRef RequireSupervisor(SupervisorKey key)
     {
-        if (_supervisors.GetValueOrDefault(seat) is { } supervisor)
+        if (_supervisors.GetValueOrDefault(key) is { } supervisor)
         {
             return supervisor;
         }
@@ -176,13 +184,16 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
         throw new HostEndedException($"the actor {_root.Path} has been terminated");
     }
 
-    /// <summary>In one process, the addresses of the scenario's agents follow their numbers, not places.</summary>
+    /// <summary>The region in an agent's actor path. In a single process, the scenario's agents get it from their
+    /// numbers, not from their positions.</summary>
     private int RegionOf(AgentId agent, int agents) =>
         _regions == _run.Regions.Count && (!_run.IsWhole || agent.Index >= _run.Simulation.Agents.Count)
             ? _run.RegionOf(agent)
             : RunCore.RegionFor(agent.Index, agents, _regions);
 
-    /// <summary>The messages of a region. A run that changes their number may replace a region.</summary>
+    /// <summary>
+    /// The turn messages of a region. They are created again if repartitioning has replaced the region.
+    /// </summary>
     private RegionTurns TurnsOf(RegionCore region)
     {
         RegionTurns? turns = _turns[region.Number];
@@ -192,34 +203,34 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
     private void StartActor(AgentCell agent, int region)
     {
         Props props = ActorProps.Of(() => new AgentActor(this, agent)).WithDeploy(_deploy);
-        Start(SupervisorOf(new SquadSeat(region, agent.Squad)), props, Squads.ElementOf(agent.Squad, agent.Name));
+        Start(SupervisorOf(new SupervisorKey(region, agent.Squad)), props, Squads.ElementOf(agent.Squad, agent.Name));
     }
 
     /// <summary>The supervisor of a squad in a region, which is started at first use.</summary>
-    private IActorRef SupervisorOf(SquadSeat seat)
+    private IActorRef SupervisorOf(SupervisorKey key)
     {
-        if (_supervisors.GetValueOrDefault(seat) is { } known)
+        if (_supervisors.GetValueOrDefault(key) is { } known)
         {
             return known;
         }
 
-        if (seat.Squad == SquadTree.Region)
+        if (key.Squad == SquadTree.Region)
         {
-            Start(_root, SupervisorProps(seat), string.Create(CultureInfo.InvariantCulture, $"region-{seat.Region}"));
+            Start(_root, SupervisorProps(key), string.Create(CultureInfo.InvariantCulture, $"region-{key.Region}"));
         }
         else
         {
-            IActorRef parent = SupervisorOf(seat with { Squad = Squads.ParentOf(seat.Squad) });
-            Start(parent, SupervisorProps(seat), Squads.ElementOf(seat.Squad));
+            IActorRef parent = SupervisorOf(key with { Squad = Squads.ParentOf(key.Squad) });
+            Start(parent, SupervisorProps(key), Squads.ElementOf(key.Squad));
         }
 
-        return Seated(seat);
+        return RequireSupervisor(key);
     }
 
-    private Props SupervisorProps(SquadSeat seat) =>
-        ActorProps.Of(() => new SquadSupervisor(this, seat)).WithDeploy(_deploy);
+    private Props SupervisorProps(SupervisorKey key) =>
+        ActorProps.Of(() => new SquadSupervisor(this, key)).WithDeploy(_deploy);
 
-    /// <summary>When it returns, the new actor has taken its seat.</summary>
+    /// <summary>Starts a child actor, which has registered itself with this tree when the method returns.</summary>
     private void Start(IActorRef parent, Props props, string name)
     {
         parent.Tell(new StartChild(props, name), ActorRefs.NoSender);
@@ -231,8 +242,8 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
     {
         public RegionCore Region => region;
 
-        public AgentTurn Begin { get; } = new(region, goesOn: false);
+        public AgentTurn Begin { get; } = new(region, isResume: false);
 
-        public AgentTurn GoOn { get; } = new(region, goesOn: true);
+        public AgentTurn Resume { get; } = new(region, isResume: true);
     }
 }

@@ -24,7 +24,7 @@ internal sealed class AgentActor(ActorTree tree, AgentCell agent) : ActorBase
             return ReceiveFromOutside(message);
         }
 
-        if (turn.Give(agent) is AgentCrash crash)
+        if (turn.Execute(agent) is AgentCrash crash)
         {
             throw new AgentCrashException(agent, crash);
         }
@@ -37,27 +37,27 @@ internal sealed class AgentActor(ActorTree tree, AgentCell agent) : ActorBase
         return true;
     }
 
-    protected override void PreStart() => tree.Seat(agent.Id, new ActorSeat(this, Context));
+    protected override void PreStart() => tree.Register(agent.Id, new AgentActorHandle(this, Context));
 
     /// <summary>No cleanup: the agent's state is in its cell, and the kernel decides what survives.</summary>
     protected override void PreRestart(Exception reason, object message)
     {
     }
 
-    protected override void PostStop() => tree.Seat(agent.Id, default);
+    protected override void PostStop() => tree.Register(agent.Id, default);
 
-    /// <summary>Such messages arrive between two windows.</summary>
+    /// <summary>Handles a message from outside the run. Such messages arrive only between two windows.</summary>
     private bool ReceiveFromOutside(object message)
     {
         if (message is not IMessage sent)
         {
-            Outsiders.Refuse(Context, message, $"its type must implement {nameof(IMessage)}");
+            OutsideSenders.Refuse(Context, message, $"its type must implement {nameof(IMessage)}");
             return false;
         }
 
         if (!tree.Deliver(agent.Id, Self, sent, Sender))
         {
-            Outsiders.Refuse(Context, message, "a run on several nodes takes no messages from outside");
+            OutsideSenders.Refuse(Context, message, "a run on several nodes takes no messages from outside");
             return false;
         }
 
@@ -66,22 +66,25 @@ internal sealed class AgentActor(ActorTree tree, AgentCell agent) : ActorBase
 }
 
 /// <summary>
-/// Region to agent: take your turn of the window. Each region has one such message, which it tells one actor after
-/// another. It never leaves the region's thread, so it can carry the outcome back; a reply would double the messages.
+/// The message that tells an agent's actor to handle its events of the window. Each region reuses one instance for all
+/// its actors. The message never leaves the region's thread, so it can carry the outcome back; a reply would double the
+/// number of messages.
 /// </summary>
 /// <param name="region">The region.</param>
-/// <param name="goesOn">Whether it resumes a turn that a crash has interrupted.</param>
-internal sealed class AgentTurn(RegionCore region, bool goesOn) : INoSerializationVerificationNeeded
+/// <param name="isResume">Whether the message resumes a turn that a crash has interrupted.</param>
+internal sealed class AgentTurn(RegionCore region, bool isResume) : INoSerializationVerificationNeeded
 {
     private bool _isTaken;
     private AgentCrash? _crash;
     private ExceptionDispatchInfo? _error;
 
-    /// <summary>Tells it to an actor, which the <see cref="HostDispatcher"/> runs on the calling thread.</summary>
+    /// <summary>
+    /// Sends this message to an actor, which the <see cref="HostDispatcher"/> runs at once on the calling thread.
+    /// </summary>
     /// <returns>The agent's crash, which has been reported to the actor's supervisor; null when all events are
     /// handled.</returns>
     /// <exception cref="InvalidOperationException">Something outside the run has suspended the actor.</exception>
-    public AgentCrash? Pass(IActorRef actor)
+    public AgentCrash? SendTo(IActorRef actor)
     {
         _isTaken = false;
         actor.Tell(this, ActorRefs.NoSender);
@@ -94,13 +97,13 @@ internal sealed class AgentTurn(RegionCore region, bool goesOn) : INoSerializati
         return _crash;
     }
 
-    /// <summary>Called by the actor.</summary>
-    public AgentCrash? Give(AgentCell agent)
+    /// <summary>Executes the agent's turn, and keeps the outcome for the sender. Called by the agent's actor.</summary>
+    public AgentCrash? Execute(AgentCell agent)
     {
         _isTaken = true;
         try
         {
-            _crash = goesOn ? agent.Resume(region) : agent.TakeTurn(region);
+            _crash = isResume ? agent.Resume(region) : agent.TakeTurn(region);
             return _crash;
         }
         catch (Exception error)

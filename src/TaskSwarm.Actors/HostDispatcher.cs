@@ -7,9 +7,10 @@ using Akka.Dispatch.SysMsg;
 namespace TaskSwarm.Actors;
 
 /// <summary>
-/// The dispatcher of one run's actors. It has no threads. A turn is processed at once, by the worker that tells it, as
+/// The dispatcher of one run's actors. It has no threads. A turn is processed at once, by the worker that sends it, as
 /// with Akka's calling-thread dispatcher. All other messages wait until the thread that drives the run calls
-/// <see cref="Process"/> between two windows. So supervision and outsiders never meet a turn, and nothing needs a lock.
+/// <see cref="Process"/> between two windows. So supervision and outside messages never run concurrently with a turn,
+/// and nothing needs a lock.
 /// </summary>
 /// <remarks>
 /// Handing a mailbox to another thread would take longer than most turns. Like any custom dispatcher, this one

@@ -1,11 +1,15 @@
 namespace TaskSwarm.Actors;
 
-/// <summary>An exchange that weighs its cost against the work of the agents.</summary>
+/// <summary>
+/// A window exchange that measures the agents' work, to compare it with the cost of distributing the run.
+/// </summary>
 internal interface ITimedExchange
 {
-    /// <summary>Whether anything depends on the times.</summary>
+    /// <summary>Whether the exchange currently needs the measurements.</summary>
     bool WantsTimes { get; }
 
-    /// <summary>Takes the real time of a region's turns in the open window, on the region's thread.</summary>
+    /// <summary>
+    /// Reports the wall-clock time of a region's turns in the open window. Called on the region's thread.
+    /// </summary>
     void NoteTurns(int region, TimeSpan time);
 }

@@ -20,7 +20,7 @@ internal sealed class LogBridge : ActorBase
                 _setup.Bridge = Self;
                 Sender.Tell(new LoggerInitialized());
                 return true;
-            case LogEnd end:
+            case LogFlushMarker end:
                 end.Reached.TrySetResult();
                 return true;
             case LogEvent entry:
@@ -57,14 +57,14 @@ internal sealed class LogBridgeSetup(Action<HostLogEntry> receiver) : Setup
             return Task.CompletedTask;
         }
 
-        var end = new LogEnd();
+        var end = new LogFlushMarker();
         Bridge.Tell(end, ActorRefs.NoSender);
         return end.Reached.Task;
     }
 }
 
 /// <summary>End marker of the log: once the logger has received it, all earlier entries have been forwarded.</summary>
-internal sealed class LogEnd : INoSerializationVerificationNeeded
+internal sealed class LogFlushMarker : INoSerializationVerificationNeeded
 {
     /// <summary>Completed by the logger when it has received the marker.</summary>
     public TaskCompletionSource Reached { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -17,8 +17,8 @@ public sealed class RunActors
     private ActorTree? _tree;
     private bool _hasEnded;
 
-    /// <summary>Whether actors outside the run may write to them, so that a paced run without events is not over.
-    /// </summary>
+    /// <summary>Whether actors outside the run may still send messages to its agents. If so, a paced run keeps waiting
+    /// when it has no pending events.</summary>
     public bool AreAwaited { get; set; }
 
     /// <summary>The actor of an agent, once the run has created its agents.</summary>
@@ -48,8 +48,11 @@ public sealed class RunActors
         }
     }
 
-    /// <summary>Answers on the run's thread, before its first window: a short run may be over, and its actors stopped,
-    /// before another thread gets to look.</summary>
+    /// <summary>
+    /// Sets the run's actors, and completes pending calls of <see cref="ActorOf"/>. That happens on the run's thread,
+    /// before the first window: a short run could be over, and its actors stopped, before another thread looked them
+    /// up.
+    /// </summary>
     internal void Set(ActorTree tree)
     {
         lock (_lock)

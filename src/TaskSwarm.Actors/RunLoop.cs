@@ -8,11 +8,12 @@ namespace TaskSwarm.Actors;
 /// </summary>
 /// <remarks>Without actors the workers call the agents directly; without a pace the speed has no limit.</remarks>
 internal sealed class RunLoop(
-    RunCore run, WorkerTeam workers, ActorTree? actors, RunPace? pace, CancellationToken cancellation)
+    RunCore run, WorkerTeam workers, ActorTree? actors, RealTimePacer? pace, CancellationToken cancellation)
 {
     private ExchangeVerdict _verdict;
 
-    /// <summary>The end of the application's actor system, which also cancels the run; null if there is none.</summary>
+    /// <summary>The shutdown signal of the application's actor system, which also cancels the run; null if the
+    /// application has given no system.</summary>
     public SystemEnd? Host { get; init; }
 
     /// <inheritdoc cref="ActorHost.CarryPart"/>
@@ -53,7 +54,8 @@ internal sealed class RunLoop(
         HandleCrashes();
         if (run.Exchange is IWindowExchange exchange)
         {
-            // Only a broken exchange drops a window. Accept then throws, and no other process sees the window.
+            // In a distributed run, a window is dropped only if the exchange has failed. Accept then throws, and no
+            // other process sees the window.
             if (!run.IsWindowDropped)
             {
                 Await(arrived => exchange.Send(run, arrived));
@@ -66,7 +68,7 @@ internal sealed class RunLoop(
         actors?.Dispatcher.Process();
         if ((run.Exchange as IMovingExchange)?.HandOver(run) == true)
         {
-            actors?.DropLeavers();
+            actors?.StopMigratedActors();
         }
 
         actors?.Follow();
@@ -85,7 +87,7 @@ internal sealed class RunLoop(
 
             foreach (CrashedAgent crashed in region.Crashed)
             {
-                while (GoOn(crashed.Cell, region) is not null)
+                while (Resume(crashed.Cell, region) is not null)
                 {
                 }
             }
@@ -94,7 +96,7 @@ internal sealed class RunLoop(
         }
     }
 
-    private AgentCrash? GoOn(AgentCell agent, RegionCore region) =>
+    private AgentCrash? Resume(AgentCell agent, RegionCore region) =>
         actors is null ? agent.Resume(region) : actors.GoOn(agent, region);
 
     private RunResult? End(bool interrupted)
@@ -108,10 +110,10 @@ internal sealed class RunLoop(
         return run.CommitsEvents ? run.Finish(interrupted) : null;
     }
 
-    /// <summary>Begins a round of the exchange, and blocks until that calls back.</summary>
+    /// <summary>Starts an asynchronous step of the exchange, and blocks until the step calls back.</summary>
     public static void Await(Action<Action> begin)
     {
-        // Spinning would take the processor from the threads that receive.
+        // No spinning: it would take processor time from the threads that receive the reports.
         var done = new ManualResetEventSlim(false, spinCount: 0);
         begin(done.Set);
         done.Wait(Timeout.Infinite);

@@ -9,14 +9,15 @@ internal sealed class RunSystem
 {
     private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(5);
 
-    /// <summary>For runs that name no system and want no log: starting and ending one takes longer than a small run.
-    /// </summary>
+    /// <summary>Shared by runs that name no actor system and want no log, since starting and terminating a system takes
+    /// longer than a small run.</summary>
     private static readonly Lazy<ActorSystem> Shared = new(static () => Start(new ActorHostOptions()));
 
     private readonly ActorSystem _system;
     private readonly bool _isOwn;
 
-    /// <summary>Takes the actor system that the options name, or else a new one if they want a log.</summary>
+    /// <summary>Uses the actor system that the options name. Without one, starts a new system if the options ask for a
+    /// log, and otherwise uses the shared system.</summary>
     public RunSystem(ActorHostOptions options)
     {
         _isOwn = options is { System: null, Log: not null };
@@ -53,7 +54,8 @@ internal sealed class RunSystem
             : bootstrap.And(new LogBridgeSetup(options.Log)));
     }
 
-    /// <summary>Stops a run's actors, and a system of the run's own, after its log has been forwarded.</summary>
+    /// <summary>Stops a run's actors, and waits until the log has been forwarded. Terminates the actor system if it
+    /// belongs to this run alone.</summary>
     public void End(IActorRef run, HostDispatcher dispatcher)
     {
         _system.Stop(run);

@@ -4,8 +4,8 @@ using Akka.Actor;
 
 namespace TaskSwarm.Actors;
 
-/// <summary>What the runs in an actor system share: their parent <c>/user/runs</c>, and dispatchers. Akka cannot forget
-/// a dispatcher, so that of a run which has ended serves the next.</summary>
+/// <summary>The resources that all runs in an actor system share: their parent actor <c>/user/runs</c>, and a pool of
+/// dispatchers. Akka cannot unregister a dispatcher, so the dispatcher of a finished run is reused.</summary>
 internal sealed class RunsExtension : IExtension
 {
     private static readonly TimeSpan StartTimeout = TimeSpan.FromMinutes(1);
@@ -42,7 +42,7 @@ internal sealed class RunsExtension : IExtension
 
     /// <summary>Creates the actor of a run, and waits for it. If its name is taken, a number is appended.</summary>
     /// <exception cref="HostEndedException">The actor system has ended.</exception>
-    /// <exception cref="InvalidOperationException">It does not answer.</exception>
+    /// <exception cref="InvalidOperationException">The parent actor does not answer.</exception>
     public IActorRef StartRun(Props props, string name)
     {
         var started = new TaskCompletionSource<IActorRef>();
@@ -101,7 +101,7 @@ internal sealed class RunsExtension : IExtension
             }
             catch (Exception error)
             {
-                // A restart of this actor would stop all other runs.
+                // Do not rethrow: a restart of this actor would stop all other runs.
                 start.Started.SetException(error);
             }
 

@@ -3,43 +3,49 @@ using System.Diagnostics;
 namespace TaskSwarm.Actors;
 
 /// <summary>
-/// Decides by measurement whether one thread executes all windows, or several share them: agents on two processors
-/// exchange messages slowly, and how slowly depends on the machine. Time is measured in blocks of windows.
+/// Decides by measurement whether windows run on one thread, or in parallel on several. Messages between agents on
+/// different processors are slow, and how slow depends on the machine. The other mode is tried from time to time, and
+/// times are measured in blocks of windows.
 /// </summary>
 internal sealed class SharingDecision
 {
-    /// <summary>Events of a window that may be worth sharing: some 10 microseconds of work.</summary>
+    /// <summary>
+    /// The fewest events for which a window may be worth running in parallel: some 10 microseconds of work.
+    /// </summary>
     private const int ManyEvents = 100;
 
-    /// <summary>The same while events are long.</summary>
+    /// <summary>The fewest events for a parallel window while events take long to handle.</summary>
     private const int SeveralEvents = 8;
 
-    /// <summary>Windows of a block: a round of a contract net takes four.</summary>
+    /// <summary>The fewest windows in a block; a round of a contract net takes four.</summary>
     private const int BlockLength = 4;
 
-    /// <summary>Duration between two trials of the other mode, as a multiple of a trial's own.</summary>
+    /// <summary>The time between two trials of the other mode, as a multiple of the duration of a trial.</summary>
     private const int BetweenTrials = 100;
 
     /// <summary>Cost ratio below which a mode counts as faster; smaller differences may be noise.</summary>
-    private const double NotByChance = 0.95;
+    private const double SignificantCostRatio = 0.95;
 
     /// <summary>Least duration of a block: 2 ms.</summary>
     private static readonly long BlockTime = Stopwatch.Frequency / 500;
 
-    /// <summary>Mean duration of events that are always worth sharing, since messages cost far less, 10 microseconds;
-    /// and of their windows, since helpers come after a millisecond.</summary>
+    /// <summary>A window counts as long if its events take over 10 microseconds on average, far more than a message
+    /// costs, and if it lasts over 2 ms, since helpers join only after 1 ms.</summary>
     private static readonly long LongEvent = Stopwatch.Frequency / 100_000;
     private static readonly long LongWindow = Stopwatch.Frequency / 500;
 
-    /// <summary>The same for windows of several events, which helpers join at once: 3 and 200 microseconds.</summary>
-    private static readonly long LongOfSeveral = Stopwatch.Frequency * 3 / 1_000_000;
+    /// <summary>The lower thresholds for windows with at least <see cref="SeveralEvents"/> events, which helpers join
+    /// at once: 3 microseconds for an event, and 200 for the window.</summary>
+    private static readonly long LongEventOfSeveral = Stopwatch.Frequency * 3 / 1_000_000;
     private static readonly long LongWindowOfSeveral = Stopwatch.Frequency / 5000;
 
-    /// <summary>Time in long windows that justifies the first change, which takes some 30 ms: 0.3 s.</summary>
-    private static readonly long MuchTime = Stopwatch.Frequency * 3 / 10;
+    /// <summary>
+    /// The time in long windows that justifies the first switch to parallel mode, which costs some 30 ms: 0.3 s.
+    /// </summary>
+    private static readonly long MinTimeInLongWindows = Stopwatch.Frequency * 3 / 10;
 
-    /// <summary>How far back the times of long and short windows count: 4 s.</summary>
-    private static readonly long Memory = 4 * Stopwatch.Frequency;
+    /// <summary>The recorded times of long and short windows are halved when their sum exceeds this: 4 s.</summary>
+    private static readonly long HistoryLength = 4 * Stopwatch.Frequency;
 
     private long _timeOfLong;
     private long _timeOfShort;
@@ -57,8 +63,9 @@ internal sealed class SharingDecision
         /// <summary>One mode is used until the next trial.</summary>
         Settled,
 
-        /// <summary>The other mode is used, but not measured: agents are still in the cache of another
-        /// processor.</summary>
+        /// <summary>
+        /// The other mode is in use, but not measured yet: the agents are still in the cache of another processor.
+        /// </summary>
         Changing,
 
         /// <summary>The other mode is measured.</summary>
@@ -68,10 +75,10 @@ internal sealed class SharingDecision
     /// <summary>Whether several threads share the next window.</summary>
     public bool IsShared { get; private set; }
 
-    /// <summary>Whether helpers join a window of so many events from its beginning.</summary>
+    /// <summary>Whether helpers join a window with this many events from its start.</summary>
     public bool SharesAtOnce(int events) => IsShared && events >= (_hasLongEvents ? SeveralEvents : ManyEvents);
 
-    /// <summary>Takes a window into account; its time is in ticks of <see cref="Stopwatch"/>.</summary>
+    /// <summary>Records a window's number of events and its duration, in ticks of <see cref="Stopwatch"/>.</summary>
     public void Add(int events, long time)
     {
         _windows++;
@@ -99,14 +106,14 @@ internal sealed class SharingDecision
         _time = 0;
     }
 
-    /// <summary>Takes into account how long it took to change from one mode to the other.</summary>
+    /// <summary>Records how long it took to switch from one mode to the other.</summary>
     public void AddChange(long time) => _phaseTime += time;
 
     /// <summary>Whether much of the recent time, a fifth or more, went into long windows with long events.</summary>
     private bool HasLongEvents(int events, long time)
     {
         long least = events >= SeveralEvents
-            ? Math.Max(LongWindowOfSeveral, events * LongOfSeveral)
+            ? Math.Max(LongWindowOfSeveral, events * LongEventOfSeveral)
             : Math.Max(LongWindow, events * LongEvent);
         if (time > least)
         {
@@ -117,13 +124,13 @@ internal sealed class SharingDecision
             _timeOfShort += time;
         }
 
-        if (_timeOfLong + _timeOfShort > Memory)
+        if (_timeOfLong + _timeOfShort > HistoryLength)
         {
             _timeOfLong = _timeOfLong / 2;
             _timeOfShort = _timeOfShort / 2;
         }
 
-        return _timeOfLong > Math.Max(MuchTime, _timeOfShort / 4);
+        return _timeOfLong > Math.Max(MinTimeInLongWindows, _timeOfShort / 4);
     }
 
     private void EndBlock(double cost, long eventsPerWindow)
@@ -134,7 +141,7 @@ internal sealed class SharingDecision
         }
         else if (_phase == Phase.Trying)
         {
-            IsShared = cost < NotByChance * _costBefore ? IsShared : !IsShared;
+            IsShared = cost < SignificantCostRatio * _costBefore ? IsShared : !IsShared;
             _untilTrial = BetweenTrials * _phaseTime;
             _phase = Phase.Settled;
             _phaseTime = 0;

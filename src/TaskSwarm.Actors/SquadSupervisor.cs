@@ -5,16 +5,17 @@ using TaskSwarm.Kernel.Faults;
 namespace TaskSwarm.Actors;
 
 /// <summary>
-/// Supervises one squad's agents in one region, and the nested squads; or, as <see cref="SquadTree.Region"/>, a region
-/// or a run. Its children survive its own restart, so that a squad's restart restarts every member.
+/// Supervises one squad's agents in one region, and the nested squads. With <see cref="SquadTree.Region"/> as its
+/// squad, it supervises a whole region or run instead. Its children survive its own restart, so that a squad's restart
+/// restarts every member.
 /// </summary>
-internal sealed class SquadSupervisor(ActorTree tree, SquadSeat seat) : ActorBase
+internal sealed class SquadSupervisor(ActorTree tree, SupervisorKey key) : ActorBase
 {
-    protected override SupervisorStrategy SupervisorStrategy() => new SquadStrategy(tree.Squads, seat.Squad);
+    protected override SupervisorStrategy SupervisorStrategy() => new SquadStrategy(tree.Squads, key.Squad);
 
-    protected override void PreStart() => tree.Seat(seat, Self);
+    protected override void PreStart() => tree.Register(key, Self);
 
-    protected override void PostStop() => tree.Seat(seat, null);
+    protected override void PostStop() => tree.Register(key, null);
 
     protected override bool Receive(object message)
     {
@@ -33,14 +34,14 @@ internal sealed class SquadSupervisor(ActorTree tree, SquadSeat seat) : ActorBas
     }
 }
 
-/// <summary>The place of a supervisor: a squad in a region.</summary>
-internal readonly record struct SquadSeat(int Region, int Squad)
+/// <summary>Identifies a supervisor by its region and its squad.</summary>
+internal readonly record struct SupervisorKey(int Region, int Squad)
 {
-    /// <summary>That of the run's own actor, above the regions.</summary>
-    public static SquadSeat Run => new(-1, SquadTree.Region);
+    /// <summary>The key of the run's root actor, above the regions.</summary>
+    public static SupervisorKey Run => new(-1, SquadTree.Region);
 }
 
-/// <summary>Host to supervisor: create an actor below you.</summary>
+/// <summary>Asks a supervisor to create a child actor.</summary>
 internal sealed record StartChild(Props Props, string Name) : INoSerializationVerificationNeeded;
 
 /// <summary>
@@ -62,7 +63,7 @@ internal sealed class SquadStrategy(SquadTree squads, int supervisor) : OneForOn
 /// <summary>The squad hierarchy by number, and the supervision directives derived from it. Immutable.</summary>
 internal sealed class SquadTree
 {
-    /// <summary>The region: parent of the top-level squads.</summary>
+    /// <summary>The squad number that stands for the region, which is the parent of the top-level squads.</summary>
     public const int Region = -1;
 
     private readonly IReadOnlyList<SquadSpec> _squads;
@@ -79,7 +80,7 @@ internal sealed class SquadTree
             _nested.Add((_parents[i], squads[i].Name));
         }
 
-        // Supervisors are created by recursion over the parents, which a cycle would never end.
+        // Reject cycles now: supervisors are created by recursion over the parents, which would never end in a cycle.
         for (int i = 0; i < squads.Count; i++)
         {
             _ = ChildToward(Region, i);

@@ -4,7 +4,7 @@ namespace TaskSwarm.Actors;
 
 /// <summary>Tells runs that their actor system is terminating.</summary>
 /// <remarks><see cref="ActorSystem.WhenTerminated"/> comes too late: it waits for a run's actors, which stop only
-/// between two windows. So an actor beside them gives the signal when it is stopped.</remarks>
+/// between two windows. So a separate top-level actor gives the signal when it is stopped.</remarks>
 internal sealed class SystemEnd : IExtension
 {
     private readonly string _name;
@@ -24,7 +24,7 @@ internal sealed class SystemEnd : IExtension
             ending.Cancel();
         }
 
-        // An actor that is created just then may never start.
+        // A watcher that is created while the system terminates may never start, so signal at termination too.
         _ = system.WhenTerminated.ContinueWith(_ => ending.Cancel(), TaskScheduler.Default);
     }
 
@@ -51,7 +51,7 @@ internal sealed class SystemEnd : IExtension
     {
         protected override bool Receive(object message) => false;
 
-        /// <summary>Akka's default would call <see cref="PostStop"/>.</summary>
+        /// <summary>Empty, since Akka's default would call <see cref="PostStop"/>, and so signal a shutdown.</summary>
         protected override void PreRestart(Exception reason, object message)
         {
         }
@@ -61,7 +61,9 @@ internal sealed class SystemEnd : IExtension
     }
 }
 
-/// <summary>The application has ended a run's actors between two windows, so the run's state is sound.</summary>
+/// <summary>
+/// The application has terminated a run's actors. That happens between two windows, so the run's state is consistent.
+/// </summary>
 /// <param name="clause">What has happened, for users.</param>
 internal sealed class HostEndedException(string clause) : InvalidOperationException(clause)
 {

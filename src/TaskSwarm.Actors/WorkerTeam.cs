@@ -6,26 +6,27 @@ using TaskSwarm.Kernel.Runs;
 namespace TaskSwarm.Actors;
 
 /// <summary>
-/// Threads that execute the regions of a window (fork-join). The calling thread takes one region after another; the
-/// helpers take some as well if the window lasts long, or if it has many events and <see cref="SharingDecision"/> says
-/// that sharing is faster. While it is not, the run can have a single region.
+/// Threads that execute the regions of a window (fork-join). The calling thread takes one region after another. Helper
+/// threads take regions too if the window lasts long, or if it has many events and <see cref="SharingDecision"/> finds
+/// parallel execution faster. While one thread is faster, the run can have a single region.
 /// </summary>
 internal sealed class WorkerTeam : IDisposable
 {
-    /// <summary>Age at which helpers join a window: 1 ms if windows are shared, 20 ms if only long ones are.</summary>
+    /// <summary>How long a window runs before helpers join it: 1 ms in parallel mode, and 20 ms otherwise.</summary>
     private static readonly long JoinAge = Stopwatch.Frequency / 1000;
     private static readonly long LateJoinAge = Stopwatch.Frequency / 50;
 
-    /// <summary>Duration of a window in which agents compute, instead of code being loaded: 100 ms.</summary>
-    private static readonly long VeryLong = Stopwatch.Frequency / 10;
+    /// <summary>A window longer than this counts even during warm-up, since its time is due to the agents, not to
+    /// loading code: 100 ms.</summary>
+    private static readonly long VeryLongWindow = Stopwatch.Frequency / 10;
 
     /// <summary>How long an idle helper spins before it sleeps: waking it takes some 50 microseconds.</summary>
     private static readonly long SpinTime = Stopwatch.Frequency / 5000;
 
-    private const int LookAfterMillis = 1;
+    private const int PollMillis = 1;
 
-    /// <summary>Age of the process's first run at which helpers begin: until then most time goes into loading and
-    /// compiling code, which takes longer on two threads than on one.</summary>
+    /// <summary>How long after the start of the process's first run helpers begin to work. Until then most time goes
+    /// into loading and compiling code, which takes longer on two threads than on one.</summary>
     private const int WarmUpMillis = 1000;
 
     private static readonly long FirstRun = Environment.TickCount64;
@@ -110,7 +111,7 @@ internal sealed class WorkerTeam : IDisposable
 
         // Before the process is warm, only very long windows say something about the agents.
         long time = Stopwatch.GetTimestamp() - begun;
-        if (IsWarm || time > VeryLong)
+        if (IsWarm || time > VeryLongWindow)
         {
             _decision.Add(events, time);
         }
@@ -127,7 +128,8 @@ internal sealed class WorkerTeam : IDisposable
         _decision.AddChange(Stopwatch.GetTimestamp() - begun);
     }
 
-    /// <summary>Executes all regions; helpers may take some from an instant on.</summary>
+    /// <summary>Executes all regions. Helpers may take regions from the <see cref="Stopwatch"/> timestamp
+    /// <paramref name="from"/> on.</summary>
     private void Share(long from)
     {
         _unfinished = _regions.Length;
@@ -169,7 +171,7 @@ internal sealed class WorkerTeam : IDisposable
     {
         if (_run.Exchange is ITimedExchange { WantsTimes: true } timed)
         {
-            // Every node compiles the same code, which would pass for work that they share.
+            // Exclude JIT time: every node compiles the same code, so that is not work which more nodes would divide.
             TimeSpan compiled = JitInfo.GetCompilationTime(currentThread: true);
             long begun = Stopwatch.GetTimestamp();
             region.TakeTurns(_window, _caller);
@@ -246,7 +248,9 @@ internal sealed class WorkerTeam : IDisposable
         }
     }
 
-    /// <summary>Waits to be woken, but polls as well: the calling thread may be in a long turn.</summary>
+    /// <summary>
+    /// Waits to be woken, but also polls, since the thread that would wake it may be busy with a long turn.
+    /// </summary>
     /// <returns>Whether it was woken.</returns>
     private bool Sleep()
     {
@@ -257,7 +261,7 @@ internal sealed class WorkerTeam : IDisposable
             Interlocked.MemoryBarrier();
             if (!_closing && !IsShared)
             {
-                isWoken = Monitor.Wait(_gate, _regions.Length == 1 ? Timeout.Infinite : LookAfterMillis);
+                isWoken = Monitor.Wait(_gate, _regions.Length == 1 ? Timeout.Infinite : PollMillis);
             }
 
             _sleeping--;

@@ -5,14 +5,14 @@ using TaskSwarm.Kernel.Events;
 
 namespace TaskSwarm.Actors;
 
-/// <summary>The actors outside a run that have written to its agents. An <c>Ask</c> that can get no answer fails at
-/// once, since by default it has no timeout.</summary>
-internal sealed class Outsiders
+/// <summary>Tracks the actors outside a run that have sent messages to its agents, and routes the replies. An
+/// <c>Ask</c> that can get no answer is failed at once, since by default it has no timeout.</summary>
+internal sealed class OutsideSenders
 {
     /// <summary>For each agent, the outside actor that last sent it a message.</summary>
     private readonly SortedDictionary<int, (IActorRef Outside, IActorRef Agent)> _writers = [];
 
-    /// <summary>The senders of unanswered asks, with the agents that they have asked.</summary>
+    /// <summary>The sender of each unanswered ask, with the agent's actor that it has asked.</summary>
     private readonly Dictionary<IActorRef, IActorRef> _askers = [];
 
     /// <summary>Logs why an agent's actor does not take a message, and tells a sender that waits for an answer.
