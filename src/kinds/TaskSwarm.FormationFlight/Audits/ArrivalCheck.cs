@@ -12,8 +12,9 @@ using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Audits;
 
-/// <summary>Checks on the tracks that drones got to where their completed tasks say: into their slots, onto the ground,
-/// and home. What the run admits itself, such as a missed slot or a landing elsewhere, is no finding.</summary>
+/// <summary>Checks on the sampled tracks that drones really reached what their completed tasks claim: their slots, the
+/// ground, and home. A failure that the run reports itself, such as a missed slot or a landing elsewhere, is not a
+/// finding.</summary>
 internal sealed class ArrivalCheck(FlightPlan plan)
 {
     private const string Slots = "slots";
@@ -21,11 +22,11 @@ internal sealed class ArrivalCheck(FlightPlan plan)
 
     private readonly Dictionary<int, Fix> _last = [];
 
-    /// <summary>How far from its start each drone says that it has last landed, m.</summary>
+    /// <summary>For each drone, the distance from its start position that it reported at its last landing, m.</summary>
     private readonly Dictionary<int, double> _landedFromHome = [];
 
-    /// <summary>For each leg that is under way and each of its slots, how near a drone has come to it. A leg is left
-    /// out once the run itself says that one of its slots was not flown.</summary>
+    /// <summary>For each leg in progress and each of its slots, the closest that a drone has come to the slot. A leg is
+    /// removed once the run itself reports that one of its slots was not flown.</summary>
     private readonly Dictionary<int, Dictionary<int, Approach>> _approaches = [];
     private readonly List<AuditFinding> _findings = [];
 
@@ -47,7 +48,8 @@ internal sealed class ArrivalCheck(FlightPlan plan)
 
     public IReadOnlyList<AuditFinding> Findings => _findings;
 
-    /// <summary>Without a limit of speed, nothing is known of the time between two samples.</summary>
+    /// <summary>Ideal drones have no speed limit, so their position between two samples is unknown. A formation that
+    /// drifts has no fixed slots.</summary>
     private bool ChecksSlots => !plan.Ideal && !plan.IsAdrift;
 
     public void OnEvent(in EventRecord record)
@@ -96,7 +98,7 @@ internal sealed class ArrivalCheck(FlightPlan plan)
         }
     }
 
-    /// <summary>How far a drone can get in a time, m.</summary>
+    /// <summary>The farthest that a drone can fly in a given time, with wind and gusts, m.</summary>
     private double Unseen(SimDuration time) =>
         (plan.TopSpeed + plan.Wind.Mean.Length + (2 * plan.Wind.Gust)) * time.Seconds;
 

@@ -14,20 +14,22 @@ using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Audits;
 
-/// <summary>Takes collisions, falls and crossings of the fence for accidents. It excuses a collision only if the
-/// pre-flight report names a lack of room or of energy, or if a drone without control could not be heard or avoided.
-/// </summary>
+/// <summary>Judges a flight under random faults: collisions, falls and fence breaches are accidents. A collision is
+/// excused only if the pre-flight report warned of a lack of room or of energy, or if a drone whose computer was down
+/// could not be heard or avoided.</summary>
 internal sealed class FlightStormReferee(FlightPlan plan, Simulation simulation) : StormReferee
 {
     private readonly List<Accident> _accidents = [];
     private readonly HashSet<AgentId> _down = [];
 
-    /// <summary>The joules that each drone has used, now and when it last lost its link.</summary>
+    /// <summary>The joules that each drone has used so far.</summary>
     private readonly double[] _used = new double[plan.Drones.Count];
+
+    /// <summary>The joules that each drone had used when it last lost its link.</summary>
     private readonly Dictionary<AgentId, double> _usedAtLoss = [];
     private bool _hasLowBattery;
 
-    /// <summary>The time of the mission, and how well it was flown.</summary>
+    /// <summary>The duration of the mission, and measures of how well it was flown.</summary>
     public override IReadOnlyList<ObjectiveTerm> Objective =>
     [
         new(CommonMetrics.TasksMakespanSeconds),
@@ -106,7 +108,8 @@ internal sealed class FlightStormReferee(FlightPlan plan, Simulation simulation)
             ? "a drone is hit while its computer is down, by one that cannot hear it or is down too"
             : Foreseen?.LackOfRoom ?? ExcuseOfBattery(one) ?? ExcuseOfBattery(other);
 
-    /// <summary>The report's warning holds for a drone that lost its link with less than a way out may take.</summary>
+    /// <summary>The pre-flight warning of a lack of energy, if the drone lost its link with less energy than a way out
+    /// may need; else null.</summary>
     private string? ExcuseOfBattery(AgentId drone) =>
         _usedAtLoss.TryGetValue(drone, out double used) && Foreseen is { } check
         && plan.TypeOf(drone.Index).Model.Battery - used < check.MostJoulesOf(plan.TypeOf(drone.Index))

@@ -7,12 +7,12 @@ using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Audits;
 
-/// <summary>Names each drone that meets the ground that a mission states while it travels.</summary>
+/// <summary>Reports each drone that flies into the terrain that the mission states. A landing does not count.</summary>
 internal sealed class GroundAudit(FlightPlan plan) : RunAudit
 {
     private const string Ground = "ground";
 
-    /// <summary>The drones that were travelling through the air at their last samples.</summary>
+    /// <summary>The drones that were airborne and faster than a touchdown at their last sample.</summary>
     private readonly SortedSet<int> _travelling = [];
     private readonly SortedDictionary<int, AuditFinding> _findings = [];
 

@@ -10,16 +10,16 @@ using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Audits;
 
-/// <summary>Checks on the tracks that a drone has stayed at each point that counts as visited, within the point's
-/// window, and that it has the skills.</summary>
+/// <summary>Checks on the sampled tracks that each point that counts as visited had a drone with the required skills
+/// stay there long enough, beginning within the point's time window.</summary>
 internal sealed class PointCheck(FlightPlan plan)
 {
     public const string Rule = "points";
 
-    /// <summary>Samples are rounded, m.</summary>
+    /// <summary>Tolerance for the rounding of samples, m.</summary>
     private const double Rounding = 0.01;
 
-    /// <summary>For each drone, the points that it has begun and not done.</summary>
+    /// <summary>For each drone, the visits that it has begun and not completed.</summary>
     private readonly Dictionary<AgentId, SortedDictionary<TaskId, Watch>> _begun = [];
     private readonly List<AuditFinding> _findings = [];
 
@@ -85,7 +85,7 @@ internal sealed class PointCheck(FlightPlan plan)
         _findings.Add(new AuditFinding(Rule, name, textFor(leg.LabelOf(leg.IndexOf(task))), at));
     }
 
-    /// <summary>How often a drone was sampled at a point, and how often it has left that.</summary>
+    /// <summary>Counts the samples in which a drone was at a point, and the times that it left the point.</summary>
     private sealed class Watch
     {
         private bool _isThere = true;

@@ -11,23 +11,24 @@ using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Audits;
 
-/// <summary>Finds the closest approach from the positions of the drones. The run itself only reports what they sensed,
-/// and a drone that overlooks another neither avoids nor reports it.</summary>
+/// <summary>Finds the closest approach of two drones from their true positions. The run itself reports only what drones
+/// sensed, and a drone that overlooks another neither avoids nor reports it.</summary>
 internal sealed class SeparationAudit(FlightPlan plan) : RunAudit, IRegionReader
 {
     private const string Separation = "separation";
 
-    /// <summary>The rounding of two samples, m.</summary>
+    /// <summary>Tolerance for the rounding of two samples, m.</summary>
     private const double Rounding = 0.01;
 
-    /// <summary>Ideal drones do not avoid each other.</summary>
+    /// <summary>The smallest allowed distance, m; 0 for ideal drones, which do not avoid each other.</summary>
     private readonly double _least = plan.Ideal ? 0 : MissionVerdict.Allowance * plan.Control.Separation;
 
     /// <summary>The drones in the air at the latest instant, and where they are.</summary>
     private readonly List<AgentId> _drones = [];
     private readonly List<Vec3> _places = [];
 
-    /// <summary>What regions have found at the latest instant, and at later ones.</summary>
+    /// <summary>The results that the simulation's regions have computed for the latest sampled instant and later ones.
+    /// </summary>
     [Transient]
     private readonly List<RegionApproach> _regions = [];
 
@@ -82,7 +83,7 @@ internal sealed class SeparationAudit(FlightPlan plan) : RunAudit, IRegionReader
     public override IEnumerable<AuditFinding> Conclude(RunResult result) =>
         !_isAdmitted && Closest().Finding is { } finding ? [finding] : [];
 
-    /// <summary>The closest approach below a distance in metres; null without one.</summary>
+    /// <summary>The closest pair of drones that is less than the given metres apart; null if there is none.</summary>
     private static Approach? ClosestIn(AirborneSwarm swarm, double metres, IEnumerable<RegionApproach> regions)
     {
         Approach? closest = null;
@@ -107,7 +108,7 @@ internal sealed class SeparationAudit(FlightPlan plan) : RunAudit, IRegionReader
         return closest;
     }
 
-    /// <summary>The closest approach that is too close, the latest instant included.</summary>
+    /// <summary>The closest violation of the separation so far, including the latest instant.</summary>
     private (double Metres, AuditFinding? Finding) Closest()
     {
         var swarm = new AirborneSwarm([.. _drones.Select(drone => drone.Index)], [.. _places]);
@@ -125,14 +126,15 @@ internal sealed class SeparationAudit(FlightPlan plan) : RunAudit, IRegionReader
 
     private string NameOf(int drone) => FlightPlan.NameOf(drone, plan.Drones.Count);
 
-    /// <summary>The distance between two drones, the one with the lower number first.</summary>
+    /// <summary>Two drones and their distance; <c>One</c> has the lower number.</summary>
     private sealed record Approach(double Metres, int One, int Other)
     {
-        /// <summary>Rounded samples can have equal distances, and the order of a search depends on the regions.
-        /// </summary>
+        /// <summary>The sort key. Drone numbers break ties, since rounded samples can give equal distances, and the
+        /// order in which pairs are found depends on the regions.</summary>
         public (double, int, int) Rank => (Metres, One, Other);
     }
 
-    /// <summary>The drones that one region had in the air at an instant, and the closest that are too close.</summary>
+    /// <summary>One region's airborne drones at an instant, and their closest pair if it violates the separation.
+    /// </summary>
     private sealed record RegionApproach(SimTime At, int[] Drones, Approach? Closest) : RegionSum;
 }

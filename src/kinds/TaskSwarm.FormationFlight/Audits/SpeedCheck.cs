@@ -8,19 +8,20 @@ using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Audits;
 
-/// <summary>Holds each drone's sampled velocities against the limits of its type, until it falls.</summary>
+/// <summary>Checks each drone's sampled velocities against the limits of its type, until the drone falls.</summary>
 internal sealed class SpeedCheck(FlightPlan plan)
 {
     public const string Rule = "speeds";
 
-    /// <summary>A drone may be faster by this share: its thrust is worked out from an estimate of the wind.</summary>
+    /// <summary>The share by which a drone may exceed a limit, since its thrust is computed from an estimate of the
+    /// wind.</summary>
     private const double Allowance = 0.02;
 
-    /// <summary>Samples are rounded, m/s.</summary>
+    /// <summary>Tolerance for the rounding of samples, m/s.</summary>
     private const double Rounding = 0.01;
 
-    /// <summary>The drones that have been within their limits. One that starts in motion, or whose limits a fork has
-    /// lowered, needs time to brake.</summary>
+    /// <summary>The drones that have been within their limits at least once; only these are checked. A drone that
+    /// starts in motion, or whose limits a fork has lowered, needs time to brake.</summary>
     private readonly HashSet<int> _settled = [];
     private readonly HashSet<int> _fallen = [];
 
@@ -62,8 +63,8 @@ internal sealed class SpeedCheck(FlightPlan plan)
         _ => Invariant($"descends at {excess.Speed:0.##} m/s, but its maxDescent is {excess.Limit:0.##} m/s"),
     };
 
-    /// <summary>Whether the air explains no such speed. A drone may drift with the mean wind, and a gust may add its
-    /// own speed. All are in m/s.</summary>
+    /// <summary>Whether a speed exceeds its limit by more than the wind explains. A drone may drift with the mean wind,
+    /// and a gust may add to that. All values are in m/s.</summary>
     private static bool Exceeds(double speed, double limit, double wind, double gust) =>
         speed > (Math.Max(limit, wind) * (1 + Allowance)) + gust + Rounding;
 

@@ -10,13 +10,13 @@ using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Audits;
 
-/// <summary>Holds each drone's track against the fence, by a geometry of its own, against its limits and against its
-/// tasks, and adds up distance and energy.</summary>
+/// <summary>Checks each drone's sampled track against the fence, the drone's speed limits and its tasks, and recomputes
+/// the totals of distance and energy. The fence geometry is implemented apart from that of the simulation.</summary>
 internal sealed class TrackAudit(FlightPlan plan) : RunAudit
 {
     private const string Fences = "fences";
 
-    /// <summary>Samples are rounded, m.</summary>
+    /// <summary>Tolerance for the rounding of samples, m.</summary>
     private const double Rounding = 0.01;
 
     private readonly List<Track> _tracks = [];
@@ -67,7 +67,7 @@ internal sealed class TrackAudit(FlightPlan plan) : RunAudit
         Track track = _tracks[record.Agent.Index];
         if (record.Event is not DroneSampled sample)
         {
-            // The drone says so itself, which fails the run.
+            // The drone reports the breach itself, which fails the run, so the audit need not report it.
             track.Breach = null;
             track.NextCheck = double.PositiveInfinity;
             return;
@@ -109,7 +109,8 @@ internal sealed class TrackAudit(FlightPlan plan) : RunAudit
         .. Total(result, DroneMetrics.EnergyKj, _tracks.Sum(track => track.Last?.Energy ?? 0) / 1000, 0.001),
     ];
 
-    /// <summary>The distance to the nearest limit, m; negative beyond it.</summary>
+    /// <summary>The distance to the nearest fence, no-fly zone or ceiling, m, negative beyond it; and the words for a
+    /// breach of it.</summary>
     private static (double Room, string Where) RoomAt(FenceSection fence, Vec3 place)
     {
         double below = (fence.Ceiling ?? double.MaxValue) - place.Z;
@@ -146,7 +147,8 @@ internal sealed class TrackAudit(FlightPlan plan) : RunAudit
 
         public double Metres { get; set; }
 
-        /// <summary>The drone cannot reach the fence before it has flown so far in all, m.</summary>
+        /// <summary>The value of <see cref="Metres"/> at which to check again: the drone cannot reach the fence sooner.
+        /// </summary>
         public double NextCheck { get; set; }
 
         public double Deepest { get; set; }

@@ -11,10 +11,10 @@ using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Audits;
 
-/// <summary>Checks that the formation passed the waypoints of each leg that counts as flown. The station only sees to
-/// the last one: on the way, the frame moves on whether the drones can follow or not.</summary>
-/// <remarks>At each instant one drone stands for the formation: that of the innermost slot, unless it replaces a lost
-/// one and may still be on its way.</remarks>
+/// <summary>Checks that the formation passed the waypoints of each leg that counts as flown. The ground station checks
+/// only the last waypoint: before that, the reference frame moves on whether the drones can follow or not.</summary>
+/// <remarks>At each instant one drone represents the formation: the holder of the innermost slot, unless it is a
+/// replacement for a lost drone and may still be on its way to the slot.</remarks>
 internal sealed class WaypointAudit(FlightPlan plan) : RunAudit
 {
     private const string Waypoints = "waypoints";
@@ -63,7 +63,7 @@ internal sealed class WaypointAudit(FlightPlan plan) : RunAudit
     public override string TrueEndReason(string stated) =>
         _isSpoilt && stated == GroundAgent.Flown ? GroundAgent.Over : stated;
 
-    /// <summary>A leg as written; null if it binds the drones to no waypoints.</summary>
+    /// <summary>The leg's section in the scenario; null if the drones need not pass any waypoints on it.</summary>
     private LegSection? RouteOf(int leg) =>
         !plan.IsAdrift && plan.LegAt(leg) is FormationLeg { Route: { Waypoints.Count: > 0 } route } ? route : null;
 
@@ -101,7 +101,7 @@ internal sealed class WaypointAudit(FlightPlan plan) : RunAudit
 
     private void Check(Passage passage, LegSection route, int leg, SimTime now)
     {
-        // The search goes on from the last visit, so a leg that was flown well takes one pass.
+        // The search continues from where the previous waypoint was passed, so a well-flown leg takes one pass.
         List<(Vec3 At, double Reach)> places = passage.Places;
         int at = 0;
         foreach ((int i, Vec3 waypoint) in route.Waypoints.SkipLast(passage.IsEndAdmitted ? 1 : 0).Index())
@@ -125,11 +125,11 @@ internal sealed class WaypointAudit(FlightPlan plan) : RunAudit
         }
     }
 
-    /// <summary>The track of one formation.</summary>
+    /// <summary>The recorded track of the formation on one leg.</summary>
     private sealed class Passage
     {
-        /// <summary>Where the drone that stands for it was, and how far from it a waypoint counts as visited, m.
-        /// </summary>
+        /// <summary>The positions of the drone that represents the formation, each with the distance within which a
+        /// waypoint counts as passed, m.</summary>
         public List<(Vec3 At, double Reach)> Places { get; } = [];
 
         public Dictionary<int, AgentId> FirstHolders { get; } = [];

@@ -7,10 +7,11 @@ namespace TaskSwarm.FormationFlight.Control;
 /// <remarks>The second derivatives are constant between knots, and are integrated in one pass.</remarks>
 internal sealed class BlendedPath
 {
-    /// <summary>Knots that are nearer are at one place, m.</summary>
+    /// <summary>Knots that are closer together than this count as one, m.</summary>
     private const double SameKnot = 1e-7;
 
-    /// <summary>A piece has one speed limit, so a slot's velocity should change by at most this share on it.</summary>
+    /// <summary>The largest share by which a slot's velocity should change on one piece, since a piece has a single
+    /// speed limit.</summary>
     private const double MaxChange = 0.25;
     private const int MaxPiecesBetweenKnots = 16;
 
@@ -24,7 +25,8 @@ internal sealed class BlendedPath
 
     private BlendedPath(TurnPlanner turns) => _turns = turns;
 
-    /// <summary>The pieces of some segments, each of which has a blend at its start.</summary>
+    /// <summary>Cuts a course into pieces; <paramref name="blends"/> has the blend at the start of each segment.
+    /// </summary>
     public static List<CoursePiece> Of(IReadOnlyList<CourseSegment> segments, CornerBlend[] blends, TurnPlanner turns)
     {
         var path = new BlendedPath(turns);
@@ -71,7 +73,8 @@ internal sealed class BlendedPath
     {
         if (!blend.IsStop)
         {
-            // The frame moves on smoothly, while the line from which it deviates changes.
+            // The deviation is measured from the new segment now; subtracting the corner keeps the frame's motion
+            // smooth.
             _deviation = _deviation with
             {
                 ShiftSlope = _deviation.ShiftSlope - segment.Kink,
@@ -100,7 +103,7 @@ internal sealed class BlendedPath
             YawBend = _deviation.YawBend + knot.YawBend,
         };
 
-        // Outside the blends, only rounding errors are left.
+        // Outside all blends the deviation is zero, so clear the rounding errors.
         if (knot.Shifts < 0 && _openShifts == 0)
         {
             _deviation = _deviation with { Shift = Vec3.Zero, ShiftSlope = Vec3.Zero, ShiftBend = Vec3.Zero };
@@ -131,8 +134,8 @@ internal sealed class BlendedPath
         }
     }
 
-    /// <summary>What changes at a distance along the course, m: the second derivatives, and the numbers of blends that
-    /// are under way.</summary>
+    /// <summary>A distance along the course, m, at which the second derivatives and the counts of active blends change,
+    /// and by how much.</summary>
     private readonly record struct Knot(
         double At, Vec3 ShiftBend = default, double YawBend = 0, int Shifts = 0, int Yaws = 0);
 }

@@ -3,26 +3,27 @@ namespace TaskSwarm.FormationFlight.Control;
 /// <summary>How much room a formation takes for a corner, in ascending order.</summary>
 internal enum CornerRounding
 {
-    /// <summary>It stops, and turns on the spot.</summary>
+    /// <summary>The formation stops, and turns on the spot.</summary>
     Stop,
 
-    /// <summary>It flies on, but all but keeps to the lines.</summary>
+    /// <summary>The formation keeps moving, but stays very close to the straight lines.</summary>
     Tight,
 
-    /// <summary>It takes half the room of a wide corner.</summary>
+    /// <summary>The formation cuts the corner by half as much as with <see cref="Wide"/>.</summary>
     Narrow,
 
-    /// <summary>It may pass the waypoint at the full distance.</summary>
+    /// <summary>The formation may cut the corner by the full allowed distance from the waypoint.</summary>
     Wide,
 }
 
-/// <summary>Over which distances before and after a corner a frame changes from one segment to the next.</summary>
-/// <param name="Shift">That for the direction of the origin, m; 0 at a stop.</param>
-/// <param name="Yaw">That for the heading, m; 0 at a stop. At the start of a course, all of it lies after the corner.
-/// </param>
+/// <summary>The distances before and after a corner over which the reference frame changes from one segment to the
+/// next.</summary>
+/// <param name="Shift">The distance over which the origin's direction of travel changes, m; 0 at a stop.</param>
+/// <param name="Yaw">The distance over which the heading changes, m; 0 at a stop. At the start of a course, the whole
+/// change lies after the corner.</param>
 internal readonly record struct CornerBlend(double Shift, double Yaw)
 {
-    /// <summary>The share of the greatest distance from a waypoint that a tight corner may take.</summary>
+    /// <summary>The share of the largest allowed corner cut that a tight corner may use.</summary>
     private const double TightShare = 1.0 / 16;
 
     /// <summary>Waypoints that follow each other within this time are smoothed together, s.</summary>
@@ -31,11 +32,12 @@ internal readonly record struct CornerBlend(double Shift, double Yaw)
     /// <summary>Half of a turn takes at least this time at cruise speed, s.</summary>
     private const double YawSeconds = 2;
 
-    /// <summary>Half of a wide turn takes so many times the reach of the formation. At a right angle, the inner slots
-    /// then still fly forwards.</summary>
+    /// <summary>Half of a wide turn is at least this many times as long as the formation's radius. At a right angle,
+    /// the inner slots then still fly forwards.</summary>
     private const double YawReaches = 2;
 
-    /// <summary>No corner is rounded more than it takes to fly it with this share of the acceleration.</summary>
+    /// <summary>A corner is rounded no more than is needed to fly it with this share of the allowed acceleration.
+    /// </summary>
     private const double EasyShare = 0.25;
 
     public bool IsStop => Yaw == 0;
@@ -96,8 +98,9 @@ internal readonly record struct CornerBlend(double Shift, double Yaw)
             Math.Max(YawSeconds * speed, share * YawReaches * reach));
     }
 
-    /// <summary>Shortened so that it does not reach beyond the far end of another blend, some metres away. Blends then
-    /// begin and end in order, so that direction and heading never overshoot, and none spans a stop.</summary>
+    /// <summary>This blend, shortened so that it does not reach beyond the far end of the blend of a corner that is
+    /// <paramref name="metres"/> away. Blends then begin and end in order, so that direction and heading never
+    /// overshoot, and no blend spans a stop.</summary>
     private CornerBlend Beside(CornerBlend other, double metres) =>
         new(Math.Min(Shift, other.Shift + metres), Math.Min(Yaw, other.Yaw + metres));
 }

@@ -9,15 +9,16 @@ namespace TaskSwarm.FormationFlight.Control;
 /// straight lines between the waypoints, and the formation faces along them. It either rounds a corner and turns in
 /// flight, or stops there and turns on the spot. A column may instead bend along a <see cref="LeaderTrack"/>.
 /// </summary>
-/// <remarks>Computed once, so the control period has no influence on it, and a drone that knows the departure knows the
-/// frame exactly.</remarks>
+/// <remarks>The course is computed once, so it does not depend on the control period, and a drone that knows the
+/// departure time knows the frame exactly.</remarks>
 [Immutable]
 internal sealed class Course
 {
     /// <summary>Shorter lines are rounding errors, m.</summary>
     public const double Shortest = 1e-3;
 
-    /// <summary>A unit vector with a shorter level part is vertical, and gives no heading.</summary>
+    /// <summary>A unit vector whose horizontal part is shorter than this counts as vertical, and gives no heading.
+    /// </summary>
     private const double Steep = 0.1;
 
     private readonly Reference _start;
@@ -45,15 +46,16 @@ internal sealed class Course
     /// <summary>The frame at rest after the leg.</summary>
     public Reference End { get; }
 
-    /// <summary>The same as the next leg finds it: facing along the last line, whether sides were swapped or not.
-    /// </summary>
+    /// <summary>The frame at rest from which the next leg starts. Unlike <see cref="End"/>, it faces along the last
+    /// line even if the formation has swapped sides.</summary>
     public Reference Goal { get; }
 
-    /// <summary>How the formation swaps sides; nothing moves in it if it never does.</summary>
+    /// <summary>How the formation swaps sides; a swap that moves no slot if it never does.</summary>
     public SideSwap Swap => End.Swap;
 
-    /// <summary>The lines from waypoint to waypoint. Each begins and ends when the frame passes these. Beside a rounded
-    /// corner, a line's profile has the true duration and peak, but only approximates the ramps.</summary>
+    /// <summary>The lines from waypoint to waypoint. Each begins and ends when the frame passes its waypoints. Next to
+    /// a rounded corner, a line's speed profile has the true duration and peak, but only approximates the ramps.
+    /// </summary>
     public IReadOnlyList<Line> Lines { get; }
 
     /// <summary>The exact motion, in order.</summary>
@@ -65,8 +67,9 @@ internal sealed class Course
             ? level.Normalized()
             : null;
 
-    /// <summary>The heading for each line between some points; null where a formation keeps the one that it has. Lines
-    /// that are shorter than a tolerance, m, as seen from above, give one only once they add up to that.</summary>
+    /// <summary>The heading for each line through the points; null where the formation keeps its heading. Lines that
+    /// are horizontally shorter than <paramref name="tolerance"/> (m) give a heading only once they add up to that
+    /// length.</summary>
     public static IEnumerable<Vec3?> HeadingsAlong(Vec3 start, IEnumerable<Vec3> points, double tolerance)
     {
         Vec3 from = start;
@@ -108,11 +111,11 @@ internal sealed class Course
         pieces[0].Begins, segment.From, segment.Direction,
         SpeedProfile.Joining([.. pieces.Select(piece => piece.Profile)]));
 
-    /// <summary>A point, with the limits on the way to it.</summary>
+    /// <summary>A waypoint, with the limits of speed and acceleration on the way to it.</summary>
     /// <param name="To">The point, m.</param>
     /// <param name="Speed">Cruise speed of the origin, m/s.</param>
-    /// <param name="Acceleration">Of the origin along its way, m/s^2.</param>
-    /// <param name="TurnAcceleration">Of any slot at a rounded corner, in all directions together, m/s^2.</param>
+    /// <param name="Acceleration">Acceleration of the origin along its path, m/s^2.</param>
+    /// <param name="TurnAcceleration">Largest total acceleration of any slot at a rounded corner, m/s^2.</param>
     internal readonly record struct Step(Vec3 To, double Speed, double Acceleration, double TurnAcceleration)
     {
         /// <summary>The widest rounding that the mission allows at the point.</summary>

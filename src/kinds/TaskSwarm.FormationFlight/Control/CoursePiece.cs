@@ -5,28 +5,29 @@ namespace TaskSwarm.FormationFlight.Control;
 
 /// <summary>A part of a course on which the frame's origin and heading are quadratic in the distance flown.</summary>
 /// <param name="Segment">The segment along which that distance is measured.</param>
-/// <param name="Along">Where on the segment it begins, m.</param>
-/// <param name="Length">Its length, m; in a turn on the spot, the way of the outermost slot.</param>
-/// <param name="Deviation">How the frame differs from the segment at its start.</param>
+/// <param name="Along">Where on the segment the piece begins, m.</param>
+/// <param name="Length">Length of the piece, m; for a turn on the spot, the distance that the outermost slot flies.
+/// </param>
+/// <param name="Deviation">How the frame deviates from the segment at the start of the piece.</param>
 /// <param name="Swap">How the formation swaps sides.</param>
 /// <param name="IsSwapped">Whether the sides are swapped on the segment.</param>
 internal sealed record CoursePiece(
     CourseSegment Segment, double Along, double Length, FrameDeviation Deviation, SideSwap Swap, bool IsSwapped)
 {
-    /// <summary>The turn that it makes at a stop before the segment; null if the origin moves.</summary>
+    /// <summary>The turn on the spot at a stop before the segment; null if the origin moves on this piece.</summary>
     public CornerTurn? SpotTurn { get; init; }
 
-    /// <summary>Whether the formation turns on it, in flight or on the spot.</summary>
+    /// <summary>Whether the formation turns on this piece, in flight or on the spot.</summary>
     public bool Turns => SpotTurn is not null || Deviation.Yaws;
 
-    /// <summary>Where on the course it begins, m.</summary>
+    /// <summary>Where on the course the piece begins, m.</summary>
     public double Start => Segment.Start + Along;
 
-    /// <summary>Its part between two distances along the course, m.</summary>
+    /// <summary>The part of this piece between two distances along the course, m.</summary>
     public CoursePiece Between(double from, double to) =>
         this with { Along = from - Segment.Start, Length = to - from, Deviation = Deviation.After(from - Start) };
 
-    /// <summary>The frame some metres into it, at a speed along the segment, m/s.</summary>
+    /// <summary>The frame at a distance into the piece, m, for a speed along the segment, m/s.</summary>
     public Reference At(double metres, double speed)
     {
         if (SpotTurn is { } turn)
@@ -45,7 +46,7 @@ internal sealed record CoursePiece(
         };
     }
 
-    /// <summary>Where the frame would be some metres into it if it kept to the segment.</summary>
+    /// <summary>The frame at a distance into the piece, m, as it would be without any rounding of corners.</summary>
     public Reference Unrounded(double metres)
     {
         Vec3 origin = Segment.From + (Segment.Direction * (Along + metres));
@@ -56,7 +57,8 @@ internal sealed record CoursePiece(
     private static Vec3 Turned(Vec3 heading, double angle) =>
         angle == 0 ? heading : VectorMath.Turn(new Vec3(StableMath.Cos(angle), StableMath.Sin(angle), 0), heading);
 
-    /// <summary>The frame when a share of a turn is left, which falls at a rate, 1/s.</summary>
+    /// <summary>The frame during a turn on the spot. <paramref name="left"/> is the share of the turn that remains, and
+    /// <paramref name="rate"/> how fast that share falls, 1/s.</summary>
     private Reference OnTheSpot(CornerTurn turn, double left, double rate)
     {
         Reference after = Unrounded(0);
@@ -71,8 +73,8 @@ internal sealed record CoursePiece(
     }
 }
 
-/// <summary>How a frame differs from one on the straight line: by a shift, m, and a yaw to the left, rad. Each has its
-/// first and second derivative by the distance along the line.</summary>
+/// <summary>How a frame deviates from the straight segment: by a shift, m, and a yaw to the left, rad. <c>Slope</c> and
+/// <c>Bend</c> are their first and second derivatives by the distance along the segment.</summary>
 internal readonly record struct FrameDeviation(
     Vec3 Shift, Vec3 ShiftSlope, Vec3 ShiftBend, double Yaw, double YawSlope, double YawBend)
 {
@@ -89,7 +91,8 @@ internal readonly record struct FrameDeviation(
     };
 }
 
-/// <summary>A piece with the time of its start, s, its speeds, and a bound on that of the fastest slot, m/s.</summary>
+/// <summary>A piece of a course with its start time, s, its speed profile, and an upper bound on the speed of the
+/// fastest slot, m/s.</summary>
 internal sealed record TimedPiece(CoursePiece Piece, double Begins, SpeedProfile Profile, double SlotSpeed)
 {
     public double Ends => Begins + Profile.Seconds;

@@ -40,7 +40,7 @@ internal sealed class CourseSegment
 
     public double End => Start + Length;
 
-    /// <summary>Where the formation faces on it.</summary>
+    /// <summary>The direction in which the formation faces on this segment.</summary>
     public Vec3 Heading { get; }
 
     /// <summary>The change of <see cref="Direction"/> at its corner.</summary>
@@ -52,8 +52,8 @@ internal sealed class CourseSegment
     /// <summary>The widest rounding that the mission allows at its corner.</summary>
     public CornerRounding Widest { get; private init; }
 
-    /// <summary>The segments through some points, for a formation that turns for lines longer than some metres.
-    /// </summary>
+    /// <summary>The segments through the given waypoints. The formation turns only for lines that are longer than
+    /// <paramref name="turnsFrom"/> metres.</summary>
     public static List<CourseSegment> Through(Reference start, IReadOnlyList<Course.Step> steps, double turnsFrom)
     {
         IEnumerable<Vec3?> headings = Course.HeadingsAlong(start.Origin, steps.Select(step => step.To), turnsFrom);

@@ -22,7 +22,7 @@ internal sealed record Formation(string Name, IReadOnlyList<Vec3> Offsets)
     /// <summary>Smallest distance between two slots, m; infinity for fewer than two.</summary>
     public double SmallestSpacing() => _smallestSpacing.Value;
 
-    /// <summary>How far ahead of the origin the last slot is, m.</summary>
+    /// <summary>The x offset of the rearmost slot, m; negative behind the origin.</summary>
     public double Rear { get; } = Offsets.Min(offset => offset.X);
 
     /// <summary>How far from the origin the farthest slot is, m.</summary>
@@ -34,10 +34,11 @@ internal sealed record Formation(string Name, IReadOnlyList<Vec3> Offsets)
     /// <summary>The same formation without the slots after the first <paramref name="count"/>.</summary>
     public Formation First(int count) => count < Count ? new Formation(Name, [.. Offsets.Take(count)]) : this;
 
-    /// <summary>An offset moved away from the centre by a share of its distance, but not downwards.</summary>
+    /// <summary>A slot's offset in a copy of the formation that is larger by a share. The copy grows sideways from the
+    /// centre and upwards from the lowest slot.</summary>
     public Vec3 Widened(Vec3 offset, double share) => offset + ((offset - _centre with { Z = _lowest }) * share);
 
-    /// <summary>The offsets next to one that are nearer to the centre.</summary>
+    /// <summary>The offsets of a slot's neighbours that are nearer to the centre than the slot is.</summary>
     public IEnumerable<Vec3> InnerNeighbours(Vec3 offset) =>
         Neighbours(offset).Where(other => other.DistanceTo(_centre) < offset.DistanceTo(_centre));
 

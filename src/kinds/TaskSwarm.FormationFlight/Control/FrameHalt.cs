@@ -1,13 +1,14 @@
 namespace TaskSwarm.FormationFlight.Control;
 
-/// <summary>Where the frame of a formation has last waited for a relief, in seconds of its course; 0 if it has not.
-/// </summary>
+/// <summary>The point, in seconds of its course, at which the formation's frame last stopped to wait for a replacement
+/// drone; 0 if it has not stopped.</summary>
 internal readonly record struct FrameHalt(double Seconds)
 {
-    /// <summary>The time that the frame loses by gathering speed again, which takes twice as long, s.</summary>
+    /// <summary>The time that the frame loses by accelerating again after a stop, s. The acceleration lasts twice as
+    /// long.</summary>
     public const double Loss = 4;
 
-    /// <summary>The frame at a time since its departure, which is put off by each wait.</summary>
+    /// <summary>The frame at a time since its departure. Each wait postpones that departure.</summary>
     public Reference FrameOn(Course course, double seconds)
     {
         if (Seconds <= 0 || seconds >= Seconds + Loss)

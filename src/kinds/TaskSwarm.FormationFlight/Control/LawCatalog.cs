@@ -19,7 +19,7 @@ internal enum LawFamily
     /// <summary>Self-organised flocking, without slots.</summary>
     Flocking,
 
-    /// <summary>A law that a program has added.</summary>
+    /// <summary>A law that a user's program has registered.</summary>
     Own,
 }
 
@@ -38,15 +38,16 @@ internal sealed record LawChoice(string Name, LawFamily Family) : IShaped<LawCho
         .Select(name => Array.Find(Shipped, law => law.Name == name) ?? new LawChoice(name, LawFamily.Own));
 }
 
-/// <summary>The <see cref="ControlLaw"/> of a flight: how each drone gets its instance, and what that needs.</summary>
+/// <summary>The <see cref="ControlLaw"/> of a flight: a factory for each drone's instance, and whether the law uses
+/// collision avoidance and the communication graph.</summary>
 internal sealed record LawPlan(Func<ControlLaw> Create, bool UsesAvoidance, bool UsesGraph)
 {
-    /// <summary>The class and fields of a program's law, which tell whether a saved state fits it. Null for a shipped
+    /// <summary>The class and fields of a user's law, which tell whether a saved state fits it. Null for a built-in
     /// law, which has no state.</summary>
     public string? Layout { get; init; }
 }
 
-/// <summary>The shipped control laws, and those that a program has added.</summary>
+/// <summary>The built-in control laws, and those that a user's program has registered.</summary>
 internal sealed class LawCatalog
 {
     private readonly SortedDictionary<string, Func<ControlLaw>> _own = new(StringComparer.Ordinal);
@@ -64,11 +65,12 @@ internal sealed class LawCatalog
         _own.Add(name, create);
     }
 
-    /// <summary>What to tell a user who gives a law as a strategy; null if no law has the name.</summary>
+    /// <summary>The hint for a user who names a control law as a strategy; null if no law has the name.</summary>
     public string? HintFor(string name) =>
         Names.Contains(name) ? $"{name} is a control law: use --set control.law={name}" : null;
 
-    /// <summary>Null for the laws that only track a point, and if a problem was reported.</summary>
+    /// <summary>The plan for the scenario's law. Null for the virtual structure and leader-follower, which only track a
+    /// point, and if a problem was reported.</summary>
     public LawPlan? PlanFor(ScenarioReading<FormationFlightSections> scenario, Arena? arena)
     {
         ControlSection control = scenario.Sections.Control;

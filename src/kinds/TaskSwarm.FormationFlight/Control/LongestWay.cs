@@ -3,23 +3,23 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Control;
 
-/// <summary>
-/// Shortens a transit, which lasts as long as its slowest drone needs. That drone exchanges its place with another
-/// while this saves time, and no two drones that fly straight and arrive together come nearer than any two did before.
-/// </summary>
+/// <summary>Improves a matching of drones to places so that the slowest drone, which sets the duration of a transit,
+/// arrives sooner. The slowest drone swaps places with another drone as long as this saves time and does not reduce the
+/// smallest distance between drones that fly straight and arrive together.</summary>
 internal static class LongestWay
 {
-    /// <summary>Each exchange takes time by the square of the fleet, so larger fleets keep their matching.</summary>
+    /// <summary>Larger fleets keep their matching, since the time for each swap grows with the square of the fleet.
+    /// </summary>
     private const int MaxDrones = 200;
 
-    /// <summary>The least gain of an exchange, s.</summary>
+    /// <summary>The least time that a swap must save, s.</summary>
     private const double Gain = 0.01;
 
     /// <summary>Improves a matching in place.</summary>
     /// <param name="droneOf">For each place, the index of its drone.</param>
     /// <param name="drones">Where the drones are.</param>
-    /// <param name="places">As many places.</param>
-    /// <param name="seconds">How long a drone needs to a place, by their indices.</param>
+    /// <param name="places">The places, one for each drone.</param>
+    /// <param name="seconds">The flight time of a drone to a place, by their indices.</param>
     public static void Shorten(
         int[] droneOf, IReadOnlyList<Vec3> drones, IReadOnlyList<Vec3> places, Func<int, int, double> seconds)
     {

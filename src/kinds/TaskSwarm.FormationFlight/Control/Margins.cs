@@ -8,16 +8,20 @@ using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Control;
 
-/// <summary>The distances that follow from how well drones know where they and the others are, m.</summary>
+/// <summary>Safety distances that depend on how accurately drones know their own and each other's positions, m.
+/// </summary>
 internal static class Margins
 {
-    /// <summary>Between slots that are so many separations apart, a drone can push through to its own.</summary>
+    /// <summary>The slot spacing, in separations, at which a drone can pass between two others to reach its slot.
+    /// </summary>
     public const double RoomToPass = 1.25;
 
-    /// <summary>An error in a given direction exceeds so many standard deviations once in 30,000 times.</summary>
+    /// <summary>The margin in standard deviations. An error in a given direction exceeds it once in 30,000 times.
+    /// </summary>
     private const double Deviations = 4;
 
-    /// <summary>From these on, a flight is one outdoors: separation, collision distance and ceiling, m.</summary>
+    /// <summary>The separation, collision distance and ceiling from which a flight has the full outdoor scale, m.
+    /// </summary>
     private const double OutdoorSeparation = 1.5, OutdoorCollision = 0.6, OutdoorCeiling = 10;
 
     /// <summary>Outdoors: the distance from the fence, and between drones that wait, m.</summary>
@@ -25,8 +29,8 @@ internal static class Margins
 
     private const double LeastScale = 0.1;
 
-    /// <summary>The <see cref="Airspace.Scale"/>: it falls with the size of the drones or the height of the ceiling, as
-    /// far as their positioning allows.</summary>
+    /// <summary>The <see cref="Airspace.Scale"/>. It is smaller for small drones or a low ceiling, as far as the
+    /// accuracy of their positioning allows.</summary>
     public static double ScaleOf(ControlSection control, FenceSection? fence, GpsSection gps)
     {
         double ofDrones = Math.Max(control.Separation / OutdoorSeparation, control.Collision / OutdoorCollision);
@@ -34,10 +38,11 @@ internal static class Margins
         return Math.Clamp(Math.Max(Math.Min(ofDrones, ofRoom), ForFix(gps)), LeastScale, 1);
     }
 
-    /// <summary>How far a drone may be from where it thinks, in a given direction.</summary>
+    /// <summary>The margin for the error of a drone's own position fix in a given direction.</summary>
     public static double ForFix(GpsSection gps) => Deviations * gps.Noise;
 
-    /// <summary>The distance from the fence and its ceiling. A small clearance holds for these too.</summary>
+    /// <summary>The distance to keep from the fence and its ceiling. A <c>control.clearance</c> below the usual margin
+    /// applies to the fence too.</summary>
     public static double FromFence(ControlSection control, GpsSection gps, double scale) =>
         (control.Clearance is > 0 and < FenceMargin ? control.Clearance : scale * FenceMargin) + ForFix(gps);
 
@@ -45,23 +50,24 @@ internal static class Margins
     public static double ForWaiting(FlightPlan plan) =>
         Math.Max(plan.Scale < 1 ? 4 * plan.Control.Collision : WaitingSpacing, SafeSpacing(plan));
 
-    /// <summary>How much nearer two drones may be than they think; 0 if they know the truth.</summary>
+    /// <summary>How much nearer two drones may be than they measure; 0 with exact sensing.</summary>
     public static double ForNoise(FlightPlan plan) =>
         plan.Sensing == Sensing.Exact ? 0 : plan.Types.Max(static type => type.Gps.Noise > 0 ? ForNoise(type) : 0);
 
-    /// <summary>The distance that drones keep by their reported positions, so that the true one is the separation.
-    /// </summary>
+    /// <summary>The distance that drones keep by their reported positions, so that their true distance is at least the
+    /// separation.</summary>
     public static double Separation(FlightPlan plan) => plan.Control.Separation + ForNoise(plan);
 
-    /// <summary>The smallest distance between slots at which the guard keeps the whole margin for noise.</summary>
+    /// <summary>The smallest slot spacing at which the separation guard can keep the whole margin for noise.</summary>
     public static double SafeSpacing(FlightPlan plan) => RoomToPass * Separation(plan);
 
-    /// <summary>The distance from obstacles, which drones know from the map only.</summary>
+    /// <summary>The distance to keep from obstacles. It allows for position errors, since drones know obstacles only
+    /// from the map.</summary>
     public static double Clearance(ControlSection control, GpsSection gps) =>
         Math.Max(control.Clearance, (Deviations + 1) * gps.Noise);
 
-    /// <summary>The distances of the guard: those asked for with margins for gusts and noise, as far as the slots leave
-    /// room.</summary>
+    /// <summary>The distances for the separation guard: those of the scenario, plus margins for gusts and noise as far
+    /// as the slot spacing leaves room.</summary>
     public static GuardParameters GuardOf(ScenarioReading scenario, FlightPlan plan, IReadOnlyList<MissionLeg> legs)
     {
         const double UsualDownwash = 1.5;
@@ -94,7 +100,7 @@ internal static class Margins
         double kept = Math.Clamp(Room * spacing, asked, Margin * asked);
         double noise = Math.Clamp((spacing / RoomToPass) - kept, 0, ForNoise(plan));
 
-        // Slots that are so near that drones would collide in them are missed instead.
+        // Keep a minimum margin even for tight slots: drones should miss such slots rather than collide in them.
         noise = Math.Max(noise, plan.Control.Collision + (LeastShare * ForNoise(plan)) - kept);
         kept += noise;
         double fromParked = Math.Max(2 * plan.Control.Collision, PadShare * ProximityPairs.SmallestDistance(plan.Pads));
@@ -103,8 +109,8 @@ internal static class Margins
             Math.Min(kept, fromParked));
     }
 
-    /// <summary>The independent errors of two fixes, and that of carrying the oldest fix forward when the drone began
-    /// to accelerate half-way.</summary>
+    /// <summary>The margin for the independent errors of two position fixes, and for the error of extrapolating the
+    /// oldest fix if the drone began to accelerate half-way through.</summary>
     private static double ForNoise(DroneType type)
     {
         double age = type.Gps.Delay.Seconds + (1 / type.Gps.Rate);

@@ -3,29 +3,30 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Control;
 
-/// <summary>
-/// Finds a short way round or over obstacles and within the fence: A* on a visibility graph (Lozano-Perez and Wesley,
-/// CACM 22(10), 1979) whose nodes lie at the corners of the enlarged hazards. The graph holds only hazards that a
-/// way has run into, so its size does not depend on how many there are elsewhere.
-/// </summary>
-/// <remarks>Among fences and obstacles that stand on the ground, it finds a way whenever one keeps 2 % more than the
-/// clearances: a shortest way bends only at corners, and there is no less room higher up.</remarks>
+/// <summary>Finds a short path round or over obstacles and within the fence: A* on a visibility graph (Lozano-Perez and
+/// Wesley, CACM 22(10), 1979) whose nodes lie at the corners of the enlarged hazards. The graph holds only hazards that
+/// a candidate path has run into, so its size does not depend on how many there are elsewhere. If a search with a
+/// comfortable margin fails, a tight search follows with almost none.</summary>
+/// <remarks>Among fences and obstacles that stand on the ground, a path is found whenever one exists that keeps 2 %
+/// more than the clearances: a shortest path bends only at corners, and there is no less room higher up.</remarks>
 internal sealed class PathPlanner(Airspace airspace, Vec3 from, Vec3 to, bool isTight)
 {
-    /// <summary>So many adjoining hazards are taken in at once, at first.</summary>
+    /// <summary>Adjoining hazards are added to the graph until it has this many hazards; more if no path is found.
+    /// </summary>
     private const int Adjoining = 48;
 
-    /// <summary>With more nodes, A* is weighted, and the way may be longer by the weight.</summary>
+    /// <summary>With more nodes than this, A* is weighted, and the path may be longer by the factor
+    /// <see cref="Weight"/>.</summary>
     private const int ManyNodes = 500;
     private const double Weight = 1.25;
 
-    /// <summary>Under how many overhangs a tight way is sought.</summary>
+    /// <summary>The largest number of heights under overhangs that a tight search tries.</summary>
     private const int MaxLevels = 8;
 
-    /// <summary>Distance of nodes beyond the clearance, unless the way is tight, m.</summary>
+    /// <summary>How far nodes lie beyond a hazard's clearance, except in a tight search, m.</summary>
     private const double Margin = 0.5;
 
-    /// <summary>Height that a way keeps from the ground outdoors, m.</summary>
+    /// <summary>Height that a path keeps above the ground outdoors, m.</summary>
     private const double UsualLowest = 2;
 
     private readonly List<Vec3> _nodes = [from, to];
@@ -33,13 +34,15 @@ internal sealed class PathPlanner(Airspace airspace, Vec3 from, Vec3 to, bool is
     private readonly List<Hazard> _met = [];
     private readonly HashSet<Hazard> _known = new(ReferenceEqualityComparer.Instance);
 
-    /// <summary>Hazards that cover a corner of one that was met: the way round that leads round them.</summary>
+    /// <summary>Hazards that cover a corner of a hazard in the graph, so that a detour may have to go round them too.
+    /// </summary>
     private readonly Queue<Hazard> _adjoining = [];
     private int _lastBlocker;
 
     private double Lowest => UsualLowest * airspace.Scale;
 
-    /// <summary>The heights of a tight way: those of its ends, above everything, and just under overhangs.</summary>
+    /// <summary>The heights that a tight search tries: those of start and goal, above all obstacles, and just under
+    /// overhangs.</summary>
     private double[] Levels => field ??=
     [
         .. airspace.Hazards.OrderBy(hazard => hazard.Solid.DistanceTo(from, to))
@@ -50,7 +53,7 @@ internal sealed class PathPlanner(Airspace airspace, Vec3 from, Vec3 to, bool is
             .Distinct(),
     ];
 
-    /// <summary>The corners of a way, without its start and with its goal; null if there is none.</summary>
+    /// <summary>The corners of a path, without its start and with its goal; null if there is no path.</summary>
     public static List<Vec3>? Find(Airspace airspace, Vec3 from, Vec3 to)
     {
         if (airspace.IsClear(from, to))
@@ -67,7 +70,7 @@ internal sealed class PathPlanner(Airspace airspace, Vec3 from, Vec3 to, bool is
             ?? new PathPlanner(airspace, from, to, isTight: true).Search();
     }
 
-    /// <summary>Length of the way between two places, m; infinite if there is none.</summary>
+    /// <summary>Length of the planned path between two places, m; infinite if there is none.</summary>
     public static double Length(Airspace airspace, Vec3 from, Vec3 to) => Length(from, Find(airspace, from, to));
 
     public static double Length(Vec3 from, List<Vec3>? way)
@@ -111,7 +114,7 @@ internal sealed class PathPlanner(Airspace airspace, Vec3 from, Vec3 to, bool is
         return null;
     }
 
-    /// <summary>Adds a hazard to the graph; with a side of a polygon, all its sides.</summary>
+    /// <summary>Adds a hazard to the graph. For a side of a polygon, adds all sides of that polygon.</summary>
     private void Meet(Hazard first)
     {
         if (_known.Contains(first))
@@ -154,11 +157,11 @@ internal sealed class PathPlanner(Airspace airspace, Vec3 from, Vec3 to, bool is
         (Vec3 low, Vec3 high) = hazard.Solid.Bounds;
         IReadOnlyList<Vec3> outline = hazard.Solid.Outline(margin);
 
-        // The shortest way from the ground would skim it as far as the first corner.
+        // Put the corners at the higher end's height: the shortest path would skim the ground up to the first corner.
         double beside = Flown(from.Z - to.Z < 2 * margin ? to.Z : from.Z);
         IEnumerable<Vec3> round = outline.Select(corner => corner with { Z = beside });
 
-        // Over and under it, a way crosses the outline where that is nearest to its ends.
+        // A path over or under the hazard crosses its outline at the points nearest to start and goal.
         Vec3 Rim(Vec3 end) => Polygon.Sides(outline)
             .Select(side => VectorMath.NearestOnSegment(
                 VectorMath.Horizontal(side.From - end), VectorMath.Horizontal(side.To - end)))
@@ -168,12 +171,14 @@ internal sealed class PathPlanner(Airspace airspace, Vec3 from, Vec3 to, bool is
             .SelectMany(height => new[] { Rim(from), Rim(to), from, to }.Select(at => at with { Z = height })));
     }
 
-    /// <summary>The ends of a way may lie within the margin, from where no line is tangent.</summary>
+    /// <summary>Whether an edge is tangent to the fence corners at its ends, as edges of a shortest path are. Edges
+    /// from the start or to the goal always pass: these may lie within the margin, from where no line is tangent.
+    /// </summary>
     private bool IsTangent(int a, int b) => isTight || a == 0 || b == 1
         || (_bends[a]?.IsCutBy(_nodes[b] - _nodes[a]) != true && _bends[b]?.IsCutBy(_nodes[b] - _nodes[a]) != true);
 
-    /// <summary>Begins with the hazard that blocked the last line, since neighbouring nodes lie behind the same.
-    /// </summary>
+    /// <summary>Whether a hazard of the graph blocks a line. Tries the last blocker first, since neighbouring nodes
+    /// usually lie behind the same hazard.</summary>
     private bool IsBlocked(Vec3 here, Vec3 there)
     {
         Vec3 low = VectorMath.Min(here, there);
@@ -191,7 +196,7 @@ internal sealed class PathPlanner(Airspace airspace, Vec3 from, Vec3 to, bool is
         return false;
     }
 
-    /// <summary>A* from the first node to the second; ties go to the lower node.</summary>
+    /// <summary>A* from node 0, the start, to node 1, the goal. Ties go to the node with the lower index.</summary>
     private List<Vec3>? Shortest()
     {
         List<Vec3> nodes = _nodes;

@@ -6,13 +6,14 @@ namespace TaskSwarm.FormationFlight.Control;
 /// <summary>The formation's reference frame: a moving origin and a level heading.</summary>
 /// <param name="Origin">Position of the frame's origin, m.</param>
 /// <param name="Velocity">Velocity of the origin, m/s.</param>
-/// <param name="Heading">Level unit vector ahead; behind, once the formation has swapped sides.</param>
+/// <param name="Heading">Horizontal unit vector in the direction of flight; against it once the formation has swapped
+/// sides.</param>
 /// <param name="TurnRate">Turn rate of the heading, rad/s, positive to the left.</param>
 internal readonly record struct Reference(Vec3 Origin, Vec3 Velocity, Vec3 Heading, double TurnRate)
 {
     public SideSwap Swap { get; init; }
 
-    /// <summary>How far the slots have gone on the ways of the <see cref="Swap"/>, from 0 to 1.</summary>
+    /// <summary>How far the <see cref="Swap"/> has progressed, from 0 to 1.</summary>
     public double Swapped { get; init; }
 
     /// <summary>The rate of <see cref="Swapped"/>, 1/s.</summary>
@@ -27,7 +28,7 @@ internal readonly record struct Reference(Vec3 Origin, Vec3 Velocity, Vec3 Headi
     /// <summary>The rate of <see cref="Flown"/>, m/s.</summary>
     public double Pace { get; init; }
 
-    /// <summary>From the origin to a slot with <paramref name="offset"/>, m.</summary>
+    /// <summary>The vector from the origin to a slot with <paramref name="offset"/>, m.</summary>
     public Vec3 ArmOf(Vec3 offset)
     {
         if (Track is not null && offset.X < 0)

@@ -13,7 +13,8 @@ internal sealed record GuardParameters(double Separation, double Downwash, doubl
 {
     private readonly double _flatness = Separation / Downwash;
 
-    /// <summary>A vector in the space in which the downwash ellipsoid is a sphere.</summary>
+    /// <summary>Scales a vector's height so that the downwash ellipsoid around a drone becomes a sphere. Such vectors
+    /// are called flattened.</summary>
     public Vec3 Flatten(Vec3 v) => new(v.X, v.Y, v.Z * _flatness);
 }
 
@@ -37,15 +38,15 @@ internal readonly record struct SpeedLimits(double Speed, double Climb, double D
 /// <param name="brakingSeconds">T; at least half a tick, and the same for all drones.</param>
 /// <param name="tickSeconds">The control period.</param>
 /// <param name="most">Largest acceleration, m/s^2.</param>
-/// <param name="topSpeed">That of the fastest drone of the fleet, m/s.</param>
+/// <param name="topSpeed">Top speed of the fastest drone of the fleet, m/s.</param>
 internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds, double most, double topSpeed)
 {
     private const int MaxPasses = 40;
 
-    /// <summary>Speed of the stopping point that counts as none, m/s.</summary>
+    /// <summary>Tolerance on the speed of the stopping point, m/s.</summary>
     private const double Slack = 2e-3;
 
-    /// <summary>Highest speed at which a stopping point retreats from where it should not be, m/s.</summary>
+    /// <summary>Highest speed at which a stopping point that violates a limit is moved back, m/s.</summary>
     private const double Retreat = 3;
 
     private readonly List<Limit> _limits = [];
@@ -68,14 +69,14 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds,
         return new Body(StoppingPoint(body, brakingSeconds) - (velocity * brakingSeconds), velocity);
     }
 
-    /// <summary>The difference of two positions at the closest approach while both brake, flattened, m.</summary>
+    /// <summary>The flattened vector between two drones at their closest approach if both brake now, m.</summary>
     public static Vec3 ClosestApproach(GuardParameters p, Body self, Body other, double brakingSeconds)
     {
         Vec3 apart = p.Flatten(self.Position - other.Position);
         return VectorMath.NearestOnSegment(apart, apart + (p.Flatten(self.Velocity - other.Velocity) * brakingSeconds));
     }
 
-    /// <summary>Begins a tick without limits.</summary>
+    /// <summary>Begins a tick, and clears the limits of the last tick.</summary>
     public void Begin(Body self)
     {
         _self = self;
@@ -83,13 +84,13 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds,
         _limits.Clear();
     }
 
-    /// <summary>Keeps the separation from a drone. One that is down takes no share, and its stopping point is at rest.
-    /// </summary>
+    /// <summary>Adds a limit that keeps the separation from another drone. A drone whose computer is down needs no
+    /// share of the gap, since its stopping point is at rest.</summary>
     /// <param name="p">The distances.</param>
     /// <param name="contact">The other drone.</param>
-    /// <param name="asHeard">Where that one takes this one to be, if they hear each other late. Both then divide the
-    /// same gap, from the old states that both know, and each has to keep within its share what it has done since.
-    /// </param>
+    /// <param name="asHeard">This drone's state as the other drone knows it, if messages are delayed. Both then divide
+    /// the same gap, computed from the old states that both know, and each counts its movement since then against its
+    /// share.</param>
     public void Avoid(GuardParameters p, Contact contact, Body? asHeard = null)
     {
         Body own = asHeard ?? _self;
@@ -112,13 +113,13 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds,
         double gained = normal.Dot(unheard);
         normal = p.Flatten(normal);
 
-        // Of two that fly the same way, the one behind gets more of the gap; the shares still add up to it.
+        // If both fly in the same direction, the drone behind gets more of the gap; the shares still add up to the gap.
         double common = 0.5 * (own.Velocity + other.Velocity).Dot(normal) * tickSeconds;
         double share = gap < 0 ? gap / 2 : Math.Clamp((gap / 2) - common, 0, gap);
         Add(normal, (contact.IsDown ? gap : share) + gained);
     }
 
-    /// <summary>Keeps the clearance from a hazard, for a drone that takes itself to be at a position.</summary>
+    /// <summary>Adds a limit that keeps the clearance from a hazard, given the drone's estimated position.</summary>
     public void Avoid(Hazard hazard, Vec3 position)
     {
         Vec3 stop = StoppingPoint(_self with { Position = position }, brakingSeconds);
@@ -133,7 +134,8 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds,
         Add(normal, normal.Dot(stop - surface) - hazard.Clearance);
     }
 
-    /// <summary>Keeps between two heights, for a drone that takes itself to be at a third; all in metres.</summary>
+    /// <summary>Adds limits that keep the drone between a floor and a ceiling, given its estimated height; all in
+    /// metres.</summary>
     public void StayBetween(double floor, double ceiling, double height)
     {
         double stop = height + (_self.Velocity.Z * brakingSeconds);
@@ -141,9 +143,9 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds,
         Add(-VectorMath.Up, ceiling - stop);
     }
 
-    /// <summary>Keeps the braking path of a drone at a position above the ground by a height, m, and by more at
-    /// speed. The limits are tilted with the slope, so a drone that may not climb stops in front of a hill.
-    /// </summary>
+    /// <summary>Adds limits that keep the drone's braking path at least <paramref name="height"/> metres above the
+    /// ground, and higher at speed. The limits are tilted with the slope, so a drone that may not climb stops in front
+    /// of a hill.</summary>
     public void Avoid(Terrain terrain, Vec3 position, double height)
     {
         const double MarginSeconds = 0.25;
@@ -152,7 +154,7 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds,
         int steps = 1 + (int)(VectorMath.Horizontal(path).Length / Terrain.SlopeReach);
         for (int step = 1; step <= steps; step++)
         {
-            // A place on the path moves by this share of what the stopping point moves.
+            // A point on the braking path moves by this share of the stopping point's movement.
             double share = (double)step / steps;
             Vec3 place = position + (path * share);
             (double level, Vec3 gradient) = terrain.SlopeAt(place);
@@ -160,7 +162,8 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds,
         }
     }
 
-    /// <summary>Keeps the product of a unit vector and the stopping point above an offset, m.</summary>
+    /// <summary>Adds a limit that keeps the stopping point on the inner side of a plane: its dot product with the unit
+    /// vector <paramref name="inward"/> stays above <paramref name="offset"/> (m).</summary>
     public void StayBehind(Vec3 inward, double offset) =>
         Add(inward, inward.Dot(StoppingPoint(_self, brakingSeconds)) - offset);
 
@@ -174,7 +177,7 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds,
             return wanted;
         }
 
-        // Few ways out are too steep, so these two limits are added only when they bind.
+        // An evasion rarely exceeds the rates of climb or descent, so these two limits are added only when it does.
         double highest = Math.Max(Math.Max(0, free.Z), RiseFor(speeds.Climb));
         double lowest = Math.Min(Math.Min(0, free.Z), RiseFor(-speeds.Descent));
         if (moved.Z > highest || moved.Z < lowest)
@@ -184,7 +187,8 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds,
             moved = Project(moved);
         }
 
-        // Every point between a safe velocity and rest is safe, and rest is within reach.
+        // Every velocity between a safe one and zero is safe, and zero is always attainable, so scaling down is
+        // allowed.
         double share = Math.Min(ShareWithin(moved, _self.Velocity, Lever * most), ShareBelow(speeds.Speed, moved));
         foreach (Limit limit in _limits)
         {
@@ -199,7 +203,8 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds,
         return (((moved * share) - _self.Velocity) / Lever).ClampLength(most);
     }
 
-    /// <summary>The largest share of a velocity, up to 1, that differs from another by at most a radius.</summary>
+    /// <summary>The largest factor, up to 1, by which a velocity can be scaled and lie within a radius of
+    /// <paramref name="centre"/>.</summary>
     private static double ShareWithin(Vec3 velocity, Vec3 centre, double radius)
     {
         if ((velocity - centre).LengthSquared <= radius * radius)
@@ -212,20 +217,20 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds,
         return squared <= 0 ? 0 : Math.Clamp((along + Math.Sqrt(squared)) / velocity.LengthSquared, 0, 1);
     }
 
-    /// <summary>The stopping point's rate of climb at which the drone ends the tick with a given one; both in m/s.
-    /// </summary>
+    /// <summary>The stopping point's rate of climb that makes the drone end the tick with the given rate of climb; both
+    /// in m/s.</summary>
     private double RiseFor(double climb) => _self.Velocity.Z + ((climb - _self.Velocity.Z) * Lever / tickSeconds);
 
-    /// <summary>The largest share of the stopping point's velocity with which the drone ends the tick within a speed,
-    /// m/s. One that a gust has made faster only must not gain speed.</summary>
+    /// <summary>The largest share of the stopping point's velocity with which the drone ends the tick no faster than
+    /// <paramref name="speed"/> (m/s). A drone that a gust has already made faster must only not gain speed.</summary>
     private double ShareBelow(double speed, Vec3 velocity)
     {
         double ticks = Lever / tickSeconds;
         return ShareWithin(velocity, _self.Velocity * (1 - ticks), Math.Max(speed, _self.Velocity.Length) * ticks);
     }
 
-    /// <summary>Lets the stopping point approach against a normal by at most <paramref name="room"/> metres in this
-    /// tick; with negative room it retreats.</summary>
+    /// <summary>Adds a limit: in this tick the stopping point may move against <paramref name="normal"/> by at most
+    /// <paramref name="room"/> metres. With negative room it must move back.</summary>
     private void Add(Vec3 normal, double room)
     {
         double length = normal.Length;
@@ -235,8 +240,8 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds,
         }
     }
 
-    /// <summary>The nearest velocity within the limits, by Hildreth's method; close to it if passes run out. Given its
-    /// own result, it goes on from there.</summary>
+    /// <summary>The nearest velocity within the limits, by Hildreth's method; an approximation if the passes run out. A
+    /// second call with the first result continues the iteration.</summary>
     private Vec3 Project(Vec3 velocity)
     {
         Span<Limit> limits = System.Runtime.InteropServices.CollectionsMarshal.AsSpan(_limits);
@@ -256,7 +261,7 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds,
         return velocity;
     }
 
-    /// <summary>The stopping point moves along the unit vector <see cref="Away"/> with at least <see cref="Least"/>
-    /// m/s; <see cref="Pushed"/> is the limit's multiplier.</summary>
+    /// <summary>A constraint: the stopping point moves along the unit vector <see cref="Away"/> with at least
+    /// <see cref="Least"/> m/s. <see cref="Pushed"/> is the constraint's Lagrange multiplier.</summary>
     private readonly record struct Limit(Vec3 Away, double Least, double Pushed = 0);
 }

@@ -6,16 +6,17 @@ namespace TaskSwarm.FormationFlight.Control;
 /// <summary>How a symmetric formation comes to face the other way without turning. Each drone keeps to its track and
 /// only moves along it, so that the left side becomes the right one.</summary>
 /// <param name="Slide">How far ahead all slots move, m: in a column its length, so that the last drone leads.</param>
-/// <param name="Folds">Whether instead those behind the origin go as far ahead of it, as the arms of a vee must.
-/// </param>
-/// <param name="IsOffCentre">Whether one side is longer, as in a grid of four, and is then the other side.</param>
+/// <param name="Folds">Whether, instead of sliding, each slot behind the origin moves equally far ahead of it, as the
+/// arms of a vee must.</param>
+/// <param name="IsOffCentre">Whether the formation reaches farther to one side, as a grid of four does. After the swap
+/// it reaches farther to the other side.</param>
 internal readonly record struct SideSwap(double Slide, bool Folds, bool IsOffCentre)
 {
-    /// <summary>Slots that are nearer are the same, m.</summary>
+    /// <summary>Slots that are closer together than this count as the same, m.</summary>
     private const double Rounding = 0.01;
 
-    /// <summary>The swap of a formation; null if it has no symmetry, or if a fold would bring slots nearer than a
-    /// spacing, m.</summary>
+    /// <summary>The swap of a formation; null if it has no symmetry, or if a fold would bring slots nearer than
+    /// <paramref name="spacing"/> metres.</summary>
     public static SideSwap? Of(Formation shape, double spacing)
     {
         var slots = new PointTree(shape.Offsets);
@@ -35,6 +36,6 @@ internal readonly record struct SideSwap(double Slide, bool Folds, bool IsOffCen
         return Fits(fold) && ProximityPairs.SmallestDistance(abreast) >= spacing ? fold : null;
     }
 
-    /// <summary>The way of a slot in the formation's frame, m.</summary>
+    /// <summary>How far the swap moves a slot, in the formation's frame, m.</summary>
     public Vec3 WayOf(Vec3 offset) => new(Folds ? -2 * offset.X : Slide, 0, 0);
 }

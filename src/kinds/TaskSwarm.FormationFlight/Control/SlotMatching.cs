@@ -11,8 +11,8 @@ namespace TaskSwarm.FormationFlight.Control;
 /// </summary>
 internal static class SlotMatching
 {
-    /// <summary>Drones farther apart in the order of the bisection are not compared, which keeps the time linear.
-    /// </summary>
+    /// <summary>Drones that are more than this many positions apart in the bisection order are not compared, which
+    /// keeps the time linear.</summary>
     private const int Window = 4096;
     private const int MaxSweeps = 60;
     private const double Gain = 1e-6;
@@ -38,9 +38,9 @@ internal static class SlotMatching
         return droneOf;
     }
 
-    /// <summary>Exchanges the places of each pair that gains by it.</summary>
+    /// <summary>Swaps the places of each pair of drones for which that lowers the sum of squared distances.</summary>
     /// <returns>Whether there was such a pair.</returns>
-    /// <remarks>It is called too seldom for the runtime to optimise it by itself.</remarks>
+    /// <remarks>The method is called too seldom for tiered compilation to optimise it.</remarks>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static bool Sweep(Item[] from, Item[] to)
     {
@@ -62,7 +62,7 @@ internal static class SlotMatching
         return isImproved;
     }
 
-    /// <summary>A first matching: both sets are halved along the axis on which they are widest, again and again.
+    /// <summary>Makes the initial matching: recursively halves both sets along the axis on which they are widest.
     /// </summary>
     private static void Bisect(Span<Item> from, Span<Item> to)
     {

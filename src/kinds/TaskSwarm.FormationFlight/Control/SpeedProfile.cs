@@ -5,7 +5,7 @@ namespace TaskSwarm.FormationFlight.Control;
 /// <param name="Entry">Speed at the start, m/s.</param>
 /// <param name="Peak">Highest speed, m/s; above 0 unless the length is 0.</param>
 /// <param name="Exit">Speed at the end, m/s.</param>
-/// <param name="Acceleration">Of both ramps, m/s^2.</param>
+/// <param name="Acceleration">Magnitude of both the acceleration and the braking, m/s^2.</param>
 internal readonly record struct SpeedProfile(double Length, double Entry, double Peak, double Exit, double Acceleration)
 {
     /// <summary>Duration, s.</summary>
@@ -19,8 +19,8 @@ internal readonly record struct SpeedProfile(double Length, double Entry, double
         return new SpeedProfile(length, entry, Math.Min(cruise, reachable), exit, acceleration);
     }
 
-    /// <summary>One profile with the length, the duration and the peak of several in a row. Its ramps lead to the
-    /// lowest speeds before and after the peak.</summary>
+    /// <summary>A single profile with the same length, duration and peak speed as several consecutive ones. Its entry
+    /// and exit speeds are the lowest speeds before and after the peak.</summary>
     public static SpeedProfile Joining(SpeedProfile[] parts)
     {
         const double Negligible = 1e-9;
@@ -43,7 +43,7 @@ internal readonly record struct SpeedProfile(double Length, double Entry, double
             : joined;
     }
 
-    /// <summary>The time in which it covers a distance within its length, s.</summary>
+    /// <summary>The time needed to cover a distance, which must be within the profile's length, s.</summary>
     public double SecondsTo(double metres)
     {
         double rising = Math.Sqrt((Entry * Entry) + (2 * Acceleration * metres));
@@ -80,6 +80,7 @@ internal readonly record struct SpeedProfile(double Length, double Entry, double
         return ((Peak * seconds) - LostFrom(Entry), Peak);
     }
 
-    /// <summary>By how much the ramp between a speed and the peak falls short of flying at the peak, m.</summary>
+    /// <summary>The distance lost on the ramp between a speed and the peak, compared with flying at the peak, m.
+    /// </summary>
     private double LostFrom(double speed) => (Peak - speed) * (Peak - speed) / (2 * Acceleration);
 }

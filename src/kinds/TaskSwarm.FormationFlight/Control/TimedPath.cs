@@ -32,7 +32,7 @@ internal sealed record TimedPath(string Name, IReadOnlyList<PathPoint> Points)
         return from.Position + ((to.Position - from.Position) * share);
     }
 
-    /// <summary>Colour of the last point up to a time, 0xRRGGBB.</summary>
+    /// <summary>The light's colour at a time, which is that of the latest point until then, 0xRRGGBB.</summary>
     public int LightAt(double seconds) => Points[IndexAt(seconds)].Light;
 
     private int IndexAt(double seconds) => Sorted.LastUpTo(Points, seconds, static point => point.Seconds);

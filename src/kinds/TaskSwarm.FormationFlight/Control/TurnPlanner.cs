@@ -3,27 +3,27 @@ using TaskSwarm.FormationFlight.Physics;
 namespace TaskSwarm.FormationFlight.Control;
 
 /// <summary>How a formation turns at a stop.</summary>
-/// <param name="Angle">By which its heading turns, rad, positive to the left.</param>
-/// <param name="Swaps">Whether it swaps sides meanwhile.</param>
-/// <param name="Sweep">The motion of the slot with the longest way.</param>
+/// <param name="Angle">The change of heading, rad, positive to the left.</param>
+/// <param name="Swaps">Whether the formation swaps sides during the turn.</param>
+/// <param name="Sweep">The speed profile of the slot that moves farthest.</param>
 internal sealed record CornerTurn(double Angle, bool Swaps, SpeedProfile Sweep);
 
 /// <summary>Plans the turns that a formation makes on the spot.</summary>
 /// <param name="shape">The formation.</param>
 /// <param name="fastest">The speed that a slot can fly in every direction, m/s.</param>
-/// <param name="acceleration">That of the outermost slot, along its way and towards the origin, m/s^2.</param>
+/// <param name="acceleration">Acceleration of the outermost slot, both tangential and centripetal, m/s^2.</param>
 /// <param name="spacing">The distance that slots keep while they swap sides, m.</param>
 internal sealed class TurnPlanner(Formation shape, double fastest, double acceleration, double spacing)
 {
-    /// <summary>A turn is slight if the outermost slot goes no farther for it, m.</summary>
+    /// <summary>A turn is slight if it moves the outermost slot by at most this distance, m.</summary>
     private const double ShortSweep = 1;
 
-    /// <summary>The same for a small angle, m.</summary>
+    /// <summary>Replaces <see cref="ShortSweep"/> for turns up to <see cref="SlightAngle"/>, m.</summary>
     private const double SlightSweep = 8;
     private const double SlightAngle = 15 * Math.PI / 180;
 
-    /// <summary>A formation with a longer side swaps only from this angle on, since the swap changes its shape.
-    /// </summary>
+    /// <summary>An off-centre formation swaps sides only in turns of at least this angle, since the swap changes its
+    /// shape.</summary>
     private const double Reversal = 165 * Math.PI / 180;
 
     private readonly Lazy<SideSwap?> _swap = new(() => SideSwap.Of(shape, spacing));
@@ -33,7 +33,7 @@ internal sealed class TurnPlanner(Formation shape, double fastest, double accele
     /// <summary>Level distance of the outermost slot from the origin, m.</summary>
     public double Reach { get; } = shape.Offsets.Max(offset => VectorMath.Horizontal(offset).Length);
 
-    /// <summary>The swap of the turns that have one.</summary>
+    /// <summary>The side swap that is used in turns that swap sides.</summary>
     public SideSwap Swap => _swap.Value.GetValueOrDefault();
 
     /// <summary>Whether a turn by an angle, rad, moves the slots so little that a tight corner has room for it.
@@ -51,7 +51,7 @@ internal sealed class TurnPlanner(Formation shape, double fastest, double accele
             double rest = angle - Math.CopySign(Math.PI, angle);
             double swapping = (Math.Abs(rest) * Reach) + shape.Offsets.Max(offset => swap.WayOf(offset).Length);
 
-            // At a right angle, a line would otherwise go either way round, by a rounding error.
+            // Demand a clear gain, or at a right angle a rounding error would decide which way a line abreast turns.
             if (swapping < sweep - ShortSweep)
             {
                 return new CornerTurn(rest, Swaps: true, OnTheSpot(swapping));

@@ -6,10 +6,11 @@ using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Coverage;
 
-/// <summary>The coverage of a flight: of its search, and of its formations with a swath.</summary>
+/// <summary>Measures how much ground a flight has seen: in its search, and on formation legs that have a swath.
+/// </summary>
 internal sealed class CoverageReader(FlightPlan plan)
 {
-    /// <summary>The summary begins with an unseen share from this on.</summary>
+    /// <summary>The run's summary mentions unseen ground from this share on.</summary>
     private const double Notable = 0.01;
 
     private readonly SearchedGround _searched = new(plan);

@@ -6,39 +6,39 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Coverage;
 
-/// <summary>Reads from the true tracks and heights of the drones which ground they have seen of an area.</summary>
+/// <summary>Computes which part of an area the drones have seen, from their true tracks and heights.</summary>
 internal abstract class GroundSeen(FlightPlan plan)
 {
-    /// <summary>Scan lines lie an eighth of a swath apart, but an area has between so few and so many of them.
+    /// <summary>Scan lines lie an eighth of a swath apart, within these bounds on the number of lines in an area.
     /// </summary>
     private const double LinesPerSwath = 8, FewestLines = 200, MostLines = 1000;
 
     /// <summary>Bounds the work for each sample if the swath is far wider than the area.</summary>
     private const double MostLinesPerSwath = 256;
 
-    /// <summary>The lines are turned by 3 degrees, so that they also cross what lies at a right angle to the passes.
-    /// </summary>
+    /// <summary>Scan lines are turned by 3 degrees, so that they also cross gaps that run at a right angle to the
+    /// passes.</summary>
     private static readonly Vec3 Slant = new Vec3(1, 0.05, 0).Normalized();
 
     private readonly ScannedGround _seen = new();
 
-    /// <summary>For each drone that looks, where it last was and its swath there, m.</summary>
+    /// <summary>For each drone whose sensor is active, its last position and its swath there, m.</summary>
     private readonly Dictionary<int, (Vec3 At, double Swath)> _last = [];
     private readonly SortedSet<int> _down = [];
 
-    /// <summary>The metric of the share that was seen.</summary>
+    /// <summary>The name of the metric for the share of the area that was seen.</summary>
     public abstract string Metric { get; }
 
     /// <summary>What users call the area.</summary>
     public abstract string Name { get; }
 
-    /// <summary>Whether the mission has ground to see.</summary>
+    /// <summary>Whether the mission has an area of this kind to cover.</summary>
     public abstract bool IsAsked { get; }
 
-    /// <summary>The height from which drones look, m.</summary>
+    /// <summary>The planned height from which the drones see the ground, m.</summary>
     public abstract double Height { get; }
 
-    /// <summary>Whether drones have begun to look.</summary>
+    /// <summary>Whether the first leg that covers the area has begun.</summary>
     public bool HasBegun => _seen.Lines.Spacing > 0;
 
     /// <summary>The polygons that make up the area; they may overlap.</summary>
@@ -73,7 +73,7 @@ internal abstract class GroundSeen(FlightPlan plan)
     /// </summary>
     protected abstract (Vec3 Along, double Swath)? PassesOf(int leg);
 
-    /// <summary>The width of the ground that a drone sees, m; 0 if it does not look.</summary>
+    /// <summary>The width of the ground that a drone sees, m; 0 if its sensor is not active.</summary>
     protected abstract double SwathOf(int drone, DroneSampled sample);
 
     private void Begin(Vec3 along, double swath)

@@ -4,9 +4,9 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Coverage;
 
-/// <summary>Parallel lines on the ground, which cross a direction at equal distances.</summary>
+/// <summary>Equally spaced parallel lines on the ground, at right angles to a direction.</summary>
 /// <param name="Along">That direction, a level unit vector.</param>
-/// <param name="Spacing">Their distance, m; 0 for no lines.</param>
+/// <param name="Spacing">The distance between neighbouring lines, m; 0 for no lines.</param>
 internal readonly record struct ScanLines(Vec3 Along, double Spacing)
 {
     /// <summary>How far along the direction a line lies, m.</summary>
@@ -16,7 +16,7 @@ internal readonly record struct ScanLines(Vec3 Along, double Spacing)
     public int FirstFrom(double place) => (int)Math.Ceiling((place / Spacing) - 0.5);
 }
 
-/// <summary>A part of a scan line, in metres to the left of the direction.</summary>
+/// <summary>An interval of a scan line. Its ends are in metres to the left of <see cref="ScanLines.Along"/>.</summary>
 internal readonly record struct Chord(double From, double To)
 {
     public static Chord None => new(double.PositiveInfinity, double.NegativeInfinity);
@@ -26,11 +26,11 @@ internal readonly record struct Chord(double From, double To)
     public Chord With(double from, double to) => new(Math.Min(From, from), Math.Max(To, to));
 }
 
-/// <summary>A part of the ground, as the chords that it takes of scan lines. The lines cross the tracks of the
-/// drones, so the narrow gaps between two tracks are measured exactly.</summary>
+/// <summary>A region of the ground, stored as the intervals (chords) that it covers on scan lines. The lines cross the
+/// tracks of the drones, so the narrow gaps between two tracks are measured exactly.</summary>
 internal sealed class ScannedGround
 {
-    /// <summary>For each line its chords, in order and apart from each other.</summary>
+    /// <summary>The chords of each line, sorted and disjoint.</summary>
     private readonly Dictionary<int, List<Chord>> _chords = [];
 
     public ScanLines Lines { get; set; }
@@ -38,7 +38,7 @@ internal sealed class ScannedGround
     /// <summary>The chords of a line, in order.</summary>
     public IReadOnlyList<Chord> this[int line] => _chords.GetValueOrDefault(line) ?? (IReadOnlyList<Chord>)[];
 
-    /// <summary>Adds what a disc with a radius, m, passes on a straight way.</summary>
+    /// <summary>Adds the ground that a disc with the given radius, m, sweeps along a straight line.</summary>
     public void AddSweep(Vec3 from, Vec3 to, double radius)
     {
         Vec3 a = VectorMath.TurnBack(VectorMath.Horizontal(from), Lines.Along);
@@ -54,7 +54,7 @@ internal sealed class ScannedGround
     }
 
     /// <summary>Adds a polygon, by the even-odd rule.</summary>
-    /// <returns>The first line that it takes a part of, and the one after the last.</returns>
+    /// <returns>The first scan line that crosses the polygon, and the line after the last.</returns>
     public (int First, int End) AddPolygon(IReadOnlyList<Vec3> polygon)
     {
         Vec3[] corners = [.. polygon.Select(corner => VectorMath.TurnBack(corner, Lines.Along))];
@@ -74,7 +74,7 @@ internal sealed class ScannedGround
         return (first, end);
     }
 
-    /// <summary>The parts of a chord of a line that this ground does not take.</summary>
+    /// <summary>The parts of a chord on a scan line that this region does not cover.</summary>
     public IEnumerable<Chord> MissingOf(int line, Chord wanted)
     {
         double from = wanted.From;

@@ -6,7 +6,7 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Coverage;
 
-/// <summary>What the holders of slots have seen on the legs that have a swath.</summary>
+/// <summary>The ground that drones in slots have seen on formation legs that have a swath.</summary>
 internal sealed class SurveyedGround(FlightPlan plan) : GroundSeen(plan)
 {
     public override string Metric => DroneMetrics.FormationCoverage;
@@ -23,7 +23,8 @@ internal sealed class SurveyedGround(FlightPlan plan) : GroundSeen(plan)
     private IEnumerable<FormationLeg> Legs =>
         Plan.Legs.OfType<FormationLeg>().Where(leg => leg.Route.Swath is not null);
 
-    /// <summary>How far a formation sees to the sides of each of its lines, m; the longest first.</summary>
+    /// <summary>How far a formation sees to the left and right of each line of its course, m; the longest line first.
+    /// </summary>
     public static IEnumerable<(double Left, double Right)> SidesOf(FormationLeg leg) =>
         LinesOf(leg).OrderByDescending(line => Math.Round(WayOf(line).Length)).Select(line => SidesOf(leg, line));
 
@@ -49,14 +50,14 @@ internal sealed class SurveyedGround(FlightPlan plan) : GroundSeen(plan)
         return Footprint.SwathAt(swath, leg.SwathHeight - ground, sample.Position.Z - ground);
     }
 
-    /// <summary>The lines of the course without those that only climb.</summary>
+    /// <summary>The lines of the course, without the vertical ones.</summary>
     private static IEnumerable<Course.Line> LinesOf(FormationLeg leg) =>
         leg.Course.Lines.Where(line => Course.HeadingFor(line.Direction) is not null);
 
-    /// <summary>A line as seen from above, m.</summary>
+    /// <summary>The horizontal vector from a line's start to its end, m.</summary>
     private static Vec3 WayOf(Course.Line line) => VectorMath.Horizontal(line.Direction * line.Profile.Length);
 
-    /// <summary>How far the formation sees to each side of a line, m. Its heading need not be that of the line.
+    /// <summary>How far the formation sees to each side of a line, m. The formation need not face along the line.
     /// </summary>
     private static (double Left, double Right) SidesOf(FormationLeg leg, Course.Line line)
     {

@@ -9,7 +9,7 @@ internal sealed class UnseenGround
 {
     public const string Label = "not seen";
 
-    /// <summary>Pictures show the largest so many gaps.</summary>
+    /// <summary>The number of gaps that pictures show; they show the largest.</summary>
     private const int MaxGaps = 500;
 
     /// <summary>Narrower chords, m, are rounding errors, and are not drawn.</summary>
@@ -44,10 +44,11 @@ internal sealed class UnseenGround
         Share = whole > 0 ? _missing.Sum(missing => missing.Chord.Length) / whole : 0;
     }
 
-    /// <summary>Its share of the area, from 0 to 1.</summary>
+    /// <summary>The unseen share of the area, from 0 to 1.</summary>
     public double Share { get; }
 
-    /// <summary>The share of the area that is unseen and of a sort, by places at equal steps along the gaps.</summary>
+    /// <summary>The share of the area that is both unseen and satisfies a predicate, estimated from evenly spaced
+    /// samples along the gaps.</summary>
     public double ShareWhere(Predicate<Vec3> isOfSort)
     {
         const int Places = 500;
@@ -73,7 +74,8 @@ internal sealed class UnseenGround
         .OrderByDescending(patch => patch.Chords.Sum(chord => chord.Length)).Take(MaxGaps)
         .Select((patch, i) => SceneArea.Polygon(i == 0 ? Label : "", OutlineOf(patch), 0));
 
-    /// <summary>Joins each chord to one on the line before that it touches.</summary>
+    /// <summary>Groups the unseen chords into gaps: a chord joins the gap of an overlapping chord on the previous scan
+    /// line.</summary>
     private List<Patch> Patches()
     {
         List<Patch> patches = [];
@@ -104,7 +106,7 @@ internal sealed class UnseenGround
         return patches;
     }
 
-    /// <summary>Along the right ends of its chords, and back along the left ones.</summary>
+    /// <summary>A gap's outline: along the right ends of its chords, and back along the left ends.</summary>
     private Vec3[] OutlineOf(Patch patch)
     {
         IEnumerable<Vec3> right = SideOf(patch, chord => chord.From);
@@ -112,7 +114,8 @@ internal sealed class UnseenGround
         return [.. right.Concat(left.Reverse()).Select(corner => VectorMath.Turn(corner, _lines.Along))];
     }
 
-    /// <summary>Each chord stands for the ground half-way to the next lines; equal ends share one edge.</summary>
+    /// <summary>The corners of one side of a gap. Each chord represents the ground half-way to the neighbouring scan
+    /// lines, and chords with nearly equal ends share one edge.</summary>
     private IEnumerable<Vec3> SideOf(Patch patch, Func<Chord, double> endOf)
     {
         double Border(int index) => (patch.First + index) * _lines.Spacing;
@@ -131,6 +134,6 @@ internal sealed class UnseenGround
         yield return new Vec3(Border(patch.Chords.Count), end, 0);
     }
 
-    /// <summary>A gap: one chord on each of some lines from the first on.</summary>
+    /// <summary>A gap: one chord on each of consecutive scan lines, beginning with line <c>First</c>.</summary>
     private sealed record Patch(int First, List<Chord> Chords);
 }

@@ -7,10 +7,11 @@ using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.FormationFlight.Import;
 
-/// <summary>The fields of a flight that take a file for their list of places, and what each takes from it.</summary>
+/// <summary>The scenario fields that accept a file name instead of a list of places, and how each reads its file.
+/// </summary>
 internal static class FlightFields
 {
-    /// <summary>Missions come first, since their home is the best origin.</summary>
+    /// <summary>The fields in reading order. Missions come first, since a mission's home is the best origin.</summary>
     public static IReadOnlyList<FileField> All { get; } =
     [
         new("mission.legs.[].waypoints", named => FromMap(named, (file, map) => Waypoints(file, map, HeightIn(named)))),
@@ -49,7 +50,8 @@ internal static class FlightFields
         }
     }
 
-    /// <summary>Reads a map, or with <c>site.kml#North field</c> what has that name in it.</summary>
+    /// <summary>Reads a map file. A name such as <c>site.kml#North field</c> selects only the features with that name.
+    /// </summary>
     private static JsonNode? FromMap(NamedFile named, Func<FlightFile, FlightMap, JsonNode> take)
     {
         string written = named.Name.Value;
@@ -123,7 +125,8 @@ internal static class FlightFields
         return PlaceJson.Of(places, height);
     }
 
-    /// <summary>Pads in degrees are on the ground, whatever the altitude of the terrain.</summary>
+    /// <summary>The start positions in a map. Pads given in degrees are put on the ground, whatever their altitude.
+    /// </summary>
     private static JsonArray Pads(FlightFile file, FlightMap map) => PlaceJson.Of(
         map.Home is { } home ? [home] : PointsOf(file, map).Select(pad => map.IsInMetres ? pad : pad with { Z = 0 }),
         0);
@@ -143,7 +146,7 @@ internal static class FlightFields
         throw file.Error(0, "points", "no point", "a table of places, or a map with points");
     }
 
-    /// <summary>The polygons of a map; without any, its only path or its points make one.</summary>
+    /// <summary>The polygons of a map. If it has none, its only path or its points are taken as a polygon.</summary>
     private static IReadOnlyList<MapZone> ZonesOf(FlightFile file, FlightMap map)
     {
         if (map.Zones.Count > 0)
@@ -162,7 +165,8 @@ internal static class FlightFields
     private static MapFence FenceOf(FlightFile file, FlightMap map) =>
         MapFence.Of(file, map is { Zones: [], Ceiling: not null } ? [] : ZonesOf(file, map), map.Home, map.Ceiling);
 
-    /// <summary>The first polygon with a role, or else the first that has no contrary one.</summary>
+    /// <summary>The first polygon with the given role; failing that, the first unmarked polygon, and a no-fly zone
+    /// last.</summary>
     private static JsonArray Polygon(FlightFile file, FlightMap map, ZoneRole role)
     {
         IReadOnlyList<MapZone> zones = ZonesOf(file, map);

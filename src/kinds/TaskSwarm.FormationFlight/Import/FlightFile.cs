@@ -9,14 +9,14 @@ using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Import;
 
-/// <summary>A file of another program. Its readers stop at the first error, by <see cref="InputException"/>.
-/// </summary>
+/// <summary>A mission, map, show or picture file to import. Its readers throw <see cref="InputException"/> at the first
+/// error.</summary>
 /// <param name="name">Its name for messages.</param>
 /// <param name="bytes">Its content.</param>
 /// <param name="note">Receives what was left out or guessed.</param>
 internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
 {
-    /// <summary>Size of a mission, map or picture.</summary>
+    /// <summary>The largest allowed size of a mission, map or picture.</summary>
     public const int MaxBytes = 32 << 20;
 
     private const int MaxEntries = 100_000;
@@ -38,18 +38,20 @@ internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
 
     public bool IsZip => bytes is [(byte)'P', (byte)'K', 3 or 5, 4 or 6, ..];
 
-    /// <summary>The lines with text, numbered from 1. The text of a large show is never in memory as a whole.</summary>
+    /// <summary>The non-empty lines, with their numbers from 1. The text of a large show is never in memory as a whole.
+    /// </summary>
     public IEnumerable<(int Number, string Text)> Lines =>
         TextBytes.Lines(() => TextBytes.Reader(NotingGuess())).Select(line => (line.Number, line.Text.Trim()));
 
     public JsonPart Json => _json ??= JsonInstance.Read(name, Text);
 
-    /// <summary>A finite number with a decimal point; null if the text is none.</summary>
+    /// <summary>Parses a finite number, with a point as decimal separator; null if the text is not such a number.
+    /// </summary>
     public static double? NumberIn(ReadOnlySpan<char> text) =>
         double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out double number)
         && double.IsFinite(number) ? number : null;
 
-    /// <summary>Whether a name has one of some endings, in any case.</summary>
+    /// <summary>Whether a file name has one of the given endings, ignoring case.</summary>
     public static bool EndsIn(string name, params string[] endings) =>
         endings.Any(ending => name.EndsWith(ending, StringComparison.OrdinalIgnoreCase));
 
@@ -82,14 +84,15 @@ internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
             : [.. records.Select((record, i) => (rows[Invariant($"{layout.Section}[{i}]")].Line, record))];
     }
 
-    /// <summary>The <see cref="Problem"/> to throw, at a line from 1, or at 0 for the whole file.</summary>
+    /// <summary>The exception for a <see cref="Problem"/> at a line, counted from 1; line 0 means the whole file.
+    /// </summary>
     public InputException Error(int line, string what, string found, string expected, string? hint = null) =>
         new([new Problem(new SourcePlace(name, line, Math.Min(line, 1)), what, found, expected, hint)]);
 
     public InputException Error(XElement at, string found, string expected) =>
         Error(((IXmlLineInfo)at).LineNumber, at.Name.LocalName, found, expected);
 
-    /// <summary>The root of the file as XML. Nothing that it refers to is fetched.</summary>
+    /// <summary>The root element of the file as XML. External entities and DTDs are never fetched.</summary>
     public XElement Xml()
     {
         // Illustrator declares its namespaces as entities.
@@ -130,12 +133,12 @@ internal sealed class FlightFile(string name, byte[] bytes, Action<string> note)
         }
     }
 
-    /// <summary>The files with an ending, if this is an archive.</summary>
+    /// <summary>The files in this zip archive that have the given ending; empty if this is not an archive.</summary>
     public IReadOnlyList<FlightFile> Unzip(string ending) => IsZip ? Unzip(path => EndsIn(path, ending), MaxBytes) : [];
 
     /// <summary>The files in a zip archive, without those that operating systems add, in the archive's order.</summary>
     /// <param name="isWanted">Selects by the path in the archive.</param>
-    /// <param name="max">Most bytes of all of them, unpacked.</param>
+    /// <param name="max">The limit on the total unpacked size, in bytes.</param>
     public IReadOnlyList<FlightFile> Unzip(Func<string, bool> isWanted, int max)
     {
         try

@@ -11,7 +11,7 @@ namespace TaskSwarm.FormationFlight.Import;
 internal sealed class FlightImporter(string name, string description, Func<string, bool> recognises)
     : IScenarioImporter
 {
-    /// <summary>Characters at the start of a file by which it is recognised.</summary>
+    /// <summary>The number of bytes at the start of a file that are read to recognise its format.</summary>
     private const int Glance = 1 << 16;
 
     private const int FilesGlancedAt = 100;
@@ -77,7 +77,7 @@ internal sealed class FlightImporter(string name, string description, Func<strin
                 };
             }
 
-            // What the show's files leave open is said whenever the scenario reads them.
+            // Drop the show's notes: they are reported again whenever the scenario reads the show's files.
             string full = Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
             Show show = ShowFiles.Read(file, site, Mappings ?? new());
             notes.Clear();
@@ -114,10 +114,10 @@ internal sealed class FlightImporter(string name, string description, Func<strin
     private static bool Holds(string path, params string[] endings) =>
         FlightFile.EndsIn(PackedFile.InnerName(path), endings);
 
-    /// <summary>The start of a regular file with an ending; otherwise empty.</summary>
+    /// <summary>The beginning of a file as text; empty unless it is a regular file with the given ending.</summary>
     private static string HeadOf(string path, string ending)
     {
-        // Without the last line, which may be cut inside a character.
+        // Drop the last line, which may be cut inside a character.
         byte[] head = Holds(path, ending) ? PackedFile.HeadOrNothing(path, Glance) : [];
         return TextBytes.Decode(
             head.Length == Glance && Array.LastIndexOf(head, (byte)'\n') is int end and > 0 ? head[..end] : head);

@@ -12,7 +12,7 @@ internal sealed class ScenarioText
 {
     private const int Width = 116;
 
-    /// <summary>A little more than the usual drone needs in level flight, W.</summary>
+    /// <summary>A little more power than the default drone needs in level flight, W.</summary>
     private const double UsualWatts = 180;
 
     private const double UsualWattHours = 50;
@@ -21,7 +21,7 @@ internal sealed class ScenarioText
     private readonly FlightFile _file;
     private readonly StringBuilder _text = new();
 
-    /// <summary>Writes the head. A file in metres has no map.</summary>
+    /// <summary>Writes the scenario's first lines. <paramref name="map"/> is null for a file in metres.</summary>
     public ScenarioText(FlightFile file, double seconds, MapProjection? map)
     {
         _file = file;
@@ -38,10 +38,10 @@ internal sealed class ScenarioText
         Line($"network: {{ latency: 20ms }}");
     }
 
-    /// <summary>Adds a line; its numbers have a decimal point.</summary>
+    /// <summary>Adds a line, formatted in the invariant culture.</summary>
     public void Line(FormattableString line) => _text.Append(Invariant(line)).Append('\n');
 
-    /// <summary>Adds a field, and breaks a long list after its items. The key includes its indent.</summary>
+    /// <summary>Adds a field, and wraps a long list between its items. The key includes its indent.</summary>
     public void Field(string key, JsonNode value)
     {
         string indent = new(' ', key.Length - key.TrimStart().Length + 2);
@@ -62,7 +62,7 @@ internal sealed class ScenarioText
         Line($"{line}");
     }
 
-    /// <summary>Adds <c>drones.maxSpeed</c> if the usual drone is too slow for a speed, m/s.</summary>
+    /// <summary>Adds <c>drones.maxSpeed</c> if the default drone is too slow for the needed speed, m/s.</summary>
     public void Speed(double needed)
     {
         if (Math.Min(200, Math.Ceiling(1.3 * needed)) is > 12 and var fastest)
@@ -83,7 +83,8 @@ internal sealed class ScenarioText
         }
     }
 
-    /// <summary>Adds <c>drones.battery</c> if the usual one would not last for a flight, s.</summary>
+    /// <summary>Adds <c>drones.battery</c> if the default battery would not last for a flight of the given duration.
+    /// </summary>
     public void Battery(double seconds, bool canSwap = true)
     {
         double wattHours = Math.Ceiling(UsualWatts * seconds / 3600 / 0.8 / 10) * 10;
@@ -95,7 +96,7 @@ internal sealed class ScenarioText
         }
     }
 
-    /// <summary>Adds <c>control</c> if drones must come nearer than the usual separation, m.</summary>
+    /// <summary>Adds <c>control</c> if drones must keep a smaller separation than the default, m.</summary>
     public void Distances(double separation)
     {
         if (separation < UsualSeparation)

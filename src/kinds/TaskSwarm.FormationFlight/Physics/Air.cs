@@ -12,13 +12,13 @@ internal sealed record AirSection(
 /// <summary>The International Standard Atmosphere (ISO 2533) up to 20 km, warmer or colder by the same amount at all
 /// heights. The air is dry, and its pressure is the standard one.</summary>
 /// <param name="Elevation">Height of the ground above sea level, m.</param>
-/// <param name="Warmer">How much warmer than standard it is, K.</param>
+/// <param name="Warmer">The temperature above that of the standard atmosphere, K.</param>
 internal sealed record Air(double Elevation, double Warmer)
 {
     private const double Freezing = 273.15;
     private const double SeaLevelKelvin = 288.15;
 
-    /// <summary>By how much the temperature falls, K/m, up to the tropopause, m.</summary>
+    /// <summary>The lapse rate of the temperature, K/m, and the altitude at which it ends, m.</summary>
     private const double Lapse = 0.0065, Tropopause = 11_000;
 
     /// <summary>Gravity over the gas constant of air, K/m.</summary>
@@ -29,7 +29,8 @@ internal sealed record Air(double Elevation, double Warmer)
     /// <summary>The temperature on the ground, degrees Celsius.</summary>
     public double Celsius => StandardKelvin(Elevation) + Warmer - Freezing;
 
-    /// <summary>The air of a scenario whose origin has an altitude, m, or none.</summary>
+    /// <summary>The air of a scenario. <paramref name="altitude"/> is that of the scenario's origin, m, if it has one.
+    /// </summary>
     public static Air Of(AirSection section, double? altitude)
     {
         double elevation = section.Elevation ?? altitude ?? 0;

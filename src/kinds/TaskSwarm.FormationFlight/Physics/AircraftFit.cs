@@ -2,26 +2,25 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Physics;
 
-/// <summary>A figure of a maker beside that of the fitted drone, in seconds or metres.</summary>
+/// <summary>A figure from the manufacturer's data sheet and the value that the fitted model reaches, in seconds or
+/// metres.</summary>
 /// <param name="Field">Its name in <c>drones.maker</c>.</param>
-/// <param name="Stated">What the maker says.</param>
-/// <param name="Reached">What the drone does.</param>
-/// <param name="Speed">The speed at which it does that, m/s.</param>
+/// <param name="Stated">The value in the data sheet.</param>
+/// <param name="Reached">The value of the fitted model.</param>
+/// <param name="Speed">The speed at which the model reaches that value, m/s.</param>
 internal readonly record struct FittedFigure(string Field, double Stated, double Reached, double Speed);
 
-/// <summary>
-/// Finds the rotor area, efficiency and drag with which the <see cref="PowerModel"/> gives a maker's figures: least
-/// squares on logarithms, by the method of Levenberg and Marquardt. What the figures leave open stays as is usual for
-/// a drone of that mass. The power of the avionics is part of the figures, and so of the efficiency.
-/// </summary>
+/// <summary>Finds the rotor area, efficiency and drag with which the <see cref="PowerModel"/> reproduces a
+/// manufacturer's figures: least squares on logarithms, by the method of Levenberg and Marquardt. Parameters that the
+/// figures do not determine keep the values typical for a drone of that mass. The figures include the power of the
+/// avionics, so the fitted efficiency does too.</summary>
 /// <remarks>The three unknowns are kept in a <see cref="Vec3"/>, as logarithms of their ratios to the usual values.
 /// A library's solver would not give the same bits on every processor.</remarks>
 internal sealed class AircraftFit(DroneModel stated, MakerFigures maker)
 {
     public const string HoverTime = "hoverTime", FlightTime = "flightTime", Range = "range";
 
-    /// <summary>Usual values: mass for each square metre of rotors, kg; efficiency; drag of one kilogram, kg/m.
-    /// </summary>
+    /// <summary>Typical values: mass per rotor area, kg/m^2; efficiency; drag of a drone of 1 kg, kg/m.</summary>
     private const double DiscLoading = 6, UsualEfficiency = 0.45, UsualDrag = 0.018;
 
     /// <summary>The efficiency of motors and their controllers (Bauersfeld and Scaramuzza, IEEE RA-L 7(2), 2022).
@@ -35,10 +34,12 @@ internal sealed class AircraftFit(DroneModel stated, MakerFigures maker)
     /// <summary>No rotor is better than 90 %.</summary>
     private const double BestEfficiency = 0.9 * Motors;
 
-    /// <summary>Weight of the usual values beside the figures.</summary>
+    /// <summary>The weight in the fit of the distance from the typical values, relative to the manufacturer's figures.
+    /// </summary>
     private const double Prior = 0.002;
 
-    /// <summary>A formation must fly slower than <c>maxSpeed</c>.</summary>
+    /// <summary>The share of <c>maxSpeed</c> up to which the best speed is sought, since a formation must fly slower
+    /// than that.</summary>
     private const double SpeedShare = 0.95;
     private const int Speeds = 60, Steps = 60;
     private const double Difference = 1e-4;
@@ -70,7 +71,7 @@ internal sealed class AircraftFit(DroneModel stated, MakerFigures maker)
         return best with { Efficiency = Math.Min(BestEfficiency, best.Efficiency), RatedAirspeed = Fastest };
     }
 
-    /// <summary>The stated figures, with those of a drone.</summary>
+    /// <summary>Each figure that the manufacturer states, with the value that a model reaches.</summary>
     public IEnumerable<FittedFigure> FiguresOf(DroneModel model)
     {
         double Lasts(double speed) => model.Battery / PowerModel.CruiseWatts(model, new Vec3(speed, 0, 0), Vec3.Zero);
@@ -105,8 +106,8 @@ internal sealed class AircraftFit(DroneModel stated, MakerFigures maker)
         Drag = UsualDrag * StableMath.Pow(stated.Mass, 2.0 / 3) * StableMath.Exp(unknowns.Z),
     };
 
-    /// <summary>Misses of the figures, of the limit of efficiency, and of the speeds that the drone must reach; then
-    /// the distances from the usual values.</summary>
+    /// <summary>The residuals, as logarithms: errors of the figures, excess over the best efficiency, shortfall of the
+    /// top airspeed, and the weighted distances from the typical values.</summary>
     private double[] Residuals(Vec3 unknowns)
     {
         DroneModel model = ModelOf(unknowns);

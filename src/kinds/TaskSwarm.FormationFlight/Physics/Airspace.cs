@@ -65,12 +65,13 @@ internal static class Polygon
         from.Y > y == to.Y > y ? null : from.X + ((to.X - from.X) * (y - from.Y) / (to.Y - from.Y));
 }
 
-/// <summary>An obstacle or one of the sides of a polygon, with the distance that drones keep from it.</summary>
+/// <summary>An obstacle or one side of a fence polygon, with the distance that drones keep from it.</summary>
 internal sealed record Hazard(SolidObstacle Solid, double Clearance, IReadOnlyList<Hazard>? Sides = null)
 {
     private readonly (Vec3 Low, Vec3 High) _bounds = Solid.Bounds;
 
-    /// <summary>Whether it may lie within its clearance and <paramref name="margin"/> metres of a box.</summary>
+    /// <summary>A quick test on bounding boxes: whether the hazard may be within its clearance plus
+    /// <paramref name="margin"/> metres of a box.</summary>
     public bool IsNear(Vec3 low, Vec3 high, double margin = 0)
     {
         Vec3 gap = VectorMath.Max(_bounds.Low - high, low - _bounds.High);
@@ -78,10 +79,11 @@ internal sealed record Hazard(SolidObstacle Solid, double Clearance, IReadOnlyLi
         return gap.X <= reach && gap.Y <= reach && gap.Z <= reach;
     }
 
-    /// <summary>Whether a segment comes nearer than the clearance, and nearer than its ends are.</summary>
+    /// <summary>Whether a segment touches the hazard, or violates its clearance by more than the segment's ends do.
+    /// </summary>
     public bool Blocks(Vec3 from, Vec3 to)
     {
-        // No more, or lines would lead into gaps through which the guard lets no drone.
+        // Any more tolerance would let paths lead into gaps through which the separation guard lets no drone.
         const double Slack = 0.999;
         if (!IsNear(VectorMath.Min(from, to), VectorMath.Max(from, to)))
         {
@@ -103,7 +105,7 @@ internal sealed record Hazard(SolidObstacle Solid, double Clearance, IReadOnlyLi
 internal sealed class Airspace(
     IReadOnlyList<SolidObstacle> obstacles, double clearance, FenceSection? fence, double fenceMargin)
 {
-    /// <summary>A distance from a solid that counts as none, m.</summary>
+    /// <summary>A place within this distance of a solid touches it, m.</summary>
     public const double Touching = 0.01;
 
     public const string FenceName = "the fence";
@@ -112,7 +114,7 @@ internal sealed class Airspace(
 
     public Terrain Terrain { get; init; } = new(0, [], Roofs.None);
 
-    /// <summary>The factor on distances that suit drones outdoors: 1 there, and less in a room.</summary>
+    /// <summary>The factor that adapts outdoor distances to the flight: 1 outdoors, and less in a room.</summary>
     public double Scale { get; init; } = 1;
 
     /// <summary>The distance to keep from obstacles, m.</summary>
@@ -132,7 +134,8 @@ internal sealed class Airspace(
     /// <summary>Whether a drone can stay at a place and keep all its distances.</summary>
     public bool IsFree(Vec3 place) => Terrain.HeightOf(place) >= 0 && place.Z <= Ceiling && Covering(place, 0) is null;
 
-    /// <summary>A side of the polygon that forbids a place, or else the hazard <see cref="Nearby"/>.</summary>
+    /// <summary>If a place is outside the fence or in a no-fly zone, a side of that polygon; else the result of
+    /// <see cref="Nearby"/>.</summary>
     public Hazard? Covering(Vec3 place, double slack = double.PositiveInfinity)
     {
         int first = obstacles.Count;
@@ -149,8 +152,8 @@ internal sealed class Airspace(
         return Nearby(place, slack);
     }
 
-    /// <summary>The first hazard whose clearance a place lacks by more than <paramref name="slack"/> metres, or that
-    /// it touches; null if there is none.</summary>
+    /// <summary>The first hazard that a place touches, or whose clearance it violates by more than
+    /// <paramref name="slack"/> metres; null if there is none.</summary>
     public Hazard? Nearby(Vec3 place, double slack)
     {
         foreach (Hazard hazard in Hazards)
@@ -191,8 +194,8 @@ internal sealed class Airspace(
 
     public IEnumerable<Hazard> Blocking(Vec3 from, Vec3 to) => Hazards.Where(hazard => hazard.Blocks(from, to));
 
-    /// <summary>The ground below a place, or if there is no room to land, the nearest on rings around it that has.
-    /// </summary>
+    /// <summary>The ground below a place. If there is no room to land there, the nearest spot with room, sought on
+    /// widening rings.</summary>
     /// <param name="above">The place.</param>
     /// <param name="isTaken">Whether a spot is of no use for another reason.</param>
     /// <param name="firstAngle">The direction that is tried first, rad.</param>

@@ -34,30 +34,30 @@ internal sealed record DroneModel(
     /// <summary>Density of air at sea level, kg/m^3.</summary>
     public const double AirDensity = 1.225;
 
-    /// <summary>The speed over ground that is left to a drone in a wind near its limit, m/s.</summary>
+    /// <summary>The least ground speed that a drone is taken to keep against a wind near its limit, m/s.</summary>
     public const double Crawl = 0.5;
 
     /// <summary>The share of its thrust that a drone counts on for braking; the rest is for the wind.</summary>
     private const double BrakingShare = 0.6;
 
-    /// <summary>With less thrust for each unit of weight, a drone can neither climb nor steer.</summary>
+    /// <summary>The lowest thrust-to-weight ratio with which a drone can climb and steer.</summary>
     private const double LeastLift = 1.02;
 
     private const double UsableShare = 0.9;
 
-    /// <summary>Density of the air around it, kg/m^3.</summary>
+    /// <summary>Density of the air around the drone, kg/m^3.</summary>
     public double Density { get; private init; } = AirDensity;
 
-    /// <summary>The part of <see cref="Efficiency"/> that is that of the motors, whose losses fall with the power. The
-    /// rest are the losses of the blades.</summary>
+    /// <summary>The motors' factor in <see cref="Efficiency"/>; their losses are proportional to the power. The
+    /// remaining losses are those of the blades.</summary>
     public double MotorEfficiency { get; init; } = 1;
 
-    /// <summary>The share of the blades' losses that does not fall with the induced power. It is all of them for an
-    /// efficiency that the user states, which lumps motors and blades.</summary>
+    /// <summary>The share of the blades' losses that does not fall with the induced power. It is 1 if the user states
+    /// the efficiency, which then combines motors and blades.</summary>
     public double ProfileShare { get; init; } = 1;
 
-    /// <summary>The pace of its autopilot, m/s: the highest rate of climb on its own way, and the descent of a landing.
-    /// </summary>
+    /// <summary>The autopilot's vertical speeds, m/s: the highest rate of climb when the drone chooses its own path,
+    /// and the rate of descent in a landing.</summary>
     public (double Climb, double Descent) Pace { get; init; } = (double.PositiveInfinity, 2);
 
     public double LandingSpeed => Math.Min(Pace.Descent, MaxDescent);
@@ -71,33 +71,34 @@ internal sealed record DroneModel(
     public double LevelAcceleration =>
         Gravity * Math.Min(TiltSlope, Math.Sqrt((Lift * Lift) - 1));
 
-    /// <summary>The speed through the air that its maker allows it, m/s; infinite if only its thrust limits that.
-    /// </summary>
+    /// <summary>The highest airspeed that the manufacturer allows, m/s; infinite if only the thrust limits the
+    /// airspeed.</summary>
     public double RatedAirspeed { get; init; } = double.PositiveInfinity;
 
-    /// <summary>Airspeed at which drag takes all level thrust, or beyond which it does not fly, m/s; infinite without
-    /// drag.</summary>
+    /// <summary>The highest airspeed, m/s: where drag takes all horizontal thrust, or a little above the rated airspeed
+    /// if that is lower. Infinite without drag or rating.</summary>
     public double TopAirspeed => Math.Min(Math.Sqrt(Mass * LevelAcceleration / Drag), RatedAirspeed / UsableShare);
 
-    /// <summary>The airspeed that leaves thrust to steer with, m/s; against more wind it makes no headway.</summary>
+    /// <summary>The highest airspeed that leaves thrust for steering, m/s. Against a stronger wind the drone makes no
+    /// headway.</summary>
     public double UsableAirspeed => UsableShare * TopAirspeed;
 
     /// <summary>Deceleration that is available in level flight and in a climb, m/s^2.</summary>
     public double Braking => Math.Min(MaxAcceleration, BrakingShare * LevelAcceleration);
 
-    /// <summary>Its top speed over the deceleration that is available in its steepest descent at that speed, s.
-    /// </summary>
+    /// <summary>The time to brake from top speed in the steepest descent that is allowed at that speed, s.</summary>
     public double BrakingSeconds => MaxSpeed / BrakingIn(Math.Min(1, MaxDescent / MaxSpeed));
 
-    /// <summary>A drone that cannot lift stays on the ground, but its limits must be numbers all the same.</summary>
+    /// <summary>The thrust-to-weight ratio, raised to the minimum so that the limits are valid numbers even for a drone
+    /// that cannot take off.</summary>
     private double Lift => Math.Max(LeastLift, ThrustToWeight);
 
-    /// <summary>Deceleration that is available in a descent, by the sine of its angle, m/s^2. The same holds for
-    /// gathering speed in such a climb.</summary>
+    /// <summary>The deceleration that is available in a descent, m/s^2; <paramref name="descent"/> is the sine of its
+    /// angle. The same limit applies to accelerating in an equally steep climb.</summary>
     public double BrakingIn(double descent) => Math.Min(Braking, BrakingShare * AccelerationUp(descent));
 
-    /// <summary>An acceleration within its thrust, in the same direction. A laden drone that spent all on a climb could
-    /// not steer.</summary>
+    /// <summary>Shortens an acceleration to what the thrust allows, and keeps its direction. Otherwise a laden drone
+    /// would spend all thrust on a climb, and could not steer.</summary>
     public Vec3 WithinThrust(Vec3 acceleration) => Gravity * (Lift - 1) >= MaxAcceleration
         ? acceleration
         : acceleration.ClampLength(AccelerationUp(acceleration.Normalized().Z));
@@ -106,8 +107,8 @@ internal sealed record DroneModel(
     public DroneModel Carrying(double payload) =>
         this with { Mass = Mass + payload, ThrustToWeight = ThrustToWeight * (Mass / (Mass + payload)) };
 
-    /// <summary>The same drone in air of a share of the density at sea level. Drag, and the thrust of rotors at their
-    /// top speed, are proportional to the density.</summary>
+    /// <summary>The same drone in air whose density is <paramref name="share"/> times that at sea level. Drag, and the
+    /// thrust of rotors at their top speed, are proportional to the density.</summary>
     public DroneModel InAir(double share)
     {
         double factor = share * AirDensity / Density;
@@ -127,11 +128,12 @@ internal sealed record DroneModel(
         return Math.Abs(limited.Z) > max ? limited * (max / Math.Abs(limited.Z)) : limited;
     }
 
-    /// <summary>A velocity within its <see cref="Pace"/> of climb, in the same direction.</summary>
+    /// <summary>Scales a velocity down so that it climbs no faster than the autopilot's <see cref="Pace"/>.</summary>
     public Vec3 Paced(Vec3 velocity) => velocity.Z > Pace.Climb ? velocity * (Pace.Climb / velocity.Z) : velocity;
 
-    /// <summary>A velocity whose level airspeed in the <paramref name="mean"/> wind is within the rating, on the same
-    /// track. In the <paramref name="wind"/> of the moment it may be a little higher, to hold against a gust.</summary>
+    /// <summary>Limits a velocity so that its horizontal airspeed in the <paramref name="mean"/> wind is at most the
+    /// rated airspeed, on the same track. In the current <paramref name="wind"/> the airspeed may be a little higher,
+    /// to hold position against a gust.</summary>
     public Vec3 LimitInWind(Vec3 velocity, Vec3 mean, Vec3 wind)
     {
         if (double.IsInfinity(RatedAirspeed))
@@ -165,7 +167,8 @@ internal sealed record DroneModel(
         return squared <= 0 ? 0 : tailwind + Math.Sqrt(squared);
     }
 
-    /// <summary>The acceleration that takes all thrust, by the sine of its angle above the level, m/s^2.</summary>
+    /// <summary>The acceleration at full thrust, m/s^2, in a direction whose angle above the horizontal has the given
+    /// sine.</summary>
     private double AccelerationUp(double sine) => Gravity * (Math.Sqrt((sine * sine) + (Lift * Lift) - 1) - sine);
 }
 
@@ -209,7 +212,7 @@ internal static class DroneDynamics
     }
 
     /// <summary>The state after <paramref name="seconds"/> under a <see cref="Thrust"/>. A drone with an empty battery
-    /// has none, and falls.</summary>
+    /// has no thrust, and falls.</summary>
     public static DroneState Step(
         DroneModel model, DroneState state, Vec3 thrust, Vec3 wind, double seconds, Terrain terrain)
     {
@@ -218,7 +221,7 @@ internal static class DroneDynamics
         Vec3 velocity = state.Velocity + (acceleration * seconds);
         Vec3 position = state.Position + ((state.Velocity + velocity) * (0.5 * seconds));
 
-        // Seen from the height before the step, so that it does not pass through a thin roof.
+        // Look for the ground from the height before the step, so that the drone cannot pass through a thin roof.
         double level = terrain.LevelAt(position with { Z = state.Position.Z });
         if (position.Z <= level)
         {

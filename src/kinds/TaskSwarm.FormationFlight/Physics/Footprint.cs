@@ -1,10 +1,10 @@
 namespace TaskSwarm.FormationFlight.Physics;
 
-/// <summary>A sensor that looks straight down, and sees a disc.</summary>
+/// <summary>The disc of ground that a downward-looking sensor sees.</summary>
 internal static class Footprint
 {
-    /// <summary>The diameter of the disc from a height, for a swath at a planned height; all in metres. From lower it
-    /// sees less. From higher it sees no more, since the rim would lack the planned resolution.</summary>
+    /// <summary>The disc's diameter at <paramref name="height"/>, given the swath at the planned height; all in metres.
+    /// A lower sensor sees less. A higher one sees no more, since the rim would lack the planned resolution.</summary>
     public static double SwathAt(double swath, double planned, double height) =>
         planned > 0 ? swath * Math.Clamp(height / planned, 0, 1) : 0;
 }

@@ -6,11 +6,11 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Physics;
 
-/// <summary>
-/// The error of each drone's last fix that has arrived: a first-order Gauss-Markov process. It is a function of seed,
-/// drone and time, so those who hear a drone get the error that it has itself, on any node and without a message.
-/// </summary>
-/// <remarks>The processes are only a cache: one that is asked for an earlier time starts again.</remarks>
+/// <summary>The position error of each drone's latest GPS fix: a first-order Gauss-Markov process. The error is a
+/// function of seed, drone and time, so every listener computes the same error as the drone itself, on any node and
+/// without a message.</summary>
+/// <remarks>The stored fixes are only a cache: a request for an earlier time recomputes the process from the start.
+/// </remarks>
 [Kernel.Codec.Immutable]
 internal sealed class GpsErrors(ulong seed, int drones)
 {
@@ -24,8 +24,9 @@ internal sealed class GpsErrors(ulong seed, int drones)
     public Vec3 Of(FlightPlan plan, int drone, SimTime now) =>
         _latest[drone] is { } fix && fix.From <= now && now < fix.Until ? fix.Error : Advance(plan, drone, now);
 
-    /// <summary>Brings the errors of some agents up to an instant. In this short loop the processor fetches many from
-    /// memory at once; in a swarm that outgrows its cache, waiting for each took a fifth of the run.</summary>
+    /// <summary>Advances the errors of the given agents to an instant, ahead of their use. In this short loop the
+    /// processor fetches many entries from memory at once; in a swarm that outgrows the processor's cache, waiting for
+    /// each entry took a fifth of the run.</summary>
     public void Prepare(FlightPlan plan, ReadOnlySpan<Neighbour> agents, SimTime now)
     {
         foreach (ref readonly Neighbour agent in agents)
@@ -65,6 +66,6 @@ internal sealed class GpsErrors(ulong seed, int drones)
         }
     }
 
-    /// <summary>A fix, and the time in which it is the last that has arrived.</summary>
+    /// <summary>A GPS fix. From <c>From</c> until <c>Until</c> it is the latest that the drone has received.</summary>
     private sealed record Fix(SimTime Taken, SimTime From, SimTime Until, Vec3 Error, RandomStream Random);
 }

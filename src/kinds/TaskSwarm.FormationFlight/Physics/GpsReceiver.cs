@@ -24,13 +24,12 @@ internal sealed record GpsSection(
         map: Shape.Fields<GpsSection>());
 }
 
-/// <summary>
-/// A drone's estimate of its position: the last fix that has arrived, carried forward by the mean of the velocity then
-/// and now.
-/// </summary>
+/// <summary>A drone's estimate of its position: the latest fix that has arrived, extrapolated with the mean of the
+/// velocities at the fix and now.</summary>
 internal sealed class GpsReceiver(FlightPlan plan)
 {
-    /// <summary>Fixes without their errors, in order of time; the first has arrived.</summary>
+    /// <summary>The true states at the times of the fixes, oldest first. Only the first has arrived at the drone.
+    /// </summary>
     private readonly List<(SimTime At, Body Fix)> _fixes = [];
     private SimTime _next;
 
@@ -63,10 +62,10 @@ internal sealed class GpsReceiver(FlightPlan plan)
     }
 }
 
-/// <summary>Whole multiples of a period, at which all drones act together.</summary>
+/// <summary>Aligns instants to whole multiples of a period, so that all drones act at the same times.</summary>
 internal static class Ticks
 {
-    /// <summary>The first multiple after an instant.</summary>
+    /// <summary>The first multiple of a period after an instant.</summary>
     public static SimTime After(SimTime instant, SimDuration period) =>
         new(instant.Micros - (instant.Micros % period.Micros) + period.Micros);
 }

@@ -4,25 +4,29 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Physics;
 
-/// <summary>Interpolates the ground between points along a closed course: linearly from each to the next, and beside
-/// these lines from the nearest ones, by Shepard's method with the weights of Franke and Little.</summary>
-/// <remarks>A triangulation would let a straight way home pass a ridge that the way out has crossed.</remarks>
+/// <summary>Interpolates the height of the ground between the points of a closed course: linearly along the line from
+/// each point to the next, and elsewhere from the nearest lines, by Shepard's method with the weights of Franke and
+/// Little.</summary>
+/// <remarks>With a triangulation, a straight flight home could miss a ridge that the outbound flight has crossed.
+/// </remarks>
 [Immutable]
 internal sealed class GroundProfile
 {
-    /// <summary>A line leads over a point from which its ends are at least 150 degrees apart; the cosine of that.
-    /// </summary>
+    /// <summary>The cosine of 150 degrees. A line passes over a point if, seen from the point, its ends are at least
+    /// that angle apart.</summary>
     private const double Straight = -0.866;
 
-    /// <summary>Points that are nearer are one, m.</summary>
+    /// <summary>Points that are closer together than this count as one, m.</summary>
     private const double SamePlace = 0.5;
 
-    /// <summary>Lines count up to so many times the distance of the nearest.</summary>
+    /// <summary>Lines contribute to the height at a place up to this many times the distance of the nearest line.
+    /// </summary>
     private const double Reach = 2;
 
     private const int LinesInGroup = 32;
 
-    /// <summary>Consecutive lines with the circle around them, by which a search skips most.</summary>
+    /// <summary>Groups of consecutive lines, each with a bounding circle that lets a search skip distant groups.
+    /// </summary>
     private readonly (Vec3 Centre, double Radius, (Vec3 From, Vec3 To)[] Lines)[] _groups;
 
     public GroundProfile(IReadOnlyList<Vec3> points) => _groups =
@@ -63,7 +67,7 @@ internal sealed class GroundProfile
 
     private static double Apart(Vec3 one, Vec3 other) => VectorMath.Horizontal(one - other).Length;
 
-    /// <summary>The lines from point to point, each divided at the other points over which it leads.</summary>
+    /// <summary>The lines from each point to the next, split at any other points that they pass over.</summary>
     private static IEnumerable<(Vec3 From, Vec3 To)> LinesOver(IReadOnlyList<Vec3> points)
     {
         var tree = new PointTree(points.Select(VectorMath.Horizontal));

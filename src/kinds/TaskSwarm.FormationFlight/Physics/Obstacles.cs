@@ -17,19 +17,20 @@ internal abstract record SolidObstacle
     /// <summary>Distance to the surface, m; zero inside.</summary>
     public double Distance(Vec3 position) => (position - Nearest(position)).Length;
 
-    /// <summary>The height of its top at a place of any height, m; null if the place is not over it or under it.
-    /// </summary>
+    /// <summary>The height of the solid's top at a place's x and y, m; null if the place is neither over nor under the
+    /// solid.</summary>
     public virtual double? TopAt(Vec3 place) =>
         VectorMath.Horizontal(Nearest(place) - place).Length < Airspace.Touching ? Bounds.High.Z : null;
 
-    /// <summary>The corners of the box around it with the smallest and the largest coordinates, m.</summary>
+    /// <summary>The corners of the solid's bounding box, m.</summary>
     public abstract (Vec3 Low, Vec3 High) Bounds { get; }
 
-    /// <summary>The corners of a level polygon whose sides keep at least <paramref name="margin"/> metres from it;
-    /// first point not repeated.</summary>
+    /// <summary>The corners of a horizontal polygon whose sides keep at least <paramref name="margin"/> metres from the
+    /// solid. The first corner is not repeated.</summary>
     public abstract IReadOnlyList<Vec3> Outline(double margin = 0);
 
-    /// <summary>The corners of an outline at a height that keeps a margin, m, and at most 2 % more.</summary>
+    /// <summary>The corners of a close outline at the given height. It keeps <paramref name="margin"/> metres from the
+    /// solid, and at most 2 % more.</summary>
     public virtual IEnumerable<Vec3> Contour(double margin, double height) =>
         Outline().Distinct().SelectMany(corner => Around(corner with { Z = height }, margin, margin));
 
@@ -56,7 +57,8 @@ internal abstract record SolidObstacle
         return to;
     }
 
-    /// <summary>A polygon whose corners stand out from a circle by 2 % of a margin.</summary>
+    /// <summary>A polygon around a circle, with enough corners that they stand out by only 2 % of
+    /// <paramref name="margin"/>.</summary>
     protected static IEnumerable<Vec3> Around(Vec3 centre, double radius, double margin) =>
         Polygon.Circumscribed(centre, radius, (int)Math.Min(512, Math.Ceiling(16 * Math.Sqrt(radius / margin))));
 
@@ -137,7 +139,8 @@ internal sealed record BoxObstacle(
     ];
 }
 
-/// <summary>A side of a fence: an upright wall without thickness or top, with the end of the next side.</summary>
+/// <summary>A side of a fence polygon: an upright wall without thickness or top. <c>Next</c> is the far end of the
+/// following side.</summary>
 internal sealed record FenceWall(Vec3 From, Vec3 To, Vec3 Next) : SolidObstacle
 {
     public override (Vec3 Low, Vec3 High) Bounds => (
@@ -147,7 +150,7 @@ internal sealed record FenceWall(Vec3 From, Vec3 To, Vec3 Next) : SolidObstacle
     public override Vec3 Nearest(Vec3 position) => position + VectorMath.NearestOnSegment(
         VectorMath.Horizontal(From - position), VectorMath.Horizontal(To - position));
 
-    /// <summary>Its other end is the start of the next side.</summary>
+    /// <summary>The corners around the wall's start only; its end is the start of the next side.</summary>
     public override IEnumerable<Vec3> Contour(double margin, double height) =>
         Around(From with { Z = height }, margin, margin);
 
@@ -162,7 +165,8 @@ internal sealed record FenceWall(Vec3 From, Vec3 To, Vec3 Next) : SolidObstacle
             : Math.Min(Math.Min(Off(From), Off(To)), Math.Min(Distance(from), Distance(to)));
     }
 
-    /// <summary>Only the outside of the bend at its end; the other sides add the rest of the polygon's.</summary>
+    /// <summary>Only the corners outside the bend at the wall's end; the other sides supply the rest of the polygon's
+    /// outline.</summary>
     public override IReadOnlyList<Vec3> Outline(double margin = 0)
     {
         Vec3 along = (To - From).Normalized();
@@ -175,7 +179,7 @@ internal sealed record FenceWall(Vec3 From, Vec3 To, Vec3 Next) : SolidObstacle
             : [To + first + (along * margin), To + second - (on * margin)];
     }
 
-    /// <summary>Whether a line in this direction cuts into the bend at its end, as no shortest way does.</summary>
+    /// <summary>Whether a line in this direction cuts into the bend at the wall's end. No shortest path does.</summary>
     public bool IsCutBy(Vec3 line) =>
         VectorMath.RightOf(line).Dot(To - From) * VectorMath.RightOf(line).Dot(Next - To) > 1e-6 * line.LengthSquared;
 }

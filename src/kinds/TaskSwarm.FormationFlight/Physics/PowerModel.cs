@@ -14,8 +14,8 @@ internal static class PowerModel
 {
     private const int NewtonSteps = 4;
 
-    /// <summary>Momentum theory holds in a descent up to this share of the induced velocity of hover. Then the rotor
-    /// sinks into its own wake, and saves no more.</summary>
+    /// <summary>Momentum theory holds in a descent up to this share of the induced velocity in hover. In a faster
+    /// descent the rotor sinks into its own wake, and saves no more power.</summary>
     private const double VortexRing = 0.5;
 
     /// <summary>Power, W, for a thrust over mass (m/s^2) at a velocity relative to the air (m/s).</summary>
@@ -48,7 +48,8 @@ internal static class PowerModel
     /// <summary>Power in still hover, W.</summary>
     public static double HoverWatts(DroneModel model) => CruiseWatts(model, Vec3.Zero, Vec3.Zero);
 
-    /// <summary>The speed of the air through the rotors, m/s, for a thrust of some size.</summary>
+    /// <summary>The speed of the air through the rotors, m/s. <paramref name="size"/> is the length of
+    /// <paramref name="thrust"/>.</summary>
     private static double Inflow(double hoverSquared, Vec3 thrust, double size, Vec3 airVelocity)
     {
         double axial = airVelocity.Dot(thrust) / size;
@@ -58,7 +59,7 @@ internal static class PowerModel
     }
 
     /// <summary>The induced velocity v, m/s, with v sqrt(edgewise^2 + (axial + v)^2) = hover^2. Newton's method starts
-    /// from the solution without edgewise flow, which lies above.</summary>
+    /// from the solution without edgewise flow, which is an upper bound.</summary>
     private static double Induced(double hoverSquared, double axial, double edgewiseSquared)
     {
         double induced = hoverSquared / ((axial / 2) + Math.Sqrt((axial * axial / 4) + hoverSquared));

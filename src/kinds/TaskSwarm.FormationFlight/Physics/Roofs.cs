@@ -9,11 +9,12 @@ namespace TaskSwarm.FormationFlight.Physics;
 [Immutable]
 internal sealed class Roofs
 {
-    /// <summary>The highest first.</summary>
+    /// <summary>The obstacles that carry a pad, the highest first.</summary>
     private readonly SolidObstacle[] _solids;
     private readonly IReadOnlyList<Vec3> _pads;
 
-    /// <summary>A drone that starts within the clearance above a top, m, has that for its home too.</summary>
+    /// <summary>An obstacle's top counts as a roof if a drone starts on it, or at most <paramref name="clearance"/>
+    /// metres above it.</summary>
     public Roofs(IReadOnlyList<SolidObstacle> obstacles, IReadOnlyList<Vec3> pads, double clearance)
     {
         bool Carries(SolidObstacle solid, Vec3 pad) => Covers(solid, pad, 0)
@@ -30,7 +31,8 @@ internal sealed class Roofs
 
     public bool IsEmpty => _solids.Length == 0;
 
-    /// <summary>The height of the roof under a place, or under one within some metres of it; null for none.</summary>
+    /// <summary>The height of the roof under a place, m; null if there is none. The place may be wrong by
+    /// <paramref name="error"/> metres.</summary>
     public double? LevelAt(Vec3 place, double error = 0)
     {
         foreach (SolidObstacle solid in _solids)
@@ -44,17 +46,18 @@ internal sealed class Roofs
         return null;
     }
 
-    /// <summary>Whether a solid is no higher than the roof under a place, and so not in the way of a landing there.
-    /// The place may be wrong by some metres.</summary>
+    /// <summary>Whether a solid is no higher than the roof under a place, and so not in the way of a landing there. The
+    /// place may be wrong by <paramref name="error"/> metres.</summary>
     public bool IsBeneath(SolidObstacle solid, Vec3 place, double error = 0) =>
         LevelAt(place, error) is double level && TopOf(solid) <= level && place.Z + error >= level;
 
-    /// <summary>Whether a spot on a roof is a pad, or at least some metres from the edge.</summary>
+    /// <summary>Whether a spot on a roof is a pad, or at least <paramref name="metres"/> from the roof's edge.
+    /// </summary>
     public bool HasRoomAt(Vec3 spot, double metres) =>
         _pads.Any(pad => VectorMath.Horizontal(pad - spot).Length < Airspace.Touching)
         || Polygon.Inscribed(spot, metres, corners: 8).All(around => LevelAt(around) == spot.Z);
 
-    /// <summary>In millimetres, as samples are.</summary>
+    /// <summary>The height of a solid's top, m, rounded to millimetres as sampled positions are.</summary>
     private static double TopOf(SolidObstacle solid) => Math.Round(solid.Bounds.High.Z, 3);
 
     private static bool Covers(SolidObstacle solid, Vec3 place, double error) =>

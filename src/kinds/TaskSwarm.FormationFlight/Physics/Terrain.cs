@@ -5,8 +5,8 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Physics;
 
-/// <summary>The ground: as the mission states it, or else at height 0. A mission that leads below that and states none
-/// says only that it is lower still, so it lies over a level valley. The pads stand on roofs, or on plateaus at 0.
+/// <summary>The height of the ground: as the mission states it, or else 0. If a mission has waypoints below 0 and
+/// states no ground, it is taken to fly over a flat valley. The pads stand on roofs, or on plateaus at height 0.
 /// </summary>
 /// <remarks>If waypoints lie below the launch point and no points are given, the ground is flat and 10 m below the
 /// lowest waypoint. In every case, the ground is level within 10 m of a pad.
@@ -16,10 +16,10 @@ namespace TaskSwarm.FormationFlight.Physics;
 [Immutable]
 internal sealed class Terrain(double floor, IReadOnlyList<Vec3> pads, Roofs roofs, GroundProfile? profile = null)
 {
-    /// <summary>Radius of a plateau, and depth of the valley below the lowest waypoint, m.</summary>
+    /// <summary>Radius of the plateau around a pad, and depth of the valley below the lowest waypoint, m.</summary>
     public const double Room = 10;
 
-    /// <summary>A drone that meets the ground faster is not landing, m/s.</summary>
+    /// <summary>A drone that meets the ground at a higher speed is crashing, not landing, m/s.</summary>
     public const double Touchdown = 2;
 
     /// <summary>How far around a place <see cref="SlopeAt"/> looks, m.</summary>
@@ -27,8 +27,8 @@ internal sealed class Terrain(double floor, IReadOnlyList<Vec3> pads, Roofs roof
 
     private const int CacheSize = 4096;
 
-    /// <summary>All who hear a drone ask for the ground under it. Threads may race for an entry; each writes a complete
-    /// one.</summary>
+    /// <summary>Caches ground heights, since every listener of a drone asks for the ground under it. Threads may race
+    /// for an entry, but each writes a complete one.</summary>
     private readonly Sample?[] _cache = new Sample?[CacheSize];
     private readonly Vec3[] _pads = [.. pads];
     private readonly GroundProfile? _profile = profile;
@@ -59,24 +59,27 @@ internal sealed class Terrain(double floor, IReadOnlyList<Vec3> pads, Roofs roof
         return new Terrain(lowest < -Airspace.Touching ? Math.Floor(lowest) - Room : 0, pads, roofs);
     }
 
-    /// <summary>Height of the ground at a place, m. It goes by millimetres, as samples do, so that they show a drone
-    /// that stands on a slope as standing.</summary>
+    /// <summary>Height of the ground at a place, m. It is rounded to millimetres, as samples are, so that the samples
+    /// show a drone that stands on a slope as being on the ground.</summary>
     public double LevelAt(Vec3 place) => _isFlat ? 0 : Roofs.LevelAt(place) ?? CachedGroundAt(place);
 
-    /// <summary>The place of a line that is lowest above the ground, or deepest in it, to about a metre.</summary>
+    /// <summary>The point of a line with the least height above the ground, which may be negative; accurate to about a
+    /// metre.</summary>
     public Vec3 LowestOn(Vec3 from, Vec3 to) => EachMetreOf(from, to).MinBy(HeightOf);
 
-    /// <summary>Places of a line with both its ends, about a metre apart as seen from above.</summary>
+    /// <summary>Points along a line, both ends included, about a metre apart horizontally.</summary>
     public static IEnumerable<Vec3> EachMetreOf(Vec3 from, Vec3 to) => Sampled(from, to, step: 1, maxSteps: 2000);
 
     /// <summary>Height of the highest ground under a line, m, from samples a few metres apart.</summary>
     public double HighestBetween(Vec3 from, Vec3 to) => Along(from, to).Max(LevelAt);
 
-    /// <summary>Places of a line with both its ends: a few metres apart, where the ground is stated.</summary>
+    /// <summary>Points along a line, both ends included: a few metres apart if the mission states the ground, else only
+    /// the ends.</summary>
     public IEnumerable<Vec3> Along(Vec3 from, Vec3 to) => Sampled(from, to, step: 4, maxSteps: IsStated ? 400 : 1);
 
-    /// <summary>The highest ground next to a place, m, without roofs, and its rise for each level metre. It is taken
-    /// from a grid, which shows the edge of a plateau before a drone gets there, and lets the cache serve.</summary>
+    /// <summary>The height of the highest ground next to a place, m, ignoring roofs, and the gradient there. Both are
+    /// sampled on a grid, which shows the edge of a plateau before a drone gets there, and makes cache hits likely.
+    /// </summary>
     public (double Level, Vec3 Gradient) SlopeAt(Vec3 place)
     {
         var middle = new Vec3(Math.Round(place.X), Math.Round(place.Y), 0);

@@ -13,7 +13,8 @@ namespace TaskSwarm.FormationFlight.Physics;
 /// <param name="mean">Steady wind vector, m/s, pointing downwind.</param>
 /// <param name="gust">Largest deviation on each axis, m/s (>= 0); half of it vertically.</param>
 /// <param name="scale">Size of a gust, m (> 0).</param>
-/// <param name="persistence">Time constant of the pattern's own change, s (> 0).</param>
+/// <param name="persistence">Time constant with which the gust pattern changes, apart from its drift with the wind, s
+/// (> 0).</param>
 /// <param name="seed">Seed of the gusts.</param>
 internal sealed class WindField(Vec3 mean, double gust, double scale, double persistence, ulong seed)
 {

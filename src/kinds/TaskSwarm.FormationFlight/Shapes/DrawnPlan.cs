@@ -7,15 +7,16 @@ using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.FormationFlight.Shapes;
 
-/// <summary>A formation whose slots lie along the strokes of a drawing, as many as there are drones. Its origin is the
-/// middle of its lower edge, and it reads from behind, looking ahead.</summary>
+/// <summary>A formation whose slots, one for each drone, lie along the strokes of a drawing. Its origin is the middle
+/// of its lower edge, and it reads correctly for a viewer behind it who looks ahead.</summary>
 /// <param name="Spacing">Distance between the two nearest slots, m; it sets the size.</param>
 /// <param name="Upright">Whether it stands; otherwise it lies flat with its top ahead.</param>
 internal abstract record DrawnPlan(double Spacing, bool Upright) : FormationPlan
 {
     private const int MaxDrawn = 10_000;
 
-    /// <summary>Placing takes milliseconds, and every drone asks for the same formation.</summary>
+    /// <summary>Caches formations by slot count: placing the slots takes milliseconds, and every drone asks for the
+    /// same formation.</summary>
     private readonly ConcurrentDictionary<int, Formation> _made = [];
 
     public override int MaxSlots =>
@@ -68,7 +69,8 @@ internal sealed record TextPlan(
     }
 }
 
-/// <summary>The lines and outlines of a picture. Its file has become strokes before the section is read.</summary>
+/// <summary>The lines and outlines of a picture. The picture's file has been converted to strokes before this section
+/// is read.</summary>
 [Section("a picture", Word = "picture")]
 internal sealed record PicturePlan(
     [Field("an SVG or PNG file")] string? File,

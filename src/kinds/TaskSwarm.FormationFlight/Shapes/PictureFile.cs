@@ -7,14 +7,14 @@ namespace TaskSwarm.FormationFlight.Shapes;
 /// <summary>Makes the strokes of a formation from an SVG or PNG file.</summary>
 internal static class PictureFile
 {
-    /// <summary>The longer side of a picture. Its points are whole numbers, so the last bits of the sines in its arcs
-    /// and rotations do not reach the run.</summary>
+    /// <summary>The length to which a picture's longer side is scaled. Points are then rounded to whole numbers, so
+    /// that platform differences in the last bits of sines, in arcs and rotations, do not affect the run.</summary>
     private const double Size = 10_000;
 
     private const int MaxPoints = 20_000;
     private const int MaxStrokes = 2000;
 
-    /// <summary>The strokes with x to the right and y up, without points that add nothing.</summary>
+    /// <summary>The simplified strokes of a picture, with x to the right and y up.</summary>
     public static IReadOnlyList<Vec3[]> Read(FlightFile file)
     {
         bool isPng = PngPicture.Begins(file.Bytes);
@@ -56,7 +56,8 @@ internal static class PictureFile
                 Invariant($"at most {MaxStrokes} lines with {MaxPoints} corners"), "take a logo, not a photograph");
     }
 
-    /// <summary>The points of a line that it needs to stay within a tolerance (Douglas and Peucker).</summary>
+    /// <summary>Simplifies a line: keeps only the points needed to stay within a tolerance (Douglas and Peucker).
+    /// </summary>
     private static IEnumerable<Vec3> Simplified(Vec3[] line, double tolerance)
     {
         bool[] isKept = new bool[line.Length];

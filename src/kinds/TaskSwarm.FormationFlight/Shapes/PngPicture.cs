@@ -5,22 +5,22 @@ using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Shapes;
 
-/// <summary>The outlines of what differs from the background of a PNG file, which is the colour of its first pixel.
+/// <summary>Traces the outlines of the figures in a PNG file. The colour of the first pixel is the background.
 /// </summary>
 internal static class PngPicture
 {
     private const int MaxPixels = 25_000_000;
 
-    /// <summary>Pixels of all outlines.</summary>
+    /// <summary>The limit on the total length of all outlines, in pixels.</summary>
     private const int LongestOutlines = 1_000_000;
 
-    /// <summary>Difference from the background in one channel from which a pixel is ink, of 255.</summary>
+    /// <summary>A pixel is ink if one channel differs from the background by at least this much, out of 255.</summary>
     private const int Contrast = 96;
 
-    /// <summary>Outlines with fewer pixels are dust.</summary>
+    /// <summary>Outlines with fewer pixels are ignored as noise.</summary>
     private const int ShortestOutline = 12;
 
-    /// <summary>Pixels on each side over which an outline is averaged, against its steps.</summary>
+    /// <summary>The number of pixels on each side over which an outline is averaged, to smooth its staircase.</summary>
     private const int Smoothing = 2;
 
     public static bool Begins(byte[] bytes) => bytes is [0x89, (byte)'P', (byte)'N', (byte)'G', ..];
@@ -49,7 +49,7 @@ internal static class PngPicture
         return outlines;
     }
 
-    /// <summary>The pixels that are ink, within a margin of one that is not.</summary>
+    /// <summary>Which pixels are ink. The array has a blank border that is one pixel wide.</summary>
     private static bool[,] InkOf(FlightFile file)
     {
         using var data = SKData.CreateCopy(file.Bytes);

@@ -2,24 +2,23 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Shapes;
 
-/// <summary>
-/// Places a given number of dots along strokes. Ends and corners get one first, since the eye reads a figure by them.
-/// The others are shared among the parts between by D'Hondt's method, and then moved by a local search that widens
-/// the smallest gaps, which are where strokes meet or run side by side.
-/// </summary>
+/// <summary>Places a given number of dots along strokes. Ends and corners get a dot first, since the eye recognises a
+/// figure by them. The remaining dots are shared among the parts between corners by D'Hondt's method. A local search
+/// then widens the smallest gaps, which occur where strokes meet or run side by side.</summary>
 internal sealed class Stippling
 {
     private const int Rounds = 4;
     private const int SlidesInRound = 12;
 
-    /// <summary>Places for each dot that are tried when a crowded one is moved elsewhere.</summary>
+    /// <summary>The number of candidate places per mean dot spacing, when a crowded dot is moved elsewhere.</summary>
     private const int PlacesTried = 6;
 
     private readonly StrokePart[] _parts;
     private readonly double _pitch;
     private readonly List<Dot> _dots = [];
 
-    /// <summary>The dots by squares with a side of two pitches; only looked up, never enumerated.</summary>
+    /// <summary>A spatial hash of the dots, with cells of twice the mean dot spacing; only looked up, never enumerated.
+    /// </summary>
     private readonly Dictionary<(long X, long Y), List<Dot>> _cells = [];
 
     private Stippling(IReadOnlyList<IReadOnlyList<Vec3>> strokes, int count)
@@ -31,7 +30,7 @@ internal sealed class Stippling
 
     /// <summary>The dots, all in different places.</summary>
     /// <param name="strokes">Lines of points in a plane; a line of one point is a dot.</param>
-    /// <param name="count">How many; if no stroke has a length, at most one for each.</param>
+    /// <param name="count">The number of dots; if no stroke has a length, at most one for each stroke.</param>
     public static IReadOnlyList<Vec3> Place(IReadOnlyList<IReadOnlyList<Vec3>> strokes, int count)
     {
         var stippling = new Stippling(strokes, count);
@@ -47,8 +46,8 @@ internal sealed class Stippling
         return [.. stippling._dots.Select(dot => dot.At)];
     }
 
-    /// <summary>The dots from the one nearest to a place, each as far as possible from those before it: if the last are
-    /// missing, the figure is thinner but whole.</summary>
+    /// <summary>Orders the dots, beginning with the dot nearest to <paramref name="first"/>, so that each is as far as
+    /// possible from the earlier dots. If the last dots are missing, the figure is thinner but whole.</summary>
     public static IEnumerable<Vec3> Ranked(IReadOnlyList<Vec3> dots, Vec3 first)
     {
         double[] nearest = [.. dots.Select(_ => double.PositiveInfinity)];
@@ -107,8 +106,8 @@ internal sealed class Stippling
         }
     }
 
-    /// <summary>Moves each dot along its part, in ever smaller steps, while that takes it away from the nearest.
-    /// </summary>
+    /// <summary>Moves each dot along its part, in ever smaller steps, while that increases the distance to its nearest
+    /// neighbour.</summary>
     private void Slide()
     {
         for (int slide = 0; slide < SlidesInRound; slide++)
@@ -131,7 +130,7 @@ internal sealed class Stippling
                 .Select(place => (place, Room: RoomAt(place.At, null))).OrderByDescending(gap => gap.Room));
         foreach (Dot dot in _dots.Where(dot => !dot.IsPinned).OrderBy(dot => RoomAt(dot.At, dot)).ToList())
         {
-            // A gap that has got a dot since is none any more.
+            // Skip gaps that have been filled in the meantime.
             while (gaps.TryPeek(out (Dot Place, double Room) gap) && RoomAt(gap.Place.At, null) < 0.9 * gap.Room)
             {
                 gaps.Dequeue();
@@ -144,7 +143,8 @@ internal sealed class Stippling
         }
     }
 
-    /// <summary>The distance from a place to the nearest dot but one; at most two pitches.</summary>
+    /// <summary>The distance from a place to the nearest dot other than <paramref name="except"/>; at most twice the
+    /// mean dot spacing.</summary>
     private double RoomAt(Vec3 place, Dot? except)
     {
         (long x, long y) = CellOf(place);

@@ -2,8 +2,8 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Shapes;
 
-/// <summary>Capital letters, digits and signs of single strokes. With some twenty drones for a letter, the outlines of
-/// a printer's font cannot be read.</summary>
+/// <summary>A single-stroke font of capital letters, digits and signs. With about twenty drones for a letter, an
+/// outline font would be illegible.</summary>
 internal static class StrokeFont
 {
     private const double Gap = 4;
@@ -70,7 +70,8 @@ internal static class StrokeFont
         ['♥'] = "M5.5 0L1.2 4.8Q0 6.1 0 7.4Q0 10 2.7 10Q4.6 10 5.5 7.8Q6.4 10 8.3 10Q11 10 11 7.4Q11 6.1 9.8 4.8Z",
     };
 
-    /// <summary>Letters with an accent, their base letters, and the accent about the middle of the letter.</summary>
+    /// <summary>Accented letters, their base letters, and the accent's path, with x measured from the middle of the
+    /// letter.</summary>
     private static readonly (string Letters, string Bases, string Accent)[] Accents =
     [
         ("ÄËÏÖÜ", "AEIOU", "M-1.7 12.5h0M1.7 12.5h0"), ("ÁÉÍÓÚÝ", "AEIOUY", "M-1 12L1.5 13.5"),
@@ -79,7 +80,7 @@ internal static class StrokeFont
         ("Ç", "C", "M0.7 0L-0.3 -2.5"), ("Ø", "O", "M-4 -0.5L4 10.5"),
     ];
 
-    /// <summary>The signs beside letters and digits.</summary>
+    /// <summary>The characters of the font other than letters and digits.</summary>
     public static string Signs => string.Concat(Glyphs.Keys.Where(sign => !char.IsLetterOrDigit(sign)));
 
     /// <summary>The characters of a text that cannot be written.</summary>

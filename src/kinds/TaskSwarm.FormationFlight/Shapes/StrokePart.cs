@@ -18,7 +18,7 @@ internal sealed class StrokePart
     /// <summary>The parts of a stroke.</summary>
     /// <param name="stroke">Its points; one for a dot.</param>
     /// <param name="reach">The length before and after a point over which a turn is measured, so that a slightly
-    /// rounded corner is one and a ripple is none.</param>
+    /// rounded corner counts as a corner and a ripple does not.</param>
     public static IEnumerable<StrokePart> Of(IReadOnlyList<Vec3> stroke, double reach)
     {
         var whole = new StrokePart(stroke[0]);
@@ -44,7 +44,7 @@ internal sealed class StrokePart
         yield return part;
     }
 
-    /// <summary>The place at a distance from the start; the ends beyond them.</summary>
+    /// <summary>The point at a distance from the start, clamped to the part's ends.</summary>
     public Vec3 At(double along)
     {
         int i = Sorted.LastUpTo(_points, along, static point => point.Along);

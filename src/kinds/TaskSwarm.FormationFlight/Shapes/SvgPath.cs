@@ -12,11 +12,11 @@ internal static class SvgPath
 
     private static readonly SearchValues<char> Curves = SearchValues.Create("aAcCqQsStT");
 
-    /// <summary>The points of its curves, estimated without parsing.</summary>
+    /// <summary>A lower bound on the number of points in the path's curves, found without parsing.</summary>
     public static int FewestPoints(string data) => StepsOfCurve * data.AsSpan().CountAny(Curves);
 
-    /// <summary>A line for each subpath; a closed one ends where it begins. Null if the data is invalid. Stops
-    /// when they have more than a number of points.</summary>
+    /// <summary>A line of points for each subpath; a closed subpath ends where it begins. Null if the data is invalid.
+    /// Stops early after more than <paramref name="max"/> points.</summary>
     public static Vec3[][]? Strokes(string data, int max = int.MaxValue)
     {
         using var path = SKPath.ParseSvgPathData(data);
@@ -59,7 +59,7 @@ internal static class SvgPath
         return [.. strokes.Where(stroke => stroke.Count > 1).Select(stroke => stroke.ToArray())];
     }
 
-    /// <summary>Points of a curve after its start; it gets 1 - t and t.</summary>
+    /// <summary>The points of a curve, without its start. <paramref name="at"/> is called with 1 - t and t.</summary>
     private static IEnumerable<Vec3> Curve(Func<double, double, Vec3> at) =>
         Enumerable.Range(1, StepsOfCurve).Select(step => (double)step / StepsOfCurve).Select(t => at(1 - t, t));
 }

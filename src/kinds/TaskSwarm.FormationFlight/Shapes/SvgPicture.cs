@@ -7,8 +7,8 @@ using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Shapes;
 
-/// <summary>The lines and outlines of an SVG file: paths, basic shapes and their uses, with transforms. Colours, clips
-/// and the widths of lines do not count.</summary>
+/// <summary>Reads the lines and outlines of an SVG file: paths, basic shapes and <c>use</c> elements, with transforms.
+/// Colours, clipping and line widths are ignored.</summary>
 internal sealed partial class SvgPicture(FlightFile file, XElement root)
 {
     private const int MaxPoints = 2_000_000;
@@ -142,8 +142,8 @@ internal sealed partial class SvgPicture(FlightFile file, XElement root)
                 && Inherited(rectangle, "stroke") is null or "none" && rectangle.ElementsAfterSelf().Any());
     }
 
-    /// <summary>Icons have a box without fill or line that gives their size. A style sheet may paint anything.
-    /// </summary>
+    /// <summary>Whether a shape is visible. Icons often have an invisible box that only sets their size. With a style
+    /// sheet, any shape may be painted.</summary>
     private bool IsPainted(XElement shape) => Inherited(shape, "visibility") != "hidden"
         && (_hasStyleSheet || Inherited(shape, "fill") != "none" || Inherited(shape, "stroke") is not (null or "none"));
 
@@ -191,7 +191,8 @@ internal sealed partial class SvgPicture(FlightFile file, XElement root)
             return new Affine(cos, sin, -sin, cos, x, y).Then(new Affine(1, 0, 0, 1, -x, -y));
         }
 
-        /// <summary>The transform of what is inside: it applies first.</summary>
+        /// <summary>Composes this transform with that of a nested element; <paramref name="inner"/> applies first.
+        /// </summary>
         public Affine Then(Affine inner) => new(
             (A * inner.A) + (C * inner.B), (B * inner.A) + (D * inner.B), (A * inner.C) + (C * inner.D),
             (B * inner.C) + (D * inner.D), (A * inner.E) + (C * inner.F) + E, (B * inner.E) + (D * inner.F) + F);

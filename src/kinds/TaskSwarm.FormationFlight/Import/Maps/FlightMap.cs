@@ -8,7 +8,8 @@ namespace TaskSwarm.FormationFlight.Import.Maps;
 /// <summary>What a mission or map holds, in metres east, north and up. A height that the file lacks is NaN.</summary>
 internal sealed record FlightMap
 {
-    /// <summary>Numbers in a file, as counted by its commas: a million places with their heights.</summary>
+    /// <summary>The limit on the numbers in a file, estimated from its commas: a million places with their heights.
+    /// </summary>
     private const int MaxNumbers = 3_000_000;
 
     /// <summary>Where the flight takes off; null if the file does not say.</summary>
@@ -36,7 +37,7 @@ internal sealed record FlightMap
     /// <summary>Reads a file of any format that has places; its content decides which it is.</summary>
     public static FlightMap Read(FlightFile file, MapSite site)
     {
-        // The reader of tables takes a workbook, and calls the other formats by their names.
+        // Other binary files go to the table reader, which reads workbooks and names any other format in its error.
         if (FileFormat.OfBinary(file.Bytes) is not null && !FlightFile.EndsIn(file.Name, ".kmz", ".zip"))
         {
             return PlaceTable.Read(file, site);
@@ -82,7 +83,7 @@ internal sealed record FlightMap
         Points = [.. Points.Where(point => point.Name == name)],
     };
 
-    /// <summary>The names of everything, for messages.</summary>
+    /// <summary>The names of all paths, polygons and points, for messages.</summary>
     public IEnumerable<string> Names => Routes.Select(r => r.Name).Concat(Zones.Select(z => z.Name))
         .Concat(Points.Select(p => p.Name)).Where(name => name.Length > 0).Distinct();
 
@@ -93,7 +94,8 @@ internal sealed record FlightMap
         Routes.Count > 0 ? Routes.SelectMany(route => route.Stops) : Points.Select(point => new MapStop(point.At));
 }
 
-/// <summary>A waypoint, with the speed on the way to it (m/s) and its number, if the file has these.</summary>
+/// <summary>A waypoint, with the speed on the way to it (m/s) and its item number in the mission, if the file has
+/// these.</summary>
 internal readonly record struct MapStop(Vec3 At, double? Speed = null, int? Item = null)
 {
     /// <summary>The speed of PX4's missions unless they set another, m/s.</summary>
@@ -102,14 +104,14 @@ internal readonly record struct MapStop(Vec3 At, double? Speed = null, int? Item
     /// <summary>Whether the file demands that the vehicle comes to rest there.</summary>
     public bool MustStop { get; init; }
 
-    /// <summary>The speed within the limits of a leg, m/s.</summary>
+    /// <summary>The speed to fly, m/s: the given or the usual speed, clamped to the range that a leg allows.</summary>
     public double Flown => Math.Clamp(Speed ?? UsualSpeed, 0.01, 100);
 }
 
 /// <summary>A part of a flight up to a wait or a landing. Its name may be empty.</summary>
 internal sealed record MapRoute(string Name, IReadOnlyList<MapStop> Stops)
 {
-    /// <summary>Time on the ground before it, s.</summary>
+    /// <summary>Time on the ground before the route, s.</summary>
     public double Delay { get; init; }
 
     /// <summary>Time at the last waypoint, s.</summary>
@@ -121,10 +123,10 @@ internal sealed record MapRoute(string Name, IReadOnlyList<MapStop> Stops)
 
 internal enum RouteEnd
 {
-    /// <summary>The next route.</summary>
+    /// <summary>The drone flies on to the next route.</summary>
     FlyOn,
 
-    /// <summary>A landing below it.</summary>
+    /// <summary>The drone lands below the last waypoint.</summary>
     LandHere,
 
     /// <summary>The return to the launch point, and a landing there.</summary>
@@ -136,7 +138,7 @@ internal readonly record struct MapPoint(string Name, Vec3 At);
 
 internal enum ZoneRole
 {
-    /// <summary>It does not say.</summary>
+    /// <summary>The file does not say whether drones stay inside or outside.</summary>
     Area,
 
     /// <summary>Drones stay inside.</summary>

@@ -19,8 +19,8 @@ internal static class GeoJsonFile
     public static GeoPlace? OriginOf(JsonPart root) =>
         root["origin"].IsList ? PlaceOf(root["origin"]) : null;
 
-    /// <summary>A position: longitude, latitude and perhaps altitude. The standard counts that from the ellipsoid, but
-    /// programs for drones often from the ground.</summary>
+    /// <summary>Reads a position: longitude, latitude and an optional altitude. The standard measures the altitude from
+    /// the ellipsoid, but drone software often measures it from the ground.</summary>
     public static GeoPlace PlaceOf(JsonPart position) => new(
         GeoJson.PointOf(position, GeoPlace.MaxLatitude),
         position[2].Exists ? position[2].Number(-GeoPlace.MaxHeight, GeoPlace.MaxHeight) : double.NaN,

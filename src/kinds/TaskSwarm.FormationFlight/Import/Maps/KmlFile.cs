@@ -32,7 +32,7 @@ internal static partial class KmlFile
             file.Note("left out its network links");
         }
 
-        // Looking for the name of a folder that has none passes all its placemarks.
+        // Look up each folder's name once: for a folder without a name, the search scans all its placemarks.
         var folders = Inside(root, "Folder").ToDictionary(folder => folder, folder => Child(folder, "name") ?? "");
         MapFeature[] features = [.. Inside(root, "Placemark").SelectMany(
             mark => FeaturesOf(file, mark, folders.GetValueOrDefault(mark.Parent!, "")))];

@@ -10,7 +10,7 @@ internal sealed partial record MapFeature(string Name, FeatureForm Form, IReadOn
     /// <summary>The properties that may give a polygon's height, m.</summary>
     public static readonly string[] CeilingKeys = ["ceiling", "maxAltitude", "max_altitude", "max_alt", "height"];
 
-    /// <summary>Words beside the name that may say what a polygon is for.</summary>
+    /// <summary>Text other than the name, such as the folder or type, that may say what a polygon is for.</summary>
     public string Labels { get; init; } = "";
 
     /// <summary>The height of a polygon that a property gives, m.</summary>
@@ -23,12 +23,12 @@ internal sealed partial record MapFeature(string Name, FeatureForm Form, IReadOn
         _ => ZoneRole.Area,
     };
 
-    /// <summary>The map of a file's geometries. Anchors the site at the file's <paramref name="origin"/>, or else at
-    /// their middle.</summary>
+    /// <summary>Converts a file's geometries to a map in metres. Anchors the site at the file's
+    /// <paramref name="origin"/>, or else at the middle of the geometries.</summary>
     public static FlightMap ToMap(
         FlightFile file, MapSite site, IReadOnlyList<MapFeature> features, GeoPlace? origin = null)
     {
-        // Programs that know no heights write zeros.
+        // Programs without support for heights write zeros, so all zeros mean no height.
         MapFeature[] all = [.. features.Select(f => f.Places.All(p => p.Height is 0 or double.NaN) ? f.Level() : f)];
         site.Anchor(origin, [.. all.SelectMany(f => (f.Form >= FeatureForm.Outline ? f.Level() : f).Places)]);
         MapZone[] zones = [.. all.Where(f => f.Form >= FeatureForm.Outline).Select(f => f.ToZone(site))];
@@ -51,7 +51,8 @@ internal sealed partial record MapFeature(string Name, FeatureForm Form, IReadOn
 
     private MapZone ToZone(MapSite site)
     {
-        // Only a height above the ground is meant as one: others are those of the terrain under the corners.
+        // Only a height above the ground is meant as a ceiling; other altitudes are those of the terrain at the
+        // corners.
         double top = Places.Min(place => place.Datum == HeightDatum.Ground ? place.Height : double.NaN);
         IReadOnlyList<Vec3> corners = MapZone.CornersOf(Level().Places.Select(site.ToMetres));
         return new MapZone(Name, Role, corners, Ceiling ?? (top > 0 ? top : null))

@@ -3,13 +3,14 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Import.Maps;
 
-/// <summary>The polygons of a file as a fence. Without an area, drones may be anywhere but in the others.</summary>
+/// <summary>The polygons of a file as a fence. If <c>Area</c> is null, drones may fly anywhere outside the no-fly
+/// zones.</summary>
 /// <remarks>If a map is run or imported itself, an unmarked polygon is a fence only if the map has a path that lies
 /// within it.</remarks>
 internal sealed record MapFence(MapZone? Area, IReadOnlyList<MapZone> KeepOut, double? Ceiling)
 {
-    /// <summary>The fence of some polygons. Its area is the one that is called a fence, preferably around the launch
-    /// point, or else the largest; others that reach into it are kept out of.</summary>
+    /// <summary>Makes a fence of polygons. The permitted area is the polygon marked as a fence, preferably around the
+    /// launch point, or else the largest. Unmarked polygons that reach into that area become no-fly zones.</summary>
     public static MapFence Of(FlightFile file, IReadOnlyList<MapZone> zones, Vec3? home, double? ceiling)
     {
         MapZone[] allowed = [.. zones.Where(zone => zone.Role != ZoneRole.Exclusion)
@@ -41,16 +42,17 @@ internal sealed record MapFence(MapZone? Area, IReadOnlyList<MapZone> KeepOut, d
     }.Where(field => field.Value is not null));
 }
 
-/// <summary>Places as a scenario has them: lists of metres, to the millimetre.</summary>
+/// <summary>Writes places as JSON in the form that a scenario uses: lists of metres, rounded to the millimetre.
+/// </summary>
 internal static class PlaceJson
 {
     public static JsonNode Metres(double metres) => Math.Round(metres, 3) + 0.0;
 
-    /// <summary>A place, with a height for the case that it has none.</summary>
+    /// <summary>A place; <paramref name="height"/> is used if the place has no height.</summary>
     public static JsonArray Of(Vec3 place, JsonNode height) =>
         [Metres(place.X), Metres(place.Y), double.IsNaN(place.Z) ? height.DeepClone() : Metres(place.Z)];
 
-    /// <summary>Places, with a height for those that have none.</summary>
+    /// <summary>A list of places; <paramref name="height"/> is used for places without a height.</summary>
     public static JsonArray Of(IEnumerable<Vec3> places, JsonNode height) => [.. places.Select(p => Of(p, height))];
 
     /// <summary>Places without heights.</summary>

@@ -14,7 +14,7 @@ namespace TaskSwarm.FormationFlight.Import.Maps;
 /// </summary>
 internal static partial class MapScenario
 {
-    /// <summary>The format of a table of slots.</summary>
+    /// <summary>The name of the import format for a table of slot offsets.</summary>
     public const string Offsets = "offsets";
 
     public const string Pads = "pads";
@@ -25,10 +25,11 @@ internal static partial class MapScenario
     private const double UsualSpeed = MapStop.UsualSpeed;
     private const int Searchers = 4;
 
-    /// <summary>A place is four values of a scenario.</summary>
+    /// <summary>Each place counts as four values towards a scenario's size limit.</summary>
     private const int MaxPlaces = ScenarioLimits.Nodes / 4;
 
-    /// <summary>The scenario, in the format that the user named. A table in metres has no origin.</summary>
+    /// <summary>The text of the scenario. <paramref name="format"/> is the import format that the user named;
+    /// <paramref name="origin"/> is null for a table in metres.</summary>
     public static string Write(FlightFile file, FlightMap map, MapProjection? origin, string format)
     {
         if (map.Waypoints.Count is > MaxPlaces and var count)
@@ -100,7 +101,8 @@ internal static partial class MapScenario
         + "|transformation|(?<![a-z])(ipad|spade|(in|de)formation)")]
     private static partial Regex UnrelatedWords();
 
-    /// <summary>One drone flies the paths. They are a line's, so that more drones fly abreast.</summary>
+    /// <summary>A scenario in which one drone flies the paths. Its formation is a line, so that any added drones fly
+    /// abreast.</summary>
     private static string Mission(FlightFile file, FlightMap map, MapProjection? origin)
     {
         MapRoute[] routes = [.. RoutesOf(file, map)];
@@ -171,12 +173,13 @@ internal static partial class MapScenario
         return text.ToString();
     }
 
-    /// <summary>The routes with every height filled in; a map's last one ends at home.</summary>
+    /// <summary>The routes with every height filled in. If the file has no launch point, the last route ends with a
+    /// landing at home.</summary>
     private static IEnumerable<MapRoute> RoutesOf(FlightFile file, FlightMap map)
     {
         IReadOnlyList<MapRoute> routes = map.Routes.Count > 0 ? map.Routes : [new MapRoute("", [.. map.Stops])];
 
-        // Maps write zero for no height, and are launched below their first place.
+        // In a map without a launch point, zero means no height, and the drone takes off below the first place.
         bool HasHeight(MapStop s) => map.Home is not null || s.At.Z > 0 || (s.At.Z < 0 && routes[0].Stops[0].At.Z > 0);
         if (routes.Any(route => route.Delay > 0))
         {
@@ -232,7 +235,7 @@ internal static partial class MapScenario
         return seconds;
     }
 
-    /// <summary>Some drones search the first polygon, for the map's points.</summary>
+    /// <summary>A scenario in which a few drones search the first polygon, with the map's points as targets.</summary>
     private static string Search(FlightFile file, FlightMap map, MapProjection? origin)
     {
         MapZone area = map.Zones.FirstOrDefault(zone => zone.Role == ZoneRole.Area)
@@ -266,7 +269,7 @@ internal static partial class MapScenario
         return text.ToString();
     }
 
-    /// <summary>A place for the pads: the nearest to an area's middle that the fence allows, with room around it.
+    /// <summary>A place for the pads: the one nearest to an area's middle that the fence allows, with room around it.
     /// </summary>
     private static Vec3 ClearPlace(MapZone area, MapFence fence)
     {
@@ -282,7 +285,8 @@ internal static partial class MapScenario
         return new Vec3(Math.Round(place.X), Math.Round(place.Y), 0);
     }
 
-    /// <summary>A drone for each point: they form these slots, or rise from these pads into a grid.</summary>
+    /// <summary>A scenario with one drone for each point. The points are the slots of a formation, or the pads from
+    /// which the drones rise into a grid.</summary>
     private static string Formation(FlightFile file, FlightMap map, MapProjection? origin, bool arePads)
     {
         Vec3[] places = [.. map.Points.Select(

@@ -8,7 +8,8 @@ internal enum HeightDatum
     Ground,
     SeaLevel,
 
-    /// <summary>Files of the format have both.</summary>
+    /// <summary>The format allows heights above either the ground or sea level, and the file does not say which.
+    /// </summary>
     Either,
 }
 
@@ -16,20 +17,20 @@ internal enum HeightDatum
 internal readonly record struct GeoPlace(
     GeoPoint Point, double Height = double.NaN, HeightDatum Datum = HeightDatum.Ground)
 {
-    /// <summary>The latitude up to which scenarios take place, degrees.</summary>
+    /// <summary>The highest latitude, north or south, that a scenario may have, degrees.</summary>
     public const double MaxLatitude = 85;
 
-    /// <summary>Height above and below the datum that a file may have, m.</summary>
+    /// <summary>The largest height above or below the datum that a file may have, m.</summary>
     public const double MaxHeight = 100_000;
 }
 
-/// <summary>Ties the degrees and altitudes of one file to the metres of a scenario. If that has no projection,
-/// the file gives one.</summary>
+/// <summary>Converts the degrees and altitudes of one file to the metres of a scenario. If the scenario has no
+/// projection, one is derived from the file.</summary>
 /// <remarks>Altitudes in GeoJSON, and in a column <c>alt</c>, are read as heights above the ground if they would all
 /// lie underground as altitudes above sea level.</remarks>
 internal sealed class MapSite(FlightFile file, MapProjection? map)
 {
-    /// <summary>Height at which a path without one is flown, m.</summary>
+    /// <summary>The default height for a path without heights, m.</summary>
     public const double UsualHeight = 30;
 
     /// <summary>Altitudes up to this are taken for heights above the ground if nothing else is known, m: the open
@@ -45,7 +46,7 @@ internal sealed class MapSite(FlightFile file, MapProjection? map)
     /// <summary>The projection; null as long as there was no place in degrees.</summary>
     public MapProjection? Map { get; private set; } = map;
 
-    /// <summary>Chooses the origin if there is none, and the height of the ground. Comes before
+    /// <summary>Chooses the origin if there is none, and the height of the ground. Must be called before
     /// <see cref="ToMetres"/>.</summary>
     /// <param name="home">The launch point with the ground's height above sea level; null if the file has none.</param>
     /// <param name="places">All places of the file.</param>
@@ -66,7 +67,8 @@ internal sealed class MapSite(FlightFile file, MapProjection? map)
         _ground = absolute.Length == 0 ? 0 : GroundUnder(absolute, Map.Altitude ?? ground);
     }
 
-    /// <summary>Puts height 0 some metres below the home that gave the origin. A scenario's own origin stays.</summary>
+    /// <summary>Lowers the origin's altitude, so that height 0 lies <paramref name="metres"/> below the file's home. An
+    /// origin that the scenario gave is not changed.</summary>
     public void LowerOrigin(double metres)
     {
         if (!_isGiven && Map is { Altitude: double altitude })
@@ -80,7 +82,7 @@ internal sealed class MapSite(FlightFile file, MapProjection? map)
     {
         Vec3 at = Map!.ToPlane(place.Point);
 
-        // The origin is a home rounded to seven decimals, and the home is still to be at [0, 0].
+        // The origin is the home rounded to seven decimals; the home itself should still be exactly at [0, 0].
         if (at.Length < 0.01)
         {
             at = Vec3.Zero;
@@ -128,7 +130,7 @@ internal sealed class MapSite(FlightFile file, MapProjection? map)
 
     private static GeoPoint MiddleOf(IReadOnlyList<GeoPlace> places)
     {
-        // Longitudes count from the first, so that the date line does not matter.
+        // Measure longitudes from the first place, so that the date line does not matter.
         double first = places[0].Point.Longitude;
         double[] east = [.. places.Select(p => Math.IEEERemainder(p.Point.Longitude - first, 360))];
         return new GeoPoint(

@@ -34,7 +34,7 @@ internal enum MavCommand
 /// <param name="Frame">What its place is measured from (MAV_FRAME).</param>
 /// <param name="Parameters">Its seven parameters, 0 where the file has none; the last three are latitude, longitude and
 /// altitude.</param>
-/// <param name="Error">Makes an error at the item from what was expected.</param>
+/// <param name="Error">Makes the exception for an error in this item, given a description of what was expected.</param>
 internal sealed record MissionItem(
     int Number, MavCommand Command, int Frame, IReadOnlyList<double> Parameters,
     Func<string, InputException> Error)
@@ -47,7 +47,8 @@ internal sealed record MissionItem(
 
     public const int AboveTerrain = 10;
 
-    /// <summary>The second parameter of a change back to the vehicle's usual speed.</summary>
+    /// <summary>The value of the second parameter with which a speed change restores the vehicle's default speed.
+    /// </summary>
     public const double UsualSpeed = -2;
 
     /// <summary>Whether a vehicle that is higher keeps its height.</summary>
@@ -59,22 +60,24 @@ internal sealed record MissionItem(
     /// <summary>How high its place is above the ground there, m; null if the file does not say.</summary>
     public double? Clearance { get; init; }
 
-    /// <summary>What an altitude of zero stands for: in MAVLink that of the vehicle, which is NaN.</summary>
+    /// <summary>The value that replaces an altitude of zero. In MAVLink, zero means the vehicle's present altitude,
+    /// which is represented by NaN.</summary>
     private double Zero { get; init; } = double.NaN;
 
-    /// <summary>Whether it is flown to, or is a part of a fence.</summary>
+    /// <summary>Whether the item has a place: one to fly to, or a part of a fence.</summary>
     public bool HasPlace => Enum.IsDefined(Command) && Command is not (
         MavCommand.ReturnToLaunch or MavCommand.Delay or MavCommand.Jump or MavCommand.ChangeSpeed);
 
     public bool IsFence => Command is >= MavCommand.InclusionVertex and <= MavCommand.ExclusionCircle;
 
-    /// <summary>Whether it has degrees: two zeros mean wherever the vehicle is.</summary>
+    /// <summary>Whether the item has a latitude and longitude. Two zeros mean the vehicle's present position.</summary>
     public bool HasDegrees => HasPlace && (Parameters[4] != 0 || Parameters[5] != 0);
 
     public bool FollowsTerrain => Frame is AboveTerrain or 11;
 
-    /// <summary>Whether an autopilot would fly otherwise for it: the commands of navigation, and those that change
-    /// altitude, mode or home, or that pause, move, end the flight, jump to a tag, or hand over to a script.</summary>
+    /// <summary>Whether the command would change an autopilot's flight: navigation commands, and those that change
+    /// altitude, mode or home, or that pause, reposition, end the flight, jump to a tag, or hand over to a script.
+    /// </summary>
     public bool ShapesFlight =>
         (int)Command is < 100 or 113 or 176 or 179 or 185 or 186 or 190 or 192 or 193 or 601 or 42_702 or 42_703;
 
@@ -96,7 +99,8 @@ internal sealed record MissionItem(
         int number, int frame, GeoPoint at, double height, double wait, Func<string, InputException> error) =>
         new(number, MavCommand.Waypoint, frame, [wait, 0, 0, 0, at.Latitude, at.Longitude, height], error) { Zero = 0 };
 
-    /// <summary>A command with the same number, for wherever the vehicle is.</summary>
+    /// <summary>A follow-up command with this item's number, to be carried out at the vehicle's present position.
+    /// </summary>
     public MissionItem Then(MavCommand command, double second = 0, double height = 0) =>
         new(Number, command, Relative, [0, second, 0, 0, 0, 0, height], Error);
 

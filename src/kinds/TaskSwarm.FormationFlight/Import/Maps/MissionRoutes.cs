@@ -13,11 +13,11 @@ internal sealed class MissionRoutes(FlightFile file, MapSite site, Vec3 home, do
     private const int CornersOfTurn = 16;
     private const double UnlimitedLoiterSeconds = 30;
 
-    /// <summary>A payload is set down from so many metres, in so many seconds, after a descent at so many m/s.
-    /// </summary>
+    /// <summary>To place a payload, the drone hovers at this height, m, for this time, s, after a descent at this
+    /// speed, m/s.</summary>
     private const double PlacingHeight = 1, PlacingSeconds = 2, PlacingSpeed = 1.5;
 
-    /// <summary>The first parameter of a change of a vertical speed.</summary>
+    /// <summary>The values of a speed change's first parameter that select the rate of climb and of descent.</summary>
     private const int OfClimb = 2, OfDescent = 3;
 
     private readonly Vec3 _home = home;
@@ -77,9 +77,9 @@ internal sealed class MissionRoutes(FlightFile file, MapSite site, Vec3 home, do
         return map with { Home = flight._home, Routes = flight._routes, Ground = ground };
     }
 
-    /// <summary>The altitude of the terrain that is nearest to a launch point, m; null if the items give none, or if a
-    /// slope of 45° leads there from the point's own. Ground stations write 0 for an altitude that they do not know.
-    /// </summary>
+    /// <summary>The altitude of the known terrain nearest to a launch point, m; null if the items give none. Ground
+    /// stations write 0 for an unknown altitude, but the 0 is believed, and null returned, if a slope of at most 45°
+    /// leads from it to that terrain.</summary>
     private static double? GroundAt(GeoPlace home, MissionItem[] items)
     {
         const double TerrainError = 10;
@@ -229,7 +229,7 @@ internal sealed class MissionRoutes(FlightFile file, MapSite site, Vec3 home, do
         }
     }
 
-    /// <summary>The height of an item that has none, m.</summary>
+    /// <summary>The default height for an item without one, m.</summary>
     private double Height => _isFlying ? _at.Z : MapSite.UsualHeight;
 
     private Vec3 PlaceOf(MissionItem item)
@@ -281,12 +281,14 @@ internal sealed class MissionRoutes(FlightFile file, MapSite site, Vec3 home, do
         }
     }
 
-    /// <summary>The speed along a unit vector that keeps both the level and the vertical one, m/s.</summary>
+    /// <summary>The highest speed along a unit vector that respects both the horizontal and the vertical speed limit,
+    /// m/s.</summary>
     private double? SpeedAlong(Vec3 way) => (way.Z > 0 ? _climb : _descent) is double vertical && way.Z != 0
         ? Math.Min((_speed ?? MapStop.UsualSpeed) / VectorMath.Horizontal(way).Length, vertical / Math.Abs(way.Z))
         : _speed;
 
-    /// <summary>Descends to the ground below a place, or by some metres at most, and climbs back.</summary>
+    /// <summary>Descends to just above the ground below a place, by at most <paramref name="maxDescent"/> metres,
+    /// waits, and climbs back.</summary>
     private void PlacePayload(Vec3 above, double maxDescent)
     {
         FlyTo(above);

@@ -24,7 +24,8 @@ internal static class PlaceTable
         Unnamed = ["x", "y", "z"],
     };
 
-    /// <summary>Whether the names of columns are those of places in space and of nothing else.</summary>
+    /// <summary>Whether a row is the header of a table of places: all its names are known, and one of them is a height.
+    /// </summary>
     public static bool IsHeader(IReadOnlyList<string> names)
     {
         string?[] keys = [.. names.Where(name => TableColumn.Fold(name).Length > 0)
@@ -89,7 +90,7 @@ internal static class PlaceTable
             : places;
     }
 
-    /// <summary>The number in the first of some columns that has one; NaN if none has.</summary>
+    /// <summary>The number in the first of the given columns that has a value; NaN if none has.</summary>
     private static double Number(JsonObject record, params string[] keys) =>
         keys.Select(key => record[key]).FirstOrDefault(value => value is not null)?.GetValue<double>() ?? double.NaN;
 

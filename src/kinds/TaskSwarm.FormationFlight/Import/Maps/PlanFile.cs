@@ -9,13 +9,13 @@ internal static class PlanFile
     private const int FixedWing = 1;
     private const int MaxLayers = 100;
 
-    /// <summary>The altitude modes in which QGroundControl has looked up the terrain: to work out an altitude above
-    /// sea level, or beside a height that the autopilot keeps.</summary>
+    /// <summary>The altitude modes in which QGroundControl has looked up the terrain: to compute an altitude above sea
+    /// level, or to store it next to a height above the terrain that the autopilot keeps.</summary>
     private const int CalculatedAboveTerrain = 3, TerrainFrame = 4;
 
     public static FlightMap Read(FlightFile file, JsonPart root, MapSite site)
     {
-        // A .mission of early versions is a plan's mission alone.
+        // The .mission files of early versions hold only what a plan has under "mission".
         JsonPart mission = root["items"].Exists ? root : root["mission"];
         if (!mission["items"].IsList && !root["geoFence"].Exists)
         {
@@ -65,7 +65,7 @@ internal static class PlanFile
 
     private static MissionItem SimpleOf(JsonPart item)
     {
-        // Early versions keep the last three parameters apart, and the first four by name.
+        // Early versions store the last three parameters as "coordinate", and the first four as named fields.
         JsonPart[] parameters = item["params"].IsList
             ? [.. item["params"].Items, .. item["coordinate"].Items]
             : [item["param1"], item["param2"], item["param3"], item["param4"], .. item["coordinate"].Items];
@@ -77,8 +77,9 @@ internal static class PlanFile
                 expected => item.Error(expected));
     }
 
-    /// <summary>In the other modes, <c>AMSLAltAboveTerrain</c> repeats the altitude or is out of date. Early versions
-    /// number the modes otherwise.</summary>
+    /// <summary>Adds the item's height above the terrain, if QGroundControl has looked the terrain up. In other
+    /// altitude modes, <c>AMSLAltAboveTerrain</c> repeats the altitude or is out of date. Early versions number the
+    /// modes differently.</summary>
     private static MissionItem WithTerrain(MissionItem item, JsonPart written)
     {
         if ((written["AMSLAltAboveTerrain"].Optional, written["Altitude"].Optional) is not ({ } altitude, { } height))
@@ -110,8 +111,8 @@ internal static class PlanFile
             .Select(item => item.HasDegrees && !item.FollowsTerrain ? item with { Clearance = clearance } : item);
     }
 
-    /// <summary>The plan of a structure scan has no items: a round at a distance from the structure for each layer.
-    /// </summary>
+    /// <summary>Generates the waypoints of a structure scan, which the plan does not list: for each layer, one circuit
+    /// at a distance from the structure.</summary>
     private static IEnumerable<MissionItem> LayersOf(FlightFile file, JsonPart scan)
     {
         file.Note("the rounds of a structure scan are worked out again, and may differ from QGroundControl's");

@@ -8,11 +8,13 @@ namespace TaskSwarm.FormationFlight.Import.Maps;
 
 /// <summary>Reads a mission in DJI's WPML.</summary>
 /// <param name="file">The waylines, which are what a drone flies; without them, the template.</param>
-/// <param name="root">Its content.</param>
-/// <param name="template">What the pilot has edited. Only this has the launch point.</param>
+/// <param name="root">The root element of that file.</param>
+/// <param name="template">The root of the template, which the pilot has edited. Usually only the template has the
+/// launch point.</param>
 internal sealed class WpmlFile(FlightFile file, XElement root, XElement template)
 {
-    /// <summary>Generators copy the launch point of DJI's example, so a farther one is not meant, m.</summary>
+    /// <summary>A launch point that is farther than this from the first waypoint is ignored, m: mission generators copy
+    /// the launch point of DJI's example.</summary>
     private const double FarthestLaunch = 20_000;
 
     private readonly List<MissionItem> _items = [];
@@ -38,7 +40,7 @@ internal sealed class WpmlFile(FlightFile file, XElement root, XElement template
                 _items.AddRange([waypoints[^1].AtSpeed(speed), .. waypoints is [var first] ? Approach(first) : []]);
                 _items.Add(waypoints[^1] with { MustStop = StopsAt(mark, turnMode) });
 
-                // Generators leave useGlobalSpeed in waylines too, where drones do not read it.
+                // Mission generators leave useGlobalSpeed in waylines too, where drones ignore it.
                 bool isUsual = Child(mark, "useGlobalSpeed") == "1" && Child(mark, "executeHeight") is null;
                 speed = !isUsual && Number(mark, "waypointSpeed") is > 0 and var own ? own : usual;
             }
@@ -90,7 +92,8 @@ internal sealed class WpmlFile(FlightFile file, XElement root, XElement template
         return null;
     }
 
-    /// <summary>The frame of a wayline's heights, once the altitude of the ground is subtracted, m.</summary>
+    /// <summary>The MAVLink frame for a wayline's heights, and the ground altitude to subtract from them first, m.
+    /// </summary>
     private (int Frame, double Ground) DatumOf(XElement line, GeoPlace? home)
     {
         XElement first = WaypointsIn(line).First();

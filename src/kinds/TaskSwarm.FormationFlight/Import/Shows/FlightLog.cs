@@ -5,23 +5,25 @@ using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Import.Shows;
 
-/// <summary>Puts the logs of PX4 on one map, ground and clock. Each counts its places from where its estimator started,
-/// and its time from the boot or from 1970.</summary>
+/// <summary>Aligns PX4 flight logs to a common map, ground level and clock. Each log measures positions from where its
+/// estimator started, and time from the boot or from 1970.</summary>
 internal static class FlightLog
 {
-    /// <summary>No autopilot has been running for so long, s.</summary>
+    /// <summary>Larger timestamps are Unix times, since no autopilot runs for so long after its boot, s.</summary>
     private const double EarliestDate = 1e8;
 
     /// <summary>Logs that begin within this time are of one flight, s.</summary>
     private const double SameFlight = 3600;
 
-    /// <summary>A scenario whose origin is farther from a log means to fly it elsewhere, m.</summary>
+    /// <summary>If the scenario's origin is farther than this from a log's position, the flight is moved to the origin,
+    /// m.</summary>
     private const double SameSite = 20_000;
 
     /// <summary>By how much the estimated height of the ground may be off, m.</summary>
     private const double Drift = 2;
 
-    /// <summary>Descent from such a height to the ground, m/s.</summary>
+    /// <summary>The speed at which a drone is lowered to the ground from the height where its log has it land, m/s.
+    /// </summary>
     private const double Sink = 0.5;
 
     public static IEnumerable<TimedPath> Align(FlightFile show, (ShowTable Table, TimedPath Path)[] logs, MapSite site)
@@ -69,7 +71,8 @@ internal static class FlightLog
         }
     }
 
-    /// <summary>Before the first fix, the reference is zero or NaN.</summary>
+    /// <summary>The geographic position from which a log measures; null if it has none. Before the first GPS fix, the
+    /// log has zero or NaN there.</summary>
     private static GeoPlace? ReferenceOf(ShowTable table)
     {
         int[] columns = [table.Find("ref_lat"), table.Find("ref_lon"), table.Find("ref_alt")];
@@ -87,7 +90,8 @@ internal static class FlightLog
         return all is [var first, ..] ? first : null;
     }
 
-    /// <summary>Counts heights from the take-off, and holds the drone still while only its estimate moves.</summary>
+    /// <summary>Measures heights from the take-off point, and holds the drone still before take-off and after landing,
+    /// when only its position estimate moves.</summary>
     private static PathPoint[] Grounded(FlightFile file, PathPoint[] points)
     {
         double ground = points[0].Position.Z;
@@ -119,7 +123,7 @@ internal static class FlightLog
         double[] heights = [.. points.Select(p => Math.Max(0, p.Position.Z - ground))];
         double aloft = Math.Min(Drift, heights.Max() / 4);
 
-        // From the first or last height that is surely flight, down to where the drone stands.
+        // From the first or last point that is surely in flight, walks down to the point of take-off or landing.
         int Foot(int i, int step)
         {
             while (i + step >= 0 && i + step < heights.Length

@@ -4,16 +4,17 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Import.Shows;
 
-/// <summary>Times the plans of several drones, as if all were started at once.</summary>
+/// <summary>Turns the mission plans of several drones into timed paths, as if all were started at once.</summary>
 internal static class PlannedPaths
 {
     /// <summary>Points a second.</summary>
     private const double Rate = 5;
 
-    /// <summary>From rest to the greatest speed, m/s^2; twice as much where a path turns back.</summary>
+    /// <summary>The acceleration from rest to the greatest speed, m/s^2. It is twice as high where a path reverses.
+    /// </summary>
     private const double Acceleration = 3.5;
 
-    /// <summary>A drone that lands so near to a plan's home does so at its height, m.</summary>
+    /// <summary>A drone that lands within this distance of a plan's home lands at that home's height, m.</summary>
     private const double PadRadius = 3;
 
     public static Show Read(FlightFile show, IReadOnlyList<FlightFile> files, MapSite site, PointBudget budget)
@@ -50,7 +51,8 @@ internal static class PlannedPaths
         return new Show(paths, IsMission: true, shared);
     }
 
-    /// <summary>A plan with heights from the ground that all plans share, not from its own home.</summary>
+    /// <summary>The plan with its heights measured from the ground that all plans share, not from its own home.
+    /// </summary>
     private static FlightMap AboveGround(FlightMap plan)
     {
         var lift = new Vec3(0, 0, plan.HomeHeight);
@@ -67,8 +69,8 @@ internal static class PlannedPaths
     private static double LevelAt(Vec3 place, FlightMap[] plans) => plans.Select(plan => plan.Home).OfType<Vec3>()
         .FirstOrDefault(home => home.DistanceTo(place with { Z = home.Z }) < PadRadius).Z;
 
-    /// <summary>The path of each drone, with its first file. An export has a plan for each battery of a drone.
-    /// </summary>
+    /// <summary>The path of each drone, with its first file. An exported run has one plan for each battery of a drone;
+    /// these plans are joined.</summary>
     private static List<(FlightFile File, TimedPath Path)> Drones(
         FlightFile show, IReadOnlyList<FlightFile> files, FlightMap[] plans)
     {

@@ -14,7 +14,8 @@ internal static class PolynomialPaths
     /// <summary>By how much trajectories along the ground are lifted, m.</summary>
     private const double Lift = 1;
 
-    /// <summary>Ends of pieces that are closer than this belong together, m.</summary>
+    /// <summary>Two files continue each other if the first ends within this distance of where the second begins, m.
+    /// </summary>
     private const double Seam = 0.05;
 
     private const int Coefficients = 8;

@@ -30,7 +30,7 @@ internal static class SampledPaths
             [.. others, .. logs is [] ? [] : FlightLog.Align(show, logs, site)], tables.All(t => t.IsEstimated));
     }
 
-    /// <summary>The rows of a log in which the drone knew its position, if it ever did.</summary>
+    /// <summary>The rows of a log that have a valid position; all rows if none has.</summary>
     private static IEnumerable<(int Line, string[] Cells)> ValidRows(ShowTable log)
     {
         int[] flags = [log.Find("xy_valid"), log.Find("z_valid")];
@@ -49,7 +49,8 @@ internal static class SampledPaths
         return log.Rows.Where(row => !hasValid || IsValid(row));
     }
 
-    /// <summary>Whole times that are at least 10 apart are more likely milliseconds than seconds.</summary>
+    /// <summary>Guesses the unit of times: whole numbers that are at least 10 apart are more likely milliseconds than
+    /// seconds.</summary>
     private static bool AreMillis(ShowTable table)
     {
         double[] times =
@@ -80,7 +81,7 @@ internal static class SampledPaths
             string name = row.Cells.ElementAtOrDefault(table.Drone) ?? own;
             List<PathPoint> points = paths.TryGetValue(name, out List<PathPoint>? known) ? known : paths[name] = [];
 
-            // Where parts of a show were joined, a row stands twice.
+            // Where parts of a show were joined, the same row appears twice.
             if (points is [.., var same] && same.Seconds == point.Seconds && same.Position == point.Position)
             {
                 points.RemoveAt(points.Count - 1);

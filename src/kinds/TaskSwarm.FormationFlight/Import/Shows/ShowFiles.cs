@@ -8,10 +8,12 @@ using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Import.Shows;
 
-/// <summary>Timed paths. Those of missions, planned or logged, are not flown by show drones.</summary>
+/// <summary>The timed paths of all drones. <c>IsMission</c> means that they come from mission plans or flight logs, and
+/// so are not meant for light-show drones.</summary>
 internal sealed record Show(IReadOnlyList<TimedPath> Paths, bool IsMission = false, MapFence? Fence = null)
 {
-    /// <summary>Whether its format is usually flown from wherever the drone is, as Crazyswarm's is.</summary>
+    /// <summary>Whether the paths' format is usually flown relative to the drone's start position, as Crazyswarm's is.
+    /// </summary>
     public bool MayBeRelative { get; init; }
 }
 
@@ -23,7 +25,7 @@ internal sealed record Show(IReadOnlyList<TimedPath> Paths, bool IsMission = fal
 /// hour.</remarks>
 internal static partial class ShowFiles
 {
-    /// <summary>Size of a show as it is stored with a run.</summary>
+    /// <summary>The size limit of a show, packed as it is stored with a run.</summary>
     private const int MaxPackedBytes = 128 << 20;
 
     private const int MaxUnpackedBytes = 512 << 20;
@@ -53,7 +55,7 @@ internal static partial class ShowFiles
                     throw new InvalidDataException(Invariant($"a folder of more than {MaxUnpackedBytes >> 20} MB"));
                 }
 
-                // Without its own date, the same show gives the same bytes on another day.
+                // A fixed date makes the same show give the same bytes on any day.
                 ZipArchiveEntry entry = zip.CreateEntry(name, CompressionLevel.Fastest);
                 entry.LastWriteTime = new DateTimeOffset(2000, 1, 1, 0, 0, 0, TimeSpan.Zero);
                 using Stream stream = entry.Open();
@@ -137,8 +139,8 @@ internal static partial class ShowFiles
 
     private static bool IsTable(string name) => FlightFile.EndsIn(name, ".csv", ".plan");
 
-    /// <summary>The files of a show share one mapping. That of the last to be opened is kept, so it is one whose
-    /// times have no unit, if there is any.</summary>
+    /// <summary>Opens the tables of a show. They share one column mapping, and the mapping of the table opened last is
+    /// kept. So a table whose times have no unit, if there is one, is opened again at the end.</summary>
     private static ShowTable[] TablesOf(FlightFile show, FlightFile[] files, TableMappings mappings)
     {
         string name = Path.GetFileName(Path.TrimEndingDirectorySeparator(show.Name));
@@ -153,7 +155,8 @@ internal static partial class ShowFiles
         return tables;
     }
 
-    /// <summary><c>ulog2csv</c> writes a table for each topic, and a dozen of them have an x, y and z.</summary>
+    /// <summary>Keeps only the local-position table of each PX4 log: <c>ulog2csv</c> writes a table for each topic, and
+    /// a dozen of them have an x, y and z.</summary>
     private static IEnumerable<T> WithoutOtherTopics<T>(IReadOnlyList<T> files, Func<T, string> nameOf)
     {
         const string Topic = "vehicle_local_position_0.csv";
@@ -167,7 +170,7 @@ internal static partial class ShowFiles
     {
         try
         {
-            // Pipes and devices have no length, and would never end.
+            // Skip files of length 0: these may be pipes or devices, and reading one might never end.
             return
             [
                 .. new DirectoryInfo(folder).EnumerateFiles("*", Searched)
@@ -196,7 +199,7 @@ internal sealed class PointBudget
 
     private double _points;
 
-    /// <summary>Counts points that a line of a file is about to give.</summary>
+    /// <summary>Counts the points that a line of a file is about to add, and throws if they exceed the limit.</summary>
     public void Take(double points, FlightFile file, int line)
     {
         if ((_points += points) > MaxPoints)

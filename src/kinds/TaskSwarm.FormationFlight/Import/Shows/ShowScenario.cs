@@ -4,14 +4,15 @@ using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.FormationFlight.Import.Shows;
 
-/// <summary>Writes the scenario that flies a show. Its limits are those of the drones that fly such shows, not those
-/// that this show needs: the run is to show where it breaks them.</summary>
+/// <summary>Writes the scenario that flies a show. The drones get the limits of typical show drones, not the limits
+/// that this show would need: the run should reveal where the show exceeds them.</summary>
 internal static class ShowScenario
 {
-    /// <summary>A show that is smaller in every direction takes place in a room, m.</summary>
+    /// <summary>A show that is narrower than this, and less than half as high, is taken to be indoors, m.</summary>
     private const double Room = 10;
 
-    /// <summary>The scenario, which names the file by a path. A show in metres has no origin.</summary>
+    /// <summary>The text of the scenario, which refers to the show's file by <paramref name="path"/>.
+    /// <paramref name="origin"/> is null for a show in metres.</summary>
     public static string Write(FlightFile file, string path, Show show, MapProjection? origin)
     {
         IReadOnlyList<TimedPath> paths = show.Paths;

@@ -7,7 +7,8 @@ namespace TaskSwarm.FormationFlight.Import.Shows;
 /// have millions of them.</summary>
 internal sealed class ShowTable
 {
-    /// <summary>Columns of a polynomial piece that count: its duration, and 8 coefficients for x, y and z.</summary>
+    /// <summary>The number of columns that are read of a polynomial piece: its duration, and 8 coefficients each for x,
+    /// y and z.</summary>
     public const int PolynomialColumns = 25;
 
     private static readonly string[] Usual = ["ms", "x", "y", "z", "r", "g", "b"];
@@ -60,7 +61,7 @@ internal sealed class ShowTable
 
     public FlightFile File { get; }
 
-    /// <summary>The column of times and how many of its units a second has; 0 if its name does not say.</summary>
+    /// <summary>The time column, and its units per second; these are 0 if the column's name gives no unit.</summary>
     public (int Column, double PerSecond) Time { get; }
 
     public bool IsPolynomial => _names is ["duration", "x_0", ..];
@@ -68,7 +69,8 @@ internal sealed class ShowTable
     /// <summary>Whether it is PX4's <c>vehicle_local_position</c> as <c>ulog2csv</c> writes it.</summary>
     public bool IsUlog => Find("timestamp") >= 0 && Find("xy_valid", "ref_lat") >= 0;
 
-    /// <summary>Whether it is the log of a drone, not an export: that has lights, and exact places.</summary>
+    /// <summary>Whether the table is a real drone's log with estimated positions. An exported run has exact positions,
+    /// and is recognised by its colour columns.</summary>
     public bool IsEstimated => IsUlog && Find("red") < 0;
 
     /// <summary>The columns of x, y and z with their units in metres; -1 for one that is missing.</summary>
@@ -89,7 +91,7 @@ internal sealed class ShowTable
         .Select((line, i) => new ShowTable(file, line.Text, i, mapper)).FirstOrDefault(
             table => table.IsPolynomial || (table.Time.Column >= 0 && table.Place.All(axis => axis.Column >= 0)));
 
-    /// <summary>How many units of its times a second has.</summary>
+    /// <summary>The units per second of the time column.</summary>
     /// <param name="areMillis">Whether milliseconds are likelier than seconds, if the title does not say.</param>
     public double PerSecond(bool areMillis)
     {
@@ -97,7 +99,7 @@ internal sealed class ShowTable
         return _mapper.ChooseUnit(Time.Column, Time.PerSecond > 0 ? Time.PerSecond : null, units);
     }
 
-    /// <summary>The number for a full red, green or blue: 255, or 1 if none is larger.</summary>
+    /// <summary>The value that means full brightness: 255, or 1 if no colour value is larger than 1.</summary>
     public double FullColour()
     {
         IEnumerable<double> values = Rows.SelectMany(row => Colour.Select(column => Optional(row, column) ?? 0));
@@ -105,7 +107,8 @@ internal sealed class ShowTable
         return _mapper.ChooseUnit(Colour[0], areShares ? null : 255, ("up-to-1", 1), ("up-to-255", 255));
     }
 
-    /// <summary>The first column with one of some folded names; -1 if there is none.</summary>
+    /// <summary>The first column with one of the given names, as normalised by <see cref="TableColumn.Fold"/>; -1 if
+    /// there is none.</summary>
     public int Find(params string[] names) => All(names).FirstOrDefault(-1);
 
     public double? Optional((int Line, string[] Cells) row, int column) =>
@@ -122,16 +125,17 @@ internal sealed class ShowTable
                 Invariant($"a number from {min} to {max}"),
                 MayBeThousands(row.Cells.ElementAtOrDefault(column), column) ? "do not separate thousands" : null);
 
-    /// <summary>A time of <c>4.000</c> in a spreadsheet is hardly four milliseconds.</summary>
+    /// <summary>Whether a time in milliseconds may have a thousands separator: <c>4.000</c> in a spreadsheet is hardly
+    /// four milliseconds.</summary>
     private bool MayBeThousands(string? cell, int column) =>
         _separator != ',' && Time == (column, 1e3) && cell is [not '0', '.' or ',', _, _, _];
 
-    /// <summary>NumPy writes its header as a comment.</summary>
+    /// <summary>The lines without comments and empty rows. NumPy writes its header as a comment.</summary>
     private static IEnumerable<(int Number, string Text)> LinesOf(FlightFile file) =>
         file.Lines.Where(line => line.Text[0] != '#' && line.Text.AsSpan().ContainsAnyExcept(",;|"));
 
-    /// <summary>The columns with one of some names, first those with a unit behind it, and the size of that unit.
-    /// </summary>
+    /// <summary>The columns with one of the given names, each with the size of the unit in its title, if any. Columns
+    /// with a unit come first.</summary>
     private (int Column, double? Size)[] Measured(string unit, params string[] names) => (
         from name in names
         from column in _names.Index()
@@ -147,7 +151,8 @@ internal sealed class ShowTable
     private int Choose(string field, IEnumerable<int> candidates) =>
         _mapper.Choose(field, IsPolynomial ? [] : candidates, rivalsMatter: field != "drone");
 
-    /// <summary>All programs for shows count in metres.</summary>
+    /// <summary>The column of an axis, and its unit in metres. The default is metres, which all show software uses.
+    /// </summary>
     private (int Column, double Unit) AxisOf(string axis)
     {
         (int Column, double? Size)[] found = Measured("m", axis, "p" + axis);
