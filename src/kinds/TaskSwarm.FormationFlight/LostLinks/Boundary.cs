@@ -4,24 +4,24 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.LostLinks;
 
-/// <summary>
-/// A plane that a drone stays behind. Two drones work out the same one from the last states that they know of each
-/// other, so they keep their distance without another word. It never moves, so a drone that brakes keeps all its
-/// boundaries at once.
-/// </summary>
+/// <summary>A plane that a drone stays behind after losing contact with another drone. Both compute matching planes
+/// from the last states that they know of each other, so they keep their distance without further messages. The plane
+/// never moves, so a drone that brakes respects all its boundaries at once.</summary>
 /// <param name="Inward">The normal towards the drone's own side.</param>
-/// <param name="Offset">The least product of that vector and the drone's stopping point, m.</param>
+/// <param name="Offset">The least allowed dot product of that normal and the drone's stopping point, m.</param>
 internal readonly record struct Boundary(Vec3 Inward, double Offset)
 {
-    /// <summary>A slower drone has no direction of flight, in separations a second.</summary>
+    /// <summary>The speed below which a drone has no direction of flight, in separations per second.</summary>
     private const double Still = 0.3;
 
-    /// <summary>Of two that fly the same way, the one behind gets this much more than half of the gap.</summary>
+    /// <summary>If both drones fly in the same direction, the one behind gets this much more than half of the gap.
+    /// </summary>
     private const double FollowersBonus = 0.3;
 
-    /// <param name="own">The drone at the last contact.</param>
-    /// <param name="other">The other one then.</param>
-    /// <param name="isFirst">Whether the drone has the lower number, which decides if both are in one place.</param>
+    /// <param name="own">This drone's state at the last contact.</param>
+    /// <param name="other">The other drone's state at the last contact.</param>
+    /// <param name="isFirst">Whether this drone has the lower number, which breaks the tie if both are in the same
+    /// place.</param>
     /// <param name="guard">The distances to keep.</param>
     /// <param name="brakingSeconds">See <see cref="SeparationGuard"/>.</param>
     public static Boundary Between(Body own, Body other, bool isFirst, GuardParameters guard, double brakingSeconds)
@@ -32,7 +32,8 @@ internal readonly record struct Boundary(Vec3 Inward, double Offset)
         Vec3 closest = VectorMath.NearestOnSegment(apart, stops);
         double still = Still * guard.Separation;
 
-        // Drones on parallel tracks can fly on if the plane runs between these, and those at rest can climb and land.
+        // Prefer a plane between parallel tracks, so that both drones can fly on, or an upright one between drones at
+        // rest, so that both can climb and land.
         Vec3 sameWay = own.Velocity + (own.Velocity.Dot(other.Velocity) < 0 ? -other.Velocity : other.Velocity);
         Vec3 along = sameWay.Length < still ? VectorMath.Up : guard.Flatten(sameWay).Normalized();
         Vec3 normal = (closest - (along * closest.Dot(along))).Normalized();
@@ -48,6 +49,7 @@ internal readonly record struct Boundary(Vec3 Inward, double Offset)
         return new Boundary(inward, inward.Dot(ownStop) - (gap * (0.5 - (FollowersBonus * lead))));
     }
 
-    /// <summary>About how far a place is behind the plane, m; negative beyond it.</summary>
+    /// <summary>The approximate distance of a place from the plane, m: positive on the drone's own side, else negative.
+    /// </summary>
     public double RoomAt(Vec3 place) => Inward.Dot(place) - Offset;
 }

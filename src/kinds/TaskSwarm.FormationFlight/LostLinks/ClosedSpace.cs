@@ -9,14 +9,15 @@ namespace TaskSwarm.FormationFlight.LostLinks;
 /// <summary>The boundaries and reservations that a drone has to respect in one tick.</summary>
 internal sealed class ClosedSpace(FlightPlan plan)
 {
-    /// <summary>A drone that is deeper in a reservation leaves it, to get as far outside; in separations.</summary>
+    /// <summary>A drone that is deeper than this inside a reservation leaves it, and aims equally far outside; in
+    /// separations.</summary>
     private const double Depth = 0.15;
 
-    /// <summary>The metres of room that a drone gives up for each metre that a refuge is nearer.</summary>
+    /// <summary>In choosing a refuge, one metre less to fly is worth this many metres of clearance.</summary>
     private const double Nearness = 0.02;
     private const int Directions = 16;
 
-    /// <summary>The distances at which it looks for a refuge, in separations.</summary>
+    /// <summary>The distances at which the drone looks for a refuge, in separations.</summary>
     private static readonly double[] Rings = [0, 0.3, 0.7, 1.2, 1.6, 2.2, 3, 4, 6, 9];
 
     private readonly List<Boundary> _boundaries = [];
@@ -51,14 +52,16 @@ internal sealed class ClosedSpace(FlightPlan plan)
     /// <summary>Adds the place where an unheard drone lands. It stays taken after the reservation.</summary>
     public void AddSpot(Vec3 spot) => _spots.Add(spot);
 
-    /// <summary>Adds a block that a drone at a position has to leave if it is inside.</summary>
+    /// <summary>Adds a reserved block, and notes whether the drone at <paramref name="position"/> is inside and has to
+    /// leave it.</summary>
     public void Vacate(ReservedBlock block, Vec3 position)
     {
         _blocks.Add(block);
         IsIntruded = IsIntruded || block.RoomAt(position, Guard) < -Depth * Guard.Separation;
     }
 
-    /// <summary>Adds what is left of a reservation, for a drone at a position.</summary>
+    /// <summary>Adds the blocks of a reservation that have not expired, for the drone at <paramref name="position"/>.
+    /// </summary>
     public void Add(Reservation reservation, SimTime now, Vec3 position)
     {
         foreach (ReservedBlock block in reservation.Blocks)
@@ -84,15 +87,16 @@ internal sealed class ClosedSpace(FlightPlan plan)
 
     public bool AllowsTakeOff(Vec3 position) => !IsIntruded && _boundaries.TrueForAll(b => b.RoomAt(position) >= 0);
 
-    /// <summary>Whether a drone has used up its room up to some boundary.</summary>
+    /// <summary>Whether a drone's stopping point has reached one of its boundaries.</summary>
     public bool IsAtBoundary(Body own)
     {
         Vec3 stop = SeparationGuard.StoppingPoint(own, plan.BrakingSeconds);
         return _boundaries.Exists(boundary => boundary.RoomAt(stop) < Depth * Guard.Separation);
     }
 
-    /// <summary>Limits a drone's command. One that leaves a reservation, or has to land at once, may cross ways out.
-    /// </summary>
+    /// <summary>Adds the boundaries and reservations to the separation guard's limits. A drone that is leaving a
+    /// reservation, or has to land at once, avoids only the waiting places of unheard drones, and may cross their ways
+    /// out.</summary>
     public void Confine(SeparationGuard guard, Body own, bool mustLand)
     {
         foreach (Boundary boundary in _boundaries)
@@ -112,7 +116,7 @@ internal sealed class ClosedSpace(FlightPlan plan)
         }
     }
 
-    /// <summary>The nearest place outside all reservations, or else the one that is least deep in them.</summary>
+    /// <summary>The nearest place outside all reservations, or else the place that is least deep inside them.</summary>
     public Vec3 RefugeFrom(Vec3 position)
     {
         double reach = 2 * Rings[^1] * Guard.Separation;

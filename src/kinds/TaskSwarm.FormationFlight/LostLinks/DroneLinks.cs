@@ -8,9 +8,9 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.LostLinks;
 
-/// <summary>The station's part of the <see cref="LostLinkPlan"/>. It tells all drones which are unheard, relays the
-/// positions of those that miss each other, and keeps the task of a silent drone for it until it has given that up.
-/// </summary>
+/// <summary>The ground station's part of the <see cref="LostLinkPlan"/>. It tells all drones which drones are unheard,
+/// relays positions between drones that cannot hear each other, and reserves a silent drone's task until that drone
+/// must have given it up.</summary>
 internal sealed class DroneLinks(FlightPlan plan)
 {
     private readonly SimTime[] _heardAt = new SimTime[plan.Drones.Count];
@@ -18,7 +18,7 @@ internal sealed class DroneLinks(FlightPlan plan)
     /// <summary>The drones whose last broadcast has said that their computer is down, with that broadcast.</summary>
     private readonly SortedDictionary<AgentId, SilentDrone> _down = [];
 
-    /// <summary>The last report of each drone that is delayed.</summary>
+    /// <summary>The last report of each drone that a lost link or a restart has delayed.</summary>
     private readonly SortedDictionary<AgentId, DelayedReport> _delayed = [];
     private readonly SortedDictionary<TaskId, (AgentId Drone, SimTime Until)> _kept = [];
 
@@ -33,7 +33,8 @@ internal sealed class DroneLinks(FlightPlan plan)
     public AgentId? KeptFor(TaskId task) =>
         _kept.TryGetValue(task, out (AgentId Drone, SimTime Until) kept) ? kept.Drone : null;
 
-    /// <summary>Takes a drone's message, and returns what else it says.</summary>
+    /// <summary>Notes the contact with a drone. Returns the message, or for a <see cref="DelayedReport"/> the report
+    /// inside it.</summary>
     public IMessage Hear(AgentContext context, AgentId drone, IMessage message)
     {
         _heardAt[drone.Index] = context.Now;
@@ -53,8 +54,8 @@ internal sealed class DroneLinks(FlightPlan plan)
         return message;
     }
 
-    /// <summary>Listens for the broadcasts of drones that report no more, and frees the tasks of those that must have
-    /// left. A drone that is heard to be down is avoided like an obstacle.</summary>
+    /// <summary>Listens for the broadcasts of drones that have stopped reporting, and frees the tasks of drones that
+    /// must have left by now. A drone whose computer is heard to be down is avoided like an obstacle.</summary>
     public void Listen(AgentContext context, Func<AgentId, StatusReport?> reportOf)
     {
         foreach (AgentId drone in plan.Drones.Where(
@@ -70,7 +71,7 @@ internal sealed class DroneLinks(FlightPlan plan)
         }
     }
 
-    /// <summary>Notes that a task is taken from a drone that may still be flying it.</summary>
+    /// <summary>Reserves a task that was taken from a silent drone, which may still be flying it.</summary>
     public void Keep(TaskId task, AgentId drone)
     {
         if (plan.LostLink is { } procedure && !_down.ContainsKey(drone))
@@ -79,7 +80,7 @@ internal sealed class DroneLinks(FlightPlan plan)
         }
     }
 
-    /// <summary>A drone that has bid for a task has let go of any other.</summary>
+    /// <summary>Frees the tasks reserved for a drone: having bid for a new task, it has let go of any other.</summary>
     public void OnAwarded(AgentId drone)
     {
         foreach ((TaskId task, _) in _kept.Where(kept => kept.Value.Drone == drone).ToArray())
@@ -88,7 +89,7 @@ internal sealed class DroneLinks(FlightPlan plan)
         }
     }
 
-    /// <summary>Sends the station's periodic message.</summary>
+    /// <summary>Sends the station's periodic message. A silent drone is also told when it was last heard.</summary>
     public void Send(AgentContext context, AgentId drone, IMessage state)
     {
         context.Send(drone, IsSilent(drone, context.Now) ? new UnheardState(state, _heardAt[drone.Index]) : state);
@@ -122,14 +123,15 @@ internal sealed class DroneLinks(FlightPlan plan)
             return;
         }
 
-        // A drone that keeps track of all others is delayed if it misses one.
+        // In a fleet with a full roll call, only delayed drones need the list: any drone that misses another is
+        // delayed.
         bool concernsAll = !procedure.HasFullRoll && silent.Any(last => !FleetRoll.IsGrounded(plan, last.Drone));
         IEnumerable<AgentId> listeners = concernsAll ? plan.Drones : _delayed.Keys;
         context.Broadcast([.. listeners.Where(drone => !IsSilent(drone, now))], new SilentDrones(silent));
     }
 
-    /// <summary>When a drone last could be relayed: each heard the other, or its computer was heard to be down.
-    /// </summary>
+    /// <summary>The last time at which a drone could be relayed: it and the station heard each other, or its computer
+    /// was heard to be down.</summary>
     private SimTime LinkedAt(AgentId drone) => _down.TryGetValue(drone, out SilentDrone down)
         ? down.At
         : _delayed.GetValueOrDefault(drone)?.ConfirmedAt ?? _heardAt[drone.Index];
@@ -143,7 +145,8 @@ internal sealed class DroneLinks(FlightPlan plan)
             drone, new SilentDrone(last, _heardAt[drone.Index], _delayed.GetValueOrDefault(drone)?.LeavesFrom));
     }
 
-    /// <summary>Two drones get the same pair of states, once the later of their reports has come.</summary>
+    /// <summary>Relays positions between a drone and each drone that it misses. Both get the same pair of states, once
+    /// the later of their two reports has arrived.</summary>
     private void Relay(AgentContext context, AgentId drone, DelayedReport delayed)
     {
         Contact own = ContactOf(drone, delayed.Report);

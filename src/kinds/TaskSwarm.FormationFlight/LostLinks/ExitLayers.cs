@@ -7,17 +7,18 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.LostLinks;
 
-/// <summary>Chooses the heights at which an unheard drone may fly home: below the drones around it if there is room,
-/// since that takes no energy, and else above them.</summary>
+/// <summary>Chooses the heights at which an unheard drone may fly home: below the working drones if there is room,
+/// since descending costs no extra energy, and else above them.</summary>
 [Immutable]
 internal sealed class ExitLayers
 {
     private const int MaxLayers = 6;
 
-    /// <summary>The distance between layers, in vertical distances of the guard.</summary>
+    /// <summary>The distance between layers, as a multiple of the downwash distance.</summary>
     private const double Room = 1.1;
 
-    /// <summary>A course is sampled at about this interval, s, and all courses at so many places at most.</summary>
+    /// <summary>The interval at which courses are sampled, s, and the limit on the samples of all courses together.
+    /// </summary>
     private const double SampleSeconds = 1, MaxSamples = 2000;
 
     private readonly double _ceiling;
@@ -25,7 +26,7 @@ internal sealed class ExitLayers
     /// <summary>The height of the tallest formation, m.</summary>
     private readonly double _tallest;
 
-    /// <summary>From the lowest layer to the highest, where nothing limits them, m.</summary>
+    /// <summary>The distance from the lowest layer to the highest, unless ground or ceiling limit it, m.</summary>
     private readonly double _span;
 
     private readonly Work[] _work;
@@ -42,12 +43,12 @@ internal sealed class ExitLayers
     /// <summary>The distance between two layers, m.</summary>
     public double Gap { get; }
 
-    /// <summary>The layers for a drone at a place. One that is in its layers already gets about the same again.
-    /// </summary>
-    /// <param name="place">Where it waits.</param>
-    /// <param name="floor">The least height of its way, m.</param>
-    /// <param name="commonFloor">That of any drone above or below it. This decides between down and up, since drones
-    /// that wait above each other must not choose opposite ways.</param>
+    /// <summary>The band of layers for a drone at a place. A drone that is already in its band gets about the same band
+    /// again.</summary>
+    /// <param name="place">Where the drone waits.</param>
+    /// <param name="floor">The lowest height at which the drone may fly home, m.</param>
+    /// <param name="commonFloor">A floor that is the same for any drone above or below this one, m. It decides between
+    /// down and up, since drones that wait above each other must not choose opposite directions.</param>
     public HeightBand For(Vec3 place, double floor, double commonFloor)
     {
         double Distance(Work work) => Math.Max(0, VectorMath.Horizontal(work.Centre - place).Length - work.Radius);
@@ -106,7 +107,7 @@ internal sealed class ExitLayers
     private readonly record struct Work(Vec3 Centre, double Radius, double Lowest, double Highest);
 }
 
-/// <summary>A range of heights, m. It is free unless other drones work in it.</summary>
+/// <summary>A range of heights, m. <c>IsFree</c> is false if other drones work in it.</summary>
 internal readonly record struct HeightBand(double Bottom, double Top, bool IsFree)
 {
     public double Depth => Top - Bottom;

@@ -7,35 +7,36 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm.FormationFlight.LostLinks;
 
 /// <summary>Flies what the lost-link procedure demands instead of the mission: out of another drone's reservation, to
-/// its own waiting place, or along its way out until it is just above its spot.</summary>
+/// the drone's own waiting place, or along its way out until it is just above its landing spot.</summary>
 internal sealed class ExitPilot(FlightPlan plan) : IModePilot, ITrack
 {
-    /// <summary>The way's clock slows down for a drone that is so many separations behind, and stops at twice that. A
-    /// drone that caught up would cut corners, and leave its reservation.</summary>
+    /// <summary>Progress along the way out slows down if the drone lags by this many separations, and stops at twice
+    /// the lag. A drone that caught up would cut corners, and leave its reservation.</summary>
     private const double Behind = 0.75;
 
     private static readonly SimDuration LookEvery = SimDuration.FromMillis(1000);
 
     private readonly Navigator _navigator = new(plan);
 
-    /// <summary>The scheduled departure of the way that it flies, which tells that from a later one.</summary>
+    /// <summary>The scheduled departure time of the current way out, s. It identifies that way if a new one is
+    /// scheduled.</summary>
     private double _leaves;
     private TimedWay? _flight;
     private double _flown;
     private double _pace;
     private double _now;
 
-    /// <summary>Where it stays instead of following its way; else null.</summary>
+    /// <summary>Where the drone waits instead of following its way out; else null.</summary>
     private Vec3? _place;
     private SimTime _nextLook;
 
-    /// <summary>The way out that it flies or has flown; null without one.</summary>
+    /// <summary>The way out that the drone flies or has flown; null if there is none.</summary>
     public WayOut? Way { get; private set; }
 
-    /// <summary>Whether only the descent onto its spot is left.</summary>
+    /// <summary>Whether only the descent onto the landing spot is left.</summary>
     public bool IsDescending => Way is not null && _flown >= _flight!.Lines[^1].Begins;
 
-    /// <summary>Whether it has yet to set off.</summary>
+    /// <summary>Whether the drone is waiting, and not moving along its way out.</summary>
     public bool IsWaiting => _place is not null || _flown < 0;
 
     private bool IsOnItsWay => Way is not null && _flown < _flight!.Seconds;
@@ -51,7 +52,8 @@ internal sealed class ExitPilot(FlightPlan plan) : IModePilot, ITrack
         return planned with { Velocity = planned.Velocity * _pace };
     }
 
-    /// <summary>The flight controller remembers how far the drone has got.</summary>
+    /// <summary>After a restart, copies the progress from the failed instance: the flight controller remembers how far
+    /// the drone has got.</summary>
     public void TakeOver(ExitPilot flown)
     {
         Way = flown.Way;
@@ -60,8 +62,8 @@ internal sealed class ExitPilot(FlightPlan plan) : IModePilot, ITrack
         _flown = flown._flown;
     }
 
-    /// <summary>Takes the way that is scheduled. If its battery would not last for that, it goes straight down, unless
-    /// a drone may still wait there.</summary>
+    /// <summary>Adopts the scheduled way out. If the battery would not last for it, the drone descends where it is,
+    /// unless another drone may still be waiting below.</summary>
     public void Review(SimTime now, DroneBody body)
     {
         if (body.Missing.Exit is not { } exit)
@@ -80,8 +82,8 @@ internal sealed class ExitPilot(FlightPlan plan) : IModePilot, ITrack
         }
     }
 
-    /// <summary>Looks where the drone has to wait; false if the procedure demands nothing but a landing, if that.
-    /// </summary>
+    /// <summary>Updates where the drone has to wait. Returns whether the procedure requires it to wait or to fly its
+    /// way out; false if at most the landing is left.</summary>
     public bool Demands(SimTime now, DroneBody body)
     {
         MissingDrones missing = body.Missing;
@@ -99,7 +101,8 @@ internal sealed class ExitPilot(FlightPlan plan) : IModePilot, ITrack
         return _place is not null || IsOnItsWay;
     }
 
-    /// <summary>It has a navigator of its own, so that the way of the mission is still there afterwards.</summary>
+    /// <summary>Steers with a separate navigator, so that the path planned for the mission is still there afterwards.
+    /// </summary>
     public Setpoint? Steer(AgentContext context, DroneBody body, Navigator navigator)
     {
         if (!IsOnItsWay)

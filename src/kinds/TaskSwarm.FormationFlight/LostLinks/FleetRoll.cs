@@ -11,45 +11,47 @@ namespace TaskSwarm.FormationFlight.LostLinks;
 /// <summary>A drone at its last contact: where it would have stopped, m, and its speed, m/s.</summary>
 internal readonly record struct LastPosition(AgentId Id, SimTime At, Vec3 Stop, double Speed, bool IsDown);
 
-/// <summary>The result of a roll call, by ascending number. Drones with an earlier time were missing.</summary>
+/// <summary>The result of a roll call, by ascending drone number. A drone whose time is before the roll's was missing.
+/// </summary>
 internal sealed record Roll(SimTime At, ImmutableArray<LastPosition> Drones);
 
-/// <summary>
-/// A drone's roll call of the fleet, a few times a second. A broadcast says whom its sender hears, so a link counts
-/// only if it works in both directions, and two drones lose each other at the same instant.
-/// </summary>
-/// <remarks>Until it hears another drone, a drone takes that one to be at its start position. There is one exception:
-/// after a fork of a fleet of over 32 drones, it begins with the other's present broadcast, whether or not it could
-/// hear that. </remarks>
+/// <summary>A drone's roll call of the fleet: a few times a second it notes which drones it has contact with. A
+/// broadcast says whom its sender hears, so a link counts only if it works in both directions, and two drones lose each
+/// other at the same instant.</summary>
+/// <remarks>Until it hears another drone, a drone assumes that the other is at its start position. There is one
+/// exception: after a fork of a fleet of over 32 drones, it begins with the other's present broadcast, whether or not
+/// it could hear that.</remarks>
 internal sealed class FleetRoll(FlightPlan plan)
 {
-    /// <summary>A larger fleet saves the time of roll calls at which nobody can be missing. A smaller one does not, so
-    /// that a fork which adds a fault finds the last contacts as they were.</summary>
+    /// <summary>A larger fleet skips the roll calls at which no drone can be missing, to save time. A smaller fleet
+    /// never skips one, so that a fork which adds a fault has the true last contacts.</summary>
     private const int MaxAlwaysCalled = 32;
 
-    /// <summary>A drone that falls silent beyond this share of the radio's range is heard again before it is near.
-    /// </summary>
+    /// <summary>A drone that falls silent beyond this share of the radio range is ignored: it will be heard again
+    /// before it is near.</summary>
     private const double FarShare = 0.8;
 
-    /// <summary>A drone that is down and this low has reached the ground by the next roll, m.</summary>
+    /// <summary>A drone whose computer is down and that is lower than this reaches the ground by the next roll call, m.
+    /// </summary>
     private const double Touchdown = 1;
 
-    /// <summary>On a lossy network, a broadcast repeats its sender's state at so many earlier rolls. Drones go by the
-    /// oldest of these, so that they agree on a schedule although each has missed other broadcasts.</summary>
+    /// <summary>On a lossy network, a broadcast repeats its sender's states from this many earlier roll calls. Drones
+    /// use the oldest of these states, so that they agree on a schedule although each has missed different broadcasts.
+    /// </summary>
     private const int Repeated = 2;
 
-    /// <summary>What the broadcasts of each drone repeat, the oldest first: known only of those that are heard.
-    /// </summary>
+    /// <summary>The repeated states, by roll call (oldest first) and drone. Only those of drones that are heard may be
+    /// used.</summary>
     private List<Body[]> _repeated = [];
 
-    /// <summary>The rolls at which some drone was heard for the last time, and the latest.</summary>
+    /// <summary>The latest roll call, and each earlier one at which some drone was heard for the last time.</summary>
     private List<Roll> _rolls = [];
     private SimTime _current;
 
-    /// <summary>Whether no broadcast can have been heard yet.</summary>
+    /// <summary>True until the first roll call, before which no broadcast can have been heard.</summary>
     private bool _isStart = true;
 
-    /// <summary>By ascending number, with the drone itself.</summary>
+    /// <summary>One entry for each tracked drone, this drone included, by ascending number.</summary>
     public List<RollEntry> Entries { get; private set; } = [];
 
     private LostLinkPlan Procedure => plan.LostLink!;
@@ -66,13 +68,14 @@ internal sealed class FleetRoll(FlightPlan plan)
         _isStart = flown._isStart;
     }
 
-    /// <summary>Takes the broadcasts of a tick, for a drone that truly is at a position with some neighbours.</summary>
+    /// <summary>Receives the broadcasts of one tick. <paramref name="position"/> is the drone's true position.
+    /// </summary>
     public void Listen(AgentContext context, Vec3 position, List<Contact> neighbours)
     {
         if (plan.LostLink is null || (plan.Drones.Count > MaxAlwaysCalled
             && context.Now + (Procedure.RollPeriod * 3) < context.Broadcasts.CertainUntil))
         {
-            // A fork may have ended the need for it.
+            // No roll call is needed now. Entries may be left from before a fork that ended the need.
             Entries.Clear();
             _isStart = false;
             return;
@@ -106,25 +109,28 @@ internal sealed class FleetRoll(FlightPlan plan)
         return entry;
     }
 
-    /// <summary>Whether a drone that has missed a roll may be in the way.</summary>
+    /// <summary>Whether a drone has missed a roll call and may be in the way: it is neither grounded nor far away.
+    /// </summary>
     public bool IsUnheard(RollEntry entry, SimTime now) =>
         now - entry.HeardAt > Procedure.RollPeriod && !IsGrounded(plan, entry.Other) && !IsFar(entry);
 
-    /// <summary>The roll at which a drone was known for the last time, or else the nearest that is kept.</summary>
+    /// <summary>The last roll call that included a drone, or else the nearest roll call that is still kept.</summary>
     public Roll LastRollWith(RollEntry entry) =>
         _rolls.Find(roll => roll.At >= Procedure.RollAt(entry.ReceivedAt)) ?? _rolls[^1];
 
-    /// <summary>Where a drone was at the start of a roll, as all who heard it then take it.</summary>
+    /// <summary>Where a drone was at the start of a roll call, computed in the same way by all drones that heard it
+    /// then.</summary>
     public LastPosition PositionOf(RollEntry entry, SimTime roll) =>
         PositionOf(entry.Other, roll, Math.Min((roll - entry.KnownAt).Seconds, Procedure.RollPeriod.Seconds));
 
-    /// <summary>The same for a state that is some seconds older than the roll.</summary>
+    /// <summary>Where a drone was at the start of a roll call, from a state that is <paramref name="since"/> seconds
+    /// older.</summary>
     public LastPosition PositionOf(in Contact drone, SimTime roll, double since)
     {
         Body body = drone.Body;
         Vec3 stop = SeparationGuard.StoppingPoint(body, plan.BrakingSeconds + since);
 
-        // A drone that descends, or follows a slope, would not stop in the ground.
+        // Keep the stopping point above the ground, for a drone that descends or follows a slope.
         Terrain terrain = plan.Airspace.Terrain;
         double least = Math.Clamp(terrain.HeightOf(body.Position), 0, Procedure.Guard.Separation);
         stop = stop with { Z = Math.Max(stop.Z, terrain.LevelAt(stop) + least) };
@@ -148,7 +154,7 @@ internal sealed class FleetRoll(FlightPlan plan)
         return Entries[place].Other.Id == drone ? place : ~(place + 1);
     }
 
-    /// <summary>Keeps the result of the roll that has ended.</summary>
+    /// <summary>Stores the result of the roll call that has just ended.</summary>
     private void Close()
     {
         _rolls.RemoveAll(roll => !Entries.Exists(
@@ -192,8 +198,8 @@ internal sealed class FleetRoll(FlightPlan plan)
         }
     }
 
-    /// <summary>Chooses whom to call. A first roll after the start follows rolls that were skipped, because each drone
-    /// has been heard until now.</summary>
+    /// <summary>Chooses the drones to track: all, or in a large fleet the neighbours. If roll calls were skipped until
+    /// now, each of them counts as just heard, since no drone could be missing.</summary>
     private void Enrol(AgentContext context, List<Contact> neighbours)
     {
         bool isFirst = Entries.Count == 0;
@@ -222,8 +228,8 @@ internal sealed class FleetRoll(FlightPlan plan)
         }
     }
 
-    /// <summary>What a drone broadcasts. At the start all go by the places of the scenario instead, so that they agree
-    /// whether they hear each other or not.</summary>
+    /// <summary>The state that a drone broadcasts. At the start of the run its start position is used instead, so that
+    /// all drones agree whether they hear each other or not.</summary>
     private Contact StateOf(AgentContext context, AgentId drone)
     {
         if (!_isStart)
@@ -236,8 +242,8 @@ internal sealed class FleetRoll(FlightPlan plan)
         return new Contact(drone, Body.At(pad), isDown, IsAirborne: plan.Airspace.Terrain.HeightOf(pad) > 0);
     }
 
-    /// <summary>Takes a drone as its broadcast or the sensor gives it, if each of the two knows of the other. One that
-    /// is down avoids nobody, so it need not hear.</summary>
+    /// <summary>Updates a drone's entry if the link works in both directions, or the drone is within sensor range. For
+    /// a drone whose computer is down, hearing it is enough, since it avoids nobody.</summary>
     private void Call(AgentContext context, Vec3 position, in Body own, RollEntry entry)
     {
         AgentId drone = entry.Other.Id;

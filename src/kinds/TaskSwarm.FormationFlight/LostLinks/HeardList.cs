@@ -4,23 +4,23 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.LostLinks;
 
-/// <summary>
-/// The part of a drone's broadcast that says when it last knew of each other drone. A lost drone gives way to all that
-/// it missed, even if they are back by now, so those who reserve its space must go by its list, beside their own.
-/// </summary>
-/// <remarks>No message is made of a broadcast. As with positions, a listener works out what it said, with
-/// the distances that follow from its own roll. Nothing that the drones have done since enters it.</remarks>
+/// <summary>The part of a drone's broadcast that says when it last had contact with each other drone. A lost drone
+/// gives way to all drones that it missed, even if they are back by now. So a drone that reserves space for it must use
+/// this list as well as its own.</summary>
+/// <remarks>Broadcasts are not simulated as messages. As with positions, the listener computes what the broadcast said,
+/// using the distances from its own roll call. Nothing that the drones have done since affects the result.</remarks>
 /// <param name="procedure">The lost-link procedure.</param>
 /// <param name="radio">Decides which broadcasts arrived.</param>
 /// <param name="sender">The lost drone, as last heard.</param>
 /// <param name="station">The ground station, or the drone that has taken over its role.</param>
 internal sealed class HeardList(LostLinkPlan procedure, Broadcasts radio, LastPosition sender, AgentId station)
 {
-    /// <summary>A last contact is sought in steps of so many ticks, and then tick by tick among so many steps.
-    /// </summary>
+    /// <summary>The last contact is sought backwards in strides of <c>Stride</c> ticks, and then tick by tick within
+    /// <c>FineStrides</c> strides.</summary>
     private const int Stride = 10, FineStrides = 5;
 
-    /// <summary>A listener's roll with the sender's times of last contact. The positions stay the listener's.</summary>
+    /// <summary>A copy of the listener's roll call with the sender's times of last contact. The positions stay the
+    /// listener's.</summary>
     public Roll Apply(Roll roll)
     {
         var ground = new LastPosition(station, roll.At, procedure.Flight.Station, Speed: 0, IsDown: false);
@@ -31,7 +31,8 @@ internal sealed class HeardList(LostLinkPlan procedure, Broadcasts radio, LastPo
         };
     }
 
-    /// <returns>Null if the sender counted the other drone as present.</returns>
+    /// <returns>The roll call at which the sender last had contact with the other drone; null if it counted that drone
+    /// as present.</returns>
     private SimTime? MissedSince(LastPosition other, LastPosition relay)
     {
         long tick = procedure.Flight.Tick.Micros;
@@ -58,8 +59,8 @@ internal sealed class HeardList(LostLinkPlan procedure, Broadcasts radio, LastPo
             radio.DelayOf(from.Id, to.Id, at, from.Stop.DistanceTo(to.Stop)) is not null;
         bool AreLinked(LastPosition one, LastPosition two) => Reaches(one, two) && Reaches(two, one);
 
-        // The station relays only between drones that hear it. Otherwise the list would tell of the other's link with
-        // the station, of which its sender knew nothing.
+        // The station relays only between drones that are both linked with it. Without the sender's link, the list
+        // would reveal the other drone's link with the station, which the sender could not know.
         return AreLinked(other, sender) || (AreLinked(other, relay) && AreLinked(sender, relay));
     }
 }

@@ -10,8 +10,8 @@ using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.LostLinks;
 
-/// <summary>What the pre-flight report says of the lost-link procedure. It tries the ways out from the lowest and the
-/// highest slot at some places along the mission.</summary>
+/// <summary>The pre-flight check of the lost-link procedure. It plans ways out from the lowest and the highest slot at
+/// sample places along the mission.</summary>
 internal sealed class LostLinkCheck(LostLinkPlan procedure)
 {
     private const int MaxLegs = 20, PlacesOnLeg = 8;
@@ -76,7 +76,8 @@ internal sealed class LostLinkCheck(LostLinkPlan procedure)
     public string? LackOfEnergy => Ways.Length == 0 ? null : _plan.Types.Select(LackOfEnergyOf).FirstOrDefault(
         lack => lack is not null);
 
-    /// <summary>Where a drone without a link cannot get home; null if it can from everywhere.</summary>
+    /// <summary>A warning that names a place from which a drone without a link cannot get home; null if there is no
+    /// such place.</summary>
     public string? LackOfWay =>
         !LandsOnTheSpot && OneWayFlight.Of(_plan) is null && Array.Find(Ways, way => way.Pad is null) is { } none
             ? $"from {PlaceOf(none)}, no way home clears the ground and obstacles within the fence; a drone without "
@@ -92,7 +93,7 @@ internal sealed class LostLinkCheck(LostLinkPlan procedure)
             .Distinct().Where(_plan.Airspace.IsFree).Select(place => WayOut.From(procedure, _plan.Drones[0], place)),
     ];
 
-    /// <summary>The most that a way out takes of a type's battery.</summary>
+    /// <summary>The most energy that any sampled way out needs for a type of drone, J.</summary>
     public double MostJoulesOf(DroneType type) =>
         Ways.Select(way => JoulesOf(_plan.For(type.First), way)).DefaultIfEmpty().Max();
 
@@ -136,8 +137,9 @@ internal sealed class LostLinkCheck(LostLinkPlan procedure)
         return string.Join(" to ", ends.Select(end => Invariant($"{Math.Round(end, digits)}")).Distinct()) + " m";
     }
 
-    /// <summary>A drone turns home in time to land with its reserve, so that has to pay for what the way out takes
-    /// beyond the usual way home, unless the mission leaves more.</summary>
+    /// <summary>A warning if the reserve of a drone type is too small; else null. A drone turns home in time to land
+    /// with its reserve, so the reserve must cover what the way out needs beyond the usual way home, unless the mission
+    /// leaves more energy anyway.</summary>
     private string? LackOfEnergyOf(DroneType type)
     {
         FlightPlan own = _plan.For(type.First);

@@ -6,12 +6,11 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.LostLinks;
 
-/// <summary>
-/// The lost-link procedure, which all drones and the station know before take-off. Its times count from the last
-/// contact of two drones. At first each stays behind a <see cref="Boundary"/>. One that has also lost the station waits
-/// where it would have stopped, and then leaves by its <see cref="WayOut"/>. The other stays out of the
-/// <see cref="Reservation"/> for that, or, if it is lost too, leaves by the same <see cref="WayOutSchedule"/>.
-/// </summary>
+/// <summary>The lost-link procedure, which all drones and the station know before take-off. Its times count from the
+/// last contact of two drones. At first each stays behind a <see cref="Boundary"/>. A drone that has also lost the
+/// station waits where it would have stopped, and then flies to a landing by its <see cref="WayOut"/>. The other drone
+/// stays out of the <see cref="Reservation"/> for that flight, or, if it is lost too, leaves by the same
+/// <see cref="WayOutSchedule"/>.</summary>
 /// <remarks>On a one-way flight, the drone chooses where to land as if its battery were half full, because the others
 /// do not know its charge.
 /// <para>The others keep the space of a lost drone clear until its latest possible turn to leave. The wait grows with
@@ -25,7 +24,7 @@ internal sealed class LostLinkPlan
     /// the square of the fleet. It learns of the others from the station.</summary>
     public const int MaxFullRoll = 256;
 
-    /// <summary>The time that others get to leave a reserved space, s.</summary>
+    /// <summary>The time that other drones get to leave a reserved space, s.</summary>
     public const double ClearingSeconds = 5;
 
     private const long RollMicros = 200_000, LargeFleetRollMicros = 500_000;
@@ -33,7 +32,8 @@ internal sealed class LostLinkPlan
     /// <summary>The time to fly back to a stopping point, in time constants of braking.</summary>
     private const double Returning = 3;
 
-    /// <summary>The longest wait for a turn, for each drone along the side of a square fleet, s.</summary>
+    /// <summary>The longest wait for a turn to leave is this time multiplied by the square root of the number of
+    /// drones, s.</summary>
     private const double TurnSeconds = 6;
 
     private const double MaxDoubtSeconds = 6;
@@ -62,7 +62,7 @@ internal sealed class LostLinkPlan
 
     public GuardParameters Guard => Flight.Guard!;
 
-    /// <summary>Null where there is a station.</summary>
+    /// <summary>The separate heights for peers that lose each other; null if there is a station.</summary>
     public PeerHeights? Peers { get; }
 
     /// <summary>Null unless peers fly a mission with a visit.</summary>
@@ -70,7 +70,7 @@ internal sealed class LostLinkPlan
 
     public WayOutSchedule Schedule { get; }
 
-    /// <summary>They take path planning, which most runs never need.</summary>
+    /// <summary>Built on first use, since the layers need path planning, which most runs never need.</summary>
     public ExitLayers Layers => _layers.Value;
 
     public bool HasFullRoll => Flight.Drones.Count <= MaxFullRoll;
@@ -78,24 +78,26 @@ internal sealed class LostLinkPlan
     /// <summary>How often each pair of drones renews its contact.</summary>
     public SimDuration RollPeriod { get; }
 
-    /// <summary>By how much the last contacts with one drone may differ, because of the network's usual losses.
-    /// </summary>
+    /// <summary>By how much different drones' times of last contact with the same drone may differ, because of the
+    /// network's usual losses.</summary>
     public SimDuration Doubt { get; }
 
-    /// <summary>When a drone without the station turns back to its stopping point.</summary>
+    /// <summary>The time after the last contact at which a drone that has lost the station turns back to its stopping
+    /// point.</summary>
     public SimDuration StopsAfter { get; }
 
-    /// <summary>When it must be there. The reservation then replaces the boundary.</summary>
+    /// <summary>The time after the last contact by which the drone must be at its stopping point. The reservation then
+    /// replaces the boundary.</summary>
     public SimDuration ReservedAfter { get; }
 
-    /// <summary>When the first drone may leave.</summary>
+    /// <summary>The time after the last contact at which the first lost drone may leave.</summary>
     public SimDuration LeavesAfter => ReservedAfter + SimDuration.FromSeconds(ClearingSeconds);
 
-    /// <summary>How much later the last one leaves, s.</summary>
+    /// <summary>How much later than the first lost drone the last may leave, s.</summary>
     public double LongestTurn => TurnSeconds * Math.Sqrt(Math.Min(Flight.Drones.Count, MaxFullRoll));
 
     /// <summary>For how long an unheard drone still counts as present. On a lossy network, some link of a large fleet
-    /// is always in a long gap, so the station's relay gets its time too.</summary>
+    /// is always in a long outage, so this includes the time for the station to relay.</summary>
     public SimDuration Patience(bool isRelayed) =>
         isRelayed || Doubt > SimDuration.Zero ? Doubt + SilenceDetector.SilentAfter(Flight) : SimDuration.Zero;
 

@@ -10,13 +10,14 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm.FormationFlight.LostLinks;
 
 /// <summary>A drone's part of the <see cref="LostLinkPlan"/>: decides from its roll call which space it leaves to the
-/// drones that it does not hear, and when it has to wait or to leave itself.</summary>
+/// drones that it cannot hear, and when it has to wait or fly its own way out.</summary>
 internal sealed class MissingDrones(FlightPlan plan)
 {
-    /// <summary>With more drones unheard, the distant ones are relayed only once a second.</summary>
+    /// <summary>If more drones than this are unheard, the distant ones are relayed only once a second.</summary>
     private const int MaxAlwaysRelayed = 16;
 
-    /// <summary>A drone is distant beyond so many separations and the way of so many seconds.</summary>
+    /// <summary>A drone is distant if it is farther than this many separations plus the distance flown in this many
+    /// seconds.</summary>
     private const double NearSeparations = 3, NearSeconds = 2.5;
 
     private static readonly SimDuration SlowPeriod = SimDuration.FromMillis(1000);
@@ -32,24 +33,28 @@ internal sealed class MissingDrones(FlightPlan plan)
     [Transient]
     public ClosedSpace Space { get; } = new(plan);
 
-    /// <summary>Where it has to wait, because it hears neither the station nor some drone; else null.</summary>
+    /// <summary>Where the drone has to wait, because it has lost both the station and another drone; else null.
+    /// </summary>
     public Vec3? WaitingPlace { get; private set; }
 
-    /// <summary>The start of its way out, while it waits for that or flies it; else null.</summary>
+    /// <summary>The start of the drone's way out, while it waits there or flies the way; else null.</summary>
     public LastPosition? LeavesFrom { get; private set; }
 
-    /// <summary>The way out that unheard drones count on; null if there is none.</summary>
+    /// <summary>This drone's scheduled way out, which the drones that cannot hear it rely on; null if there is none.
+    /// </summary>
     public ScheduledExit? Exit { get; private set; }
 
-    /// <summary>Whether it is a peer, and has missed another for so long that it works at its own height.</summary>
+    /// <summary>Whether the drone is a peer that has missed another peer for so long that it works at its own separate
+    /// height.</summary>
     public bool IsLostPeer { get; private set; }
 
-    /// <summary>Whether it leaves space to a drone that is neither heard nor relayed.</summary>
+    /// <summary>Whether the drone keeps clear of a drone that is neither heard nor relayed.</summary>
     public bool KeepsClear { get; private set; }
 
     private LostLinkPlan Procedure => plan.LostLink!;
 
-    /// <summary>The flight controller has gone on listening while the computer was down.</summary>
+    /// <summary>After a restart, copies the state from the failed instance: the flight controller kept listening while
+    /// the computer was down.</summary>
     public void TakeOver(MissingDrones flown)
     {
         _roll.TakeOver(flown._roll);
@@ -62,7 +67,8 @@ internal sealed class MissingDrones(FlightPlan plan)
     public void Listen(AgentContext context, Vec3 position, List<Contact> neighbours) =>
         _roll.Listen(context, position, neighbours);
 
-    /// <summary>The other drone may miss this message, so the boundaries that it may still count on are kept.</summary>
+    /// <summary>Takes a position that the station has relayed. The other drone may miss its copy of the message, so the
+    /// older boundaries that it may still rely on are kept.</summary>
     public void Hear(AgentContext context, RelayedPosition relayed)
     {
         if (_roll.Find(relayed.Other.Id) is not { } entry || relayed.At <= entry.KnownAt)
@@ -117,7 +123,8 @@ internal sealed class MissingDrones(FlightPlan plan)
     public void Hear(AgentContext context, LeavingNotice notice) =>
         _roll.Find(notice.From.Id)?.NoteLeaving(notice.From, context.Now + SilenceDetector.SilentAfter(plan));
 
-    /// <summary>Tells the drones that it hears of its way out, once a second, in case it loses them too.</summary>
+    /// <summary>Once a second, announces this drone's way out to the drones that it still hears, in case it loses them
+    /// too.</summary>
     public void SendNotice(AgentContext context)
     {
         if (Exit is not null && LeavesFrom is { } from && IsSlowReportDue(context.Now))
@@ -129,8 +136,8 @@ internal sealed class MissingDrones(FlightPlan plan)
         }
     }
 
-    /// <summary>Whether a peer has to leave the air to one that it has lost. One that was last heard to sink with its
-    /// computer down will not fly again.</summary>
+    /// <summary>Whether this peer must stay at home during the turn of a peer that it has lost. A peer that was last
+    /// heard descending with its computer down will not fly again, and is ignored.</summary>
     public bool YieldsToPeer(AgentId self, SimTime now) => IsLostPeer && Procedure.Turns is { } turns
         && _unheard.Exists(entry => StateOf(entry, now) == LinkState.Lost
             && !(entry.Other.IsDown && entry.Other.Body.Velocity.Z < -plan.Model.LandingSpeed / 2)
@@ -138,7 +145,7 @@ internal sealed class MissingDrones(FlightPlan plan)
 
     public bool MissesAny(SimTime now) => _roll.Entries.Exists(entry => IsOverdue(entry, now));
 
-    /// <summary>The drones for its periodic report to the station.</summary>
+    /// <summary>The drones that the periodic report asks the station to relay.</summary>
     public ImmutableArray<RelayRequest> RelayRequests(SimTime now)
     {
         List<RollEntry> missed = _roll.Entries.FindAll(entry => IsOverdue(entry, now));
@@ -150,8 +157,9 @@ internal sealed class MissingDrones(FlightPlan plan)
         ];
     }
 
-    /// <summary>Works out what to do in this tick, and adds the relayed drones to those that it knows.</summary>
-    /// <returns>Whether it lacks direct contact with any drone.</returns>
+    /// <summary>Updates the closed space, waiting place and way out for this tick, and adds the relayed drones to the
+    /// drone's known neighbours.</summary>
+    /// <returns>Whether the drone lacks direct contact with at least one other drone.</returns>
     public bool Review(AgentContext context, DroneBody body, StationLink link, bool isLanding)
     {
         SimTime now = context.Now;
@@ -211,7 +219,7 @@ internal sealed class MissingDrones(FlightPlan plan)
 
     private LinkState StateOf(RollEntry entry, SimTime now) => SilenceDetector.StateOf(plan, entry.KnownAt, now);
 
-    /// <summary>A single missed roll is not worth a relay.</summary>
+    /// <summary>Whether a drone has missed two roll calls. A single missed roll call is not worth a relay.</summary>
     private bool IsOverdue(RollEntry entry, SimTime now) =>
         plan.LostLink is not null && _roll.IsUnheard(entry, now) && now - entry.HeardAt > Procedure.RollPeriod * 2;
 
@@ -219,8 +227,8 @@ internal sealed class MissingDrones(FlightPlan plan)
         < (NearSeparations * Procedure.Guard.Separation)
             + (NearSeconds * Math.Max(entry.Own.Velocity.Length, entry.Other.Body.Velocity.Length));
 
-    /// <summary>Without the station, it goes by the roll at which it lost the first drones that are still unheard.
-    /// </summary>
+    /// <summary>For a drone that has lost the station, sets its waiting place or schedules its way out. It uses the
+    /// roll call at which it lost the first of the drones that are still unheard.</summary>
     private void WaitOrLeave(AgentContext context, StationLink link)
     {
         List<RollEntry> open = _unheard.FindAll(static entry => entry.Avoidance == Avoidance.Boundary);
@@ -234,7 +242,7 @@ internal sealed class MissingDrones(FlightPlan plan)
             return;
         }
 
-        // Drones that it lost while it still had the station lost their own link first.
+        // Skip drones that fell silent while this drone still had the station: they lost their own link first.
         SimTime first = open.Select(static entry => entry.ReceivedAt)
             .Where(at => at + Procedure.RollPeriod + plan.TalkTime > link.ConfirmedAt)
             .DefaultIfEmpty(open.Max(static entry => entry.ReceivedAt)).Min();
@@ -260,8 +268,9 @@ internal sealed class MissingDrones(FlightPlan plan)
         }
     }
 
-    /// <summary>A drone keeps to its way out whomever else it loses, since others count on that. One that leaves by the
-    /// same schedule needs no boundary, unless usual losses have put both behind their time.</summary>
+    /// <summary>How a drone that is already on its way out avoids a newly lost drone. It keeps to its way out in any
+    /// case, since other drones rely on that. Two drones on the same schedule need no boundary, unless the network's
+    /// usual losses have delayed both.</summary>
     private Avoidance AvoidanceOnWayOut(RollEntry entry, SimTime now)
     {
         SimTime own = LeavesFrom!.Value.At;
@@ -295,7 +304,7 @@ internal sealed class MissingDrones(FlightPlan plan)
                 Space.Add(plane);
             }
 
-            // If its computer is lost too, it descends at once.
+            // Keep clear of the space below the drone: if its computer is lost too, it descends at once.
             if (entry.Avoidance == Avoidance.Reservation)
             {
                 Vec3 stop = SeparationGuard.StoppingPoint(entry.Other.Body, plan.BrakingSeconds);
@@ -307,7 +316,8 @@ internal sealed class MissingDrones(FlightPlan plan)
             entry.Reservation ??= ReservationFor(context, entry);
             Space.AddSpot(entry.Reservation.Spot);
 
-            // A drone that must have noticed the loss of its link does not take off without it.
+            // A drone heard on the ground after it must have noticed its link loss will not take off, and needs no
+            // space.
             if (!entry.IsOnGroundAfter(entry.KnownAt + Procedure.ReservedAfter))
             {
                 Space.Add(entry.Reservation, context.Now, body.Reported.Position);
@@ -343,7 +353,8 @@ internal sealed class MissingDrones(FlightPlan plan)
         return entry.Boundaries;
     }
 
-    /// <summary>Peers climb past each other, so their planes are vertical.</summary>
+    /// <summary>The boundary with another drone. Between peers the plane is vertical, since peers climb past each
+    /// other.</summary>
     private Boundary BoundaryOf(AgentId self, RollEntry entry)
     {
         Body Seen(Body body) => Procedure.Peers is null
@@ -374,7 +385,7 @@ internal sealed class MissingDrones(FlightPlan plan)
 
         var reservation = Reservation.For(Procedure, drone, WayOut.From(Procedure, drone.Id, drone.Stop), earlier);
 
-        // Its boundary with this drone may hold it up on its way.
+        // The other drone's boundary with this drone may delay it on its way out, so its blocks expire later.
         double late = Math.Clamp((entry.KnownAt - drone.At).Seconds, 0, Procedure.LeavesAfter.Seconds);
         return reservation with { Blocks = [.. reservation.Blocks.Select(b => b with { Until = b.Until + late })] };
     }

@@ -9,8 +9,8 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.LostLinks;
 
-/// <summary>Peers have no station to return to. Those that lose each other climb to heights of their own, and search on
-/// there.</summary>
+/// <summary>Assigns each peer a separate height. Peers have no station to return to, so peers that lose contact climb
+/// to these heights, and continue their search there.</summary>
 [Immutable]
 internal sealed class PeerHeights(FlightPlan plan)
 {
@@ -20,19 +20,20 @@ internal sealed class PeerHeights(FlightPlan plan)
     /// <summary>The time to brake and to gather speed, s.</summary>
     private const double Slack = 4;
 
-    /// <summary>A drone has to pass between the pads of the others to get to its own.</summary>
+    /// <summary>The largest radius reserved around a pad, as a share of the pad spacing: a drone must be able to pass
+    /// between other pads to reach its own.</summary>
     private const double PadShare = 0.4;
 
     private readonly Lazy<double> _top = new(() => new FlightLayers(plan).Highest);
     private readonly Lazy<double> _padSpacing =
         new(() => ProximityPairs.SmallestDistance([.. plan.Pads.Select(VectorMath.Horizontal)]));
 
-    /// <summary>How many heights there are.</summary>
+    /// <summary>The number of separate heights.</summary>
     public int Count => (int)Math.Clamp(Room / plan.Guard!.Separation, 0, Math.Min(plan.Drones.Count, MaxHeights));
 
     private double Room => plan.Airspace.Ceiling - _top.Value;
 
-    /// <summary>The height of a drone, m.</summary>
+    /// <summary>The height assigned to a drone, m.</summary>
     public double Of(AgentId drone) => Count == 0
         ? plan.Airspace.Ceiling
         : _top.Value + (Math.Min(plan.Guard!.Downwash, Room / Count) * (1 + (drone.Index % Count)));
@@ -41,7 +42,8 @@ internal sealed class PeerHeights(FlightPlan plan)
     public double SecondsToClimb(AgentId drone, Vec3 position) => SilenceDetector.LostAfter(plan).Seconds + Slack
         + (Math.Max(0, Of(drone) - position.Z) / Math.Min(Lander.ClimbSpeed, plan.Model.MaxClimb));
 
-    /// <summary>The space above a drone's pad. No clock tells when a peer lands.</summary>
+    /// <summary>The space above a peer's pad, reserved without a time limit, since no schedule says when a peer lands.
+    /// </summary>
     public ReservedBlock AbovePadOf(AgentId drone)
     {
         Vec3 pad = plan.Pads[drone.Index];

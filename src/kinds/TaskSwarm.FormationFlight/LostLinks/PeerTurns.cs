@@ -9,12 +9,13 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.LostLinks;
 
-/// <summary>Points and slots cannot be flown at another height, so peers that have lost each other take turns by the
-/// clock. Of any two, one waits at home, and the other sets out when that one must have landed.</summary>
+/// <summary>Makes peers that have lost contact take turns by the clock, since points and slots cannot be flown at
+/// another height. Of any two such peers, one waits at home, and the other sets out when the first must have landed.
+/// </summary>
 [Immutable]
 internal sealed class PeerTurns(FlightPlan plan, PeerHeights heights)
 {
-    /// <summary>A turn lasts so many times as long as the longest way home.</summary>
+    /// <summary>The length of a turn, as a multiple of the longest flight home.</summary>
     private const double WaysInTurn = 6;
 
     /// <summary>The time to brake, to get past others and to touch down, s; and a factor for detours.</summary>
@@ -25,7 +26,8 @@ internal sealed class PeerTurns(FlightPlan plan, PeerHeights heights)
     /// <summary>The length of a turn.</summary>
     public double Seconds => WaysInTurn * _secondsHome.Value;
 
-    /// <summary>Whether a drone has to be at home for another, which it has last heard at an instant.</summary>
+    /// <summary>Whether a drone has to stay at home for another drone, which it last heard at
+    /// <paramref name="heardAt"/>.</summary>
     public bool Yields(AgentId self, AgentId other, SimTime heardAt, SimTime now)
     {
         double home = _secondsHome.Value;
@@ -45,7 +47,8 @@ internal sealed class PeerTurns(FlightPlan plan, PeerHeights heights)
         return Slack + (Detours * metres / speed) + (height / climb) + (height / plan.Model.LandingSpeed);
     }
 
-    /// <summary>The drone of the lowest rank goes first. With each turn, the first becomes the last.</summary>
+    /// <summary>A drone's rank at a time, s; the lowest rank flies. With each turn, the first drone moves to the end of
+    /// the order.</summary>
     private int RankOf(AgentId drone, double seconds)
     {
         int drones = plan.Drones.Count;

@@ -7,29 +7,31 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.LostLinks;
 
-/// <summary>The space in which an unheard drone can be, whatever its layer and its turn. It shrinks from the back as
-/// the drone must have passed.</summary>
-/// <param name="LostAt">Its last contact.</param>
-/// <param name="Begins">Its earliest departure, in seconds of the run.</param>
-/// <param name="Latest">Its latest departure.</param>
-/// <param name="Blocks">Its waiting place, the column there, and so on to the space above its spot.</param>
+/// <summary>The space in which an unheard drone can be, whichever layer and departure time it gets. Its blocks expire
+/// one after another, each when the drone must have passed it.</summary>
+/// <param name="LostAt">The time of the last contact with the drone.</param>
+/// <param name="Begins">The drone's earliest departure, in seconds of the run.</param>
+/// <param name="Latest">The drone's latest departure, in seconds of the run.</param>
+/// <param name="Blocks">The blocks in order of flight: the waiting place, the column above and below it, and so on to
+/// the space above the landing spot.</param>
 internal sealed record Reservation(SimTime LostAt, double Begins, double Latest, ImmutableArray<ReservedBlock> Blocks)
 {
-    /// <summary>A way may take so many times as long as planned, and so much more for each second of
-    /// <see cref="LostLinkPlan.Doubt"/>, since short losses between lost drones stop them.</summary>
+    /// <summary>The factor by which a way out may take longer than planned, and its increase for each second of
+    /// <see cref="LostLinkPlan.Doubt"/>, since short link losses between lost drones make them stop.</summary>
     private const double Slowness = 1.2, SlownessForDoubt = 0.4;
 
-    /// <summary>A long line is released in pieces of about this time, s.</summary>
+    /// <summary>A long line is reserved in pieces of about this flight time, which expire separately, s.</summary>
     private const double PieceSeconds = 10;
     private const int MaxPieces = 16;
 
-    /// <summary>The most doubt that widens the blocks, s.</summary>
+    /// <summary>The largest part of <see cref="LostLinkPlan.Doubt"/> that widens the blocks, s.</summary>
     private const double MaxDoubtSeconds = 1;
 
     /// <summary>Where the drone lands.</summary>
     public Vec3 Spot => Blocks[^1].To;
 
-    /// <summary>Those of the drones that were missing at a roll call, in the order in which they were lost.</summary>
+    /// <summary>The reservations of the drones that were missing at a roll call, in the order in which they were lost.
+    /// </summary>
     public static List<Reservation> OfMissing(LostLinkPlan procedure, Roll roll)
     {
         List<Reservation> reservations = [];
@@ -41,8 +43,9 @@ internal sealed record Reservation(SimTime LostAt, double Begins, double Latest,
         return reservations;
     }
 
-    /// <summary>That of a drone, which waits until those that were lost before it must be out of its way. The
-    /// drones in front of it may have to wait for them too.</summary>
+    /// <summary>The reservation of a drone, which waits until the drones that were lost before it must be out of its
+    /// way. The expiry times count from the end of all earlier reservations, since the drones that leave ahead of this
+    /// one may have to wait for them too.</summary>
     public static Reservation For(LostLinkPlan procedure, LastPosition drone, WayOut way, List<Reservation> others)
     {
         ReservedBlock[] blocks = [.. BlocksOf(procedure, drone, way)];
@@ -67,7 +70,7 @@ internal sealed record Reservation(SimTime LostAt, double Begins, double Latest,
             }
         }
 
-        // A drone that was lost inside another's space waits beside that.
+        // A drone that was lost inside another drone's reservation waits beside that reservation.
         blocks[1] = blocks[1] with { Radius = blocks[1].Radius + displaced };
         return new Reservation(
             drone.At,
@@ -92,7 +95,7 @@ internal sealed record Reservation(SimTime LostAt, double Begins, double Latest,
         double later = Math.Max(0, high.Lines[0].Ends - low.Lines[0].Ends);
         double landed = Deadline(Math.Max(low.Seconds, high.Seconds));
 
-        // A drone whose computer is down may stay, and one whose battery does not last goes straight down.
+        // A drone whose computer is down may stay at its start, and a drone with too little energy descends there.
         Vec3 start = way.Start;
         double gone = drone.IsDown ? landed : Deadline(low.Lines[0].Ends + later);
         double bottom = Math.Min(start.Z, way.Band.Bottom);

@@ -4,15 +4,15 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.LostLinks;
 
-/// <summary>The space around a level line between two heights, in which an unheard drone may be for some time.
+/// <summary>The space around a horizontal line and between two heights, in which an unheard drone may be for some time.
 /// </summary>
 /// <param name="From">One end of the line; its height does not count.</param>
 /// <param name="To">The other end.</param>
 /// <param name="Bottom">The drone's least height, m.</param>
 /// <param name="Top">Its greatest height, m.</param>
 /// <param name="Radius">The level distance to keep from the line, m.</param>
-/// <param name="Enters">When the drone may get there, in seconds of the run.</param>
-/// <param name="Until">When it must have left.</param>
+/// <param name="Enters">The earliest time at which the drone may enter the block, in seconds of the run.</param>
+/// <param name="Until">The time by which the drone must have left the block.</param>
 internal readonly record struct ReservedBlock(
     Vec3 From, Vec3 To, double Bottom, double Top, double Radius, double Enters, double Until)
 {
@@ -20,7 +20,8 @@ internal readonly record struct ReservedBlock(
     public static ReservedBlock Below(Vec3 top, double radius) =>
         new(top, top, double.NegativeInfinity, top.Z, radius, 0, double.PositiveInfinity);
 
-    /// <summary>How far a place is outside, in flattened metres; negative inside.</summary>
+    /// <summary>How far a place is outside the block, m, with heights scaled by <see cref="GuardParameters.Flatten"/>;
+    /// negative inside.</summary>
     public double RoomAt(Vec3 place, GuardParameters guard)
     {
         Vec3 away = guard.Flatten(place - NearestOnLine(place));
@@ -29,7 +30,8 @@ internal readonly record struct ReservedBlock(
         return distance - Math.Min(Radius, guard.Separation);
     }
 
-    /// <summary>The plane that keeps a drone outside which brakes from a position to a stopping point.</summary>
+    /// <summary>The plane that keeps a drone outside the block, given the drone's position and stopping point.
+    /// </summary>
     public Boundary BoundaryFor(Vec3 position, Vec3 stop, GuardParameters guard)
     {
         const int Projections = 3;
@@ -61,7 +63,7 @@ internal readonly record struct ReservedBlock(
 
     private double Widening(GuardParameters guard) => Math.Max(0, Radius - guard.Separation);
 
-    /// <summary>The level way from a place to the line.</summary>
+    /// <summary>The horizontal vector from a place to the nearest point of the line.</summary>
     private Vec3 Aside(Vec3 place) =>
         VectorMath.NearestOnSegment(VectorMath.Horizontal(From - place), VectorMath.Horizontal(To - place));
 

@@ -5,58 +5,64 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.LostLinks;
 
-/// <summary>How a drone keeps clear of one that it does not hear.</summary>
+/// <summary>How a drone keeps clear of a drone that it cannot hear.</summary>
 internal enum Avoidance
 {
     /// <summary>Both stay behind their boundaries.</summary>
     Boundary,
 
-    /// <summary>The other has lost the station, or lost it first. This one stays out of its reservation.</summary>
+    /// <summary>The other drone has lost the station, or lost it first. This drone stays out of the other's
+    /// reservation.</summary>
     Reservation,
 
-    /// <summary>This one is on its way out. The other stays out of that, or leaves by the same schedule.</summary>
+    /// <summary>This drone is on its way out. The other drone stays clear of that way, or leaves by the same schedule.
+    /// </summary>
     Schedule,
 }
 
-/// <summary>The last that a drone knows of another.</summary>
+/// <summary>A drone's latest knowledge of one other drone.</summary>
 internal sealed class RollEntry(Contact other)
 {
     private SimTime _noticeUntil;
 
-    /// <summary>The newest word on whether the other flies, which may come after the last contact.</summary>
+    /// <summary>The latest news of whether the other drone is airborne, which may be later than the last contact.
+    /// </summary>
     private (SimTime At, bool IsAirborne) _overheard;
 
     public Contact Other { get; private set; } = other;
 
-    /// <summary>This drone at the time, as the other knows it.</summary>
+    /// <summary>This drone's own state at <see cref="KnownAt"/>, as the other drone knows it.</summary>
     public Body Own { get; private set; }
 
     /// <summary>The last direct contact.</summary>
     public SimTime HeardAt { get; private set; }
 
-    /// <summary>The instant of the two states, which the station may have relayed since.</summary>
+    /// <summary>The time of <see cref="Other"/> and <see cref="Own"/>. It is after the last direct contact if the
+    /// station has relayed them.</summary>
     public SimTime KnownAt { get; private set; }
 
-    /// <summary>When they arrived.</summary>
+    /// <summary>When the two states arrived.</summary>
     public SimTime ReceivedAt { get; private set; }
 
-    /// <summary>Until when the other's broadcasts say that it hears this one: for these, never for decisions.</summary>
+    /// <summary>Until when the other drone's broadcasts say that it hears this drone. It serves only to simulate those
+    /// broadcasts, never for this drone's decisions.</summary>
     public SimTime AcknowledgesUntil { get; set; }
 
     public Avoidance Avoidance { get; set; }
 
-    /// <summary>The boundaries that the other may count on, the oldest first. They are worked out when needed.
+    /// <summary>The boundaries that the other drone may rely on, the oldest first. They are computed when needed.
     /// </summary>
     public ImmutableArray<(SimTime At, Boundary Plane)> Boundaries { get; set; } = [];
 
-    /// <summary>From where the other has said that it leaves; null if only its last state tells that.</summary>
+    /// <summary>The start of the other drone's way out, as it has announced it; null if that must be inferred from its
+    /// last state.</summary>
     public LastPosition? LeavesFrom { get; private set; }
 
-    /// <summary>Where the other lost this drone, if that was before it lost the station. It then gives way to this one,
-    /// not knowing that this one's link is back.</summary>
+    /// <summary>This drone's position when the other drone lost it, if that was before the other lost the station. The
+    /// other then gives way to this drone, not knowing that this drone's link is back.</summary>
     public LastPosition? LostThisAt { get; set; }
 
-    /// <summary>Null until it is needed.</summary>
+    /// <summary>The space reserved for the other drone; null until it is needed.</summary>
     public Reservation? Reservation { get; set; }
 
     public bool IsRelayed => KnownAt > HeardAt;
@@ -72,7 +78,7 @@ internal sealed class RollEntry(Contact other)
         }
     }
 
-    /// <summary>Takes states that have come by the station.</summary>
+    /// <summary>Stores the states of both drones, which may have been relayed by the station.</summary>
     public void Learn(in Contact other, in Body own, SimTime at, SimTime received)
     {
         Other = other;
@@ -88,7 +94,8 @@ internal sealed class RollEntry(Contact other)
         }
     }
 
-    /// <summary>Takes what a drone that does not hear this one has said at an instant. That is no contact.</summary>
+    /// <summary>Notes whether the other drone is airborne, from a broadcast heard over a one-way link. This does not
+    /// count as contact.</summary>
     public void Overhear(SimTime at, bool isAirborne)
     {
         if (at > _overheard.At)
@@ -97,10 +104,12 @@ internal sealed class RollEntry(Contact other)
         }
     }
 
-    /// <summary>Whether the newest word is from after an instant, and says that the other is on the ground.</summary>
+    /// <summary>Whether the latest news of the other drone is later than an instant, and says that it is on the ground.
+    /// </summary>
     public bool IsOnGroundAfter(SimTime instant) => !_overheard.IsAirborne && _overheard.At > instant;
 
-    /// <summary>Takes the other's word, which a contact after some instant outdates.</summary>
+    /// <summary>Notes the announced start of the other drone's way out. A contact after <paramref name="until"/>
+    /// cancels the announcement.</summary>
     public void NoteLeaving(LastPosition from, SimTime until)
     {
         Reservation = from == LeavesFrom ? Reservation : null;

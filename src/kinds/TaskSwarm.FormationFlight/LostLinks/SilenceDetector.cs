@@ -7,7 +7,7 @@ internal enum LinkState
 {
     Heard,
 
-    /// <summary>Several periodic messages on end are missing.</summary>
+    /// <summary>Several consecutive periodic messages are missing.</summary>
     Silent,
 
     /// <summary>The silence has outlasted <c>control.linkTimeout</c>.</summary>

@@ -5,10 +5,11 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.FormationFlight.LostLinks;
 
-/// <summary>A drone's link with the ground station. It holds only while each of the two hears the other.</summary>
+/// <summary>A drone's link with the ground station. The link is up only while each of the two hears the other.
+/// </summary>
 internal sealed class StationLink(FlightPlan plan)
 {
-    /// <summary>When the station last heard the drone, as far as that knows.</summary>
+    /// <summary>When the station last heard the drone, as far as the drone knows.</summary>
     public SimTime ConfirmedAt { get; set; }
 
     /// <summary>Whether a lost link or a restart may have kept the drone from its place.</summary>
@@ -19,8 +20,9 @@ internal sealed class StationLink(FlightPlan plan)
 
     public LinkState StateAt(SimTime now) => SilenceDetector.StateOf(plan, ConfirmedAt, now);
 
-    /// <summary>Takes the station's word that it has not heard the drone since an instant. Its messages just after that
-    /// were no confirmation. A station that was down itself names a much earlier time, which says nothing.</summary>
+    /// <summary>Handles the station's notice that it has not heard the drone since <paramref name="heardAt"/>: the
+    /// station's messages just after that time were no confirmation. A much earlier time is ignored, since it means
+    /// that the station itself was down.</summary>
     public void Doubt(SimTime heardAt)
     {
         if (ConfirmedAt - heardAt <= SilenceDetector.SilentAfter(plan) + plan.TalkTime)
@@ -29,8 +31,9 @@ internal sealed class StationLink(FlightPlan plan)
         }
     }
 
-    /// <summary>A restart does not begin the timeout anew, since the others count on it. The station only gets the time
-    /// to answer, and not even that while a drone is missing, which may be on its way to this one's slot.</summary>
+    /// <summary>Handles a restart of the drone. The link timeout does not start again, since other drones rely on it.
+    /// The station only gets enough time to answer, and no time at all while another drone is missing, which may be on
+    /// its way to this drone's slot.</summary>
     public void Restart(SimTime now, bool missesDrone)
     {
         IsDelayed = true;
@@ -47,7 +50,8 @@ internal sealed class StationLink(FlightPlan plan)
         IsLost = flown.IsLost;
     }
 
-    /// <summary>Ends the procedure when the link is back, unless an unheard drone counts on its way out.</summary>
+    /// <summary>Ends the lost-link procedure when the link is back, unless an unheard drone relies on this drone flying
+    /// its way out.</summary>
     public void Rejoin(SimTime now, MissingDrones missing) =>
         IsLost &= StateAt(now) == LinkState.Lost || missing.Exit is not null;
 
@@ -60,11 +64,11 @@ internal sealed class StationLink(FlightPlan plan)
         return timesOut;
     }
 
-    /// <summary>Adds to a periodic report what the station has to know of a delay.</summary>
+    /// <summary>Wraps a periodic report in a <see cref="DelayedReport"/> if the drone is delayed.</summary>
     /// <param name="now">The instant.</param>
     /// <param name="report">The report.</param>
-    /// <param name="error">The way to its slot, m; null without one.</param>
-    /// <param name="missing">Its roll call.</param>
+    /// <param name="error">The drone's distance from its slot, m; null without a slot.</param>
+    /// <param name="missing">The drone's view of the drones that it cannot hear.</param>
     public IMessage Complete(SimTime now, IMessage report, double? error, MissingDrones missing)
     {
         if (!IsDelayed || plan.LostLink?.Peers is not null)

@@ -7,8 +7,8 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.LostLinks;
 
-/// <summary>Straight lines, each flown from rest to rest at a pace that every drone of the fleet keeps in the mean
-/// wind. Its times count from the departure.</summary>
+/// <summary>A path of straight lines, each flown from rest to rest at a speed that every drone of the fleet can keep in
+/// the mean wind. Its times count from the departure.</summary>
 internal sealed record TimedWay(ImmutableArray<Course.Line> Lines)
 {
     /// <summary>The shares of its braking and of its possible speed that a drone uses; the rest is for gusts.</summary>
@@ -41,7 +41,7 @@ internal sealed record TimedWay(ImmutableArray<Course.Line> Lines)
         return new Body(line.From + (line.Direction * distance), line.Direction * speed);
     }
 
-    /// <summary>The joules that it takes of a type of drone.</summary>
+    /// <summary>The energy that the path needs for the drone type of the given plan, J.</summary>
     public double JoulesOf(FlightPlan own) => Lines.Where(line => line.Profile.Length > 0).Sum(line =>
         PowerModel.CruiseWatts(own.ModelAt(line.From.Z), line.Direction * line.Profile.Peak, own.Wind.Mean)
         * line.Profile.Seconds);

@@ -8,19 +8,20 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.LostLinks;
 
-/// <summary>
-/// Where an unheard drone flies: straight down or up into a band of heights, along a track, and straight down. It
-/// follows from the drone's number and its last stopping point alone, so all who heard that know it. Only the height
-/// within the band and the departure depend on the others; see <see cref="WayOutSchedule"/>.
-/// </summary>
-/// <param name="Start">Where it waits.</param>
+/// <summary>The path on which an unheard drone flies to a landing: straight down or up into a band of heights, along a
+/// track, and straight down. The path depends only on the drone's number and its last stopping point, so every drone
+/// that heard the last broadcast can compute it. Only the height within the band and the departure time depend on other
+/// drones; see <see cref="WayOutSchedule"/>.</summary>
+/// <param name="Start">Where the drone waits before it leaves.</param>
 /// <param name="Band">The heights of the track.</param>
-/// <param name="Track">Its corners, at the bottom of the band, or higher where they lead over an obstacle.</param>
-/// <param name="Spot">Where it lands.</param>
-/// <param name="Pad">The pad that this spot stands for; null if it lands elsewhere.</param>
+/// <param name="Track">The corners of the track, at the bottom of the band, or higher where they lead over an obstacle.
+/// </param>
+/// <param name="Spot">Where the drone lands.</param>
+/// <param name="Pad">The pad at or next to which the spot lies; null if the drone lands elsewhere.</param>
 internal sealed record WayOut(Vec3 Start, HeightBand Band, ImmutableArray<Vec3> Track, Vec3 Spot, Vec3? Pad)
 {
-    /// <summary>The least height above the ground, and that from which the <see cref="Lander"/> flies, m.</summary>
+    /// <summary>The least height above the ground, and the height at which the <see cref="Lander"/> takes over, m.
+    /// </summary>
     private const double Low = 2;
 
     /// <summary>From within this level distance of its spot, a drone only descends, m.</summary>
@@ -32,7 +33,7 @@ internal sealed record WayOut(Vec3 Start, HeightBand Band, ImmutableArray<Vec3> 
         Vec3 pad = plan.BatteryPads.Select(other => other.Spots[drone.Index]).Prepend(plan.Pads[drone.Index])
             .MinBy(stop.DistanceTo);
 
-        // The others do not know its charge.
+        // Assume a half-full battery, since other drones must compute the same way and do not know the charge.
         Vec3 goal = OneWayFlight.Of(plan)?.LandingFor(drone.Index, stop, plan.Model.Battery / 2) ?? pad;
         if (plan.Control.WithoutStation == WithoutStation.Land
             || To(procedure, stop, plan.Airspace.LandingSpot(goal)) is not { } way)
@@ -88,7 +89,8 @@ internal sealed record WayOut(Vec3 Start, HeightBand Band, ImmutableArray<Vec3> 
         };
     }
 
-    /// <returns>Null if the ground under some corners comes too near the ceiling.</returns>
+    /// <returns>The band of heights for a flight through the corners; null if the ground under them comes too near the
+    /// ceiling.</returns>
     private static HeightBand? BandOver(LostLinkPlan procedure, Vec3[] corners)
     {
         FlightPlan plan = procedure.Flight;
@@ -101,7 +103,7 @@ internal sealed record WayOut(Vec3 Start, HeightBand Band, ImmutableArray<Vec3> 
             return null;
         }
 
-        // A short way needs less height. In a room, the air above the floor is needed for layers.
+        // A short way needs less height. In a room, fly low to leave space for more layers.
         double usual = Math.Min(Lander.SafeHeight * plan.Scale, (airspace.Ceiling - ground) / 4);
         double wanted = Math.Min(usual, VectorMath.Horizontal(corners[^1] - start).Length / 2);
         double floor = ground + Math.Max(Math.Max(least, procedure.Guard.FromParked), wanted);

@@ -7,16 +7,14 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.LostLinks;
 
-/// <summary>A drone's way out at its height, and when it leaves, in seconds of the run. It is clear below if no drone
-/// waits under its start by then.</summary>
+/// <summary>A drone's way out at its assigned height, with its departure in seconds of the run. <c>IsClearBelow</c>
+/// says that by then no drone waits under its start.</summary>
 internal sealed record ScheduledExit(WayOut Way, TimedWay Flight, double Leaves, bool IsClearBelow);
 
-/// <summary>
-/// Gives the drones of one roll call their heights and departures. A drone that hears nothing cannot tell whether the
-/// others are lost too, so it plans for all, and flies its own part. The method is revised prioritised planning (Cap,
-/// Novak, Kleiner and Selecky, IEEE T-ASE 12(3), 2015): a way avoids the drones that are planned already, and the
-/// waiting places of all others, so each drone finds its way free in the end.
-/// </summary>
+/// <summary>Assigns heights and departure times to the drones of one roll call. A drone that hears nothing cannot tell
+/// whether the other drones are lost too, so it plans for all, and flies its own part. The method is revised
+/// prioritised planning (Cap, Novak, Kleiner and Selecky, IEEE T-ASE 12(3), 2015): each way avoids the drones that are
+/// planned already, and the waiting places of all others, so each drone finds its way free in the end.</summary>
 /// <remarks>Where drones block each other in a circle, or would wait too long, one passes nearer than the separation.
 /// </remarks>
 [Immutable]
@@ -27,16 +25,16 @@ internal sealed class WayOutSchedule(LostLinkPlan procedure)
     /// <summary>Drones that start nearer than the separation keep this share of their distance.</summary>
     private const double StartShare = 0.95;
 
-    /// <summary>What a drone would rather wait than leave the layer of its number, s. Drones that disagree about the
-    /// roll call then still fly at different heights more often than not.</summary>
+    /// <summary>How much longer a drone will wait in order to use the layer that its number assigns, s. Drones that
+    /// disagree about the roll call then still fly at different heights more often than not.</summary>
     private const double OwnLayerSeconds = 4;
 
-    /// <summary>How far a drone may step aside to pass one above or below it, in separations. The rest of a separation
-    /// is what others then keep from it.</summary>
+    /// <summary>How far a drone may step aside to pass a drone above or below it, in separations. Drones outside its
+    /// reservation are then still the rest of a separation away.</summary>
     private const double Sidestep = 0.65;
     private const int SidestepDirections = 8;
 
-    /// <summary>The shares of the separation that are tried in turn.</summary>
+    /// <summary>The shares of the separation that the planner tries to keep, from the best to the worst.</summary>
     private static readonly double[] Shares = [1, 0.8, 0.6, 0.45, 0.3, 0];
 
     /// <summary>Only a cache: after a total silence, every drone asks for the same schedule.</summary>
@@ -103,7 +101,8 @@ internal sealed class WayOutSchedule(LostLinkPlan procedure)
         return waiting;
     }
 
-    /// <summary>The corners of a way in each layer of its band, that of the drone's number first.</summary>
+    /// <summary>The corners of a way out for each layer of its band, beginning with the layer that the drone's number
+    /// assigns.</summary>
     private IEnumerable<Vec3[]> LayersOf(WayOut way, AgentId drone)
     {
         const double Rounding = 0.01;
@@ -120,8 +119,8 @@ internal sealed class WayOutSchedule(LostLinkPlan procedure)
 
     private WayTrace TraceOf(Vec3[] corners) => new(TimedWay.Through(procedure.Flight, corners), procedure.Guard);
 
-    /// <returns>Null while waiting drones are in all its ways, at the share of the separation with that index.
-    /// </returns>
+    /// <returns>The best way and departure for a drone; null if waiting drones block all its ways.
+    /// <paramref name="level"/> is the index in <see cref="Shares"/> of the distance to keep from them.</returns>
     private Planned? BestFor(Waiting drone, List<Waiting> waiting, List<Planned> planned, int level)
     {
         bool IsBlocked(WayTrace trace) => waiting.Exists(other => other.Id != drone.Id

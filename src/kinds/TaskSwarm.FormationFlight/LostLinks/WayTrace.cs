@@ -4,11 +4,11 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.LostLinks;
 
-/// <summary>A <see cref="TimedWay"/> as a few pieces of constant velocity, between which the closest approach is found
-/// exactly. Its places are flattened as the guard's are.</summary>
+/// <summary>A <see cref="TimedWay"/> approximated by a few pieces of constant velocity, for which the closest approach
+/// can be found exactly. Its positions are scaled by <see cref="GuardParameters.Flatten"/>.</summary>
 internal sealed class WayTrace
 {
-    /// <summary>The pieces in which a drone gathers speed, or brakes.</summary>
+    /// <summary>The number of pieces for each acceleration and each braking.</summary>
     private const int RampPieces = 4;
 
     /// <summary>The time from the end of a way to the ground, s.</summary>
@@ -28,7 +28,7 @@ internal sealed class WayTrace
 
     public Vec3 Start => _places[0];
 
-    /// <summary>Whether it comes nearer than some metres to a flattened place.</summary>
+    /// <summary>Whether the way comes nearer than <paramref name="metres"/> to a flattened position.</summary>
     public bool Passes(Vec3 place, double metres)
     {
         for (int i = 1; i < _places.Length; i++)
@@ -42,8 +42,9 @@ internal sealed class WayTrace
         return false;
     }
 
-    /// <summary>Whether it comes nearer than some metres to a drone that leaves some seconds earlier, between its own
-    /// departure and the first landing.</summary>
+    /// <summary>Whether a drone on this way comes nearer than <paramref name="metres"/> to a drone that leaves on the
+    /// other way <paramref name="earlier"/> seconds before it. Only the time from this drone's departure until either
+    /// lands counts.</summary>
     public bool Meets(WayTrace other, double earlier, double metres)
     {
         int own = 1;

@@ -9,18 +9,17 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Piloting;
 
-/// <summary>
-/// Decides when a drone needs a pad, bids for a place, and has the battery renewed. Without an answer the drone lands
-/// on the pad that suits it best, so its safety never depends on the radio.
+/// <summary>Decides when a drone needs a battery pad, bids for a place on one, and has the battery charged or swapped
+/// there. Without an answer the drone lands on the pad that suits it best, so its safety never depends on the radio.
 /// </summary>
 internal sealed class BatteryKeeper(FlightPlan plan, int number)
 {
     public const string Leaves = "needs a fresh battery";
 
-    /// <summary>A battery with more than this share is not worth renewing.</summary>
+    /// <summary>A battery with more than this share of its charge is not worth charging or swapping.</summary>
     private const double NearlyFull = 0.9;
 
-    /// <summary>Share of an estimate that still counts as enough once a drone is on its way.</summary>
+    /// <summary>Once a drone is on its way, this share of the estimated energy still counts as enough.</summary>
     private const double Enough = 0.95;
     private const double AwardSeconds = 1.5, IdleSeconds = 6;
 
@@ -30,38 +29,41 @@ internal sealed class BatteryKeeper(FlightPlan plan, int number)
     private PadAward? _award;
     private SimTime _landed = SimTime.Never;
 
-    /// <summary>When it last held a task, bid for one, or flew in reserve.</summary>
+    /// <summary>When the drone last held a task, bid for a task, or flew in reserve.</summary>
     private SimTime _busy;
 
-    /// <summary>A task that it has refused since, and could do with a fresh battery.</summary>
+    /// <summary>A task that the drone has refused for lack of energy, and could do with a fresh battery.</summary>
     private TaskSpec? _wanted;
     private bool _isAwayForTask;
     private (Vec3 At, double Joules)? _return;
     private double _secondsLeft;
 
-    /// <summary>The spot that it flies to or stands on; null while it follows the mission.</summary>
+    /// <summary>The spot on a battery pad that the drone flies to or stands on; null while it follows the mission.
+    /// </summary>
     public Vec3? Spot => _pad is int pad ? _range.Spot(pad) : null;
 
-    /// <summary>Whether it takes no work until its battery is renewed.</summary>
+    /// <summary>Whether the drone has bid for a pad, and takes no work until its battery is renewed.</summary>
     public bool IsAway => _bid is not null;
 
-    /// <summary>Whether not even a fresh battery would take it home.</summary>
+    /// <summary>Whether the drone cannot get home, even with fresh batteries from the pads in its reach.</summary>
     public bool IsCutOff { get; private set; }
 
     public PadReport Report(StatusReport status) =>
         new(status, Math.Round(_secondsLeft), _bid, _landed < SimTime.Never ? _pad : null);
 
-    /// <summary>The pad of a drone that is away, and when its service ends, which is never until the station has said
-    /// so; null for any other drone.</summary>
+    /// <summary>While the drone is away for a battery, its pad and the end of the service; else null. The end is
+    /// <see cref="SimTime.Never"/> until the station has awarded a place.</summary>
     public (int Pad, SimTime Until)? Stop => IsAway && _pad is int pad ? (pad, _award?.Until ?? SimTime.Never) : null;
 
-    /// <summary>Why it cannot begin a task now; null if it can.</summary>
+    /// <summary>The refusal of a task that the battery does not allow now; null if the drone can begin the task.
+    /// </summary>
     public BidDecision? Refusal(SimTime now, DroneBody body, TaskSpec task)
     {
         Vec3 position = body.Estimate.Position;
         double joules = body.State.EnergyJoules;
 
-        // On a used battery, the way to a task pays only for work that lasts as long. A route has weighed that.
+        // On a used battery, flying to a task is worthwhile only if the drone can work there for as long as the flight
+        // takes. For a task on a route, the route's planner has weighed that already.
         MissionLeg leg = plan.LegOf(task.Id);
         bool isRouted = leg is VisitLeg || (leg is SearchLeg { HasRoutes: true } search && search.IsStrip(task.Id));
         double worthwhile = isRouted || IsFull(body) ? 0 : task.Locations.Min(position.DistanceTo) / plan.CruiseSpeed;
@@ -92,7 +94,8 @@ internal sealed class BatteryKeeper(FlightPlan plan, int number)
         _landed = SimTime.Never;
     }
 
-    /// <summary>Turns back from the way to a pad that only a task has called for.</summary>
+    /// <summary>Forgets the wanted task. A drone that was flying to a pad only for that task turns back, if it has
+    /// energy to spare.</summary>
     public void DropTask()
     {
         _wanted = null;
@@ -102,7 +105,8 @@ internal sealed class BatteryKeeper(FlightPlan plan, int number)
         }
     }
 
-    /// <summary>Goes for a fresh battery, with which it could come back here.</summary>
+    /// <summary>Bids for a pad from which the drone could come back here with a fresh battery, or failing that for any
+    /// pad.</summary>
     public void Leave(SimTime now, DroneBody body) => _ = IsAway
         || TryBid(now, body, from => _range.ForStint(from, body.Estimate.Position))
         || TryBid(now, body, static _ => 0);
@@ -115,8 +119,8 @@ internal sealed class BatteryKeeper(FlightPlan plan, int number)
         }
     }
 
-    /// <summary>An award that comes too late to turn to its pad is ignored; the station learns where it lands.
-    /// </summary>
+    /// <summary>Takes the station's award of a pad. If it comes too late to fly there, the drone keeps its pad; the
+    /// station learns from its reports where it lands.</summary>
     public void Hear(PadAward? award, DroneBody body)
     {
         if (award is not null && award.Bid == _bid?.Made && award != _award)
@@ -156,13 +160,15 @@ internal sealed class BatteryKeeper(FlightPlan plan, int number)
         }
     }
 
-    /// <summary>Watches the battery while there is work. A drone that gets none waits on a pad, not in the air.
-    /// Without a leg it waits for other groups, and has time for a fresh battery.</summary>
+    /// <summary>Watches the battery during the mission's work. A drone that gets no task waits on a pad, not in the
+    /// air. If <paramref name="leg"/> is null, the drone is waiting for other groups, and uses the time to renew its
+    /// battery.</summary>
     public void Work(SimTime now, DroneBody body, bool isBusy, MissionLeg? leg)
     {
         Vec3 position = body.Estimate.Position;
 
-        // Ways are costly to plan. Even at a crawl, so few metres cannot use up the seconds that are left.
+        // Paths are costly to plan, so the estimate is kept while the drone stays near. Even at the lowest ground
+        // speed, so few metres cannot use up the seconds that are left.
         if (_return is not { } known || known.At.DistanceTo(position) > _secondsLeft / 4)
         {
             _return = known = (position, _range.ForReturn(position));
@@ -196,8 +202,8 @@ internal sealed class BatteryKeeper(FlightPlan plan, int number)
         }
     }
 
-    /// <summary>Watches the battery on the way to a landing, with stops on pads if home is too far. Unless the landing
-    /// is its last, it must be able to reach a pad afterwards.</summary>
+    /// <summary>Watches the battery on the way to a landing, and stops on pads if home is too far. Unless this is the
+    /// drone's last landing, it must be able to reach a pad afterwards.</summary>
     public void Land(SimTime now, DroneBody body, Lander lander, LandingPlace place, bool isLast)
     {
         Vec3 position = body.Estimate.Position;
@@ -223,7 +229,8 @@ internal sealed class BatteryKeeper(FlightPlan plan, int number)
     private Func<Vec3, double> NeedFor(TaskSpec task) =>
         from => _range.ForStint(from, Searcher.EndsOf(task, from).Start, task.Duration.Seconds);
 
-    /// <summary>In the air or on a pad, the nearest is always a choice.</summary>
+    /// <summary>The pads in reach that lead to a goal. If the drone is in the air or on a pad, the nearest pad always
+    /// counts as in reach.</summary>
     private int[] PadsFor(DroneBody body, Func<Vec3, double> need)
     {
         Vec3 position = body.Estimate.Position;

@@ -19,7 +19,8 @@ internal readonly record struct TaskOutcome(string? Failure);
 /// <summary>Decides what a drone flies in each tick, from the leg of the mission and the task that it holds.</summary>
 internal sealed class DronePilot(FlightPlan plan, int number)
 {
-    /// <summary>A drone that is in the air when a visit begins waits so long for its first point.</summary>
+    /// <summary>How long a drone that is airborne at the start of a visit leg waits for the award of its first point.
+    /// </summary>
     private static readonly SimDuration FirstAwardWithin = SimDuration.FromMillis(5000);
 
     private readonly Navigator _navigator = new(plan);
@@ -37,8 +38,8 @@ internal sealed class DronePilot(FlightPlan plan, int number)
     private MissionState _mission = MissionState.None;
     private TaskId? _task;
 
-    /// <summary>From then on it is done with the visit unless it has a point; never before its first tick in one.
-    /// </summary>
+    /// <summary>From this time on, a drone without a point is done with the visit leg. <see cref="SimTime.Never"/>
+    /// before its first tick in that leg.</summary>
     private SimTime _freeFrom = SimTime.Never;
     private bool _isFree;
 
@@ -57,21 +58,22 @@ internal sealed class DronePilot(FlightPlan plan, int number)
 
     public ExitPilot Exit { get; } = new(plan);
 
-    /// <summary>Whether it is on the way to a landing, or has landed.</summary>
+    /// <summary>Whether the drone is on the way to a landing, or has landed.</summary>
     public bool IsLanding => Lander.Place is not null;
 
     public MissionLeg? Leg => plan.LegAt(_mission.Leg);
 
     public bool IsInReserve => _mission.Reserve >= 0 && Leg is FormationLeg;
 
-    /// <summary>Whether there is no more work for it before the landing. It is still called if some turns up.</summary>
+    /// <summary>Whether the drone has no more work before the landing. It is called back if new work turns up.
+    /// </summary>
     private bool IsDismissed => Leg is VisitLeg visit
         ? _isFree && visit.EndsAtHome(plan)
         : Leg is SearchLeg && _mission.Reserve >= 0 && !Search.IsBusy;
 
     private LandingPlace? PlannedLanding => IsDismissed ? LandingPlace.Home : (Leg as LandingLeg)?.Place;
 
-    /// <summary>Whether it is on its last descent, and waits for no unheard drone.</summary>
+    /// <summary>Whether the drone is on its final descent, and is not held back by an unheard drone.</summary>
     public bool IsDescending(DroneBody body) =>
         (Lander.IsDescending || Exit.IsDescending) && !(body.IsHeldBack && body.Missing.KeepsClear);
 
@@ -83,7 +85,7 @@ internal sealed class DronePilot(FlightPlan plan, int number)
     {
         if (mission.Version > _mission.Version)
         {
-            // Another group may need the place where it waits.
+            // Another group may need the place where this drone waits.
             _hover.MakesWay |= mission.Leg < _mission.Leg;
             _freeFrom = mission.Leg == _mission.Leg ? _freeFrom : SimTime.Never;
             _mission = mission;
@@ -118,7 +120,7 @@ internal sealed class DronePilot(FlightPlan plan, int number)
         }
     }
 
-    /// <summary>Flies to a point instead of any other.</summary>
+    /// <summary>Sets out for a point of a visit leg, and abandons any other point.</summary>
     public void SetOut(TaskId point, DroneBody body)
     {
         _hover.Goal = null;
@@ -128,13 +130,14 @@ internal sealed class DronePilot(FlightPlan plan, int number)
         Visit.Take(point, body.Estimate.Position);
     }
 
-    /// <summary>Stops flying to its point, if it has one, and leaves the neighbouring points to others.</summary>
+    /// <summary>Stops flying to the current point, if there is one, and moves away so that other drones can reach the
+    /// neighbouring points.</summary>
     public void LeavePoint(DroneBody body) => _hover.Goal = Visit.Drop(body.Estimate.Position) ?? _hover.Goal;
 
-    /// <summary>Has it wait at a place while it has nothing to do in the air.</summary>
+    /// <summary>Sets the place where the drone hovers while it is airborne and idle.</summary>
     public void WaitAt(Vec3 place) => _hover.Goal = place;
 
-    /// <summary>Notes in each tick whether it holds any point.</summary>
+    /// <summary>Called in each tick with whether the drone holds any point of a visit leg.</summary>
     public void NotePoints(SimTime now, bool hasAny)
     {
         _freeFrom = Leg is VisitLeg ? SimTime.Min(_freeFrom, now + FirstAwardWithin) : _freeFrom;
@@ -194,7 +197,7 @@ internal sealed class DronePilot(FlightPlan plan, int number)
             : setpoint;
     }
 
-    /// <summary>Null while the task goes on, and without one.</summary>
+    /// <summary>How the current task has ended; null while it goes on, or if there is no task.</summary>
     public TaskOutcome? Outcome(AgentContext context, DroneBody body)
     {
         if (_task is not TaskId task)
@@ -220,13 +223,14 @@ internal sealed class DronePilot(FlightPlan plan, int number)
     public bool IsDropped(TaskId task) =>
         plan.LegOf(task) is FormationLeg leg && leg.Number == _mission.Leg && leg.IndexOf(task) >= _mission.Slots;
 
-    /// <summary>Length of the way to its slot, m; null without a slot on the current leg.</summary>
+    /// <summary>The distance that the drone still has to fly to its slot, m; null without a slot on the current leg.
+    /// </summary>
     public double? SlotError(SimTime now, Vec3 position) =>
         Formation.Error(Ticks.After(now, plan.Tick), position) is double error
             ? Math.Max(error, _navigator.WayLeft(position))
             : null;
 
-    /// <summary>Records the drone with the place where it should be, and its light.</summary>
+    /// <summary>Records a sample of the drone, with its target position and the colour of its light.</summary>
     public void Sample(AgentContext context, DroneBody body)
     {
         double now = context.Now.Seconds;
@@ -247,7 +251,8 @@ internal sealed class DronePilot(FlightPlan plan, int number)
         _ => null,
     };
 
-    /// <summary>Says where to land, if at all. A failsafe overrides the mission, and the way to a pad both.</summary>
+    /// <summary>Tells the lander where to land, if at all. A failsafe overrides the mission, and a flight to a pad
+    /// overrides both.</summary>
     /// <returns>Whether the mission is overridden.</returns>
     private bool AimLander(AgentContext context, DroneBody body, Failsafes failsafes, bool landsAtOnce)
     {
@@ -267,7 +272,8 @@ internal sealed class DronePilot(FlightPlan plan, int number)
         return pad is not null || failsafes.Landing is not null;
     }
 
-    /// <summary>Keeps a drone in transit below those on their routes, which it would push off their strips.</summary>
+    /// <summary>Keeps a drone in transit below the search height, where it would push other drones off their strips.
+    /// </summary>
     private Setpoint BelowStrips(Setpoint setpoint, DroneBody body)
     {
         if (!(IsDismissed || Search.IsFarFromStrip(body))
@@ -281,7 +287,8 @@ internal sealed class DronePilot(FlightPlan plan, int number)
         return setpoint with { Velocity = setpoint.Velocity with { Z = Math.Min(setpoint.Velocity.Z, climb) } };
     }
 
-    /// <summary>Where the drone should be; without a slot, where it is, and -1 for slot and leg.</summary>
+    /// <summary>Where the drone should be, with its slot and leg. Without a slot, its actual position, and -1 for slot
+    /// and leg.</summary>
     private (Vec3 Place, int Slot, int Leg) TargetAt(double now, DroneBody body)
     {
         if (Show is not null)

@@ -7,9 +7,9 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Piloting;
 
-/// <summary>What a drone expects to need of its battery, in joules, from the power model and the mean wind.</summary>
+/// <summary>Estimates the energy that a drone needs, in joules, from the power model and the mean wind.</summary>
 /// <remarks>Without pads, a drone bids only if its battery covers the task, the way home and the reserve. Of a long
-/// hold it counts only the first minute, since it can be relieved.</remarks>
+/// hold it counts only the first minute, since another drone can replace it.</remarks>
 internal static class EnergyBudget
 {
     /// <summary>Factor for gusts, manoeuvres and avoiding other drones.</summary>
@@ -21,14 +21,15 @@ internal static class EnergyBudget
     /// <summary>Time of hovering that is counted for starting, stopping and centring, s.</summary>
     private const double SettlingSeconds = 10;
 
-    /// <summary>A drone must be able to hold a slot for this long, s; on longer holds it is relieved.</summary>
+    /// <summary>A drone must be able to hold a slot for this long, s; on longer holds another drone replaces it.
+    /// </summary>
     private const double LongestHold = 60;
 
     /// <summary>Whether a drone cannot stay in place against the mean wind.</summary>
     public static bool IsTooWindy(FlightPlan plan) =>
         !plan.Ideal && VectorMath.Horizontal(plan.Wind.Mean).Length >= plan.Model.TopAirspeed;
 
-    /// <summary>Whether a drone gets anywhere against the mean wind.</summary>
+    /// <summary>Whether a drone can make headway against the mean wind.</summary>
     public static bool MakesHeadway(FlightPlan plan) =>
         plan.Ideal || VectorMath.Horizontal(plan.Wind.Mean).Length < plan.Model.UsableAirspeed;
 
@@ -41,18 +42,19 @@ internal static class EnergyBudget
             : Math.Min(wanted, Math.Max(DroneModel.Crawl, plan.Model.SpeedAlong(direction, plan.Wind.Mean)));
     }
 
-    /// <summary>The same for a drone on its own way, which climbs at its autopilot's pace.</summary>
+    /// <summary>Like <see cref="SpeedAlong"/>, for a drone that chooses its own path, and so climbs no faster than its
+    /// autopilot's limit.</summary>
     public static double OwnSpeedAlong(FlightPlan plan, Vec3 direction, double wanted) =>
         SpeedAlong(plan, direction, direction.Z > 0 ? Math.Min(wanted, plan.Model.Pace.Climb / direction.Z) : wanted);
 
-    /// <summary>To follow a course from its start to its end.</summary>
+    /// <summary>The energy to follow a course from its start to its end.</summary>
     public static double ForCourse(FlightPlan plan, Course course)
     {
         double turning = course.Seconds - course.Lines.Sum(line => line.Profile.Seconds);
         return ForHover(plan, turning) + course.Lines.Sum(line => ForLine(plan, line));
     }
 
-    /// <summary>To follow one line of a course.</summary>
+    /// <summary>The energy to follow one line of a course.</summary>
     public static double ForLine(FlightPlan plan, Course.Line line)
     {
         DroneModel model = plan.ModelAt(line.From.Z + (line.Direction.Z * line.Profile.Length / 2));
@@ -65,8 +67,8 @@ internal static class EnergyBudget
             + ((line.Profile.Seconds - rising - falling) * Watts(peak, 0));
     }
 
-    /// <summary>To fly home from a position and land there with the reserve left, by default at the cruise speed.
-    /// </summary>
+    /// <summary>The energy to fly home from a position and land, including the reserve. The default speed is the cruise
+    /// speed.</summary>
     public static double ForHome(FlightPlan plan, Vec3 position, Vec3 pad, double? speed = null)
     {
         Terrain terrain = plan.Airspace.Terrain;
@@ -79,20 +81,20 @@ internal static class EnergyBudget
             + ForDescent(plan, terrain.HeightOf(end))));
     }
 
-    /// <summary>With less than this, a drone leaves its work: it just gets home, or to the destination of a one-way
-    /// flight. A flock lands where it is.</summary>
+    /// <summary>The energy below which a drone leaves its work: just enough to get home, or to the destination of a
+    /// one-way flight. A drone of a flock lands where it is.</summary>
     public static double ForLanding(FlightPlan plan, Vec3 position, Vec3 pad)
     {
         double home = ForHome(plan, position, plan.IsFlock ? position : pad);
         return OneWayFlight.Of(plan) is { } flight ? Math.Min(home, flight.ForDestination(position)) : home;
     }
 
-    /// <summary>With less than this, a drone lands where it is. High above a valley, its pad is nearer than the
-    /// ground.</summary>
+    /// <summary>The energy below which a drone lands where it is. High above a valley, the descent counts only to the
+    /// height of the pads, which is nearer than the ground.</summary>
     public static double ForEmergency(FlightPlan plan, Vec3 position) =>
         Margin * ForDescent(plan, Math.Min(Math.Abs(position.Z), plan.Airspace.Terrain.HeightOf(position)));
 
-    /// <summary>To do a task and then fly to a landing; infinite in a wind that is too strong.</summary>
+    /// <summary>The energy to do a task and then fly to a landing; infinite in a wind that is too strong.</summary>
     /// <remarks><paramref name="flown"/> is the seconds since the frame of the current leg set off.</remarks>
     public static double ForTask(FlightPlan plan, TaskSpec task, Vec3 position, Vec3 pad, double flown)
     {
@@ -122,8 +124,8 @@ internal static class EnergyBudget
     public static double ForHover(FlightPlan plan, double seconds) =>
         PowerModel.CruiseWatts(plan.Model, Vec3.Zero, plan.Wind.Mean) * seconds;
 
-    /// <summary>Along the way that a drone would plan. Where there is none, the battery is not what stops it.
-    /// </summary>
+    /// <summary>The energy for the path that a drone would plan. Without any path, the straight line counts, since the
+    /// battery is then not the reason for failure.</summary>
     public static double ForWay(FlightPlan plan, Vec3 from, Vec3 to, double speed) =>
         plan.PlansWays && PathPlanner.Find(plan.Airspace, from, to) is [_, _, ..] way
             ? way.Prepend(from).Zip(way, (start, end) => ForLine(plan, start, end, speed)).Sum()

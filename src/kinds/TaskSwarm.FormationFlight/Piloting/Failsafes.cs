@@ -9,8 +9,8 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Piloting;
 
-/// <summary>Watches for a fall, too much weight, a low battery, too much wind and a lost link. Each ends the drone's
-/// task, and says where it has to land. In a show, only a fall does.</summary>
+/// <summary>Watches for a fall, too much weight, a low battery, too much wind and a lost link. Each of these ends the
+/// drone's task, and determines where it has to land. In a show, only falls are watched for.</summary>
 internal sealed class Failsafes(FlightPlan plan, int number, DroneAgent drone, DroneBody body, DronePilot pilot)
 {
     private const string ContactLost = "radio contact lost";
@@ -19,12 +19,12 @@ internal sealed class Failsafes(FlightPlan plan, int number, DroneAgent drone, D
     [Transient]
     private readonly bool _isShow = plan.Show is not null;
 
-    /// <summary>A fork can change the wind.</summary>
+    /// <summary>Not saved in snapshots, since a fork can change the wind.</summary>
     [Transient]
     private readonly bool _isTooWindy = EnergyBudget.IsTooWindy(plan);
     private SimTime _nextBatteryCheck;
 
-    /// <summary>Where it has chosen to land, while it has to leave a one-way flight.</summary>
+    /// <summary>Where the drone has chosen to land, while a failsafe makes it leave a one-way flight.</summary>
     private Vec3? _chosenLanding;
 
     public StationLink Link { get; } = new(plan);
@@ -33,20 +33,21 @@ internal sealed class Failsafes(FlightPlan plan, int number, DroneAgent drone, D
 
     public Withdrawal Withdrawal { get; private set; }
 
-    /// <summary>Whether it has to land at once.</summary>
+    /// <summary>Whether the drone has to land at once.</summary>
     public bool IsEmergency { get; set; }
 
     public bool HasWithdrawn => Withdrawal != Withdrawal.None;
 
-    /// <summary>Whether it is a peer that waits at home while one that it does not hear has its turn.</summary>
+    /// <summary>Whether this peer must wait at home because it is the turn of a peer that it cannot hear.</summary>
     public bool YieldsToPeer { get; private set; }
 
     public bool UsesPads => plan.HasPads && !_isTooWindy;
 
-    /// <summary>The reason to give if the energy does not suffice.</summary>
+    /// <summary>The reason that the drone reports if its energy does not suffice: the battery, or a wind against which
+    /// it makes no headway.</summary>
     public Withdrawal Shortage => EnergyBudget.MakesHeadway(plan) ? Withdrawal.Battery : Withdrawal.Wind;
 
-    /// <summary>Where it has to land whatever the mission says; null if it follows the mission.</summary>
+    /// <summary>Where the drone has to land whatever the mission says; null if it follows the mission.</summary>
     public LandingPlace? Landing => this switch
     {
         { IsEmergency: true } => LandingPlace.Here,
@@ -56,7 +57,7 @@ internal sealed class Failsafes(FlightPlan plan, int number, DroneAgent drone, D
         _ => null,
     };
 
-    /// <summary>Where it lands instead of at home, past the point of no return.</summary>
+    /// <summary>Where the drone lands instead of at home, once it is past the point of no return; else null.</summary>
     public Vec3? Diversion => _chosenLanding == plan.Pads[number] ? null : _chosenLanding;
 
     public void Restart(AgentContext context)
@@ -67,7 +68,7 @@ internal sealed class Failsafes(FlightPlan plan, int number, DroneAgent drone, D
         }
         else if (Link.IsLost)
         {
-            // Its checkpoint may be from before it gave its task up.
+            // The restored checkpoint may be from before the drone gave up its task.
             drone.Finish(context, ContactLost);
         }
     }
@@ -122,7 +123,7 @@ internal sealed class Failsafes(FlightPlan plan, int number, DroneAgent drone, D
         drone.Finish(context, why.Text());
     }
 
-    /// <summary>Records a landing on the spot that it has flown to.</summary>
+    /// <summary>Emits the event for a landing, with its distance from home and whether it was an emergency.</summary>
     public void OnLanded(AgentContext context)
     {
         bool isDiverted = pilot.Exit.Way is { } way ? way.Pad is null : Diversion is not null;
@@ -204,8 +205,9 @@ internal sealed class Failsafes(FlightPlan plan, int number, DroneAgent drone, D
         }
     }
 
-    /// <summary>Within range the station has failed, and the drone rejoins when it is back. Beyond range the mission
-    /// would lead it there again, unless it is only one point that lies so far.</summary>
+    /// <summary>Handles a lost link. Within radio range the station must have failed, and the drone rejoins when the
+    /// station is back. Out of range the drone withdraws, since the mission would lead it out of range again, unless
+    /// only a single point of a visit lies that far.</summary>
     private void LoseLink(AgentContext context)
     {
         double metres = drone.Position.DistanceTo(plan.Station);

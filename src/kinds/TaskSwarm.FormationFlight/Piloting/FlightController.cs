@@ -5,7 +5,7 @@ using TaskSwarm.Kernel.Faults;
 namespace TaskSwarm.FormationFlight.Piloting;
 
 /// <summary>Flies a drone whose computer is down. It brakes and hovers, avoids nothing, and descends where it is if the
-/// computer is given up or the battery is nearly empty.</summary>
+/// computer is lost for good or the battery is nearly empty.</summary>
 internal sealed class FlightController(FlightPlan plan)
 {
     private Aftermath? _loss;
@@ -27,7 +27,7 @@ internal sealed class FlightController(FlightPlan plan)
     }
 
     /// <summary>Flies one tick.</summary>
-    /// <returns>False once the drone is on the ground, and that is on record.</returns>
+    /// <returns>False once the drone is on the ground and a sample has recorded that.</returns>
     public bool Fly(AgentContext context, DroneBody body)
     {
         body.Sense(context);

@@ -4,7 +4,7 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Piloting;
 
-/// <summary>What a drone flies. Each mode but <see cref="Parked"/> has one <see cref="IModePilot"/>.</summary>
+/// <summary>The flight mode of a drone. Each mode but <see cref="Parked"/> has one <see cref="IModePilot"/>.</summary>
 internal enum FlightMode
 {
     Parked,
@@ -17,17 +17,17 @@ internal enum FlightMode
     Hover,
 }
 
-/// <summary>All that the mode of a drone depends on.</summary>
-/// <param name="IsAirborne">Whether it is in the air.</param>
-/// <param name="FollowsProcedure">Whether the lost-link procedure says where it has to be.</param>
-/// <param name="HasToLand">Whether the mission, a failsafe or its battery wants it on the ground.</param>
-/// <param name="Fixed">The mode of a scenario without tasks to bid for; else null.</param>
-/// <param name="HasRoute">Whether it has a strip to fly, or a point to visit.</param>
-/// <param name="HasPlace">Whether it has a slot, or a place in reserve.</param>
+/// <summary>The facts that determine a drone's <see cref="FlightMode"/>.</summary>
+/// <param name="IsAirborne">Whether the drone is in the air.</param>
+/// <param name="FollowsProcedure">Whether the lost-link procedure dictates where the drone has to be.</param>
+/// <param name="HasToLand">Whether the mission, a failsafe or the battery requires a landing.</param>
+/// <param name="Fixed">The only mode of a show or a flock, which have no tasks to bid for; else null.</param>
+/// <param name="HasRoute">Whether the drone has a strip to fly, or a point to visit.</param>
+/// <param name="HasPlace">Whether the drone has a slot, or a place in reserve.</param>
 internal readonly record struct FlightSituation(
     bool IsAirborne, bool FollowsProcedure, bool HasToLand, FlightMode? Fixed, bool HasRoute, bool HasPlace)
 {
-    /// <summary>The table of modes, by descending priority.</summary>
+    /// <summary>The mode for this situation; the first matching row wins.</summary>
     public FlightMode Mode => this switch
     {
         { FollowsProcedure: true, IsAirborne: true } => FlightMode.LostLink,
@@ -44,9 +44,10 @@ internal readonly record struct FlightSituation(
 /// <summary>Flies one <see cref="FlightMode"/>.</summary>
 internal interface IModePilot
 {
-    /// <summary>What to fly in this tick; null to stay on the ground.</summary>
+    /// <summary>The setpoint for this tick; null to stay on the ground.</summary>
     Setpoint? Steer(AgentContext context, DroneBody body, Navigator navigator);
 
-    /// <summary>Where it takes a drone at a time, s; null if that needs no <see cref="TakeOff"/>.</summary>
+    /// <summary>Where this mode wants the drone at a time, s, as the goal of a <see cref="TakeOff"/>; null if the mode
+    /// needs no take-off.</summary>
     Vec3? GoalAt(double seconds, DroneBody body) => null;
 }

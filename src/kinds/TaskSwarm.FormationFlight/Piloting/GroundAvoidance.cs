@@ -5,14 +5,14 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Piloting;
 
-/// <summary>Takes a drone over known ground that lies in the straight way to its goal: straight up, and then level.
+/// <summary>Takes a drone over known terrain that blocks the straight line to its goal: straight up, and then level.
 /// </summary>
 internal sealed class GroundAvoidance(FlightPlan plan)
 {
-    /// <summary>A line may lose this share of the clearance at its ends.</summary>
+    /// <summary>The share by which a line may fall short of the wanted ground clearance.</summary>
     private const double Slack = 0.3;
 
-    /// <summary>A planned way may come so near to the ground, m.</summary>
+    /// <summary>The ground clearance that is enough on the mission's planned path, m.</summary>
     private const double PlannedClearance = 1;
 
     private static readonly SimDuration LookEvery = SimDuration.FromMillis(500);
@@ -22,15 +22,15 @@ internal sealed class GroundAvoidance(FlightPlan plan)
     /// <summary>The highest ground on the way, m; null if the straight way clears it.</summary>
     private double? _summit;
 
-    /// <summary>The height for a level way from a position to above a spot, m: its own if that clears the ground.
-    /// </summary>
+    /// <summary>The height for a level flight from a position to above a spot, m: the position's own height if that
+    /// clears the ground.</summary>
     public static double HeightOver(FlightPlan plan, Vec3 position, Vec3 spot) =>
         SummitBetween(plan, position, spot with { Z = position.Z }, Lander.SafeHeight) is double summit
             ? HeightAbove(plan, position, summit)
             : position.Z;
 
-    /// <summary>Whether a drone avoids the ground now. The planned course is flown as it is written, and so is the way
-    /// to it if the pre-flight report warns of the ground: the run is to show what an autopilot would do.</summary>
+    /// <summary>Whether the drone avoids the ground now. It does not on the planned course, nor on the way to that
+    /// course if the pre-flight report warns of the ground: the run should show what an autopilot would do.</summary>
     public bool AppliesTo(DroneBody body, ITrack track, SimTime now)
     {
         if (!plan.Airspace.Terrain.IsStated)
@@ -42,8 +42,9 @@ internal sealed class GroundAvoidance(FlightPlan plan)
             || (!plan.LeadsIntoGround && body.Estimate.Position.DistanceTo(planned) > plan.Control.Tolerance);
     }
 
-    /// <summary>Where to fly instead of to a goal; null if the straight way is clear. A drone that keeps to the plan
-    /// leaves that way only to prevent an impact. Under a ceiling that is too low, it stays where it is.</summary>
+    /// <summary>Where to fly instead of to a goal; null if the straight line is clear. With
+    /// <paramref name="keepsToPlan"/>, the drone leaves the line only to prevent an impact. If the ceiling is too low
+    /// to clear the ground, the drone stays where it is.</summary>
     public Vec3? Detour(SimTime now, Vec3 position, Vec3 goal, bool keepsToPlan)
     {
         double safe = Lander.SafeHeight * plan.Scale;
@@ -66,7 +67,8 @@ internal sealed class GroundAvoidance(FlightPlan plan)
     private static double HeightAbove(FlightPlan plan, Vec3 position, double summit) =>
         Math.Min(plan.Airspace.Ceiling, Math.Max(position.Z, summit + (Lander.SafeHeight * plan.Scale)));
 
-    /// <returns>Null if the line keeps about a clearance, m, or that of its ends.</returns>
+    /// <returns>The height of the highest ground under a line, m. Null if the line roughly keeps the given clearance,
+    /// or the clearance of its lower end if that is less.</returns>
     private static double? SummitBetween(FlightPlan plan, Vec3 from, Vec3 to, double clearance)
     {
         Terrain terrain = plan.Airspace.Terrain;

@@ -5,15 +5,16 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Piloting;
 
-/// <summary>Keeps a drone that has nothing to do where it comes to rest.</summary>
+/// <summary>Keeps an idle drone hovering where it comes to rest.</summary>
 internal sealed class HoverPilot(FlightPlan plan) : IModePilot, ITrack
 {
     private Vec3? _place;
 
-    /// <summary>Whether it has lost its last task, and so may hover where the next holder has to be.</summary>
+    /// <summary>Whether the drone yields its place to approaching drones: after losing a task, it may be hovering where
+    /// the task's next holder has to be.</summary>
     public bool MakesWay { get; set; }
 
-    /// <summary>Where it flies first; null to stay.</summary>
+    /// <summary>A place to fly to before hovering; null to hover where the drone is.</summary>
     public Vec3? Goal { get; set; }
 
     public Body At(double seconds) => Body.At(_place!.Value);

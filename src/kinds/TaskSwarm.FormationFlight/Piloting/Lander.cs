@@ -10,11 +10,9 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Piloting;
 
-/// <summary>
-/// Flies to a spot at the present height, or above the known ground between, and descends onto it. Where spots are
-/// nearer than the separation, the lower drone lands first. It takes the nearest free spot if its own is taken, or if
-/// it gets no nearer.
-/// </summary>
+/// <summary>Flies a drone to its landing spot, at its present height or above the known ground between, and descends
+/// onto the spot. Where spots are nearer than the separation, the lower drone lands first. The drone takes the nearest
+/// free spot if its own is taken, or if it makes no progress.</summary>
 internal sealed class Lander(FlightPlan plan, int number) : IModePilot, ITrack
 {
     /// <summary>Speed straight up, m/s.</summary>
@@ -25,11 +23,11 @@ internal sealed class Lander(FlightPlan plan, int number) : IModePilot, ITrack
     /// <summary>Lowest height of the way home, m.</summary>
     public const double SafeHeight = 10;
 
-    /// <summary>Level distance from the spot within which it touches down, m.</summary>
+    /// <summary>Horizontal distance from the spot within which the drone touches down, m.</summary>
     private const double Centred = 0.3;
     private const double MaxStallSeconds = 20;
 
-    /// <summary>How far around its spot it looks for other drones, m.</summary>
+    /// <summary>The radius around the spot in which the drone looks for other drones, m.</summary>
     private const double Sight = 50;
     private static readonly SimDuration LookEvery = SimDuration.FromMillis(1000);
 
@@ -40,30 +38,32 @@ internal sealed class Lander(FlightPlan plan, int number) : IModePilot, ITrack
     private double _height;
     private bool _keepsHeight;
 
-    /// <summary>Whether it has yet to get to its spot, and takes off if it stands or touches down elsewhere.</summary>
+    /// <summary>Whether the drone has yet to reach its spot, and so takes off again if it stands or touches down
+    /// elsewhere.</summary>
     private bool _hops;
     private SimTime _nextLook;
 
-    /// <summary>For how long a hovering drone has been in the way, s, and the corners of the way past it or up.
-    /// </summary>
+    /// <summary>For how long a hovering drone has blocked the descent, s.</summary>
     private double _blocked;
+
+    /// <summary>The corners of a detour past a blocking drone, or of an initial climb.</summary>
     private List<Vec3> _bypass = [];
 
-    /// <summary>Where it lands; null if it does not.</summary>
+    /// <summary>Where the drone lands; null if it is not landing.</summary>
     public LandingPlace? Place { get; private set; }
 
-    /// <summary>Whether it has come near enough to the spot to descend.</summary>
+    /// <summary>Whether the drone has come near enough to the spot to descend.</summary>
     public bool IsDescending { get; private set; }
 
-    /// <summary>Whether it was to land at home, but found no way there.</summary>
+    /// <summary>Whether the drone was to land at home, but found no way there.</summary>
     public bool IsStranded { get; private set; }
 
-    /// <summary>Its start, or its spot on the pad that it is bound for.</summary>
+    /// <summary>The drone's start position, or its spot on the battery pad that it is bound for.</summary>
     public Vec3 Home { get; private set; } = plan.Pads[number];
 
     private double Near { get; } = NearIn(plan);
 
-    /// <summary>The level distance from its spot within which the others expect an unheard drone to descend, m.
+    /// <summary>The horizontal distance from its spot within which other drones expect an unheard drone to descend, m.
     /// </summary>
     private double Shaft => plan.Scale + plan.Gps.Noise;
 
@@ -76,7 +76,7 @@ internal sealed class Lander(FlightPlan plan, int number) : IModePilot, ITrack
         return Math.Min(plan.Airspace.Ceiling, Math.Max(position.Z, spot.Z + above));
     }
 
-    /// <summary>The same over the known ground, m.</summary>
+    /// <summary>Like <see cref="HeightHome"/>, but high enough to clear the known ground on the way, m.</summary>
     public static double HeightOverHills(FlightPlan plan, Vec3 position, Vec3 spot) =>
         GroundAvoidance.HeightOver(plan, position with { Z = HeightHome(plan, position, spot) }, spot);
 
@@ -105,12 +105,12 @@ internal sealed class Lander(FlightPlan plan, int number) : IModePilot, ITrack
         IsDescending = IsDescending && place is not null;
     }
 
-    /// <summary>Whether it is so near the ground of its spot that it is in nobody's way.</summary>
+    /// <summary>Whether the drone is so near to touchdown on its spot that it is in no other drone's way.</summary>
     public bool IsTouchingDown(DroneBody body) =>
         IsDescending && body.Estimate.Position.DistanceTo(_spot) < 2 * Shaft;
 
-    /// <summary>Notes that the drone flies something else in this tick. The landing goes on from wherever that ends.
-    /// </summary>
+    /// <summary>Notes that another mode flies the drone in this tick. The landing later continues from wherever the
+    /// drone then is.</summary>
     public void Interrupt(DroneBody body)
     {
         IsDescending = false;
@@ -119,10 +119,12 @@ internal sealed class Lander(FlightPlan plan, int number) : IModePilot, ITrack
         _progress.Reset();
     }
 
-    /// <summary>A checkpoint may be from before or after a climb, so that is begun anew.</summary>
+    /// <summary>Repeats the climb of <see cref="FlyHomeAt"/> after a restart, since the checkpoint may be from before
+    /// or after that climb.</summary>
     public void Restart() => _keepsHeight = false;
 
-    /// <summary>Climbs straight to a height, m, and keeps it until it is right above its spot.</summary>
+    /// <summary>Makes the drone climb straight to a height, m, and keep that height until it is right above its spot.
+    /// </summary>
     public void FlyHomeAt(double height, DroneBody body)
     {
         Vec3 here = SeparationGuard.StoppingPoint(body.Estimate, plan.BrakingSeconds);
@@ -157,7 +159,7 @@ internal sealed class Lander(FlightPlan plan, int number) : IModePilot, ITrack
         double height = position.Z - _spot.Z;
         if (plan.Airspace.Terrain.Floor < 0 && !IsDescending && height < (_height - _spot.Z) / 2)
         {
-            // Nothing is known of the slope between a valley and the pads.
+            // Climb first: the slope between a valley and the pads is unknown.
             return new Setpoint(VectorMath.Up * ClimbSpeed);
         }
 
@@ -178,7 +180,7 @@ internal sealed class Lander(FlightPlan plan, int number) : IModePilot, ITrack
             Choose((IsDescending ? _spot : position) + (step * Near), position);
         }
 
-        // A drone that is carried off lands where it gets to.
+        // A drone that the wind carries off lands wherever it has drifted to.
         bool isAdrift = Place == LandingPlace.Here && EnergyBudget.IsTooWindy(plan);
         bool isBesideRoof = height < plan.Airspace.Clearance && plan.Airspace.Terrain.Roofs.LevelAt(_spot) is not null;
         double begins = _keepsHeight || isBesideRoof ? Shaft : Near;
@@ -196,7 +198,7 @@ internal sealed class Lander(FlightPlan plan, int number) : IModePilot, ITrack
         double descent = Math.Min(plan.Model.Pace.Descent, (TouchDownSpeed * plan.Scale) + (0.5 * Math.Max(0, height)));
         Vec3 centring = SlotTracking.DesiredVelocity(Vec3.Zero, level, Vec3.Zero, 1, plan.Control.Deceleration);
 
-        // Without a floor, a drone that passes overhead can press it to the ground beside its spot.
+        // Without a floor, a drone that passes overhead could push this drone to the ground beside its spot.
         return new Setpoint(
             centring with { Z = yields ? plan.Scale : Math.Clamp(lowest - height, -descent, 0) },
             Floor: isAdrift || level.Length < plan.Scale + (2 * plan.Gps.Noise)
@@ -207,7 +209,8 @@ internal sealed class Lander(FlightPlan plan, int number) : IModePilot, ITrack
     /// <summary>Level distance from its spot within which a drone descends, m.</summary>
     private static double NearIn(FlightPlan plan) => plan.Scale + (1.5 * Margins.Separation(plan));
 
-    /// <summary>A drone that holds a slot above the spot will not leave, so the way leads down beside it.</summary>
+    /// <summary>Whether the drone is flying a detour. A drone that holds a slot above the spot will not leave, so the
+    /// detour descends beside that drone.</summary>
     private bool IsBypassing(AgentContext context, DroneBody body)
     {
         const double Still = 0.3;
@@ -258,8 +261,8 @@ internal sealed class Lander(FlightPlan plan, int number) : IModePilot, ITrack
     private bool IsRoofedBelow(double height) => plan.PlansWays && !plan.Airspace.IsClear(
         _spot + (VectorMath.Up * (2 * Airspace.Touching)), _spot with { Z = Math.Min(height, plan.Airspace.Ceiling) });
 
-    /// <summary>A pad is taken only by a drone that stands on it; elsewhere also by one that is about to land there.
-    /// </summary>
+    /// <summary>Chooses another spot if the present one is taken. A pad is taken only by a drone that stands on it; any
+    /// other spot also by a drone that is about to land there.</summary>
     private void AvoidTakenSpot(AgentContext context, DroneBody body, GuardParameters guard)
     {
         const double Margin = 1.1;

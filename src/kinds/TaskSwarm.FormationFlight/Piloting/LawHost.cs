@@ -10,8 +10,8 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm.FormationFlight.Piloting;
 
 /// <summary>Calls a drone's <see cref="ControlLaw"/>, and keeps its state.</summary>
-/// <remarks>The state is saved as bytes, so that a drone's layout is the same under all laws, and a fork can change
-/// the law. A law begins anew if the bytes are those of another.</remarks>
+/// <remarks>The law's state is saved as bytes, so that a drone's stored layout is the same under all laws, and a fork
+/// can change the law. A law starts fresh if the bytes were saved by another law.</remarks>
 internal sealed class LawHost(FlightPlan plan) : IModePilot, IRestorable
 {
     [Transient]
@@ -36,7 +36,8 @@ internal sealed class LawHost(FlightPlan plan) : IModePilot, IRestorable
 
     public Vec3? GoalAt(double seconds, DroneBody body) => body.Estimate.Position with { Z = plan.Flock.Height };
 
-    /// <summary>What to fly in a flock, at its height.</summary>
+    /// <summary>The setpoint of a drone in a flock: the law's velocity, plus a climb or descent to the flock's height.
+    /// </summary>
     public Setpoint? Steer(AgentContext context, DroneBody body, Navigator navigator)
     {
         Vec3 wanted = Steer(WithSurroundings(ViewOf(context, body.Reported), context, body, plan.Flock.Range));
@@ -51,7 +52,7 @@ internal sealed class LawHost(FlightPlan plan) : IModePilot, IRestorable
         DroneView drone =
             ViewOf(context, body.Estimate) with { Slot = slot, GraphNeighbours = heard, KnowsLeader = knowsLeader };
 
-        // Consensus does not read the surroundings, so it is spared the time to gather them.
+        // The consensus law does not read the surroundings, so save the time to gather them.
         return plan.Control.Law == LawFamily.Consensus
             ? Steer(drone)
             : Steer(WithSurroundings(drone, context, body, plan.Control.Sensing));

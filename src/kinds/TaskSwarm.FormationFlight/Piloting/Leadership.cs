@@ -21,7 +21,7 @@ internal sealed class Leadership
     /// <summary>The leader; none before the first term.</summary>
     public AgentId Leader { get; private set; } = AgentId.None;
 
-    /// <summary>The last beacon of another drone that leads; null if there is none.</summary>
+    /// <summary>The latest beacon of the leader; null if there is none, or this drone leads.</summary>
     public LeaderState? Beacon { get; private set; }
 
     /// <summary>Applies the leader's beacon, unless it is out of date.</summary>
@@ -52,7 +52,8 @@ internal sealed class Leadership
         _heard = now;
     }
 
-    /// <summary>Called between formations. Otherwise all drones of the next one would claim at once.</summary>
+    /// <summary>Called between formation legs. Otherwise all drones of the next formation would claim leadership at
+    /// once.</summary>
     public void RestartTimeout(SimTime now) => _heard = now;
 
     /// <summary>Gives up leadership and restarts the timeout: a restarted drone has missed beacons.</summary>

@@ -16,16 +16,18 @@ internal sealed class Lookout(FlightPlan plan, int number)
     [Transient]
     private readonly SearchLeg? _search = plan.Search;
 
-    /// <summary>The targets that it has had in sight, and not yet left a swath behind.</summary>
+    /// <summary>The targets of the current pass: they have been in sight, and are still within one swath width.
+    /// </summary>
     private readonly List<int> _passing = [];
 
     [Transient]
     private readonly List<int> _inSight = [];
 
-    /// <summary>The targets that it has found, by number.</summary>
+    /// <summary>The numbers of the targets that the drone has found.</summary>
     public ImmutableArray<int> Found { get; private set; } = [];
 
-    /// <summary>One draw for each target and pass, so that the control period has no influence.</summary>
+    /// <summary>Tries to detect the targets in sight. There is one random draw for each target and pass, so that the
+    /// result does not depend on the control period.</summary>
     public void Look(AgentContext context, int leg, DroneBody body)
     {
         if (_search is not { Search.Targets.Count: > 0 } search || leg < search.Number || search.Detection[number] <= 0

@@ -9,15 +9,13 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Piloting;
 
-/// <summary>
-/// Gets a drone to a moving point: directly, or on a planned way where hazards lie between them or ahead of the point.
-/// The guard only keeps distances, so a drone that it holds back steps aside, to the right and up, and if that does not
-/// help in random directions.
-/// </summary>
+/// <summary>Gets a drone to a moving target point: directly, or on a planned path if hazards lie before the point or
+/// ahead of it. The separation guard only keeps distances, so a drone that it holds back steps aside: to the right and
+/// up, and if that does not help, in random directions.</summary>
 internal sealed class Navigator(FlightPlan plan)
 {
-    /// <summary>A way leads to where the point will be after so many seconds, or later if that place is not free.
-    /// </summary>
+    /// <summary>A planned path leads to where the target will be after this many seconds, or later if that place is not
+    /// free.</summary>
     private const double Ahead = 3;
     private const double FarthestAhead = 600;
 
@@ -33,13 +31,15 @@ internal sealed class Navigator(FlightPlan plan)
     private bool _isCutOff;
     private double _pace;
 
-    /// <summary>How strongly it steps aside, 0 to 1.</summary>
+    /// <summary>How strongly the drone steps aside, 0 to 1.</summary>
     private double _urge;
     private double _stalled;
     private Vec3? _escape;
 
-    /// <summary>For how long it has been next to a drone with the right of way, and until when it yields, s.</summary>
+    /// <summary>For how long the drone has been next to a drone with the right of way, s.</summary>
     private double _crowded;
+
+    /// <summary>The time of the run until which the drone gives way, s.</summary>
     private double _yieldsUntil;
 
     private double CornerSpeed => 3 * plan.Scale;
@@ -54,16 +54,16 @@ internal sealed class Navigator(FlightPlan plan)
     /// <summary>Least height of level flight, m: a drone may be lower than it thinks.</summary>
     private double Lowest => Math.Max(Grounded, 5 * plan.Gps.Noise);
 
-    /// <summary>The deceleration at the end of a way, m/s^2. A drone that cannot brake as hard as the control assumes
-    /// would overshoot.</summary>
+    /// <summary>The deceleration at the end of a path, m/s^2. It is reduced for a drone that cannot brake as hard as
+    /// <c>control.deceleration</c>, which would otherwise overshoot.</summary>
     public static double DecelerationOn(FlightPlan plan, Vec3 way)
     {
         double braking = way.Z < 0 ? plan.Model.BrakingIn(-way.Normalized().Z) : plan.Model.Braking;
         return plan.Ideal || plan.Control.Deceleration <= braking ? plan.Control.Deceleration : 0.8 * braking;
     }
 
-    /// <summary>About how a drone flies a straight way by itself, from rest to rest, by default at its cruise
-    /// speed.</summary>
+    /// <summary>The approximate speed profile of a drone that flies a straight line by itself, from rest to rest. The
+    /// default speed is the cruise speed.</summary>
     public static SpeedProfile ProfileOf(FlightPlan plan, Vec3 way, double? speed = null)
     {
         Vec3 direction = way.Normalized();
@@ -72,21 +72,22 @@ internal sealed class Navigator(FlightPlan plan)
         return SpeedProfile.Of(way.Length, cruise, 2 / ramps);
     }
 
-    /// <summary>Forgets the way, since there is another point to follow.</summary>
+    /// <summary>Forgets the planned path, because the target has changed.</summary>
     public void Reset()
     {
         _way = [];
         _nextLook = SimTime.Zero;
     }
 
-    /// <summary>Whether it has a way, and drones fly nearby, so that a delay says nothing against its goal.</summary>
+    /// <summary>Whether other drones may be what delays this drone, so that a lack of progress does not show that its
+    /// goal is unreachable.</summary>
     public bool IsInTraffic(DroneBody body) => body.Missing.KeepsClear
         || (!_isCutOff && body.Around.Drones.Exists(other => other.Body.Velocity.Length > plan.Scale));
 
-    /// <summary>Length of the planned way, m; 0 while the drone flies directly.</summary>
+    /// <summary>Remaining length of the planned path, m; 0 while the drone flies directly.</summary>
     public double WayLeft(Vec3 position) => PathPlanner.Length(position, _way);
 
-    /// <summary>What to fly in this tick.</summary>
+    /// <summary>The setpoint for this tick.</summary>
     /// <param name="context">The drone's context.</param>
     /// <param name="body">The drone.</param>
     /// <param name="track">The point to follow.</param>
@@ -100,7 +101,8 @@ internal sealed class Navigator(FlightPlan plan)
         return Approach(context, body, track, fastest, byLaw, avoidsGround) with { AvoidsSlopes = avoidsGround };
     }
 
-    /// <summary>What to fly at the velocity of a program's law, m/s, which no planned way replaces.</summary>
+    /// <summary>The setpoint for the velocity that a user's control law has returned, m/s. No path is planned round
+    /// obstacles.</summary>
     public Setpoint FollowOwnLaw(AgentContext context, DroneBody body, ITrack slot, Vec3 velocity)
     {
         Reset();
@@ -109,7 +111,7 @@ internal sealed class Navigator(FlightPlan plan)
         Vec3 acceleration = (slot.At(context.Now.Seconds + tick).Velocity - aim.Velocity) / tick;
         if (body.Missing.Space.HasReservations)
         {
-            // A law knows nothing of reserved space, and would find no way round it.
+            // A user's law knows nothing of reserved space, and would find no way round it.
             double distance = Waits(body, slot, aim.Position) ? 0 : body.Estimate.Position.DistanceTo(aim.Position);
             velocity = aim.Velocity + StepAside(context, body, aim.Velocity, velocity - aim.Velocity, distance);
         }
@@ -122,8 +124,8 @@ internal sealed class Navigator(FlightPlan plan)
         return new Setpoint(velocity, acceleration, FloorFor(body, aim, avoidsGround)) { AvoidsSlopes = avoidsGround };
     }
 
-    /// <summary>No step aside leads into reserved space, and a drone that waits in its own must not leave that.
-    /// </summary>
+    /// <summary>Whether the drone must wait instead of stepping aside: its target lies in another drone's reserved
+    /// space, or it has to stay at its own waiting place.</summary>
     private static bool Waits(DroneBody body, ITrack track, Vec3 target)
     {
         ClosedSpace closed = body.Missing.Space;
@@ -194,8 +196,9 @@ internal sealed class Navigator(FlightPlan plan)
         return ground + (isTravelling ? Lowest : lowestAtRest);
     }
 
-    /// <summary>Steps aside lead round a solid formation, but not to a slot inside. So a drone that gets no nearer
-    /// presses straight on for a while, and then steps aside again.</summary>
+    /// <summary>Whether the drone should push straight on to an enclosed slot. Stepping aside leads round a dense
+    /// formation, but not to a slot inside it. So a drone that makes no progress pushes on for a while, and then steps
+    /// aside again.</summary>
     private bool IsShutOut(SimTime now, DroneBody body, Body slot, double distance)
     {
         const double StallSeconds = 8;
@@ -209,8 +212,8 @@ internal sealed class Navigator(FlightPlan plan)
         return isKeptOut && now.Seconds < _pressesUntil;
     }
 
-    /// <summary>A point on the ground is approached from above, and aimed below so that the drone does not hover by the
-    /// error of its position.</summary>
+    /// <summary>The point to aim at for a target on the ground. The drone approaches from above, and then aims slightly
+    /// below the ground, so that its position error does not leave it hovering.</summary>
     private Vec3 AboveGround(Vec3 position, Vec3 aim)
     {
         const double Centred = 0.3;
@@ -233,8 +236,9 @@ internal sealed class Navigator(FlightPlan plan)
         return aim with { Z = level + (height > Airspace.Touching ? height : -Sink) };
     }
 
-    /// <summary>Strips can end nearer to each other than drones may come, which would keep each other from them
-    /// for ever. So those with higher numbers back off for a while, at this velocity, m/s; else null.</summary>
+    /// <summary>The velocity at which to back off from a drone with a lower number, m/s; null if there is no need.
+    /// Strips can end nearer to each other than the separation, so that their drones would block each other for ever.
+    /// </summary>
     private Vec3? GiveWay(AgentContext context, DroneBody body)
     {
         const double Next = 1.15;
@@ -298,7 +302,8 @@ internal sealed class Navigator(FlightPlan plan)
             }
         }
 
-        // A halted frame waits for the drone, so arriving later frees no slot.
+        // A halted frame waits for the drone, so there is no reason to fly slowly until the slot is clear of the
+        // hazard.
         if (plan.HasPads && goal == aim)
         {
             ahead = Ahead;
@@ -307,9 +312,9 @@ internal sealed class Navigator(FlightPlan plan)
         _pace = Math.Min(plan.CruiseSpeed, Math.Max(SlowestPace, WayLeft(position) / ahead));
     }
 
-    /// <summary>Moves the end of the way to the goal and skips corners that are no longer needed, which smooths it.
-    /// </summary>
-    /// <returns>Whether the way is still clear.</returns>
+    /// <summary>Moves the end of the planned path to the goal, and drops corners that are no longer needed, which
+    /// smooths the path.</summary>
+    /// <returns>Whether the path is still clear.</returns>
     private bool Extend(Vec3 position, Vec3 goal)
     {
         if (_way.Count == 0)
@@ -335,10 +340,11 @@ internal sealed class Navigator(FlightPlan plan)
         double tick = plan.Tick.Seconds;
         Vec3 ahead = approach.Normalized();
 
-        // Noise makes the guard hold back a drone all along a wall, although its way is free.
+        // With GPS noise, the guard holds a drone back all along a wall, although its path is free.
         bool isFree = !_isCutOff && plan.Gps.Noise > 0 && body.Around.Drones.Count == 0;
 
-        // There is no way round a boundary, and a lost peer that climbed would enter the height of another.
+        // Stepping aside does not help at a lost-link boundary, and a lost peer that climbed would enter another's
+        // height.
         bool isStalled = body.IsHeldBack && !isFree && !body.Missing.Space.IsAtBoundary(body.Reported)
             && distance > 0.5 * plan.Control.Tolerance
             && (body.State.Velocity - aimVelocity).Dot(ahead) < 0.5 * Math.Min(SideSpeed, approach.Length);

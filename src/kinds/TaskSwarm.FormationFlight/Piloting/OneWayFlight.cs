@@ -9,18 +9,20 @@ namespace TaskSwarm.FormationFlight.Piloting;
 /// can reach its destination: the end of the last formation, or any place in the area of its search.</summary>
 internal sealed class OneWayFlight(FlightPlan plan, MissionLeg last)
 {
-    /// <summary>A drone leaves when it has just less than it needs, so this share counts as enough.</summary>
+    /// <summary>The share of the needed energy that counts as enough, since a drone leaves the mission when it has just
+    /// less than it needs.</summary>
     private const double Enough = 0.95;
 
-    /// <summary>Null for any other mission, also if it ends in groups. Where there are pads, drones stay in
-    /// reach of one.</summary>
+    /// <summary>The one-way flight of a plan; null for any other mission, or one that ends in groups. Also null with
+    /// battery pads, since drones then stay in reach of one.</summary>
     public static OneWayFlight? Of(FlightPlan plan) => !plan.HasPads && !plan.IsAdrift && !plan.Ideal
         && plan.Legs is [.., (FormationLeg or SearchLeg) and var leg, LandingLeg { Place: LandingPlace.Here } end]
         && (leg.Group ?? end.Group) is null
             ? new OneWayFlight(plan, leg)
             : null;
 
-    /// <summary>The joules to land at the destination with the reserve, by itself or at the mission's speed.</summary>
+    /// <summary>The joules to land at the destination, including the reserve: at cruise speed or at the mission's
+    /// speed, whichever needs less.</summary>
     public double ForDestination(Vec3 position)
     {
         Vec3 destination = DestinationOf(0, position);
@@ -30,8 +32,9 @@ internal sealed class OneWayFlight(FlightPlan plan, MissionLeg last)
             : alone;
     }
 
-    /// <summary>Where a drone lands that has to leave the mission with some joules: on its pad if they suffice, else at
-    /// the nearer of pad and destination, if need be on its reserve, else where it is.</summary>
+    /// <summary>Where a drone lands that has to leave the mission with <paramref name="joules"/> left. On its pad if
+    /// the energy suffices; else at the nearer of pad and destination, using its reserve if necessary; else where it
+    /// is.</summary>
     public Vec3 LandingFor(int drone, Vec3 position, double joules)
     {
         double Need(Vec3 place) => EnergyBudget.ForHome(plan, position, place);
@@ -46,7 +49,8 @@ internal sealed class OneWayFlight(FlightPlan plan, MissionLeg last)
         return joules >= Enough * (Need(nearer) - (plan.Model.Battery * plan.Model.Reserve)) ? nearer : position;
     }
 
-    /// <summary>Whether a place is at the destination. Drones change slots, so that of any drone counts.</summary>
+    /// <summary>Whether a place is at the destination. Drones change slots, so the destination of any drone counts.
+    /// </summary>
     public bool EndsAt(Vec3 place) => plan.Drones.Any(
         drone => VectorMath.Horizontal(DestinationOf(drone.Index, place) - place).Length <= Terrain.Room * plan.Scale);
 

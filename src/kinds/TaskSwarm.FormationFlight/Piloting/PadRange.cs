@@ -3,21 +3,23 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Piloting;
 
-/// <summary>What a drone can reach from the pads, and through which of them. Energies are in joules, with the reserve.
-/// </summary>
+/// <summary>Computes which places a drone can reach from the battery pads, and through which pads. Energies are in
+/// joules, and include the reserve.</summary>
 internal sealed record PadRange(FlightPlan Plan, int Drone)
 {
-    /// <summary>The reason for which a drone refuses what no fresh battery would let it do.</summary>
+    /// <summary>The reason that a drone gives for refusing a task that it could not do even with a fresh battery.
+    /// </summary>
     public const string Beyond = "beyond the range of every pad";
 
-    /// <summary>The least time that a drone must have at a task: to settle, to work, and to fly that way back, s.
-    /// </summary>
+    /// <summary>The least flight time that a drone must have at a task, s: to settle, to work, and to fly back the
+    /// distance covered while working.</summary>
     public const double ShortestStint = 30;
 
-    /// <summary>Share of the battery that a drone keeps at most to have the choice of a second pad.</summary>
+    /// <summary>The largest share of the battery that a drone keeps in order to reach the second-nearest pad too.
+    /// </summary>
     private const double ForChoice = 0.05;
 
-    /// <summary>Share of a fresh battery that is counted on, since a drone does not stand exactly on its spot.
+    /// <summary>The share of a fresh battery that plans count on, since a drone does not stand exactly on its spot.
     /// </summary>
     private const double Fresh = 0.98;
 
@@ -29,30 +31,34 @@ internal sealed record PadRange(FlightPlan Plan, int Drone)
 
     public int Nearest(Vec3 position) => Pads.MinBy(pad => ForPad(position, pad));
 
-    /// <summary>With less than this, a drone leaves its work.</summary>
+    /// <summary>The energy below which a drone leaves its work to fly to a pad.</summary>
     public double ForReturn(Vec3 position) => WithChoice(Plan, Pads.Select(pad => ForPad(position, pad)));
 
-    /// <summary>What a drone keeps, given what the way to each pad takes.</summary>
+    /// <summary>The energy that a drone keeps, given the energy needed to reach each pad: enough for the nearest, and
+    /// for the second-nearest if that costs little more.</summary>
     public static double WithChoice(FlightPlan plan, IEnumerable<double> ways)
     {
         double[] least = [.. ways.Order().Take(2)];
         return Math.Min(least[^1], least[0] + (ForChoice * plan.Model.Battery));
     }
 
-    /// <summary>To fly to a place, get something done there, and return to a pad.</summary>
+    /// <summary>The energy to fly to a place, work there for at least <see cref="ShortestStint"/>, and return to a pad.
+    /// </summary>
     public double ForStint(Vec3 from, Vec3 place, double staySeconds = 0) => ForReturn(place) + (EnergyBudget.Margin
         * (EnergyBudget.ForWay(Plan, from, place, Plan.CruiseSpeed)
             + EnergyBudget.ForHover(Plan, Math.Max(ShortestStint, staySeconds))));
 
-    /// <summary>Whether it can work at a place for some seconds, from its start or by way of pads.</summary>
+    /// <summary>Whether the drone can reach a place and stay for the given time, directly from its start or with stops
+    /// on pads.</summary>
     public bool Reaches(Vec3 place, double staySeconds) =>
         ForStint(Plan.Pads[Drone], place, staySeconds) <= Plan.Model.Battery
         || Towards(Plan.Pads[Drone], Plan.Model.Battery, from => ForStint(from, place, staySeconds)) is not [];
 
-    /// <summary>The pads in reach from which the fewest further stops lead to a goal; none if no chain does.</summary>
+    /// <summary>The pads in reach from which the fewest further stops lead to a goal; empty if no chain of pads leads
+    /// there.</summary>
     /// <param name="position">Where the drone is.</param>
-    /// <param name="joules">What it has.</param>
-    /// <param name="need">What the goal takes from a place.</param>
+    /// <param name="joules">The energy left in its battery.</param>
+    /// <param name="need">The energy needed for the goal, as a function of the starting place.</param>
     public int[] Towards(Vec3 position, double joules, Func<Vec3, double> need)
     {
         double full = Fresh * Plan.Model.Battery;

@@ -9,7 +9,8 @@ namespace TaskSwarm.FormationFlight.Piloting;
 /// <summary>Flies a drone's path of a show by the clock, without avoiding anything, as show drones do.</summary>
 internal sealed class PathFollower(FlightPlan plan, TimedPath path) : IModePilot, ITrack
 {
-    /// <summary>Velocities are differences over this time before and after, s: paths have corners.</summary>
+    /// <summary>Velocities are central differences over this time before and after, s, since paths have corners.
+    /// </summary>
     private const double Smoothing = 0.25;
 
     /// <summary>Descent of a drone whose path is on the ground, m/s.</summary>
@@ -28,7 +29,7 @@ internal sealed class PathFollower(FlightPlan plan, TimedPath path) : IModePilot
 
     public int LightAt(double seconds) => path.LightAt(seconds);
 
-    /// <summary>Null while the path goes on.</summary>
+    /// <summary>How the path has ended; null while it goes on.</summary>
     public TaskOutcome? Outcome(SimTime now) =>
         now.Seconds < path.End ? null : new TaskOutcome(_hasLeft ? "could not follow its path" : null);
 

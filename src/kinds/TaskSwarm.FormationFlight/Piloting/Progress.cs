@@ -2,14 +2,14 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.FormationFlight.Piloting;
 
-/// <summary>Measures for how long a distance has not reached a new low.</summary>
-/// <param name="scale">The factor on its distances; below 1 in a room.</param>
+/// <summary>Detects a stall: measures for how long the distance to a goal has not reached a new minimum.</summary>
+/// <param name="scale">The factor on the thresholds; below 1 in a room.</param>
 internal sealed class Progress(double scale = 1)
 {
-    /// <summary>What counts as nearer, m.</summary>
+    /// <summary>The least decrease that counts as progress, m.</summary>
     private const double Step = 0.5;
 
-    /// <summary>A distance that grows by more at once is that of a new way, m.</summary>
+    /// <summary>A sudden increase by more than this means that a new path was planned, m.</summary>
     private const double Jump = 10;
 
     private double _last;
@@ -18,7 +18,8 @@ internal sealed class Progress(double scale = 1)
 
     public void Reset() => _least = double.PositiveInfinity;
 
-    /// <summary>Seconds without progress. The distance is null while waiting for a good reason.</summary>
+    /// <summary>Seconds without progress. Pass a null distance while the drone waits for a good reason, which restarts
+    /// the count.</summary>
     public double StalledFor(SimTime now, double? metres)
     {
         _least += metres - _last is double growth && growth > Jump * scale ? growth : 0;

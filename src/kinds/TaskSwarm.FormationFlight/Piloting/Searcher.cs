@@ -10,33 +10,33 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Piloting;
 
-/// <summary>
-/// Flies a task of a search: to the start of a strip and along it, or to a find, where it stays for the task's
-/// duration. A strip in which it has left a gap is returned, so that the gap is announced again.
-/// </summary>
+/// <summary>Flies a task of a search: to the start of a strip and along it, or to a found target, where the drone stays
+/// for the task's duration. If the drone has left a gap in a strip, it gives the strip back, so that the gap is
+/// announced again.</summary>
 internal sealed class Searcher(FlightPlan plan) : IModePilot, ITrack
 {
-    /// <summary>The reason for which a drone returns a task that it gets no nearer to.</summary>
+    /// <summary>The reason given for returning a task that the drone makes no progress towards.</summary>
     public const string Unreachable = "cannot get there";
 
-    /// <summary>The reason for which it returns a strip that it has not seen all of.</summary>
+    /// <summary>The reason given for returning a strip that the drone has not seen completely.</summary>
     public const string LeftGap = "left a gap";
 
-    /// <summary>It returns a task to which it gets no nearer for so long, s.</summary>
+    /// <summary>The drone returns a task after this long without progress, s.</summary>
     public const double MaxStallSeconds = 40;
 
-    /// <summary>The same beside a drone that is down, at a point or a find. That one may hover there until its
-    /// battery is empty.</summary>
+    /// <summary>Replaces <see cref="MaxStallSeconds"/> at a point or a found target while a drone whose computer is
+    /// down is near. That drone may hover there until its battery is empty.</summary>
     public const double MaxBlockedSeconds = 120;
 
-    /// <summary>It returns a strip so many times at most: where no drone can hold the line, the gap stays.</summary>
+    /// <summary>How often a drone returns the same strip for a gap. Where no drone can hold the line, the gap stays.
+    /// </summary>
     private const int MaxReturns = 2;
 
     private readonly Progress _progress = new(plan.Scale);
 
     private readonly StripLog _log = new();
 
-    /// <summary>The strips that it has returned for a gap, once for each time.</summary>
+    /// <summary>The strips that the drone has returned for a gap, with one entry for each return.</summary>
     private readonly List<TaskId> _returned = [];
     private TaskId? _task;
     private Vec3 _from;
@@ -45,21 +45,21 @@ internal sealed class Searcher(FlightPlan plan) : IModePilot, ITrack
     private SpeedProfile _profile;
     private SimTime _began;
 
-    /// <summary>The strip that it has taken last; -1 before the first.</summary>
+    /// <summary>The index of the strip that the drone has taken last; -1 before the first.</summary>
     private int _lastStrip = -1;
 
     public bool IsBusy => _task is not null;
 
-    /// <summary>Null while the task goes on.</summary>
+    /// <summary>How the task has ended; null while it goes on.</summary>
     public TaskOutcome? Outcome { get; private set; }
 
     /// <inheritdoc cref="StripLog.Rest"/>
     public StripRest? Rest => _log.Rest;
 
-    /// <summary>The height at which it flies all tasks instead of theirs, m; null for none.</summary>
+    /// <summary>A height that replaces that of every task, m, for a peer that has lost contact; else null.</summary>
     public double? OwnHeight { get; set; }
 
-    /// <summary>What the station has last said of the next strip, where there are pads.</summary>
+    /// <summary>The station's latest advice on the next strip; only in missions with battery pads.</summary>
     public StripAdvice? Advice { get; set; }
 
     bool ITrack.MayBeContested => true;
@@ -70,7 +70,7 @@ internal sealed class Searcher(FlightPlan plan) : IModePilot, ITrack
 
     private bool IsOnStrip => Leg.IsStrip(_task!.Value);
 
-    /// <summary>The end of a task that is nearer to a position, and the other one.</summary>
+    /// <summary>A task's two ends, the one nearer to a position first.</summary>
     public static (Vec3 Start, Vec3 End) EndsOf(TaskSpec task, Vec3 position)
     {
         Vec3 first = task.Locations[0];
@@ -105,7 +105,8 @@ internal sealed class Searcher(FlightPlan plan) : IModePilot, ITrack
         _progress.Reset();
     }
 
-    /// <summary>Whether it is on its way to a strip, and need not be at its height yet.</summary>
+    /// <summary>Whether the drone is still so far from the start of its strip that it need not be at the search height
+    /// yet.</summary>
     public bool IsFarFromStrip(DroneBody body)
     {
         const double ApproachSeconds = 3;
@@ -124,7 +125,7 @@ internal sealed class Searcher(FlightPlan plan) : IModePilot, ITrack
         double left = position.DistanceTo(hasBegun ? _to : _from);
         bool isDue = !hasBegun || (context.Now - _began).Seconds >= _profile.Seconds + _stay.Seconds;
 
-        // A drone that is down may restart and leave.
+        // A nearby drone whose computer is down may restart and leave, so allow more time.
         bool isBlocked = body.Around.Drones.Exists(static other => other.IsDown);
         bool waits = !isDue || navigator.IsInTraffic(body) || (isBlocked && IsOnStrip);
         if (isDue && left <= Within(hasBegun))
@@ -141,7 +142,7 @@ internal sealed class Searcher(FlightPlan plan) : IModePilot, ITrack
             _log.Note(Leg, position, plan.Control.Tolerance);
         }
 
-        // It has to be at its height in time, however far its goal is.
+        // A lost peer climbs first: it must reach its own height in time, however far its goal is.
         return OwnHeight - body.Estimate.Position.Z > plan.Control.Separation && body.Missing.Space.HasBoundaries
             ? new Setpoint(VectorMath.Up * Lander.ClimbSpeed)
             : navigator.Follow(context, body, this, plan.CruiseSpeed);
@@ -154,7 +155,8 @@ internal sealed class Searcher(FlightPlan plan) : IModePilot, ITrack
         return IsOnStrip && Leg.HasRoutes && _lastStrip == (Leg.Survey.Continues(strip) ? strip - 1 : -1);
     }
 
-    /// <summary>The distance from an end at which it has arrived, m. A strip must not begin with a gap.</summary>
+    /// <summary>The distance from an end of the task within which the drone has arrived, m. It is tighter at the start
+    /// of a strip, which must not begin with a gap.</summary>
     private double Within(bool hasBegun)
     {
         double tolerance = plan.Control.Tolerance;

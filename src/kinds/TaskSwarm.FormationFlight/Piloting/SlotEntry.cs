@@ -5,28 +5,30 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Piloting;
 
-/// <summary>
-/// Fills a formation from the inside if its slots leave no room to pass. A drone waits at its place in a wider copy,
-/// and moves in when it hears drones on their last way to the neighbouring slots that are nearer to the centre.
-/// </summary>
+/// <summary>Fills a formation from the inside out if its slots leave no room to pass. A drone waits at its place in an
+/// enlarged copy of the formation. It moves in when it hears that the drones of its inner neighbour slots are moving
+/// in.</summary>
 internal sealed class SlotEntry(FlightPlan plan)
 {
-    /// <summary>The copy is wider by this share.</summary>
+    /// <summary>The share by which the waiting formation is larger than the real one.</summary>
     private const double Widening = 0.5;
 
-    /// <summary>Speed of moving in, at the radius of the formation, m/s.</summary>
+    /// <summary>The speed at which the outermost slot moves in, m/s.</summary>
     private const double Speed = 1.5;
 
-    /// <summary>An inner slot may have lost its drone, so nobody waits much longer, s.</summary>
+    /// <summary>About the longest wait for the inner neighbours, s, since an inner slot may have lost its drone.
+    /// </summary>
     private const double Patience = 15;
 
     private bool _isTight;
     private double _entersAt;
 
-    /// <summary>How far above its slot it aims while it is shut out, m; negative from below.</summary>
+    /// <summary>How far above its slot the drone aims while neighbours block the slot, m; negative to enter from below.
+    /// </summary>
     private double _above;
 
-    /// <summary>A drone that is in its slot already, or has no room to wait, goes there directly.</summary>
+    /// <summary>Begins the entry into a slot. A drone that is in its slot already, or has no room to wait, flies there
+    /// directly.</summary>
     public void Begin(Formation shape, int slot, Reference frame, Vec3 position)
     {
         _isTight = plan.Guard is not null && !plan.IsAdrift

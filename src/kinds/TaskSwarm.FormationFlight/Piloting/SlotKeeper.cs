@@ -13,7 +13,8 @@ namespace TaskSwarm.FormationFlight.Piloting;
 /// <summary>Keeps a drone in its slot by the control law, or in reserve behind and above the formation.</summary>
 internal sealed class SlotKeeper(FlightPlan plan) : IModePilot, ITrack
 {
-    /// <summary>A drone reports that it flies by the plan after so long, s. An election takes less.</summary>
+    /// <summary>After this long without hearing the drones that it should follow, a drone reports that it flies by the
+    /// plan instead, s. A leader election takes less time.</summary>
     private const double FallbackSeconds = 5;
 
     private readonly Leadership _lead = new();
@@ -25,26 +26,29 @@ internal sealed class SlotKeeper(FlightPlan plan) : IModePilot, ITrack
     private MissionState _mission = MissionState.None;
     private int _slotLeg = -1;
 
-    /// <summary>The leg to whose drones it sends beacons if it leads, also while they wait for another group.</summary>
+    /// <summary>The leg whose drones get this drone's beacons if it leads, also while they wait for another group.
+    /// </summary>
     private int _lastLeg;
 
-    /// <summary>Its place in the frame; it stays when a slot is given up, until there is another.</summary>
+    /// <summary>The drone's offset in the formation's frame. It is kept when a slot is given up, until the drone has a
+    /// new one.</summary>
     private Vec3? _offset;
 
-    /// <summary>From its slot to where it began the transit; null before its first tick in the slot.</summary>
+    /// <summary>The vector from the slot to where the drone began its transit; null before its first tick in the slot.
+    /// </summary>
     private Vec3? _gap;
 
-    /// <summary>For how many ticks on end its control law has had nobody to follow.</summary>
+    /// <summary>The number of consecutive ticks in which the control law had no drone to follow.</summary>
     private int _ticksUnguided;
 
     /// <summary>Own slot; -1 without one.</summary>
     public int Slot { get; private set; } = -1;
 
-    /// <summary>The colour of its light, 0xRRGGBB. It stays between two formations, so that they do not flicker.
-    /// </summary>
+    /// <summary>The colour of the drone's light, 0xRRGGBB. It is kept between two formation legs, so that lights do not
+    /// flicker.</summary>
     public int Light { get; private set; }
 
-    /// <summary>How the frame waits for a relief.</summary>
+    /// <summary>The frame's last stop to wait for a replacement drone.</summary>
     public FrameHalt Halt { get; set; }
 
     public bool HasPlace => Leg is not null && (HasSlot || (_mission.Reserve >= 0 && Slot < 0) || _offset is not null);
@@ -149,7 +153,7 @@ internal sealed class SlotKeeper(FlightPlan plan) : IModePilot, ITrack
         }
     }
 
-    /// <summary>Along the graph, sends the drone's state to the holders of the neighbouring slots.</summary>
+    /// <summary>Sends the drone's state to the holders of its neighbour slots in the communication graph.</summary>
     public void SendToNeighbours(AgentContext context, Body body)
     {
         if (plan.Graph is null || !HasSlot)
@@ -167,8 +171,8 @@ internal sealed class SlotKeeper(FlightPlan plan) : IModePilot, ITrack
         }
     }
 
-    /// <summary>Distance from its slot at an instant, m; in a formation that is adrift, the largest disagreement with a
-    /// neighbour. Null without a slot on the current leg.</summary>
+    /// <summary>The distance from the slot at an instant, m; null without a slot on the current leg. In a formation
+    /// that drifts, the largest disagreement with a neighbour about the formation's origin.</summary>
     public double? Error(SimTime at, Vec3 position)
     {
         if (SlotPlace(at.Seconds) is not Vec3 place)
@@ -223,8 +227,9 @@ internal sealed class SlotKeeper(FlightPlan plan) : IModePilot, ITrack
     private FormationSlot SlotIn(Reference frame) =>
         new(Slot, frame.Origin, frame.ArmOf(Shape.Offsets[Slot]), frame.VelocityAt(Shape.Offsets[Slot]));
 
-    /// <summary>The velocity by a program's law, m/s. In a transit or an entry, its slot moves along the planned way.
-    /// The offset stays, so that it fits those of the neighbours.</summary>
+    /// <summary>The velocity from a user's control law, m/s. During a transit or an entry, the law gets a slot whose
+    /// origin moves along the planned path. The slot's offset is unchanged, so that it fits the neighbours' offsets.
+    /// </summary>
     private Vec3 ByOwnLaw(AgentContext context, DroneBody body, bool isOnTheWay)
     {
         Reference frame = FrameAt(context.Now.Seconds);
@@ -238,7 +243,8 @@ internal sealed class SlotKeeper(FlightPlan plan) : IModePilot, ITrack
         return _law.SteerInSlot(context, body, slot, Neighbours(context.Now, frame), knowsLeader: _lead.Term > 0);
     }
 
-    /// <summary>From the ground, a transit begins where the take-off ends.</summary>
+    /// <summary>The vector from a slot's place to the start of the transit. For a drone on the ground, the transit
+    /// starts where the take-off ends.</summary>
     private Vec3 GapTo(Vec3 place, DroneBody body)
     {
         Vec3 position = body.Estimate.Position;
@@ -284,7 +290,7 @@ internal sealed class SlotKeeper(FlightPlan plan) : IModePilot, ITrack
 
     private bool IsHeld(int slot) => slot < _mission.Holders.Length && _mission.Holders[slot] != AgentId.None;
 
-    /// <summary>Reports once for each long spell in which the drone hears none of those whom it should follow.
+    /// <summary>Emits one event for each long period in which the drone hears none of the drones that it should follow.
     /// </summary>
     private void NoteGuidance(AgentContext context, bool isMissing)
     {

@@ -6,28 +6,30 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Piloting;
 
-/// <summary>What a drone has seen of the strip that it began last, by its own idea of where it was. It leaves a gap
-/// where wind or other drones keep it too far aside or too low.</summary>
+/// <summary>Records which part of its latest strip a drone has seen, by its own position estimate. A gap arises where
+/// wind or other drones keep it too far aside or too low.</summary>
 /// <remarks>A drone does notice when wind or another drone pushes it off its strip. The ground station then announces
 /// the unseen part again; peers fly the whole strip again. The unseen part of a lost drone's strip is flown again too.
 /// Where no drone can hold the line, the gap stays.</remarks>
 internal sealed class StripLog
 {
-    /// <summary>A gap is flown again from so far before it to so far behind it, m.</summary>
+    /// <summary>A gap is flown again with this margin before and after it, m.</summary>
     private const double Margin = 2;
 
     private TaskId? _task;
     private Vec3 _from;
     private Vec3 _to;
 
-    /// <summary>Metres from the start: how far it has got, and the first and last place that it has missed.</summary>
+    /// <summary>How far along the strip the drone has got, m.</summary>
     private double _flown;
+
+    /// <summary>The first and last distance along the strip that the drone has missed, m.</summary>
     private double _gapFrom;
     private double _gapTo;
 
     public bool HasGap => _gapFrom <= _gapTo;
 
-    /// <summary>The shortest part of the strip that holds all that is still to see; null before the first strip.
+    /// <summary>The shortest part of the strip that contains everything still unseen; null before the first strip.
     /// </summary>
     public StripRest? Rest
     {
@@ -60,7 +62,7 @@ internal sealed class StripLog
         _gapTo = double.NegativeInfinity;
     }
 
-    /// <summary>Notes where the drone takes itself to be.</summary>
+    /// <summary>Records the drone's estimated position.</summary>
     public void Note(SearchLeg leg, Vec3 position, double tolerance)
     {
         Vec3 along = (_to - _from).Normalized();

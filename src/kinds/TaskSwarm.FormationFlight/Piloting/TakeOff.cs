@@ -6,30 +6,31 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Piloting;
 
-/// <summary>Lets a drone climb straight up before it travels. The climb ends by the clock, so a drone that another one
-/// keeps down does not wait for ever.</summary>
+/// <summary>Lets a drone climb straight up before it travels. The climb ends after a fixed time, so that a drone that
+/// is blocked from above does not wait for ever.</summary>
 internal sealed class TakeOff(FlightPlan plan)
 {
     /// <summary>Height of the climb, m.</summary>
     public const double Height = 5;
 
-    /// <summary>The same on the way to a place on the ground, m.</summary>
+    /// <summary>Height of the climb if the goal is at ground level, m.</summary>
     private const double Hop = 2;
 
     /// <summary>A goal within this level distance is straight above, m.</summary>
     private const double Overhead = 0.5;
 
-    /// <summary>A drone needs time to gather speed, so a low climb is a slow one, s.</summary>
+    /// <summary>The least duration of the climb, s. A drone needs time to gather speed, so a low climb is flown slowly.
+    /// </summary>
     private const double ShortestSeconds = 1.5;
 
     private SimTime _until;
     private double _speed;
 
-    /// <summary>The time that a formation allows for it.</summary>
+    /// <summary>The time that a formation allows for the take-off.</summary>
     public static SimDuration Time { get; } = SimDuration.FromMillis(2000);
 
-    /// <summary>How high a drone climbs from a place on the ground before it flies to a goal, m. It leaves a battery
-    /// pad above those who stand or land there.</summary>
+    /// <summary>How high a drone climbs from a place on the ground before it flies to a goal, m. With battery pads it
+    /// may climb higher, to clear the drones that stand or land there.</summary>
     public static double HeightFor(FlightPlan plan, Vec3 ground, Vec3 goal)
     {
         if (plan.Ideal)
@@ -45,8 +46,8 @@ internal sealed class TakeOff(FlightPlan plan)
         return Math.Min(Math.Min(wanted, most), plan.Airspace.Ceiling - ground.Z);
     }
 
-    /// <summary>What to fly; null once the climb is over. A drone on the ground begins it, unless its goal is on the
-    /// ground where it stands.</summary>
+    /// <summary>The setpoint for the climb; null once it is over. A drone on the ground begins a climb, unless its goal
+    /// is on the ground where it stands.</summary>
     public Setpoint? Steer(SimTime now, DroneBody body, Vec3 goal)
     {
         double height =
