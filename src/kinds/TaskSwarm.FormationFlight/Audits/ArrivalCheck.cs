@@ -99,13 +99,13 @@ internal sealed class ArrivalCheck(FlightPlan plan)
     }
 
     /// <summary>The farthest that a drone can fly in a given time, with wind and gusts, m.</summary>
-    private double Unseen(SimDuration time) =>
+    private double MaxDistanceIn(SimDuration time) =>
         (plan.TopSpeed + plan.Wind.Mean.Length + (2 * plan.Wind.Gust)) * time.Seconds;
 
     private void CheckSlots(int leg, IEnumerable<Approach> approaches, SimTime now)
     {
         // Between two samples, a drone and its slot can move towards each other.
-        double reach = TimeOnStation.SlotReach(plan) + (2 * Unseen(plan.Control.Sample));
+        double reach = TimeOnStation.SlotReach(plan) + (2 * MaxDistanceIn(plan.Control.Sample));
         foreach ((int drone, double metres) in approaches.Where(nearest => nearest.Metres > reach)
             .OrderBy(static nearest => (nearest.Drone, nearest.Metres)))
         {
@@ -120,7 +120,7 @@ internal sealed class ArrivalCheck(FlightPlan plan)
             return;
         }
 
-        double unseen = Unseen(now - last.At);
+        double unseen = MaxDistanceIn(now - last.At);
         double height = plan.Airspace.Terrain.HeightOf(last.Position);
         double fromHome = VectorMath.Horizontal(last.Position - plan.Pads[drone]).Length;
         double admitted = _landedFromHome.GetValueOrDefault(drone) + HomeLandings.Reach(plan);

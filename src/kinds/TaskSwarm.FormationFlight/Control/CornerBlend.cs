@@ -34,7 +34,7 @@ internal readonly record struct CornerBlend(double Shift, double Yaw)
 
     /// <summary>Half of a wide turn is at least this many times as long as the formation's radius. At a right angle,
     /// the inner slots then still fly forwards.</summary>
-    private const double YawReaches = 2;
+    private const double YawRadii = 2;
 
     /// <summary>A corner is rounded no more than is needed to fly it with this share of the allowed acceleration.
     /// </summary>
@@ -54,12 +54,12 @@ internal readonly record struct CornerBlend(double Shift, double Yaw)
         for (int i = 1; i < segments.Count; i++)
         {
             blends[i] = Wanted(segments[i - 1], segments[i], roundings[i], maxCut, reach)
-                .Beside(blends[i - 1], segments[i - 1].Length);
+                .ShortenedFor(blends[i - 1], segments[i - 1].Length);
         }
 
         for (int i = segments.Count - 1; i > 0; i--)
         {
-            blends[i] = blends[i].Beside(blends[i + 1], segments[i].Length);
+            blends[i] = blends[i].ShortenedFor(blends[i + 1], segments[i].Length);
         }
 
         if (segments is [var first, ..] && roundings[0] != CornerRounding.Stop)
@@ -95,12 +95,12 @@ internal readonly record struct CornerBlend(double Shift, double Yaw)
         double least = Math.Min(maxCut, SmoothingSeconds * speed);
         return new CornerBlend(
             Math.Min(allowed, Math.Max(least, Math.Min(easy, room))),
-            Math.Max(YawSeconds * speed, share * YawReaches * reach));
+            Math.Max(YawSeconds * speed, share * YawRadii * reach));
     }
 
     /// <summary>This blend, shortened so that it does not reach beyond the far end of the blend of a corner that is
     /// <paramref name="metres"/> away. Blends then begin and end in order, so that direction and heading never
     /// overshoot, and no blend spans a stop.</summary>
-    private CornerBlend Beside(CornerBlend other, double metres) =>
+    private CornerBlend ShortenedFor(CornerBlend other, double metres) =>
         new(Math.Min(Shift, other.Shift + metres), Math.Min(Yaw, other.Yaw + metres));
 }

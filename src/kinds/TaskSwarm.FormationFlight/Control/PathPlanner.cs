@@ -48,7 +48,7 @@ internal sealed class PathPlanner(Airspace airspace, Vec3 from, Vec3 to, bool is
         .. airspace.Hazards.OrderBy(hazard => hazard.Solid.DistanceTo(from, to))
             .Select(hazard => hazard.Solid.Bounds.Low.Z - Room(hazard))
             .Where(z => z > 0 && z < airspace.Ceiling).Distinct().Take(MaxLevels)
-            .Concat([Flown(from.Z), Flown(to.Z), Flown(airspace.Hazards
+            .Concat([FlyableHeight(from.Z), FlyableHeight(to.Z), FlyableHeight(airspace.Hazards
                 .Max(hazard => hazard.Solid is FenceWall ? to.Z : hazard.Solid.Bounds.High.Z + Room(hazard)))])
             .Distinct(),
     ];
@@ -102,12 +102,12 @@ internal sealed class PathPlanner(Airspace airspace, Vec3 from, Vec3 to, bool is
 
             foreach (Hazard first in hit)
             {
-                Meet(first);
+                AddHazard(first);
             }
 
             for (int most = Adjoining + (way is null ? 2 * _met.Count : 0); _met.Count < most && _adjoining.Count > 0;)
             {
-                Meet(_adjoining.Dequeue());
+                AddHazard(_adjoining.Dequeue());
             }
         }
 
@@ -115,7 +115,7 @@ internal sealed class PathPlanner(Airspace airspace, Vec3 from, Vec3 to, bool is
     }
 
     /// <summary>Adds a hazard to the graph. For a side of a polygon, adds all sides of that polygon.</summary>
-    private void Meet(Hazard first)
+    private void AddHazard(Hazard first)
     {
         if (_known.Contains(first))
         {
@@ -147,7 +147,7 @@ internal sealed class PathPlanner(Airspace airspace, Vec3 from, Vec3 to, bool is
     private double Room(Hazard hazard) =>
         hazard.Clearance + (isTight ? 2 * Airspace.Touching : Margin * airspace.Scale);
 
-    private double Flown(double height) => Math.Min(
+    private double FlyableHeight(double height) => Math.Min(
         airspace.Ceiling, Math.Max(height, Lowest + (height < -Lowest ? airspace.Terrain.Floor : 0)));
 
     private IEnumerable<Vec3> NodesOf(Hazard hazard)
@@ -158,7 +158,7 @@ internal sealed class PathPlanner(Airspace airspace, Vec3 from, Vec3 to, bool is
         IReadOnlyList<Vec3> outline = hazard.Solid.Outline(margin);
 
         // Put the corners at the higher end's height: the shortest path would skim the ground up to the first corner.
-        double beside = Flown(from.Z - to.Z < 2 * margin ? to.Z : from.Z);
+        double beside = FlyableHeight(from.Z - to.Z < 2 * margin ? to.Z : from.Z);
         IEnumerable<Vec3> round = outline.Select(corner => corner with { Z = beside });
 
         // A path over or under the hazard crosses its outline at the points nearest to start and goal.

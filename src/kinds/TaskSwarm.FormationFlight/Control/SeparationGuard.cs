@@ -47,7 +47,7 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds,
     private const double Slack = 2e-3;
 
     /// <summary>Highest speed at which a stopping point that violates a limit is moved back, m/s.</summary>
-    private const double Retreat = 3;
+    private const double MaxRetreatSpeed = 3;
 
     private readonly List<Limit> _limits = [];
     private Body _self;
@@ -236,7 +236,7 @@ internal sealed class SeparationGuard(double brakingSeconds, double tickSeconds,
         double length = normal.Length;
         if (length > 0 && room < length * _reach * tickSeconds)
         {
-            _limits.Add(new Limit(normal / length, Math.Min(Retreat, -room / (length * tickSeconds))));
+            _limits.Add(new Limit(normal / length, Math.Min(MaxRetreatSpeed, -room / (length * tickSeconds))));
         }
     }
 

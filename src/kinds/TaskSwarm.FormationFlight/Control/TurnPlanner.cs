@@ -24,7 +24,7 @@ internal sealed class TurnPlanner(Formation shape, double fastest, double accele
 
     /// <summary>An off-centre formation swaps sides only in turns of at least this angle, since the swap changes its
     /// shape.</summary>
-    private const double Reversal = 165 * Math.PI / 180;
+    private const double ReversalAngle = 165 * Math.PI / 180;
 
     private readonly Lazy<SideSwap?> _swap = new(() => SideSwap.Of(shape, spacing));
 
@@ -46,7 +46,7 @@ internal sealed class TurnPlanner(Formation shape, double fastest, double accele
     {
         double sweep = Math.Abs(angle) * Reach;
         if (Math.Abs(angle) > Math.PI / 2 && _swap.Value is { } swap
-            && (!swap.IsOffCentre || Math.Abs(angle) >= Reversal))
+            && (!swap.IsOffCentre || Math.Abs(angle) >= ReversalAngle))
         {
             double rest = angle - Math.CopySign(Math.PI, angle);
             double swapping = (Math.Abs(rest) * Reach) + shape.Offsets.Max(offset => swap.WayOf(offset).Length);

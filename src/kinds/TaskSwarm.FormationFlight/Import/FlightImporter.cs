@@ -12,9 +12,9 @@ internal sealed class FlightImporter(string name, string description, Func<strin
     : IScenarioImporter
 {
     /// <summary>The number of bytes at the start of a file that are read to recognise its format.</summary>
-    private const int Glance = 1 << 16;
+    private const int HeadBytes = 1 << 16;
 
-    private const int FilesGlancedAt = 100;
+    private const int MaxFilesInspected = 100;
 
     public static IReadOnlyList<IScenarioImporter> All { get; } =
     [
@@ -68,7 +68,7 @@ internal sealed class FlightImporter(string name, string description, Func<strin
             var file = new FlightFile(path, load(), notes.Add);
             var site = new MapSite(file, null);
             if (file.Unzip(".wpml").Count > 0
-                || (!IsOfShows && !TimedLines.AreIn(file) && file.Unzip(".plan").Count < 2))
+                || (!IsOfShows && !TimedGeoJson.AreIn(file) && file.Unzip(".plan").Count < 2))
             {
                 return new ImportResult(MapScenario.Write(file, FlightMap.Read(file, site), site.Map, name), [])
                 {
@@ -99,7 +99,7 @@ internal sealed class FlightImporter(string name, string description, Func<strin
         try
         {
             return Directory.Exists(folder) && Directory.EnumerateFiles(folder, "*", ShowFiles.Searched)
-                .Take(FilesGlancedAt).Any(file => Holds(file, ".plan") || TableIn(file) is not null);
+                .Take(MaxFilesInspected).Any(file => Holds(file, ".plan") || TableIn(file) is not null);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -118,8 +118,8 @@ internal sealed class FlightImporter(string name, string description, Func<strin
     private static string HeadOf(string path, string ending)
     {
         // Drop the last line, which may be cut inside a character.
-        byte[] head = Holds(path, ending) ? PackedFile.HeadOrNothing(path, Glance) : [];
+        byte[] head = Holds(path, ending) ? PackedFile.HeadOrNothing(path, HeadBytes) : [];
         return TextBytes.Decode(
-            head.Length == Glance && Array.LastIndexOf(head, (byte)'\n') is int end and > 0 ? head[..end] : head);
+            head.Length == HeadBytes && Array.LastIndexOf(head, (byte)'\n') is int end and > 0 ? head[..end] : head);
     }
 }

@@ -12,7 +12,7 @@ internal sealed class ExitPilot(FlightPlan plan) : IModePilot, ITrack
 {
     /// <summary>Progress along the way out slows down if the drone lags by this many separations, and stops at twice
     /// the lag. A drone that caught up would cut corners, and leave its reservation.</summary>
-    private const double Behind = 0.75;
+    private const double MaxLag = 0.75;
 
     private static readonly SimDuration LookEvery = SimDuration.FromMillis(1000);
 
@@ -111,7 +111,7 @@ internal sealed class ExitPilot(FlightPlan plan) : IModePilot, ITrack
         }
 
         Vec3 position = body.Estimate.Position;
-        double behind = position.DistanceTo(_flight!.At(_flown).Position) / (Behind * plan.Guard!.Separation);
+        double behind = position.DistanceTo(_flight!.At(_flown).Position) / (MaxLag * plan.Guard!.Separation);
         _pace = _flown < 0 ? 1 : Math.Clamp(2 - behind, 0, 1);
         _now = context.Now.Seconds;
         Setpoint setpoint = _navigator.Follow(context, body, this, plan.CruiseSpeed);

@@ -38,7 +38,7 @@ internal sealed class FleetRoll(FlightPlan plan)
     /// <summary>On a lossy network, a broadcast repeats its sender's states from this many earlier roll calls. Drones
     /// use the oldest of these states, so that they agree on a schedule although each has missed different broadcasts.
     /// </summary>
-    private const int Repeated = 2;
+    private const int RepeatedRolls = 2;
 
     /// <summary>The repeated states, by roll call (oldest first) and drone. Only those of drones that are heard may be
     /// used.</summary>
@@ -86,7 +86,7 @@ internal sealed class FleetRoll(FlightPlan plan)
         {
             Close();
             _current = Procedure.RollAt(context.Now);
-            Enrol(context, neighbours);
+            ChooseEntries(context, neighbours);
             NoteRepeated(context);
             _isStart = false;
         }
@@ -192,7 +192,7 @@ internal sealed class FleetRoll(FlightPlan plan)
         }
 
         _repeated.Add([.. plan.Drones.Select(drone => StateOf(context, drone).Body)]);
-        if (_repeated.Count > Repeated + 1)
+        if (_repeated.Count > RepeatedRolls + 1)
         {
             _repeated.RemoveAt(0);
         }
@@ -200,7 +200,7 @@ internal sealed class FleetRoll(FlightPlan plan)
 
     /// <summary>Chooses the drones to track: all, or in a large fleet the neighbours. If roll calls were skipped until
     /// now, each of them counts as just heard, since no drone could be missing.</summary>
-    private void Enrol(AgentContext context, List<Contact> neighbours)
+    private void ChooseEntries(AgentContext context, List<Contact> neighbours)
     {
         bool isFirst = Entries.Count == 0;
         if (Procedure.HasFullRoll && !isFirst)

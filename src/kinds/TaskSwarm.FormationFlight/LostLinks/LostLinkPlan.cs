@@ -30,7 +30,7 @@ internal sealed class LostLinkPlan
     private const long RollMicros = 200_000, LargeFleetRollMicros = 500_000;
 
     /// <summary>The time to fly back to a stopping point, in time constants of braking.</summary>
-    private const double Returning = 3;
+    private const double ReturnFactor = 3;
 
     /// <summary>The longest wait for a turn to leave is this time multiplied by the square root of the number of
     /// drones, s.</summary>
@@ -55,7 +55,7 @@ internal sealed class LostLinkPlan
         Doubt = link.Loss > 0 ? RollPeriod + SimDuration.FromSeconds(Math.Min(MaxDoubtSeconds, 2 * gap)) : default;
         StopsAfter = SilenceDetector.SilentAfter(plan) + plan.TalkTime + (RollPeriod * 3) + Doubt;
         ReservedAfter = SimDuration.FromSeconds(Math.Max(
-            SilenceDetector.LostAfter(plan).Seconds, StopsAfter.Seconds + (Returning * plan.BrakingSeconds)));
+            SilenceDetector.LostAfter(plan).Seconds, StopsAfter.Seconds + (ReturnFactor * plan.BrakingSeconds)));
     }
 
     public FlightPlan Flight { get; }

@@ -28,7 +28,7 @@ internal sealed class Lander(FlightPlan plan, int number) : IModePilot, ITrack
     private const double MaxStallSeconds = 20;
 
     /// <summary>The radius around the spot in which the drone looks for other drones, m.</summary>
-    private const double Sight = 50;
+    private const double LookRadius = 50;
     private static readonly SimDuration LookEvery = SimDuration.FromMillis(1000);
 
     private readonly Progress _progress = new(plan.Scale);
@@ -65,7 +65,7 @@ internal sealed class Lander(FlightPlan plan, int number) : IModePilot, ITrack
 
     /// <summary>The horizontal distance from its spot within which other drones expect an unheard drone to descend, m.
     /// </summary>
-    private double Shaft => plan.Scale + plan.Gps.Noise;
+    private double ShaftRadius => plan.Scale + plan.Gps.Noise;
 
     /// <summary>The height at which a drone flies from a position to a spot if no hill is between, m.</summary>
     public static double HeightHome(FlightPlan plan, Vec3 position, Vec3 spot)
@@ -107,7 +107,7 @@ internal sealed class Lander(FlightPlan plan, int number) : IModePilot, ITrack
 
     /// <summary>Whether the drone is so near to touchdown on its spot that it is in no other drone's way.</summary>
     public bool IsTouchingDown(DroneBody body) =>
-        IsDescending && body.Estimate.Position.DistanceTo(_spot) < 2 * Shaft;
+        IsDescending && body.Estimate.Position.DistanceTo(_spot) < 2 * ShaftRadius;
 
     /// <summary>Notes that another mode flies the drone in this tick. The landing later continues from wherever the
     /// drone then is.</summary>
@@ -128,7 +128,7 @@ internal sealed class Lander(FlightPlan plan, int number) : IModePilot, ITrack
     public void FlyHomeAt(double height, DroneBody body)
     {
         Vec3 here = SeparationGuard.StoppingPoint(body.Estimate, plan.BrakingSeconds);
-        bool isInShaft = VectorMath.Horizontal(_spot - here).Length < Shaft;
+        bool isInShaft = VectorMath.Horizontal(_spot - here).Length < ShaftRadius;
         if (!_keepsHeight && !isInShaft && Place == LandingPlace.Home && body.IsAirborne && !IsRoofedBelow(height))
         {
             _keepsHeight = true;
@@ -183,7 +183,7 @@ internal sealed class Lander(FlightPlan plan, int number) : IModePilot, ITrack
         // A drone that the wind carries off lands wherever it has drifted to.
         bool isAdrift = Place == LandingPlace.Here && EnergyBudget.IsTooWindy(plan);
         bool isBesideRoof = height < plan.Airspace.Clearance && plan.Airspace.Terrain.Roofs.LevelAt(_spot) is not null;
-        double begins = _keepsHeight || isBesideRoof ? Shaft : Near;
+        double begins = _keepsHeight || isBesideRoof ? ShaftRadius : Near;
         IsDescending = isAdrift || (level.Length < (IsDescending ? 2 * Near : begins)
             && (position.Z < _height + plan.Scale || !IsRoofedBelow(position.Z)));
         if (!IsDescending)
@@ -220,7 +220,7 @@ internal sealed class Lander(FlightPlan plan, int number) : IModePilot, ITrack
         if (_bypass is [var next, ..])
         {
             double left = position.DistanceTo(next);
-            if (left < Shaft || _progress.StalledFor(context.Now, left) > MaxStallSeconds / 4)
+            if (left < ShaftRadius || _progress.StalledFor(context.Now, left) > MaxStallSeconds / 4)
             {
                 _bypass.RemoveAt(0);
                 _progress.Reset();
@@ -232,7 +232,7 @@ internal sealed class Lander(FlightPlan plan, int number) : IModePilot, ITrack
         {
             double lowest = _spot.Z + (2 * plan.Scale) + Margins.ForFix(plan.Gps);
             _height = Math.Max(lowest, other.Position.Z - (Room * guard.Downwash));
-            body.Around.Within(context, other.Position, Sight, _others);
+            body.Around.Within(context, other.Position, LookRadius, _others);
             bool IsTaken(Vec3 shaft) => _others.Exists(drone => drone.Position.Z > _height
                 && VectorMath.Horizontal(drone.Position - shaft).Length < Room * guard.Comfort);
             Vec3 shaft = plan.Airspace.LandingSpot(_spot, IsTaken, 0);
@@ -266,7 +266,7 @@ internal sealed class Lander(FlightPlan plan, int number) : IModePilot, ITrack
     private void AvoidTakenSpot(AgentContext context, DroneBody body, GuardParameters guard)
     {
         const double Margin = 1.1;
-        body.Around.Within(context, _spot, Sight, _others);
+        body.Around.Within(context, _spot, LookRadius, _others);
         bool isPad = _spot == plan.Airspace.Terrain.Below(Home);
         double lower = isPad ? _spot.Z : Math.Max(_spot.Z, body.Reported.Position.Z - (guard.Separation / 2));
         double room = Margin * (isPad ? Math.Max(plan.Control.Collision, guard.FromParked - (2 * plan.Gps.Noise))

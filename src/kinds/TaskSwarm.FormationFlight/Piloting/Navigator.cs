@@ -16,7 +16,7 @@ internal sealed class Navigator(FlightPlan plan)
 {
     /// <summary>A planned path leads to where the target will be after this many seconds, or later if that place is not
     /// free.</summary>
-    private const double Ahead = 3;
+    private const double LeadSeconds = 3;
     private const double FarthestAhead = 600;
 
     private const double StalledSeconds = 4;
@@ -140,7 +140,7 @@ internal sealed class Navigator(FlightPlan plan)
         Vec3 position = body.Estimate.Position;
         if (plan.PlansWays && context.Now >= _nextLook)
         {
-            Look(context.Now, position, track);
+            Replan(context.Now, position, track);
         }
 
         Body aim = track.At(now);
@@ -272,20 +272,20 @@ internal sealed class Navigator(FlightPlan plan)
         return context.Now.Seconds < _yieldsUntil ? away.Normalized() * SideSpeed : null;
     }
 
-    private void Look(SimTime now, Vec3 position, ITrack track)
+    private void Replan(SimTime now, Vec3 position, ITrack track)
     {
         _nextLook = Ticks.After(now, LookEvery);
         _isCutOff = false;
         Airspace airspace = plan.Airspace;
         Vec3 aim = track.At(now.Seconds).Position;
-        Vec3 goal = track.At(now.Seconds + Ahead).Position;
+        Vec3 goal = track.At(now.Seconds + LeadSeconds).Position;
         if (airspace.IsClear(position, aim) && airspace.IsClear(aim, goal))
         {
             _way.Clear();
             return;
         }
 
-        double ahead = Ahead;
+        double ahead = LeadSeconds;
         while (ahead < FarthestAhead && !airspace.IsFree(goal))
         {
             ahead *= 1.2;
@@ -306,7 +306,7 @@ internal sealed class Navigator(FlightPlan plan)
         // hazard.
         if (plan.HasPads && goal == aim)
         {
-            ahead = Ahead;
+            ahead = LeadSeconds;
         }
 
         _pace = Math.Min(plan.CruiseSpeed, Math.Max(SlowestPace, WayLeft(position) / ahead));

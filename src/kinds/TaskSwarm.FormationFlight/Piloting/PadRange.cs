@@ -17,11 +17,11 @@ internal sealed record PadRange(FlightPlan Plan, int Drone)
 
     /// <summary>The largest share of the battery that a drone keeps in order to reach the second-nearest pad too.
     /// </summary>
-    private const double ForChoice = 0.05;
+    private const double SecondPadShare = 0.05;
 
     /// <summary>The share of a fresh battery that plans count on, since a drone does not stand exactly on its spot.
     /// </summary>
-    private const double Fresh = 0.98;
+    private const double FreshShare = 0.98;
 
     private IEnumerable<int> Pads => Enumerable.Range(0, Plan.BatteryPads.Count);
 
@@ -39,7 +39,7 @@ internal sealed record PadRange(FlightPlan Plan, int Drone)
     public static double WithChoice(FlightPlan plan, IEnumerable<double> ways)
     {
         double[] least = [.. ways.Order().Take(2)];
-        return Math.Min(least[^1], least[0] + (ForChoice * plan.Model.Battery));
+        return Math.Min(least[^1], least[0] + (SecondPadShare * plan.Model.Battery));
     }
 
     /// <summary>The energy to fly to a place, work there for at least <see cref="ShortestStint"/>, and return to a pad.
@@ -61,7 +61,7 @@ internal sealed record PadRange(FlightPlan Plan, int Drone)
     /// <param name="need">The energy needed for the goal, as a function of the starting place.</param>
     public int[] Towards(Vec3 position, double joules, Func<Vec3, double> need)
     {
-        double full = Fresh * Plan.Model.Battery;
+        double full = FreshShare * Plan.Model.Battery;
         List<int> left = [.. Pads];
         List<int> stage = left.FindAll(pad => need(Spot(pad)) <= full);
         while (stage.Count > 0)

@@ -128,7 +128,7 @@ internal sealed class Searcher(FlightPlan plan) : IModePilot, ITrack
         // A nearby drone whose computer is down may restart and leave, so allow more time.
         bool isBlocked = body.Around.Drones.Exists(static other => other.IsDown);
         bool waits = !isDue || navigator.IsInTraffic(body) || (isBlocked && IsOnStrip);
-        if (isDue && left <= Within(hasBegun))
+        if (isDue && left <= ArrivalRadius(hasBegun))
         {
             Arrive(context.Now, hasBegun);
         }
@@ -157,7 +157,7 @@ internal sealed class Searcher(FlightPlan plan) : IModePilot, ITrack
 
     /// <summary>The distance from an end of the task within which the drone has arrived, m. It is tighter at the start
     /// of a strip, which must not begin with a gap.</summary>
-    private double Within(bool hasBegun)
+    private double ArrivalRadius(bool hasBegun)
     {
         double tolerance = plan.Control.Tolerance;
         double usual = Math.Max(tolerance, 2 * plan.Gps.Noise);

@@ -18,7 +18,7 @@ internal sealed class SlotEntry(FlightPlan plan)
 
     /// <summary>About the longest wait for the inner neighbours, s, since an inner slot may have lost its drone.
     /// </summary>
-    private const double Patience = 15;
+    private const double MaxWaitSeconds = 15;
 
     private bool _isTight;
     private double _entersAt;
@@ -57,7 +57,7 @@ internal sealed class SlotEntry(FlightPlan plan)
         {
             _entersAt = away < 1 && IsNext(shape, own, frame, body.Around.Drones)
                 ? now
-                : Math.Min(_entersAt, now + Patience + (wide.DistanceTo(own) / Speed / plan.Scale));
+                : Math.Min(_entersAt, now + MaxWaitSeconds + (wide.DistanceTo(own) / Speed / plan.Scale));
         }
 
         double share = Widening - (Math.Max(0, now - _entersAt) * Speed * plan.Scale / shape.Radius);

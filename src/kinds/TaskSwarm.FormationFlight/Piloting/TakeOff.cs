@@ -14,7 +14,7 @@ internal sealed class TakeOff(FlightPlan plan)
     public const double Height = 5;
 
     /// <summary>Height of the climb if the goal is at ground level, m.</summary>
-    private const double Hop = 2;
+    private const double HopHeight = 2;
 
     /// <summary>A goal within this level distance is straight above, m.</summary>
     private const double Overhead = 0.5;
@@ -41,7 +41,7 @@ internal sealed class TakeOff(FlightPlan plan)
         double rise = goal.Z - ground.Z;
         double overhead = Overhead * plan.Scale;
         bool isOverhead = VectorMath.Horizontal(goal - ground).Length < overhead + Margins.ForFix(plan.Gps);
-        double wanted = isOverhead || Math.Abs(rise) >= overhead ? Math.Abs(rise) : Hop * plan.Scale;
+        double wanted = isOverhead || Math.Abs(rise) >= overhead ? Math.Abs(rise) : HopHeight * plan.Scale;
         double most = (plan.HasPads ? Lander.SafeHeight : Height) * plan.Scale;
         return Math.Min(Math.Min(wanted, most), plan.Airspace.Ceiling - ground.Z);
     }

@@ -7,7 +7,7 @@ namespace TaskSwarm.FormationFlight.Shapes;
 internal sealed class StrokePart
 {
     /// <summary>Cosine of 40 degrees: a stroke that turns by more has a corner.</summary>
-    private const double Straight = 0.766;
+    private const double StraightCosine = 0.766;
 
     private readonly List<(double Along, Vec3 At)> _points;
 
@@ -33,7 +33,7 @@ internal sealed class StrokePart
         for (int i = 1; i < straightness.Length; i++)
         {
             part.Add(whole._points[i].At);
-            if (straightness[i] < Straight && whole.Within(i, reach).All(
+            if (straightness[i] < StraightCosine && whole.Within(i, reach).All(
                 other => other < i ? straightness[i] < straightness[other] : straightness[i] <= straightness[other]))
             {
                 yield return part;

@@ -124,7 +124,7 @@ internal static class FlightLog
         double aloft = Math.Min(Drift, heights.Max() / 4);
 
         // From the first or last point that is surely in flight, walks down to the point of take-off or landing.
-        int Foot(int i, int step)
+        int GroundIndexFrom(int i, int step)
         {
             while (i + step >= 0 && i + step < heights.Length
                 && (heights[i + step] < heights[i] || heights[i] > heights[step < 0 ? 0 : ^1] + Sink))
@@ -135,8 +135,8 @@ internal static class FlightLog
             return i;
         }
 
-        int up = startsAloft ? 0 : Foot(Array.FindIndex(heights, height => height >= aloft), -1);
-        int down = Foot(Array.FindLastIndex(heights, height => height >= aloft), 1);
+        int up = startsAloft ? 0 : GroundIndexFrom(Array.FindIndex(heights, height => height >= aloft), -1);
+        int down = GroundIndexFrom(Array.FindLastIndex(heights, height => height >= aloft), 1);
         return [.. points.Select((point, i) =>
         {
             int held = Math.Clamp(i, up, down);

@@ -16,7 +16,7 @@ internal static class PolynomialPaths
 
     /// <summary>Two files continue each other if the first ends within this distance of where the second begins, m.
     /// </summary>
-    private const double Seam = 0.05;
+    private const double MaxJoinGap = 0.05;
 
     private const int Coefficients = 8;
 
@@ -27,7 +27,7 @@ internal static class PolynomialPaths
         (string Name, Polynomial[] Pieces)[][] folders =
             [.. files.GroupBy(file => Path.GetDirectoryName(file.Name)).Select(folder => folder.ToArray())];
         if (folders.Length > 1 && folders.All(folder => folder.Length > 1 && folder.Zip(folder.Skip(1)).All(
-            pair => pair.First.Pieces[^1].End.DistanceTo(pair.Second.Pieces[0].At(0)) < Seam)))
+            pair => pair.First.Pieces[^1].End.DistanceTo(pair.Second.Pieces[0].At(0)) < MaxJoinGap)))
         {
             show.Note("each folder is one drone, which flies its files one after another");
             files = [.. folders.Select(

@@ -98,7 +98,7 @@ internal static partial class ShowFiles
     {
         if (!file.IsZip && file.Initial == '{')
         {
-            return new Show(TimedLines.Read(file, site));
+            return new Show(TimedGeoJson.Read(file, site));
         }
 
         FlightFile[] files = file.IsZip

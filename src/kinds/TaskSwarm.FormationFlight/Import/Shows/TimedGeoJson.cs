@@ -8,7 +8,7 @@ namespace TaskSwarm.FormationFlight.Import.Shows;
 
 /// <summary>Reads GeoJSON as <c>export</c> writes it: a line for each drone, with a time and a light for each position.
 /// </summary>
-internal static class TimedLines
+internal static class TimedGeoJson
 {
     private const string TimesKey = "times_s";
 
