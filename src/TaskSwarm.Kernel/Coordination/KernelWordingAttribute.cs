@@ -52,7 +52,7 @@ internal sealed class KernelWordingAttribute : EventWordingAttribute
             or RoleVacated or LeaderElected or InterimBegan or TermRaised or PartAdopted => EventImportance.Recovery,
         TaskReannounced e when IsFailure(e.Reason) => EventImportance.Recovery,
 
-        // The award tells of the bids, or else the new announcement.
+        // The award's sentence, or else that of the new announcement, already reports the bids.
         RoundDecided { Proposals: > 0 } => EventImportance.Routine,
         TaskAwarded or TaskReannounced or TaskCancelled or RoundDecided or BidCameLate or PartAnnounced =>
             EventImportance.Negotiation,
@@ -61,7 +61,7 @@ internal sealed class KernelWordingAttribute : EventWordingAttribute
         _ => base.ImportanceOf(domainEvent),
     };
 
-    /// <summary>The importance of an event where it depends on the circumstances; else null.</summary>
+    /// <summary>The importance of an event if it depends on the circumstances; otherwise null.</summary>
     public static EventImportance? ImportanceOf(DomainEvent domainEvent, in EventCircumstances known) =>
         domainEvent switch
         {
@@ -144,7 +144,9 @@ internal sealed class KernelWordingAttribute : EventWordingAttribute
 
     private static FormattableString Due(TaskAnnounced e) => If(e.Due < SimTime.Never, $", due at {e.Due}");
 
-    /// <summary>That a crash is in the scenario tells a reader nothing.</summary>
+    /// <summary>
+    /// The cause in parentheses; omitted for a scripted crash, where it would tell the reader nothing.
+    /// </summary>
     private static FormattableString Aside(string cause) =>
         If(cause is not (Reason.ScriptedCrash or ""), $" ({cause})");
 
@@ -152,7 +154,9 @@ internal sealed class KernelWordingAttribute : EventWordingAttribute
         applies ? clause : (FormattableString)$"";
 }
 
-/// <summary>What the scenario and earlier events say about an event of the kernel. The default knows nothing.</summary>
+/// <summary>
+/// Context from the scenario and earlier events, used to word an event of the kernel. The default value has no context.
+/// </summary>
 internal readonly record struct EventCircumstances
 {
     /// <summary>Who had the task last, or who holds the role of a leader that restarts.</summary>

@@ -4,7 +4,7 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Runs;
 
-/// <summary>What the engine's general parts of a simulation are to elections, peers and forks.</summary>
+/// <summary>Extension methods that view a simulation's generic engine parts as elections, peers and forks.</summary>
 internal static class SimulationParts
 {
     extension(Simulation simulation)
@@ -18,7 +18,7 @@ internal static class SimulationParts
         public Election? ElectionOf(AgentId leader) => simulation.ProtocolOf(leader) as Election;
     }
 
-    /// <summary>The simulation of a fork, whose readers know the scenarios before it.</summary>
+    /// <summary>The simulation of a fork, extended so that its readers know the earlier scenarios.</summary>
     public static Simulation After(this Simulation fork, Simulation parent, SimTime at)
     {
         if (fork.Forks?.Lists is null || parent.Forks?.GetType() != fork.Forks.GetType() || at == SimTime.Zero)

@@ -7,19 +7,23 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Elections;
 
-/// <summary>What the scenario tells all agents about the election of one leader's successors.</summary>
-/// <param name="Leader">The leader, whose address the role keeps.</param>
+/// <summary>The settings, known to all agents, for electing the successors of one leader.</summary>
+/// <param name="Leader">The original leader. The role keeps this address when it moves.</param>
 /// <param name="Voters">The agents that vote and may be elected, the most preferred first.</param>
-/// <param name="Journal">The agent at whose place the journal is; the leader for the place where it started.</param>
+/// <param name="Journal">
+/// The agent that hosts the journal; the leader's id means the place where the leader started.
+/// </param>
 /// <param name="Heartbeat">The period in which a leader is normally heard.</param>
 /// <param name="Lease">How long a leader may be silent.</param>
-/// <param name="Pause">How long an answer is awaited.</param>
+/// <param name="Pause">The timeout for an answer.</param>
 /// <param name="RoundTrip">The longest time that a message and its answer take, without airtime.</param>
 internal sealed record Election(
     AgentId Leader, IReadOnlyList<AgentId> Voters, AgentId Journal, SimDuration Heartbeat, SimDuration Lease,
     SimDuration Pause, SimDuration RoundTrip) : IRoleProtocol
 {
-    /// <summary>All voters may stand at once, so the messages of an election grow with the square of this.</summary>
+    /// <summary>
+    /// All voters may be candidates at once, so an election's messages grow with the square of the number of voters.
+    /// </summary>
     public const int MaxVoters = 64;
 
     /// <summary>How often a voter asks the leader, the other voters or the journal before it gives up.</summary>
@@ -28,17 +32,22 @@ internal sealed record Election(
     /// <summary>The tasks that every voter knows without a message.</summary>
     public IReadOnlyList<CommonTask> CommonTasks { get; init; } = [];
 
-    /// <summary>The silence after which a voter asks for the leader. It ends between two heartbeats, so that the order
-    /// of a heartbeat and an answer never decides.</summary>
-    public SimDuration Patience => Lease - new SimDuration(Heartbeat.Micros / 2);
+    /// <summary>
+    /// How long the leader may be silent before a voter asks for it. The timeout falls between two heartbeats, so that
+    /// the outcome never depends on whether a heartbeat or an answer arrives first.
+    /// </summary>
+    public SimDuration SilenceTimeout => Lease - new SimDuration(Heartbeat.Micros / 2);
 
-    /// <summary>The time after a lease in which a successor is normally heard: one heartbeat of a holder, and three
-    /// series of tries.</summary>
+    /// <summary>
+    /// The time after a lease expires within which a successor is normally heard: two heartbeat intervals plus three
+    /// series of <see cref="Tries"/>.
+    /// </summary>
     public SimDuration Duration => (Heartbeat * 2) + (Pause * (3 * Tries));
 
     IReadOnlyList<AgentId> IRoleProtocol.Members => Voters;
 
-    /// <summary>A machine's place in the order of succession. The leader's own machine is no voter, and comes last.
+    /// <summary>
+    /// A machine's position in the order of succession. The leader's own machine is not a voter, and comes last.
     /// </summary>
     public int RankOf(AgentId machine)
     {
@@ -54,8 +63,9 @@ internal sealed record Election(
     }
 
     /// <summary>
-    /// A machine's first term after another. The machines own the numbers in turn, as the ballots of Paxos are owned
-    /// (Lamport 1998), so no two lead in one term although no majority is needed. Term 1 is that of the leader's own.
+    /// The smallest term after <paramref name="term"/> that belongs to a machine. Term numbers are assigned to the
+    /// machines round-robin, like Paxos ballots (Lamport 1998), so no two machines lead in the same term although no
+    /// majority is needed. Term 1 belongs to the original leader.
     /// </summary>
     public int TermAfter(int term, AgentId machine)
     {
@@ -64,7 +74,9 @@ internal sealed record Election(
         return own > term ? own : own + ((((term - own) / machines) + 1) * machines);
     }
 
-    /// <summary>A journal at its leader's place outlives the leader.</summary>
+    /// <summary>
+    /// Whether the journal is up. A journal at the leader's original place survives the leader's failure.
+    /// </summary>
     public bool IsJournalUp(RegionCore region) => Journal == Leader || region.Run.Succession.IsUp(Journal);
 
     public Companion CreateCompanion() => new Elector { Leader = Leader };
@@ -97,8 +109,11 @@ internal sealed record Election(
             _ => (null, receiver == Leader ? world.Table.HolderOf(Leader) : receiver),
         };
 
-    /// <summary>A message goes directly if its sender knows the receiver's machine. The journal hears it too and passes
-    /// it on, so whoever reaches the journal is served, wherever the role is.</summary>
+    /// <summary>
+    /// The delay of a message to or from the role; null if it is lost. The message goes directly if its sender knows
+    /// the receiver's machine. Otherwise, or if that fails, the journal relays it, so any agent that reaches the
+    /// journal also reaches the role.
+    /// </summary>
     public SimDuration? DelayOf(
         RegionCore region, AgentCell sender, AgentId receiver, in NetworkModel.Crossing direct, SimDuration? delay)
     {
@@ -120,12 +135,12 @@ internal sealed record Election(
     }
 }
 
-/// <summary>A task that all agents learn of at an instant.</summary>
+/// <summary>A task that all agents know from <c>KnownFrom</c> on, without a message.</summary>
 internal sealed record CommonTask(TaskSpec Task, SimTime KnownFrom);
 
 internal static class ElectionContext
 {
-    /// <summary>Null unless a leader's successors are elected.</summary>
+    /// <summary>The election of a leader's successors; null if they are not elected.</summary>
     public static Election? ElectionOf(this AgentContext context, AgentId leader) =>
         context.RoleOf(leader)?.Protocol as Election;
 }

@@ -3,19 +3,24 @@ using TaskSwarm.Kernel.Events;
 
 namespace TaskSwarm.Kernel.Elections;
 
-/// <summary>The agent that emits this is elected by those that it reaches.</summary>
+/// <summary>The emitting agent has been elected by the voters that it can reach.</summary>
 /// <param name="Leader">The leader whose role it is to take.</param>
-/// <param name="Term">No other agent is elected for the same.</param>
-/// <param name="Votes">With its own.</param>
+/// <param name="Term">The term; no other agent is elected for the same term.</param>
+/// <param name="Votes">The number of votes, including its own.</param>
 internal sealed record LeaderElected(AgentId Leader, int Term, int Votes) : DomainEvent;
 
-/// <summary>The elected agent that emits this does not reach the leader's journal, and leads without it.</summary>
+/// <summary>
+/// The emitting agent is elected but cannot reach the leader's journal, and leads without it as interim leader.
+/// </summary>
 internal sealed record InterimBegan(AgentId Leader, int Term) : DomainEvent;
 
-/// <summary>The leader that emits this has heard of an interim leader, and ends its term by beginning a later one.
+/// <summary>
+/// The emitting leader has heard of an interim leader, and ends the interim term by starting a higher term.
 /// </summary>
 internal sealed record TermRaised(int Term) : DomainEvent;
 
-/// <summary>The leader that emits this has lost its holder or its journal. The crash that follows only stops the role,
-/// and is no failure of its own.</summary>
+/// <summary>
+/// The emitting leader has lost the agent that hosts its role, or its journal. The crash event that follows only stops
+/// the role, and does not count as a separate failure.
+/// </summary>
 internal sealed record RoleVacated : DomainEvent;

@@ -14,17 +14,17 @@ internal abstract record ElectionMessage(AgentId Leader) : IControlMessage
     public virtual int SizeBytes => HeaderBytes;
 }
 
-/// <summary>Asks whoever has the role for a sign of life.</summary>
+/// <summary>Asks the current holder of the role whether it is alive.</summary>
 internal sealed record LeaderProbe(AgentId Leader) : ElectionMessage(Leader);
 
-/// <summary>The role has a holder that reaches the journal.</summary>
+/// <summary>Announces that the role has a holder that can reach the journal.</summary>
 /// <param name="Leader">The role.</param>
 /// <param name="Term">The holder's term.</param>
-/// <param name="IsAtRest">Whether it will do nothing until it gets a message.</param>
-/// <param name="Holder">The machine that says so.</param>
+/// <param name="IsAtRest">Whether the leader has no timer pending, and so does nothing until it gets a message.</param>
+/// <param name="Holder">The machine that holds the role.</param>
 internal sealed record LeaderPresent(AgentId Leader, int Term, bool IsAtRest, AgentId Holder) : ElectionMessage(Leader);
 
-/// <summary>The sender stands for the role.</summary>
+/// <summary>Asks for a vote: the sender is a candidate for the role.</summary>
 internal sealed record VoteRequest(AgentId Leader) : ElectionMessage(Leader);
 
 /// <summary>A vote, with the latest term that the voter knows.</summary>
@@ -33,13 +33,18 @@ internal sealed record VoteCast(AgentId Leader, bool IsFor, int Term) : Election
 /// <summary>An elected voter asks the journal for the role.</summary>
 internal sealed record JournalClaim(AgentId Leader, int Term) : ElectionMessage(Leader);
 
-/// <summary>A voter that waits for another to take the role asks the journal whether anybody has.</summary>
+/// <summary>
+/// A voter that waits for another agent to take the role asks the journal whether the role is still vacant.
+/// </summary>
 internal sealed record VacancyQuery(AgentId Leader) : ElectionMessage(Leader);
 
 /// <summary>The journal's answer if the role has been vacant for longer than an election takes.</summary>
 internal sealed record RoleVacant(AgentId Leader, int Term) : ElectionMessage(Leader);
 
-/// <summary>A result on its way from a worker through another voter to the role, or back as its receipt.</summary>
+/// <summary>
+/// A worker's result, relayed by another voter to the leader; with <c>IsReceipt</c>, its acknowledgement on the way
+/// back.
+/// </summary>
 internal sealed record RelayedResult(AgentId Leader, AgentId Worker, InformDone Result, bool IsReceipt = false)
     : ElectionMessage(Leader)
 {
@@ -49,9 +54,9 @@ internal sealed record RelayedResult(AgentId Leader, AgentId Worker, InformDone 
 /// <summary>The heartbeat of an interim leader, which asks all voters what they hold.</summary>
 internal sealed record InterimBeat(AgentId Leader, int Term) : ElectionMessage(Leader);
 
-/// <summary>What a voter holds and has done.</summary>
+/// <summary>A voter's answer to an <see cref="InterimBeat"/>: the tasks that it holds and has finished.</summary>
 /// <param name="Leader">The role.</param>
-/// <param name="Follows">Whether it takes tasks from the interim leader, instead of from another.</param>
+/// <param name="Follows">Whether the voter follows this interim leader rather than another leader.</param>
 /// <param name="Held">Its awards.</param>
 /// <param name="Results">See <see cref="ContractNetParticipant.Results"/>.</param>
 internal sealed record HolderReport(
@@ -70,7 +75,7 @@ internal sealed record InterimCall(AgentId Leader, TaskSpec Task, IMessage? Term
     public override int SizeBytes => 256 + (Terms?.SizeBytes ?? 0);
 }
 
-/// <summary>Answers an <see cref="InterimCall"/>; without a cost it is a refusal.</summary>
+/// <summary>Answers an <see cref="InterimCall"/>; a null cost is a refusal.</summary>
 internal sealed record InterimBid(AgentId Leader, TaskId Task, double? Cost) : ElectionMessage(Leader);
 
 /// <summary>An interim leader awards a task in the name of the role.</summary>
@@ -79,7 +84,7 @@ internal sealed record InterimAward(AgentId Leader, AcceptProposal Award) : Elec
     public override int SizeBytes => Award.SizeBytes;
 }
 
-/// <summary>An elector's timer. Only that with the latest number counts.</summary>
+/// <summary>An elector's timer. Only the timer with the latest number is valid.</summary>
 internal sealed record ElectorTimer(AgentId Leader, int Number) : ElectionMessage(Leader);
 
 /// <summary>The deadline of an interim leader's call, by its number.</summary>

@@ -7,13 +7,14 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.Kernel.Elections;
 
 /// <summary>
-/// The agent on a voter's machine that watches one leader, votes, and stands for its role. It is the bully algorithm
-/// (Garcia-Molina 1982) with Raft's leases and terms: a candidate wins unless a voter objects, because it still hears a
-/// leader or is preferred itself. So each side of a partition elects its own. The winner claims the role at the
-/// journal, and is an <see cref="InterimLeader"/> for as long as it gets no answer. If the role stays vacant, since
-/// that winner is deaf or out of the journal's reach, the journal tells any voter that asks, which then claims it.
+/// The agent on a voter's machine that watches one leader, votes, and runs for the leader's role. It implements the
+/// bully algorithm (Garcia-Molina 1982) with Raft's leases and terms: a candidate wins unless a voter objects, because
+/// that voter still hears a leader or ranks higher. So each side of a partition elects its own leader. The winner
+/// claims the role at the journal, and acts as <see cref="InterimLeader"/> for as long as it gets no answer. If the
+/// role stays vacant, because the winner receives nothing or cannot reach the journal, the journal tells any voter that
+/// asks, and that voter then claims the role.
 /// </summary>
-/// <remarks>It listens to what the leader says to its machine anyway, and sends nothing while it hears enough.
+/// <remarks>It overhears the leader's normal messages to its machine, and sends nothing while those keep arriving.
 /// <para>The order of succession begins with the agents in <c>supervision.standby</c>, and up to two other leaders. The
 /// leader's workers follow, in the order of the scenario file. A worker that is cut off from all others elects itself,
 /// so its work counts at once. If only the link between one worker and its leader is cut, the other voters pass that
@@ -22,19 +23,19 @@ namespace TaskSwarm.Kernel.Elections;
 /// </remarks>
 internal sealed class Elector : Companion
 {
-    /// <summary>Limits the growing wait of a candidate to whom others keep objecting, in heartbeats.</summary>
+    /// <summary>The longest back-off of a candidate to whom voters keep objecting, in heartbeats.</summary>
     private const int MaxBackOff = 16;
 
     private readonly ResultRelay _relay = new();
     private Phase _phase;
 
-    /// <summary>The latest term that it knows.</summary>
+    /// <summary>The latest term that this voter knows.</summary>
     private int _term = 1;
 
-    /// <summary>The interim leader that it follows; none while it follows the role.</summary>
+    /// <summary>The interim leader that this voter follows; <c>None</c> while it follows the regular leader.</summary>
     private AgentId _interim = AgentId.None;
 
-    /// <summary>When it asks for the leader unless it hears one before.</summary>
+    /// <summary>When this voter starts probing for the leader, unless it hears a leader before.</summary>
     private SimTime _doubtFrom;
     private int _tries;
     private int _backOff = 1;
@@ -46,10 +47,12 @@ internal sealed class Elector : Companion
 
     private enum Phase
     {
-        /// <summary>It trusts a leader until <see cref="_doubtFrom"/>.</summary>
+        /// <summary>The voter trusts a leader until <see cref="_doubtFrom"/>.</summary>
         Following,
 
-        /// <summary>It has no leader, and gives others until <see cref="_doubtFrom"/> to provide one.</summary>
+        /// <summary>
+        /// The voter has no leader, and waits until <see cref="_doubtFrom"/> for another candidate to win.
+        /// </summary>
         Waiting,
         Probing,
         Standing,
@@ -57,12 +60,14 @@ internal sealed class Elector : Companion
         Leading,
     }
 
-    /// <summary>The machine from which it has last heard the role; null if it has not heard it.</summary>
+    /// <summary>The machine from which this voter last heard the leader; null if it never has.</summary>
     public AgentId? KnownHolder { get; private set; }
 
     private bool IsElected => _phase is Phase.Claiming or Phase.Leading;
 
-    /// <summary>Begins to watch, also after a crash of its machine, which leaves it only the term.</summary>
+    /// <summary>
+    /// Starts watching the leader. Also called after a crash of the machine, across which the term is kept.
+    /// </summary>
     public override void OnStart(AgentContext context)
     {
         _isTimerSet = false;
@@ -73,15 +78,17 @@ internal sealed class Elector : Companion
     {
         KnownHolder = source ?? KnownHolder;
 
-        // An elected voter waits for the later term, so that its own has an end.
+        // An elected voter follows again only when it hears a higher term, so that its own term is formally ended.
         if (!IsElected)
         {
             Follow(context, AgentId.None);
         }
     }
 
-    /// <summary>Asks for the leader if that is due. The kernel calls this whenever the machine is active, so an own
-    /// timer is needed only if the machine has none soon.</summary>
+    /// <summary>
+    /// Probes for the leader if the timeout has passed. The kernel calls this whenever the machine is active, so the
+    /// elector sets its own timer only if the machine has no timer due soon.
+    /// </summary>
     public override void Watch(AgentContext context)
     {
         if (_phase == Phase.Waiting || _interim != AgentId.None)
@@ -104,13 +111,15 @@ internal sealed class Elector : Companion
         }
     }
 
-    /// <summary>Trusts the role until the next whole multiple of its patience, so that the instants at which it asks
-    /// do not depend on how long the answers took.</summary>
+    /// <summary>
+    /// Extends the trust in the leader by a whole multiple of the timeout, so that the times of probes do not depend on
+    /// how long the answers took.
+    /// </summary>
     public void RenewTrust(Election election, SimTime now)
     {
         if (_phase == Phase.Following && _doubtFrom <= now)
         {
-            _doubtFrom += election.Patience * (((now - _doubtFrom).Micros / election.Patience.Micros) + 1);
+            _doubtFrom += election.SilenceTimeout * (((now - _doubtFrom).Micros / election.SilenceTimeout.Micros) + 1);
         }
     }
 
@@ -157,7 +166,7 @@ internal sealed class Elector : Companion
         else if (tag is ElectorTimer timer && timer.Number == _timer)
         {
             _isTimerSet = false;
-            GoOn(context);
+            Advance(context);
         }
     }
 
@@ -165,11 +174,13 @@ internal sealed class Elector : Companion
     {
         _phase = phase;
         _tries = 0;
-        GoOn(context);
+        Advance(context);
     }
 
-    /// <summary>Makes the next try of its phase, or goes on to the next phase after the last.</summary>
-    private void GoOn(AgentContext context)
+    /// <summary>
+    /// Makes the next attempt in the current phase, or moves to the next phase after the last attempt.
+    /// </summary>
+    private void Advance(AgentContext context)
     {
         Election election = context.ElectionOf(Leader)!;
         bool hasTried = _tries == Election.Tries;
@@ -211,7 +222,7 @@ internal sealed class Elector : Companion
     {
         _tries++;
 
-        // On a narrow link, questions that follow each other faster than they leave would jam it.
+        // Allow for transmission time; otherwise the retries would congest a slow link.
         SimDuration wait = context.ElectionOf(Leader)!.Pause + (context.TimeToSend(receivers, message.SizeBytes) * 2);
         context.SendControl(receivers, message);
         SetTimer(context, wait);
@@ -268,7 +279,10 @@ internal sealed class Elector : Companion
         Begin(context, Phase.Claiming);
     }
 
-    /// <summary>The journal may only just have come into reach, so its interim leader gets one more try.</summary>
+    /// <summary>
+    /// Claims a vacant role. A voter that follows an interim leader ignores the first notice: the journal may only just
+    /// have come into reach, so the interim leader gets one more chance to claim the role.
+    /// </summary>
     private void Hear(AgentContext context, RoleVacant vacant)
     {
         if (_knowsOfVacancy || _interim == AgentId.None)
@@ -286,7 +300,7 @@ internal sealed class Elector : Companion
         KnownHolder = present.Holder;
         if (IsElected && present.Term < _term)
         {
-            // It answers an earlier probe; the claim will bring a later term.
+            // This answers an earlier probe; the pending claim will produce a higher term.
             return;
         }
 
@@ -299,7 +313,7 @@ internal sealed class Elector : Companion
             RenewTrust(context.ElectionOf(Leader)!, context.Now);
         }
 
-        // A leader at rest is only missed by an agent that acts, so watching it need not keep the run going.
+        // Cancel the timer. Only an active agent needs an idle leader, so watching it must not keep the run going.
         _timer++;
         _isTimerSet = false;
         if (!present.IsAtRest)
@@ -347,7 +361,9 @@ internal sealed class Elector : Companion
 
     private bool HearsRole(SimTime now) => Trusts(now) && _interim == AgentId.None;
 
-    /// <summary>Follows an interim leader, or with none the role.</summary>
+    /// <summary>
+    /// Follows an interim leader, or the regular leader if <paramref name="interim"/> is <c>None</c>.
+    /// </summary>
     private void Follow(AgentContext context, AgentId interim)
     {
         _phase = Phase.Following;
@@ -355,7 +371,7 @@ internal sealed class Elector : Companion
         _knowsOfVacancy &= interim != AgentId.None;
         _own = null;
         _backOff = 1;
-        _doubtFrom = context.Now + context.ElectionOf(Leader)!.Patience;
+        _doubtFrom = context.Now + context.ElectionOf(Leader)!.SilenceTimeout;
     }
 
     private void Wait(AgentContext context, SimDuration time)

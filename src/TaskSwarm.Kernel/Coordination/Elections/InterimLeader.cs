@@ -10,8 +10,8 @@ namespace TaskSwarm.Kernel.Elections;
 
 /// <summary>
 /// Leads one side of a partition that cannot reach the journal. It knows only what the voters report and the
-/// <see cref="Election.CommonTasks"/>. It counts results, and auctions one by one the tasks whose holder it has not
-/// heard for a lease.
+/// <see cref="Election.CommonTasks"/>. It records results, and auctions, one at a time, the tasks whose holder it has
+/// not heard from for a lease.
 /// </summary>
 /// <remarks>It awards in the name of the role and acknowledges nothing. So holders keep repeating their reports, and
 /// the holder of the journal learns of all work when it is heard again, without a hand-over.
@@ -38,7 +38,8 @@ internal sealed class InterimLeader(SimDuration lease)
 
     public int Term { get; init; }
 
-    /// <summary>Whether a conversation is that of an interim leader's award, which no call of FIPA's precedes.
+    /// <summary>
+    /// Whether a conversation belongs to an interim leader's award, which no FIPA call for proposals precedes.
     /// </summary>
     public static bool HasAwarded(ConversationId conversation) => conversation.Announcement < 0;
 
@@ -48,7 +49,7 @@ internal sealed class InterimLeader(SimDuration lease)
         context.SendControl(election.Voters, new InterimBeat(Leader, Term));
         foreach ((TaskSpec task, SimTime knownFrom) in election.CommonTasks)
         {
-            // Somebody may hold it, and has a lease to say so.
+            // An agent may already hold the task, so it is auctioned only after a lease without such a report.
             if (knownFrom <= context.Now && !_done.Contains(task.Id.Number) && !_open.ContainsKey(task.Id.Number))
             {
                 _open[task.Id.Number] = new KnownTask(task, Terms: null, Attempt: 0, AgentId.None, context.Now);
@@ -107,7 +108,7 @@ internal sealed class InterimLeader(SimDuration lease)
 
         foreach (HeldTask held in report.Held.Where(held => !_done.Contains(held.Task.Id.Number)))
         {
-            // What an agent holds for another leader is that leader's concern, even if it falls silent.
+            // A task held for another leader is never re-auctioned here, even if its holder falls silent.
             SimTime heardAt = report.Follows ? context.Now : SimTime.Never;
             _open[held.Task.Id.Number] = new KnownTask(held.Task, held.Terms, held.Attempt, holder, heardAt);
         }
@@ -149,7 +150,10 @@ internal sealed class InterimLeader(SimDuration lease)
         context.ScheduleControl(wait, new InterimDeadline(Leader, Term, ++_calls));
     }
 
-    /// <summary>A task that nobody takes, or whose award is lost, is called for again a lease later.</summary>
+    /// <summary>
+    /// Awards the called task to the best bidder. A task that gets no bid, or whose award is lost, is called for again
+    /// a lease later.
+    /// </summary>
     private void Decide(AgentContext context)
     {
         int number = _called!.Value;
@@ -174,7 +178,9 @@ internal sealed class InterimLeader(SimDuration lease)
         return known with { Attempt = attempt, Holder = winner.Bidder };
     }
 
-    /// <summary>A task that is not done, with its latest award, and when it was last known to be taken care of.
+    /// <summary>
+    /// An unfinished task with its latest award. <c>HeardAt</c> is when it was last reported held, announced or
+    /// auctioned.
     /// </summary>
     private sealed record KnownTask(TaskSpec Task, IMessage? Terms, int Attempt, AgentId Holder, SimTime HeardAt);
 }

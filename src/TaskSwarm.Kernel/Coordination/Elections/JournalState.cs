@@ -5,24 +5,28 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Elections;
 
-/// <summary>The state of a <see cref="LeaderJournal"/>, beside that of its leader.</summary>
+/// <summary>The state of a <see cref="LeaderJournal"/>, in addition to the leader's own state.</summary>
 internal sealed class JournalState : RoleState
 {
-    /// <summary>When the journal has last answered its holder elsewhere, which renews the holder's lease.</summary>
+    /// <summary>When the journal last answered a remote holder of the role, which renews that holder's lease.</summary>
     public SimTime WrittenUntil { get; set; }
 
-    /// <summary>Whether the holder waits for an answer of the journal that will not come.</summary>
+    /// <summary>Whether the holder is waiting for an answer from the journal that will never come.</summary>
     public bool IsStalled { get; set; }
 
-    /// <summary>For each sender, the status that has reached the journal, but not yet a holder.</summary>
+    /// <summary>
+    /// For each sender, the latest status message that has reached the journal but not yet a holder of the role.
+    /// </summary>
     public SortedDictionary<AgentId, Envelope> Unread { get; } = [];
 
-    /// <summary>When the copy that the journal has last sent arrives.</summary>
+    /// <summary>When the journal's most recently sent copy arrives at the claimant.</summary>
     public SimTime CopiedUntil { get; set; }
 
     public override void OnDown() => IsStalled = false;
 
-    /// <summary>Gives a new holder the reports that the journal has kept, before any later ones.</summary>
+    /// <summary>
+    /// Delivers the status messages that the journal has kept to a new holder, before any later messages.
+    /// </summary>
     public override void OnRevived(RegionCore region, AgentCell role, SimTime now)
     {
         foreach (Envelope status in Unread.Values)
@@ -32,14 +36,16 @@ internal sealed class JournalState : RoleState
     }
 }
 
-/// <summary>The journal has answered, so a leader elsewhere may react to an event.</summary>
+/// <summary>
+/// The journal has confirmed a write, so a leader that is remote from the journal may now react to the event.
+/// </summary>
 internal sealed record EntryWritten(int Incarnation, Envelope Event) : RoleCommand(Incarnation)
 {
     public override AgentCrash? Execute(RegionCore region, AgentCell role, SimTime now) =>
         new LeaderJournal(region, role).HandleWritten(now, Event);
 }
 
-/// <summary>A leader elsewhere has tried for a lease to reach its journal.</summary>
+/// <summary>A leader that is remote from its journal has failed to reach it for a whole lease.</summary>
 internal sealed record JournalLost(int Incarnation, SimTime Since) : RoleCommand(Incarnation)
 {
     public override AgentCrash? Execute(RegionCore region, AgentCell role, SimTime now) =>

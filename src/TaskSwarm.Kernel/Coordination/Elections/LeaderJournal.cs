@@ -8,9 +8,10 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.Kernel.Elections;
 
 /// <summary>
-/// The journal of a leader whose successors are elected. It is a place on the network, and outlives a crash of the
-/// leader. It lends the role to one machine at a time, and a machine elsewhere must reach it before each reaction. So
-/// one state serves for both: the journal has all that the role knows, and new work reaches the role only through it.
+/// The journal of a leader whose successors are elected. It has its own location on the network, and survives a crash
+/// of the leader. It leases the role to one machine at a time, and a remote holder must write to the journal before
+/// each reaction (write-ahead). So the simulation keeps one state for both: the journal has everything that the role
+/// knows, and new work reaches the role only through the journal.
 /// </summary>
 internal readonly struct LeaderJournal(RegionCore region, AgentCell role)
 {
@@ -19,7 +20,7 @@ internal readonly struct LeaderJournal(RegionCore region, AgentCell role)
 
     public const string CutOff = "cut off from its journal";
 
-    /// <summary>How many tries to reach a journal have the same wait, before it doubles.</summary>
+    /// <summary>The number of attempts to reach the journal after which the wait between attempts doubles.</summary>
     private const int TriesPerDoubling = 16;
 
     private Election Election => (Election)role.Protocol!;
@@ -32,7 +33,7 @@ internal readonly struct LeaderJournal(RegionCore region, AgentCell role)
     {
         if (role.Status == AgentStatus.Up && LeaveLostHolder(envelope.Time) is AgentCrash lost)
         {
-            // The claim or probe is repeated.
+            // Dropping it is safe: the sender repeats its claim or probe.
             region.CountDropped(envelope);
             return lost;
         }
@@ -58,7 +59,10 @@ internal readonly struct LeaderJournal(RegionCore region, AgentCell role)
         return AnswerVoter(envelope);
     }
 
-    /// <summary>The elected winner has had its time to claim the role by then.</summary>
+    /// <summary>
+    /// Answers a <see cref="VacancyQuery"/> with <see cref="RoleVacant"/>, but only after the elected winner has had
+    /// time to claim the role.
+    /// </summary>
     private void TellOfVacancy(in Envelope query)
     {
         SimTime lastHeld = IsAwayFromJournal ? State.WrittenUntil : role.DownSince;
@@ -84,12 +88,12 @@ internal readonly struct LeaderJournal(RegionCore region, AgentCell role)
                 return role.React(
                     region, envelope with { Sender = relayed.Worker, Payload = relayed.Result }, isRecorded: false);
             default:
-                ShowPresence(envelope.Time, [envelope.Sender]);
+                AnnouncePresence(envelope.Time, [envelope.Sender]);
                 return null;
         }
     }
 
-    /// <summary>The role stops with the machine that it runs on.</summary>
+    /// <summary>Takes the role down if the machine that holds it is down.</summary>
     public AgentCrash? LeaveLostHolder(SimTime now)
     {
         Succession succession = region.Run.Succession;
@@ -111,7 +115,7 @@ internal readonly struct LeaderJournal(RegionCore region, AgentCell role)
         return role.GoDown(region, now, cause, SupervisionDirective.Restart, SimTime.Never);
     }
 
-    /// <summary>Puts off an event until the journal has answered. Events keep their order.</summary>
+    /// <summary>Defers an event until the journal has confirmed writing it. Events keep their order.</summary>
     public void WriteAhead(in Envelope envelope)
     {
         SimTime now = envelope.Time;
@@ -172,8 +176,10 @@ internal readonly struct LeaderJournal(RegionCore region, AgentCell role)
             : role.React(region, written with { Time = now }, isRecorded: true);
     }
 
-    /// <summary>The journal passes a claim on to the holder, which then begins a later term than the claimant's. If
-    /// the holder's lease ends without an answer, the journal sends itself to the claimant.</summary>
+    /// <summary>
+    /// Handles a claim. The journal forwards it to the current holder, which then starts a higher term than the
+    /// claimant's. If the holder's lease ends without an answer, the journal sends a copy of its state to the claimant.
+    /// </summary>
     private AgentCrash? Judge(Envelope envelope, JournalClaim claim)
     {
         SimTime now = envelope.Time;
@@ -215,14 +221,14 @@ internal readonly struct LeaderJournal(RegionCore region, AgentCell role)
     {
         if (claimed <= role.Tenure.Term)
         {
-            ShowPresence(now, [claimant]);
+            AnnouncePresence(now, [claimant]);
             return;
         }
 
         role.Tenure.Term = Election.TermAfter(claimed, role.Holder);
         region.Begin(role, now).Emit(new TermRaised(role.Tenure.Term));
         region.Commit(role);
-        ShowPresence(now, Election.Voters);
+        AnnouncePresence(now, Election.Voters);
     }
 
     /// <summary>Starts the role on the machine at which the journal's copy has arrived.</summary>
@@ -239,13 +245,13 @@ internal readonly struct LeaderJournal(RegionCore region, AgentCell role)
         AgentCrash? crash = role.Revive(region, now);
         if (crash is null)
         {
-            ShowPresence(now, Election.Voters);
+            AnnouncePresence(now, Election.Voters);
         }
 
         return crash;
     }
 
-    private void ShowPresence(SimTime now, IReadOnlyList<AgentId> voters)
+    private void AnnouncePresence(SimTime now, IReadOnlyList<AgentId> voters)
     {
         var present = new LeaderPresent(role.Id, role.Tenure.Term, IsAtRest: role.LastTimerAt < now, role.Holder);
         region.Begin(role, now).SendControl(voters, present);

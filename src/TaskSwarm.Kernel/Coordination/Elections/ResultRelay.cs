@@ -4,13 +4,13 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Elections;
 
-/// <summary>Gets the results of a worker that does not hear its leader there through the other voters.</summary>
+/// <summary>Relays the results of a worker that cannot reach its leader through the other voters.</summary>
 internal sealed class ResultRelay
 {
     private SimTime _nextTry;
     private int _turn;
 
-    /// <summary>Passes a result or its receipt on, or takes the receipt for a result of its own.</summary>
+    /// <summary>Forwards a result or its receipt, or accepts the receipt for a result of this agent.</summary>
     public static void Hear(AgentContext context, RelayedResult relayed, bool hearsRole)
     {
         if (relayed.Worker == context.Self)
@@ -23,7 +23,9 @@ internal sealed class ResultRelay
         }
     }
 
-    /// <summary>Asks one voter with each heartbeat, in turn, since it is unknown which of them reach the role.
+    /// <summary>
+    /// Sends unacknowledged results to one voter per heartbeat, round-robin, since the worker does not know which
+    /// voters can reach the leader.
     /// </summary>
     public void Offer(AgentContext context, Election election)
     {

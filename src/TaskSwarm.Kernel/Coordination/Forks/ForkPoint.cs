@@ -5,7 +5,7 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Forks;
 
-/// <summary>A run as a fork finds it, and the time of the fork.</summary>
+/// <summary>The parent run at the moment of a fork, and the time of the fork.</summary>
 public sealed class ForkPoint
 {
     internal ForkPoint(RunCore parent, SimTime at)
@@ -17,10 +17,13 @@ public sealed class ForkPoint
     /// <summary>The run. It must not be changed.</summary>
     public RunCore Parent { get; }
 
-    /// <summary>The time for which the fork was asked.</summary>
+    /// <summary>The requested time of the fork.</summary>
     public SimTime At { get; }
 
-    /// <summary>The first instant that can be changed: the window that holds <see cref="At"/> may be over.</summary>
+    /// <summary>
+    /// The first instant that can be changed. Later than <see cref="At"/> if the time window that contains it has
+    /// already been simulated.
+    /// </summary>
     public SimTime Now => SimTime.Max(At, Parent.Now);
 
     /// <summary>The policy of the run's scenario.</summary>
@@ -35,17 +38,19 @@ public sealed class ForkPoint
 
     private TaskLedger Ledger => (TaskLedger)Parent.Readers.All[0];
 
-    /// <summary>The agents of one type in a run, in their order; of peers, those that do their work.</summary>
+    /// <summary>The agents of one type in a run, in order. For a peer, this is the worker that it wraps.</summary>
     public static T[] AgentsOf<T>(RunCore run)
         where T : Agent =>
         [.. run.Cells.Select(static cell => cell.Agent.Embodied).OfType<T>()];
 
-    /// <summary>The refusal of a fork that changes the past.</summary>
-    /// <param name="change">Continues "it", such as "moves the end of the planning".</param>
+    /// <summary>The exception that refuses a fork because it changes the past.</summary>
+    /// <param name="change">Completes the sentence "it ...", such as "moves the end of the planning".</param>
     public static InvalidOperationException ChangeOfPast(string change) =>
         new($"it {change}; a fork cannot change the past, so fork earlier");
 
-    /// <summary>The refusal of a fork that changes or removes a task that has begun or ended.</summary>
+    /// <summary>
+    /// The exception that refuses a fork because it changes or removes a task that has begun or ended.
+    /// </summary>
     public static InvalidOperationException ChangeOfPast(TaskRecord task, bool isRemoved)
     {
         string state = task.State switch
@@ -63,7 +68,7 @@ public sealed class ForkPoint
 }
 
 /// <summary>What a fork changes for agents that are at work.</summary>
-/// <param name="Tasks">The announced tasks whose awards on their way and deadlines no longer hold.</param>
+/// <param name="Tasks">The announced tasks whose in-flight awards and expiry timers are no longer valid.</param>
 /// <param name="Mark">Notes the changes in the agents of the fork, which makes them
 /// <see cref="Agent.IsOutdated"/>.</param>
 public sealed record Revision(IReadOnlySet<int> Tasks, Action<RunCore> Mark)

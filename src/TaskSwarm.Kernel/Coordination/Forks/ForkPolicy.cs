@@ -22,8 +22,11 @@ namespace TaskSwarm.Kernel.Forks;
 /// </remarks>
 public abstract class ForkPolicy
 {
-    /// <summary>The lists to which a fork may add agents and tasks, and from which it may remove them; null if it keeps
-    /// the agents. With lists, leaders must keep journals, and <see cref="Compare"/> must tell them.</summary>
+    /// <summary>
+    /// The lists to which a fork may add agents and tasks, and from which it may remove them; null if a fork must keep
+    /// the same agents. If there are lists, leaders must keep journals, and <see cref="Compare"/> must inform the
+    /// leaders of changes.
+    /// </summary>
     public virtual ForkLists? Lists => null;
 
     /// <summary>The changes that the agents could not follow once they have started. Only a new fork is checked, before
@@ -32,21 +35,26 @@ public abstract class ForkPolicy
     /// <param name="at">The time of the fork, after the start.</param>
     public virtual IEnumerable<ForkLimit> LimitsBrokenSince(ForkPolicy parent, SimTime at) => [];
 
-    /// <summary>What this scenario changes for the agents of a run; null if nothing that they hold in their state.
+    /// <summary>
+    /// What this scenario changes for the agents of a run; null if it changes nothing that is in their state.
     /// </summary>
     /// <exception cref="InvalidOperationException">It changes the past; see
     /// <see cref="ForkPoint.ChangeOfPast(string)"/>.</exception>
     public virtual Revision? Compare(ForkPoint fork) => null;
 
-    /// <summary>Lets the fork's readers settle the past by the earlier scenario, once they have the state of the
-    /// parent's readers.</summary>
+    /// <summary>
+    /// Lets the fork's readers close their accounts of the past under the earlier scenario. Called once they have the
+    /// state of the parent's readers.
+    /// </summary>
     /// <exception cref="InvalidOperationException">The fork changes what they have read.</exception>
     public virtual void TakeOver(ForkPoint fork, IReadOnlyList<IRunReader> readers)
     {
     }
 
-    /// <summary>Tells new readers of all earlier scenarios, by which they price what happened then. In a kind
-    /// with <see cref="Lists"/> it is called whenever readers are made, also for a stored fork.</summary>
+    /// <summary>
+    /// Gives new readers all earlier scenarios, so that they price past events by the scenario in force at the time. In
+    /// a kind with <see cref="Lists"/> it is called whenever readers are created, also for a stored fork.
+    /// </summary>
     /// <param name="readers">The readers of the kind.</param>
     /// <param name="past">The earlier scenarios, oldest first, each with the time until which it held.</param>
     public virtual void Inform(
@@ -57,10 +65,10 @@ public abstract class ForkPolicy
 
 /// <summary>A change that a fork may not make.</summary>
 /// <param name="Path">The field of the scenario file, such as <c>drones.start</c>.</param>
-/// <param name="Reason">Continues "expected none, because".</param>
+/// <param name="Reason">Completes the sentence "expected none, because ...".</param>
 public sealed record ForkLimit(string Path, string Reason);
 
 /// <summary>The keys of a kind's lists in scenario files.</summary>
-/// <param name="Agents">That of the agents.</param>
-/// <param name="Tasks">That of the tasks.</param>
+/// <param name="Agents">The key of the list of agents.</param>
+/// <param name="Tasks">The key of the list of tasks.</param>
 public sealed record ForkLists(string Agents, string Tasks);

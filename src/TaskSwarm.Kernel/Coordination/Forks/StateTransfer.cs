@@ -11,8 +11,9 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Runs;
 
-/// <summary>Carries the state of a run over to a new, empty one of a changed scenario; see
-/// <see cref="RunCore.Branch"/>.</summary>
+/// <summary>
+/// Copies the state of a run into a new, empty run of a changed scenario; see <see cref="RunCore.Branch"/>.
+/// </summary>
 internal sealed class StateTransfer(RunCore parent, RunCore branch)
 {
     private Simulation Before => parent.Simulation;
@@ -82,7 +83,9 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
         return branch;
     }
 
-    /// <summary>Electors begin to watch if the fork brings the first elections.</summary>
+    /// <summary>
+    /// Creates or removes electors for the changed scenario, and starts them if the parent had no elections.
+    /// </summary>
     private void ReviseElectors(SimTime now)
     {
         branch.Agents.SeatCompanions();
@@ -103,7 +106,10 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
         }
     }
 
-    /// <summary>Messages that rest on the old scenario are lost, which all protocols survive.</summary>
+    /// <summary>
+    /// Applies a revision. Drops the pending messages that are based on the old scenario; all protocols tolerate such a
+    /// loss.
+    /// </summary>
     private void Apply(Revision revision, ForkPoint fork)
     {
         AgentCell? down = branch.Cells.Where((_, i) => After.Agents[i].IsLeader)
@@ -186,8 +192,10 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
         }
     }
 
-    /// <summary>Copies the state of agents, network and readers. What belongs to the strategy starts anew if there is
-    /// another one. After a revision, what agents derive from the scenario may differ.</summary>
+    /// <summary>
+    /// Copies the state of agents, network and readers. The strategy's state is reset if the strategy has changed.
+    /// After a revision, state that agents derive from the scenario may differ.
+    /// </summary>
     private void Transfer(bool isRevised)
     {
         (IRunReader Old, IRunReader New)[] readers = [.. CommonReaders(parent.Readers.All, branch.Readers.All)];
@@ -210,7 +218,9 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
         }
     }
 
-    /// <returns>A hash of the state, so that a large one need not be held twice; and whether all was read.</returns>
+    /// <returns>
+    /// A hash of the state, so that a large state need not be held twice; and whether the branch read all of it.
+    /// </returns>
     private (byte[] Hash, bool IsRead) Copy(IRunReader[] own, IRunReader[] changed)
     {
         ReadOnlySequence<byte> state = StateOf(parent, own);
@@ -260,7 +270,7 @@ internal sealed class StateTransfer(RunCore parent, RunCore branch)
         }
     }
 
-    /// <summary>Plans the update of agents that do not know of the change, as the first event of the branch.</summary>
+    /// <summary>Schedules an update for each outdated agent, as the first event of the branch.</summary>
     private void TellOutdated(SimTime now)
     {
         bool isAnyTold = false;

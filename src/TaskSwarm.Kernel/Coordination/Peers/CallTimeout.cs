@@ -5,8 +5,10 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Peers;
 
-/// <summary>Tells a <see cref="PeerProtocol"/> that makes one call at a time how long answers are worth waiting for:
-/// about as long as they have been taking, unless the scenario sets <c>replyWithin</c>.</summary>
+/// <summary>
+/// An adaptive reply timeout for a <see cref="PeerProtocol"/> that makes one call at a time: about as long as answers
+/// have been taking, unless the scenario sets <c>replyWithin</c>.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class CallTimeout
 {
@@ -21,7 +23,7 @@ public sealed class CallTimeout
         SimTime left = context.Now + (context.TimeToSend(called, call.SizeBytes) * 2);
         _sent = new SentRound(call.Conversation, call.Round, left, call.ReplyBy);
 
-        // The last round has all the time if its answers may wait in a queue.
+        // The last round waits until the full deadline if its answers may be queued on a link.
         bool isPatient = call.Round >= claims.Plan.MaxRounds && called.Any(context.MayQueueTo);
         if (claims.Plan.Options.StatedReplyWithin is not null || isPatient
             || !called.Any(agent => _times.MayNotAnswer(context, agent)))

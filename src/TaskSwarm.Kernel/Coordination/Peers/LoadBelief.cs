@@ -5,11 +5,13 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Peers;
 
-/// <summary>That a load was in a silent vehicle at a place, or that somebody has found a place without it.</summary>
+/// <summary>
+/// An observation of a load: it was in a silent vehicle at a place, or a place was searched without finding it.
+/// </summary>
 /// <param name="Task">The load.</param>
 /// <param name="Carrier">The vehicle; <see cref="AgentId.None"/> if the load was not there.</param>
 /// <param name="Place">Null for the load's origin.</param>
-/// <param name="At">When that was so.</param>
+/// <param name="At">The time of the observation.</param>
 public readonly record struct LoadSighting(TaskId Task, AgentId Carrier, Vec3? Place, SimTime At);
 
 /// <summary>Where one peer would look for a load that has no working carrier.</summary>
@@ -18,10 +20,13 @@ public sealed class LoadBelief
     private readonly List<LoadSighting> _searched = [];
     private LoadSighting? _seen;
 
-    /// <summary>Null for the load's origin.</summary>
+    /// <summary>The believed position of the load; null for its origin.</summary>
     public Vec3? Place { get; private set; }
 
-    /// <summary>Whether the load is known not to be there, so that nobody need set out until there is news.</summary>
+    /// <summary>
+    /// Whether the load is known not to be at <see cref="Place"/>, so that no vehicle need set out until there is a new
+    /// sighting.
+    /// </summary>
     internal bool IsMissing { get; private set; }
 
     /// <param name="sighting">What this peer or another has seen.</param>

@@ -7,22 +7,24 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm.Kernel.Peers;
 
 /// <summary>
-/// Where the loads really are: at their origin, aboard one vehicle, or delivered. A load changes vehicles only where
-/// its carrier stands broken down. A vehicle learns of all this only at the place where it is.
+/// The true positions of loads: at their origin, aboard one vehicle, or delivered. A load changes vehicles only where
+/// its carrier has broken down. A vehicle can observe this state only at its own position.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LoadPlaces(SwarmPlan plan)
 {
-    /// <summary>Places that are nearer to each other are the same: metres.</summary>
+    /// <summary>Positions at most this many metres apart count as the same.</summary>
     public const double ArmsLength = 1;
 
     private readonly SortedDictionary<TaskId, (AgentId Carrier, Vec3 Place)> _aboard = [];
 
-    /// <summary>Who is about to take a load. Of two that come at the same instant, only one can.</summary>
+    /// <summary>
+    /// The vehicle that is about to take each load. If two vehicles arrive at the same instant, only the first gets it.
+    /// </summary>
     private readonly SortedDictionary<TaskId, (AgentId Vehicle, SimTime Until)> _reachedFor = [];
     private readonly SortedSet<TaskId> _removed = [];
 
-    /// <summary>Null unless the task is a load that is aboard a vehicle.</summary>
+    /// <summary>The vehicle that has a load aboard; null if none has.</summary>
     internal AgentId? CarrierOf(TaskId load) =>
         _aboard.TryGetValue(load, out (AgentId Carrier, Vec3 Place) aboard) ? aboard.Carrier : null;
 

@@ -16,7 +16,8 @@ internal sealed class OutsideProtocol(string strategy) : PeerProtocol
 {
     private long _calls;
 
-    // What the program was last told. Most calls need these, and a request takes longer than all else in a call.
+    // The lists last sent to the other program. They are sent with a call whenever they have changed, because most
+    // calls need them, and a separate request would take longer than the rest of the call.
     private IReadOnlyList<TaskId> _open = [];
     private IReadOnlyList<AgentId> _others = [];
 
@@ -35,7 +36,7 @@ internal sealed class OutsideProtocol(string strategy) : PeerProtocol
     internal override void OnMessages(Peer peer, IReadOnlyList<(AgentId Sender, IMessage Message)> messages) =>
         Call(peer, "messages", json => Write(json, peer.Claims.Context, messages));
 
-    /// <summary>Messages of another protocol may still arrive after a fork.</summary>
+    /// <summary>Writes the messages, skipping those of another protocol, which may still arrive after a fork.</summary>
     private static void Write(
         Utf8JsonWriter json, AgentContext context, IEnumerable<(AgentId Sender, IMessage Message)> messages)
     {

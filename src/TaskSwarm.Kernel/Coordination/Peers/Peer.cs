@@ -7,15 +7,20 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Peers;
 
-/// <summary>What a <see cref="PeerProtocol"/> can know and do in one call; it must not be kept. A path is a list of
-/// tasks that the robot would do in that order, after those that it has begun.</summary>
+/// <summary>
+/// The interface through which a <see cref="PeerProtocol"/> observes and acts during one callback; do not keep it
+/// beyond the callback. A path is a list of tasks that the robot would do in that order, after the tasks that it has
+/// begun.
+/// </summary>
 public sealed class Peer
 {
     private readonly AgentContext _context;
     private readonly PeerWork _work;
     private readonly ProtocolHost _host;
 
-    /// <summary>Bids usually come in rows for one path, whose times are worked out once.</summary>
+    /// <summary>
+    /// Caches the schedule of the last path, since protocols usually ask for many bids on the same path.
+    /// </summary>
     private (TaskId[] Path, int Changes, Func<TaskSpec, PathBid?> Bids)? _priced;
 
     internal Peer(AgentContext context, PeerWork work, ProtocolHost host)
@@ -34,25 +39,31 @@ public sealed class Peer
     /// <summary>Where the robot is, in metres.</summary>
     public Vec3 Position => _work.PositionAt(Now);
 
-    /// <summary>Its own random numbers.</summary>
+    /// <summary>The robot's own stream of random numbers.</summary>
     public RandomStream Random => _context.Stream(nameof(PeerProtocol));
 
-    /// <summary>The other peers of which it has heard lately, also through third ones; ascending.</summary>
+    /// <summary>
+    /// The other peers that this peer has heard of recently, directly or through other peers; ascending.
+    /// </summary>
     public IReadOnlyList<AgentId> Others => field ??= [.. _work.Contacts.Live];
 
-    /// <summary>The tasks that it believes to be ready and without a holder, the most urgent first.</summary>
+    /// <summary>The tasks that this peer believes to be ready and without a holder, the most urgent first.</summary>
     public IReadOnlyList<TaskId> Open =>
         [.. Board.Vacancies.Where(vacancy => vacancy.From <= Now).Select(static vacancy => vacancy.Task)];
 
-    /// <summary>Its present path: the tasks that it holds and has not begun.</summary>
+    /// <summary>The robot's current path: the tasks that it holds and has not begun.</summary>
     public IReadOnlyList<TaskId> Path =>
         [.. _work.Waiting.Where(task => Board.IsHeld(task) && !_work.IsSetAside(task))];
 
-    /// <summary>Whether it holds no task, begun or not, but those whose part another machine has.</summary>
+    /// <summary>
+    /// Whether the robot holds no task, begun or not. Tasks whose part is in another machine do not count.
+    /// </summary>
     public bool IsIdle => _work.Contacts.Own.Claims.All(claim => _work.IsSetAside(claim.Task));
 
-    /// <summary>The next instant of a common beat at which the radio has had time for a broadcast of each peer, of the
-    /// size of this one's last.</summary>
+    /// <summary>
+    /// The start of the next round, on a clock shared by all peers. A round is long enough for each peer to send a
+    /// broadcast of the size of this peer's last broadcast.
+    /// </summary>
     public SimTime NextRound => _host.Radio.NextRound(_context);
 
     /// <summary>The most rounds that news can need to reach all <see cref="Others"/> if nothing is lost; at least 1.
@@ -64,14 +75,14 @@ public sealed class Peer
 
     private PeerBoard Board => _work.Board;
 
-    /// <summary>A task of which it has heard.</summary>
+    /// <summary>The description of a task that this peer has heard of.</summary>
     public TaskSpec SpecOf(TaskId task) => Board.SpecOf(task);
 
     /// <summary>The robot's share of the scenario's objective if it followed a path; null if it cannot.</summary>
     public double? CostOf(IReadOnlyList<TaskId> path) =>
         path.All(IsPossible) ? _work.CostOf(_context, path) * _context.BidFactor : null;
 
-    /// <summary>Its bid for adding a task to a path; null if it cannot do both.</summary>
+    /// <summary>The robot's bid for adding a task to a path; null if it cannot do both the path and the task.</summary>
     public PathBid? BidFor(TaskId task, IReadOnlyList<TaskId> path)
     {
         if (_priced is not { } priced || priced.Changes != Board.Changes || !priced.Path.SequenceEqual(path))
@@ -85,8 +96,10 @@ public sealed class Peer
             : null;
     }
 
-    /// <summary>Makes a path the robot's own: it takes the open tasks in it that it can do, and gives up those of its
-    /// former path that are missing. A van chooses the order of its stops itself.</summary>
+    /// <summary>
+    /// Adopts a path: the robot takes the open tasks in it that it can do, and gives up the tasks of its former path
+    /// that are not in it. A van chooses the order of its stops itself.
+    /// </summary>
     public void Follow(IReadOnlyList<TaskId> path)
     {
         bool IsOpen(TaskId task) => Board.VacancyOf(task)?.From <= Now && IsPossible(task);
@@ -104,11 +117,13 @@ public sealed class Peer
     /// <exception cref="ArgumentException">There is no such peer, or the message cannot be sent.</exception>
     public void Send(AgentId to, IMessage message) => _host.Send(_context, to, message);
 
-    /// <summary>Sends it to all peers in reach.</summary>
+    /// <summary>Sends a copy of a message to all peers in reach.</summary>
     /// <exception cref="ArgumentException">The message cannot be sent.</exception>
     public void Broadcast(IMessage message) => _host.Radio.Broadcast(_context, message);
 
-    /// <summary>Sets the protocol's one timer, in place of any earlier setting; never, to stop it.</summary>
+    /// <summary>
+    /// Sets the protocol's single timer, replacing any earlier setting. <see cref="SimTime.Never"/> cancels it.
+    /// </summary>
     public void WakeAt(SimTime instant) => _host.WakeAt = instant;
 
     private bool IsPossible(TaskId task) => Board.Find(task) is { } known

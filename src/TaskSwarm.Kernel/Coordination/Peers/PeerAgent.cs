@@ -7,7 +7,9 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Peers;
 
-/// <summary>A worker that shares out tasks with its peers, without a centre. It keeps a journal of what it knows.
+/// <summary>
+/// A worker that allocates tasks together with its peers, without a central dispatcher. It keeps a journal of what it
+/// knows.
 /// </summary>
 /// <remarks>When a peer comes back after a crash or a lost link, or when its speed changes, the earlier bids are
 /// outdated. So under the shipped protocols, the peers of a crew give up the tasks that they have not begun, and bid
@@ -205,7 +207,7 @@ public sealed class PeerAgent(PeerWork work) : Agent, IStopsAtCrash
         {
             work.SettleDisputes(context);
             work.GoOn(context);
-            SimTime next = _host.GoOn(context);
+            SimTime next = _host.RunDueCallbacks(context);
             work.AfterAllocating(context);
             next = SimTime.Min(next, work.NextStep);
             if (next < _wakeAt)

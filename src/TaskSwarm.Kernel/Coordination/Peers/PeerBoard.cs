@@ -8,8 +8,8 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm.Kernel.Peers;
 
 /// <summary>
-/// What one peer knows of the tasks. Nobody keeps a list of awards: a task is held while a peer that counts as up
-/// claims it, and vacant otherwise. So no lost message leaves a trace once a later status has arrived.
+/// One peer's knowledge of the tasks. There is no central list of awards: a task is held while a live peer claims it,
+/// and vacant otherwise. So the next status of a peer repairs the effect of any lost message.
 /// </summary>
 public sealed class PeerBoard(SwarmPlan plan, AgentId self)
 {
@@ -24,7 +24,7 @@ public sealed class PeerBoard(SwarmPlan plan, AgentId self)
 
     internal AgentId Self => self;
 
-    /// <summary>Increases whenever a task or a claim comes or goes.</summary>
+    /// <summary>Incremented whenever a task or a claim is added, changed or removed.</summary>
     internal int Changes { get; private set; }
 
     /// <summary>The tasks that could be done now and that nobody holds, by rank.</summary>
@@ -33,10 +33,10 @@ public sealed class PeerBoard(SwarmPlan plan, AgentId self)
     /// <summary>The tasks that are known and not closed.</summary>
     public IEnumerable<TaskId> Unfinished => _known.Keys;
 
-    /// <summary>This peer's tasks that are closed, or claimed by another too.</summary>
+    /// <summary>Tasks that this peer claims but that are closed or also claimed by another peer.</summary>
     internal SortedSet<TaskId> Disputed { get; } = [];
 
-    /// <summary>This peer's loads that are not where it is going to fetch them.</summary>
+    /// <summary>Loads that this peer claims but that are not where it is going to fetch them.</summary>
     internal SortedSet<TaskId> Misplaced { get; } = [];
 
     /// <summary>What the peer knows of a task; null if it has not heard of it.</summary>
@@ -61,13 +61,18 @@ public sealed class PeerBoard(SwarmPlan plan, AgentId self)
     /// <summary>Whether a task lacks neither an input nor its load, as far as this peer knows.</summary>
     internal bool IsReady(TaskId task) => HasInputs(task) && Find(task)?.Load?.IsMissing != true;
 
-    /// <summary>The task as it is now: a load may lie where its carrier was lost.</summary>
+    /// <summary>
+    /// The task's current description. If its load is stranded in a lost carrier, the pickup location is that position.
+    /// </summary>
     public TaskSpec SpecOf(TaskId task) => Find(task)?.Load?.Place is Vec3 place
         ? plan[task].Spec with { Locations = [place, plan[task].Spec.Locations[^1]] }
         : plan[task].Spec;
 
-    /// <summary>Adds a task, unless it is known. A peer that is the first to learn of it calls for it.</summary>
-    /// <returns>Null if it is closed.</returns>
+    /// <summary>
+    /// Adds a task, unless it is already known. With <paramref name="isFirst"/>, this peer becomes the one to call for
+    /// it.
+    /// </summary>
+    /// <returns>The task's record; null if the task is closed.</returns>
     internal KnownTask? Learn(SimTime now, TaskId task, bool isFirst = false)
     {
         if (!_closed.ContainsKey(task) && _known.TryAdd(task, new KnownTask()))
@@ -82,7 +87,8 @@ public sealed class PeerBoard(SwarmPlan plan, AgentId self)
     {
         if (Learn(now, claim.Task) is KnownTask known)
         {
-            // Two that repeat their claims to each other must come to an end.
+            // Only a changed claim starts a dispute; otherwise two peers would repeat their claims to each other for
+            // ever.
             bool isNews = known.Claims.GetValueOrDefault(holder) != claim;
             known.Claims[holder] = claim;
             known.Attempt = Math.Max(known.Attempt, claim.Attempt);
@@ -136,7 +142,9 @@ public sealed class PeerBoard(SwarmPlan plan, AgentId self)
         return VacancyOf(task);
     }
 
-    /// <summary>Notes how a task has ended. The news that it was done replaces the belief that it was not.</summary>
+    /// <summary>
+    /// Records how a task has ended. A report that it was done overrides an earlier record that it ended undone.
+    /// </summary>
     internal void Close(SimTime now, Completion completion)
     {
         TaskId task = completion.Task;
@@ -192,7 +200,7 @@ public sealed class PeerBoard(SwarmPlan plan, AgentId self)
         }
     }
 
-    /// <summary>Makes a task that was done vacant again, because its output cannot be had.</summary>
+    /// <summary>Makes a finished task vacant again, because its output is unavailable.</summary>
     internal void Reopen(SimTime now, TaskId task)
     {
         _closed.Remove(task, out Completion done);
@@ -201,9 +209,11 @@ public sealed class PeerBoard(SwarmPlan plan, AgentId self)
         RefreshSuccessors(now, task, isMine: false);
     }
 
-    /// <summary>The holder that goes on with a task, by a rule that gives all peers the same answer: one that has
-    /// begun, else the lowest bid. Of two that have begun, the one that ends first. Only with a load aboard a peer
-    /// trusts its own eyes.</summary>
+    /// <summary>
+    /// Resolves conflicting claims by a rule that gives all peers the same answer: a holder that has begun wins,
+    /// otherwise the lowest bid. Among holders that have begun, the earliest end wins. The exception is a peer that has
+    /// the load aboard, which always chooses itself.
+    /// </summary>
     internal AgentId? RightfulHolderOf(TaskId task)
     {
         if (Find(task) is not KnownTask known)
@@ -220,7 +230,10 @@ public sealed class PeerBoard(SwarmPlan plan, AgentId self)
             .ThenBy(static held => held.Value.Cost).Select(static held => (AgentId?)held.Key).FirstOrDefault();
     }
 
-    /// <summary>Sorts the vacancies by the ranks of a fork; after a revision all tasks get a new chance.</summary>
+    /// <summary>
+    /// Re-sorts the vacancies by the ranks in the forked scenario. After a revision, also clears refusals and
+    /// back-offs.
+    /// </summary>
     internal void Revise(bool isRevised)
     {
         Vacancy[] vacancies = [.. _vacant.Values];
@@ -270,25 +283,30 @@ public sealed class KnownTask
     /// <summary>The peers that claim it.</summary>
     public IEnumerable<AgentId> Holders => Claims.Keys;
 
-    /// <summary>The highest number of any claim.</summary>
+    /// <summary>The highest attempt number of any claim.</summary>
     public int Attempt { get; internal set; }
 
-    /// <summary>The highest number of any call.</summary>
+    /// <summary>The highest announcement number of any call.</summary>
     internal int Announcement { get; set; }
 
-    /// <summary>How often this peer has called for it in vain, or given it up.</summary>
+    /// <summary>How often this peer has called for the task without success, or given it up.</summary>
     public int Setbacks { get; set; }
 
-    /// <summary>Why this peer will never take it, once it has told the world so.</summary>
+    /// <summary>
+    /// Why this peer will never take the task; set once that has been reported to the <see cref="PeerWorld"/>.
+    /// </summary>
     internal string? Refusal { get; set; }
 
-    /// <summary>Where its load may be; null while nothing speaks against its origin.</summary>
+    /// <summary>Where the task's load may be; null while it is assumed to be at its origin.</summary>
     public LoadBelief? Load { get; set; }
 
-    /// <summary>Whether the world was last told that this peer takes it to be ready; null before it was told.</summary>
+    /// <summary>
+    /// The readiness of the task that this peer last reported to the <see cref="PeerWorld"/>; null before the first
+    /// report.
+    /// </summary>
     internal bool? WasReady { get; set; }
 
-    /// <summary>Whether it can no longer change hands.</summary>
+    /// <summary>Whether a holder has begun the task, so that it can no longer be reassigned.</summary>
     public bool IsUnderWay => Claims.Values.Any(static claim => claim.IsStarted);
 }
 
@@ -301,20 +319,24 @@ public sealed class Vacancy
     /// <summary>When this peer learnt that it is vacant.</summary>
     public SimTime Since { get; internal init; }
 
-    /// <summary>This peer does nothing about it earlier.</summary>
+    /// <summary>The earliest time at which this peer acts on the vacancy.</summary>
     public SimTime From { get; set; }
 
-    /// <summary>Whether this peer has made it vacant or learnt of it first, and so is to call for it.</summary>
+    /// <summary>
+    /// Whether this peer caused the vacancy or learnt of it first, and so is responsible for calling for it.
+    /// </summary>
     public bool IsMine { get; internal set; }
 
-    /// <summary>When anybody was last heard to call for it; <see cref="SimTime.Never"/> before.</summary>
+    /// <summary>When a call for the task was last heard; <see cref="SimTime.Never"/> if none has been.</summary>
     public SimTime CalledAt { get; internal set; } = SimTime.Never;
 
-    /// <summary>Why it has lost its holder, until that has been announced.</summary>
+    /// <summary>Why the task lost its holder; null once that has been announced.</summary>
     internal Reason? Reason { get; set; }
 
-    /// <summary>Records that the task is on offer again. Not at once when it is given up: after a restart or a cut, a
-    /// peer first has to hear whether another has it by now.</summary>
+    /// <summary>
+    /// Records that the task is on offer again. This does not happen as soon as the task is given up: after a restart
+    /// or an outage, a peer must first hear whether another peer has taken it.
+    /// </summary>
     internal void Announce(AgentContext context)
     {
         if (Reason is Reason reason)

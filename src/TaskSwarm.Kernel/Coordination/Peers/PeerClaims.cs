@@ -5,8 +5,10 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Peers;
 
-/// <summary>The claims beneath a <see cref="PeerProtocol"/>, for one that calls for bids and awards tasks by the
-/// messages of the contract net. Stored runs keep those messages, and a monitor checks them.</summary>
+/// <summary>
+/// Low-level access to claims, for a <see cref="PeerProtocol"/> that calls for bids and awards tasks with contract net
+/// messages. Stored runs keep those messages, and a monitor checks them.
+/// </summary>
 public sealed class PeerClaims
 {
     private const int BytesOfCallAndBid = 256;
@@ -20,7 +22,7 @@ public sealed class PeerClaims
         _work = work;
     }
 
-    /// <summary>The reaction, for its events and the names of agents.</summary>
+    /// <summary>The context of the current reaction, for emitting events and looking up the names of agents.</summary>
     public AgentContext Context { get; }
 
     /// <summary>The rules of the swarm.</summary>
@@ -29,18 +31,20 @@ public sealed class PeerClaims
     /// <summary>What the peer knows of the tasks.</summary>
     public PeerBoard Board => _work.Board;
 
-    /// <summary>How long to wait for the answers to a call: <c>replyWithin</c>, or on a slow radio the time for a call
-    /// and an answer of each peer, if heartbeats take half of it.</summary>
+    /// <summary>
+    /// How long to wait for the answers to a call: <c>replyWithin</c>, or longer on a slow radio. There it is the time
+    /// to send a call and an answer for each peer, assuming that heartbeats use half of the bandwidth.
+    /// </summary>
     public SimDuration ReplyTime => _replyTime ??= new(Math.Max(
         Plan.Options.ReplyWithin.Micros, (Context.TimeToSend(Plan.Settings.Agents, BytesOfCallAndBid) * 2).Micros));
 
-    /// <summary>The last that a peer is known to have said of itself.</summary>
+    /// <summary>The latest known status of a peer.</summary>
     public PeerStatus StatusOf(AgentId peer) => _work.Contacts.StatusOf(peer);
 
-    /// <summary>Tells a peer that is behind of all those statuses.</summary>
+    /// <summary>Sends all known statuses to a peer whose knowledge is out of date.</summary>
     public void SendStatuses(AgentId to) => Context.Send(to, _work.Contacts.All);
 
-    /// <summary>Records that the peer offers a task that it knows, and numbers that call.</summary>
+    /// <summary>Records that this peer offers a known task, and returns the id of the new call.</summary>
     public ConversationId Announce(TaskId task)
     {
         Board.VacancyOf(task)?.Announce(Context);
@@ -62,7 +66,7 @@ public sealed class PeerClaims
         }
     }
 
-    /// <summary>Leaves a vacant task to others for a while, each time for longer.</summary>
+    /// <summary>Leaves a vacant task to other peers for a while, with exponential back-off.</summary>
     public void Postpone(TaskId task) => Board.Postpone(Context.Now, task);
 
     /// <summary>The robot's bid for a task, with its terms or the reason of its refusal.</summary>
@@ -73,7 +77,7 @@ public sealed class PeerClaims
     public void Take(AcceptProposal award, BidDecision bid) =>
         _work.Take(Context, Board.SpecOf(award.Task.Id), award.Attempt, bid, award.Terms as PeerAward);
 
-    /// <summary>Raises the bid in an own claim if the task has become clearly more expensive.</summary>
+    /// <summary>Raises the bid in a claim of this peer if the task has become more than 5 % more expensive.</summary>
     /// <returns>The claim as it is now.</returns>
     public Claim Reprice(Claim claim) => _work.Reprice(Context, claim);
 }

@@ -10,9 +10,9 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm.Kernel.Peers;
 
 /// <summary>
-/// What one peer knows of the others, by gossip: with each heartbeat it passes on the latest status of every peer, and
-/// a peer counts as failed when no later status of it has come by any way for a lease (van Renesse, Minsky and Hayden,
-/// Middleware 1998). The lease grows with the gaps; see <see cref="SilencePolicy"/>.
+/// One peer's knowledge of the other peers, spread by gossip: with each heartbeat it passes on the latest status of
+/// every peer. A peer counts as failed when no newer status of it has arrived, by any route, for a lease (van Renesse,
+/// Minsky and Hayden, Middleware 1998). The lease grows when heartbeats get lost; see <see cref="SilencePolicy"/>.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class PeerContacts(PeerBoard board)
@@ -20,10 +20,15 @@ public sealed class PeerContacts(PeerBoard board)
     /// <summary>The most receivers of a heartbeat.</summary>
     private const int FanOut = 8;
 
-    /// <summary>The heartbeats that a status needs to reach the largest swarm with that fan-out.</summary>
-    private const int Spreading = 3;
+    /// <summary>
+    /// The number of heartbeats that a status needs to spread through the largest swarm at <see cref="FanOut"/>.
+    /// </summary>
+    private const int HeartbeatsToSpread = 3;
 
-    /// <summary>The draws depend on who is in range, so they must not shift those of the worker.</summary>
+    /// <summary>
+    /// A separate random stream for choosing receivers. These draws depend on who is in range, so they must not shift
+    /// the worker's random numbers.
+    /// </summary>
     private const string HearersStream = "hearers";
 
     private readonly Contact[] _contacts = [.. board.Plan.Settings.Agents.Select(
@@ -42,10 +47,12 @@ public sealed class PeerContacts(PeerBoard board)
     /// <summary>The other peers that count as up.</summary>
     internal IEnumerable<AgentId> Live => Plan.Settings.Agents.Where(peer => peer != board.Self && IsLive(peer));
 
-    /// <summary>Whether no peer with a lower number counts as up. That peer records what all of them notice.</summary>
+    /// <summary>
+    /// Whether this is the live peer with the lowest id. Only that peer records events that all peers notice.
+    /// </summary>
     internal bool IsFirst => Plan.Settings.Agents.First(IsLive) == board.Self;
 
-    /// <summary>When it last heard of a peer that had been silent or had restarted; zero before.</summary>
+    /// <summary>When this peer last heard of a peer that had been suspected or had restarted; zero if never.</summary>
     internal SimTime LastReturn { get; private set; }
 
     internal Gossip All => new([.. _contacts.Select(static contact => contact.Status)]);
@@ -62,18 +69,24 @@ public sealed class PeerContacts(PeerBoard board)
     /// <summary>Whether a peer has said that it will not do a task.</summary>
     public bool HasRefused(AgentId peer, TaskId task) => this[peer].Status.Refused.Contains(task);
 
-    /// <summary>The receivers of a broadcast. A radio reaches them without knowing who they are, so no decision may
-    /// depend on this.</summary>
+    /// <summary>
+    /// The receivers of a broadcast. A real radio reaches them without knowing who they are, so a peer must not base
+    /// decisions on this list.
+    /// </summary>
     internal AgentId[] InReach(AgentContext context) =>
     [
         .. Plan.Settings.Agents.Where(peer => peer != board.Self
             && Plan.Settings.Links?.Contains((board.Self, peer)) != false && context.IsInRange(peer)),
     ];
 
-    /// <summary>Notes where this peer is, with its loads; the others hear of it with its next status.</summary>
+    /// <summary>
+    /// Records this peer's position, which is also that of its loads. Other peers get it with the next status.
+    /// </summary>
     public void MoveTo(SimTime now, Vec3 place) => Own = Own with { Fix = (place, now) };
 
-    /// <summary>Opens a task again whose maker is silent, unless a peer that is up has done it too.</summary>
+    /// <summary>
+    /// Reopens a task whose producer is silent, then reapplies the claims and completions of live peers for that task.
+    /// </summary>
     internal void Reopen(SimTime now, TaskId task)
     {
         board.Reopen(now, task);
@@ -91,7 +104,9 @@ public sealed class PeerContacts(PeerBoard board)
         }
     }
 
-    /// <summary>Changes this peer's own lists; the others hear of it at the end of the reaction.</summary>
+    /// <summary>
+    /// Replaces this peer's status and increments its revision. Other peers are told at the end of the reaction.
+    /// </summary>
     public void Revise(PeerStatus own) => Own = own with { Revision = Own.Revision + 1 };
 
     /// <summary>Tells the others of this peer's status, if that has changed since it was last sent.</summary>
@@ -104,7 +119,9 @@ public sealed class PeerContacts(PeerBoard board)
         }
     }
 
-    /// <summary>Nobody was silent while this peer was down.</summary>
+    /// <summary>
+    /// Starts watching the other peers. The time for which this peer was down does not count as their silence.
+    /// </summary>
     internal void OnStart(SimTime now)
     {
         Own = Own with { UpSince = now };
@@ -149,7 +166,8 @@ public sealed class PeerContacts(PeerBoard board)
 
         if (wasLive != IsLive(sender) || upSince < this[sender].Status.UpSince)
         {
-            // It has missed much, and should not act on that until the next heartbeat.
+            // The sender has just returned. Update it now, so that it does not act on stale knowledge until the next
+            // heartbeat.
             context.Send(sender, All);
         }
     }
@@ -176,7 +194,7 @@ public sealed class PeerContacts(PeerBoard board)
             return;
         }
 
-        // What a peer has done may have been opened again while it was silent.
+        // Reapply all completions of a lapsed peer: its tasks may have been reopened while it was silent.
         foreach (Completion completion in status.Done.Skip(hadLapsed ? 0 : former.Done.Length))
         {
             board.Close(now, completion);
@@ -203,8 +221,10 @@ public sealed class PeerContacts(PeerBoard board)
         }
     }
 
-    /// <summary>Where radios have a range, silence may be no sign of failure: a peer keeps its tasks for as long as
-    /// it is awaited.</summary>
+    /// <summary>
+    /// Drops the claims of a silent peer. With a limited radio range the peer may only be out of range, so it keeps its
+    /// claims for as long as <see cref="PeerWork.Awaits"/> is true.
+    /// </summary>
     private void Lapse(AgentContext context, Contact contact, PeerWork work)
     {
         PeerStatus last = contact.Status;
@@ -238,7 +258,7 @@ public sealed class PeerContacts(PeerBoard board)
 
     private static SilencePolicy PolicyOf(SwarmPlan plan)
     {
-        int spreading = plan.Settings.Agents.Count > FanOut + 1 ? Spreading : 0;
+        int spreading = plan.Settings.Agents.Count > FanOut + 1 ? HeartbeatsToSpread : 0;
         return plan.Options.Silence with { Timeout = plan.Options.Lease + (plan.Options.Heartbeat * spreading) };
     }
 
@@ -248,7 +268,7 @@ public sealed class PeerContacts(PeerBoard board)
     {
         public required PeerStatus Status { get; set; }
 
-        /// <summary>Whether its claims no longer count.</summary>
+        /// <summary>Whether the peer's claims have been dropped because it is silent.</summary>
         public bool HasLapsed { get; set; }
     }
 }

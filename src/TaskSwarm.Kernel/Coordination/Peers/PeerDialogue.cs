@@ -9,8 +9,10 @@ using static System.FormattableString;
 
 namespace TaskSwarm.Kernel.Peers;
 
-/// <summary>Serves a <see cref="Peer"/> to another program for one call. A request is a JSON array of a name and its
-/// arguments, in which tasks and peers go by their names. The reply is JSON, or <c>!</c> and what is wrong.</summary>
+/// <summary>
+/// Exposes a <see cref="Peer"/> to another program for one call. A request is a JSON array of a name and its arguments,
+/// in which tasks and peers are given by name. The reply is JSON, or <c>!</c> followed by an error message.
+/// </summary>
 /// <remarks>Stored runs hold these keys and actions, so their form must never change.</remarks>
 internal sealed class PeerDialogue(Peer peer, long number, string call, Action<Utf8JsonWriter>? writeRest) : Dialogue
 {
@@ -78,7 +80,9 @@ internal sealed class PeerDialogue(Peer peer, long number, string call, Action<U
         }
     }
 
-    /// <summary>A number sets the timer.</summary>
+    /// <summary>
+    /// Handles the program's final answer: unless it is <c>null</c>, it is the time at which to wake the protocol.
+    /// </summary>
     public override void Close(string answer)
     {
         if (answer != "null")

@@ -9,18 +9,22 @@ namespace TaskSwarm.Kernel.Peers;
 
 /// <summary>A peer's statement that it holds a task.</summary>
 /// <param name="Task">The task.</param>
-/// <param name="Attempt">One more than that of any claim that the peer had heard of.</param>
+/// <param name="Attempt">One more than the highest attempt number of any claim that the peer had heard of.</param>
 /// <param name="Cost">Its bid.</param>
-/// <param name="End">When it expected to be done.</param>
+/// <param name="End">When the peer expects to finish.</param>
 /// <param name="IsStarted">Whether it has begun.</param>
 public readonly record struct Claim(TaskId Task, int Attempt, double Cost, SimTime End, bool IsStarted = false);
 
-/// <summary>That a task is done, under which claim, and when the work ends; by <see cref="AgentId.None"/> if it has
-/// ended undone.</summary>
+/// <summary>
+/// Records that a task is done, under which claim, and when the work ends. <c>By</c> is <see cref="AgentId.None"/> if
+/// the task ended without being done.
+/// </summary>
 public readonly record struct Completion(TaskId Task, int Attempt, AgentId By, SimTime At);
 
-/// <summary>All that a peer says of itself. Only that peer changes it, so the latest copy is right, whoever passes it
-/// on.</summary>
+/// <summary>
+/// The state that a peer gossips about itself. Only that peer changes it, so the latest copy is correct, whoever passes
+/// it on.
+/// </summary>
 /// <param name="Agent">The peer.</param>
 /// <param name="Beat">The time of its last heartbeat.</param>
 /// <param name="UpSince">When it last started.</param>
@@ -35,7 +39,7 @@ public sealed record PeerStatus(AgentId Agent, SimTime Beat, SimTime UpSince)
     /// <summary>The tasks of which it was the first to learn; the list only grows.</summary>
     public ImmutableArray<TaskId> Learnt { get; init; } = [];
 
-    /// <summary>The tasks that it has done or spoilt; the list only grows.</summary>
+    /// <summary>The tasks that the peer has done or has made fail for good; the list only grows.</summary>
     public ImmutableArray<Completion> Done { get; init; } = [];
 
     /// <summary>The tasks that it will never take.</summary>
@@ -44,8 +48,10 @@ public sealed record PeerStatus(AgentId Agent, SimTime Beat, SimTime UpSince)
     /// <summary>What it has seen of loads; the list only grows.</summary>
     public ImmutableArray<LoadSighting> Sightings { get; init; } = [];
 
-    /// <summary>Where it last was, and when; null unless it has had loads aboard, or is a robot whose radio has a
-    /// range.</summary>
+    /// <summary>
+    /// The peer's last position and its time; null unless it has had loads aboard, or is a robot whose radio has a
+    /// limited range.
+    /// </summary>
     public (Vec3 Place, SimTime At)? Fix { get; init; }
 
     internal int SizeBytes => 24 + (20 * Claims.Length) + (2 * (Learnt.Length + Refused.Length)) + (8 * Done.Length)

@@ -18,11 +18,13 @@ namespace TaskSwarm.Kernel.Peers;
 /// </remarks>
 public abstract class PeerProtocol : IStrategyPart
 {
-    /// <summary>Whether it calls <see cref="PeerClaims.Announce"/> itself. If not, a task that has lost its holder
-    /// counts as announced as soon as it is open.</summary>
+    /// <summary>
+    /// Whether the protocol calls <see cref="PeerClaims.Announce"/> itself. If not, a task that has lost its holder
+    /// counts as announced as soon as it is open.
+    /// </summary>
     public virtual bool AnnouncesTasks => false;
 
-    /// <summary>Called first, and then whenever a task has appeared, changed hands, begun or ended.</summary>
+    /// <summary>Called at the start, and then whenever a task has appeared, changed holders, begun or ended.</summary>
     public virtual void OnTasks(Peer peer)
     {
     }
@@ -59,8 +61,10 @@ public abstract class PeerProtocol : IStrategyPart
     }
 }
 
-/// <summary>The best place for a task in a path.</summary>
-/// <param name="Cost">What the task adds to the scenario's objective there; the lower the better. Of a makespan, it has
-/// the robot's whole time.</param>
+/// <summary>The best position for a task in a path, and its cost.</summary>
+/// <param name="Cost">
+/// What the task adds to the scenario's objective at that position; lower is better. For a makespan objective, it
+/// includes the robot's total time, not just the increase.
+/// </param>
 /// <param name="Index">How many tasks of the path come before it.</param>
 public readonly record struct PathBid(double Cost, int Index);

@@ -8,7 +8,9 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Peers;
 
-/// <summary>A message of a protocol, with the statuses that tell its receiver of the tasks as quickly.</summary>
+/// <summary>
+/// A message of a protocol, with peer statuses piggybacked so that news of the tasks arrives no later than the message.
+/// </summary>
 internal sealed record PeerPacket(IMessage Message, Gossip Gossip, int SizeBytes) : IUnrecordedMessage, IStrategyPart;
 
 /// <summary>Sends the messages of a peer's protocol, and paces its rounds by the bandwidth.</summary>
@@ -19,7 +21,7 @@ internal sealed class PeerRadio(PeerWork work)
 
     private static readonly ConcurrentDictionary<Type, string?> Offences = new();
 
-    /// <summary>The least length of a round, beside the latency.</summary>
+    /// <summary>The minimum length of a round, excluding latency.</summary>
     private SimDuration _airtime;
 
     private SimTime _broadcastAt;
@@ -39,8 +41,11 @@ internal sealed class PeerRadio(PeerWork work)
         }
     }
 
-    /// <summary>On a link of its own a peer sends a copy to each other, and on a shared one each sends once. Either way
-    /// half of the time is left for heartbeats and claims.</summary>
+    /// <summary>
+    /// Broadcasts a message and updates the round length. On its own link a peer sends one copy per peer, and on a
+    /// shared link each peer sends once, so a round takes the same time either way. That time is doubled to leave room
+    /// for heartbeats and claims.
+    /// </summary>
     public void Broadcast(AgentContext context, IMessage message)
     {
         PeerPacket packet = PacketOf(message);
@@ -49,7 +54,10 @@ internal sealed class PeerRadio(PeerWork work)
         context.Broadcast(work.Contacts.InReach(context), packet);
     }
 
-    /// <summary>Lengths are doubled, so that peers whose messages differ in size still share instants.</summary>
+    /// <summary>
+    /// The start of the next round. Round lengths are power-of-two multiples of the message delay, so that peers whose
+    /// messages differ in size still have round boundaries in common.
+    /// </summary>
     public SimTime NextRound(AgentContext context)
     {
         long length = Plan.Arrival.Micros;
@@ -62,8 +70,10 @@ internal sealed class PeerRadio(PeerWork work)
         return new SimTime((earliest + length - 1) / length * length);
     }
 
-    /// <summary>A message may refer to a list that its sender goes on changing. Only receivers in the same process
-    /// would see that, so all get a copy.</summary>
+    /// <summary>
+    /// Wraps a deep copy of a message. The original may refer to a list that its sender keeps changing, and only
+    /// receivers in the same process would see those changes.
+    /// </summary>
     private PeerPacket PacketOf(IMessage message)
     {
         if (Offences.GetOrAdd(message.GetType(), static type => Immutability.Offences(type).FirstOrDefault())

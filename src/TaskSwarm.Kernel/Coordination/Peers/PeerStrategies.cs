@@ -10,13 +10,17 @@ internal static class PeerStrategies
     private const string OutsideName = "outside";
     private const string NamedOutside = OutsideName + ":";
 
-    /// <summary>Leaves the protocol to the program that has started the run. No catalogue lists it, since it cannot run
-    /// by itself.</summary>
+    /// <summary>
+    /// The strategy whose protocol is supplied by the program that started the run. No catalogue lists it, since it
+    /// cannot run by itself.
+    /// </summary>
     public static Strategy Outside { get; } =
         Of(OutsideName, "a protocol of another program", static () => new OutsideProtocol(OutsideName));
 
-    /// <summary>Whether a name is <c>outside</c>, or that with the name of one of the program's protocols, as in
-    /// <c>outside:Nearest</c>.</summary>
+    /// <summary>
+    /// Whether a name is <c>outside</c>, alone or followed by the name of one of the program's protocols, as in
+    /// <c>outside:Nearest</c>.
+    /// </summary>
     public static bool IsOutside(string name) =>
         name == OutsideName || (name.StartsWith(NamedOutside, StringComparison.Ordinal) && name != NamedOutside);
 

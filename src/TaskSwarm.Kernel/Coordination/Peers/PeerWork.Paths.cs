@@ -5,21 +5,22 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Peers;
 
-/// <content>The paths of a <see cref="Peer"/>. By default the worker orders its tasks itself, and keeps those that it
-/// holds in every price.</content>
+/// <content>
+/// Implements the paths of a <see cref="Peer"/>. By default the worker orders its tasks itself, and every price assumes
+/// that it keeps the tasks that it holds.
+/// </content>
 public abstract partial class PeerWork
 {
     /// <summary>The tasks that the worker has not begun, in their order.</summary>
     internal virtual IEnumerable<TaskId> Waiting =>
         Contacts.Own.Claims.Where(static claim => !claim.IsStarted).Select(static claim => claim.Task);
 
-    /// <summary>Whether a task that it holds waits for something that may never come, so that others go first.
-    /// </summary>
+    /// <summary>Whether a held task waits for something that may never come, so that other tasks go first.</summary>
     internal virtual bool IsSetAside(TaskId task) => false;
 
     internal Vec3 PositionAt(SimTime now) => PlaceAt(now);
 
-    /// <summary>The best places of further tasks in a path.</summary>
+    /// <summary>A function that gives the best position and cost of a further task in a path.</summary>
     internal virtual Func<TaskSpec, PathBid?> BidsOn(AgentContext context, IReadOnlyList<TaskId> path)
     {
         int end = path.Count;
@@ -40,8 +41,10 @@ public abstract partial class PeerWork
         return sum;
     }
 
-    /// <summary>Takes the vacant tasks of a path. One that the worker refuses is not open for a while, or the protocol
-    /// might choose it again without end.</summary>
+    /// <summary>
+    /// Takes the vacant tasks of a path. A task that the worker refuses is postponed; otherwise the protocol might
+    /// choose it again endlessly.
+    /// </summary>
     internal virtual void Follow(AgentContext context, IReadOnlyList<TaskId> path)
     {
         foreach (TaskSpec task in NewIn(path).Where(task => Board.VacancyOf(task.Id) is not null))
@@ -57,8 +60,10 @@ public abstract partial class PeerWork
         }
     }
 
-    /// <summary>Gives a task up, and leaves it to the others for as long as they need to hear of that. If it does so
-    /// again and again, it waits longer, so that time passes.</summary>
+    /// <summary>
+    /// Gives a task up, and leaves it to other peers for as long as they need to hear of that. After repeated releases
+    /// the wait grows exponentially, so that simulated time advances.
+    /// </summary>
     internal void Release(AgentContext context, TaskId task)
     {
         const int FreeReleases = 10;
@@ -70,8 +75,8 @@ public abstract partial class PeerWork
         }
     }
 
-    /// <summary>Gives a task up without a setback.</summary>
-    /// <returns>Null if another peer holds it too.</returns>
+    /// <summary>Gives a task up without increasing its back-off.</summary>
+    /// <returns>The resulting vacancy; null if another peer also holds the task.</returns>
     internal Vacancy? OfferAgain(AgentContext context, TaskId task)
     {
         TakeBack(context, task, "its protocol has given it up");

@@ -10,18 +10,19 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm.Kernel.Peers;
 
 /// <summary>
-/// Lets the worker of a kind do a peer's tasks. The worker is the same as under a centre: the peer gives it awards in
-/// the centre's name, and takes what it sends there before that reaches the network.
+/// Adapts a kind's worker agent to do a peer's tasks. The worker is the same as under a central dispatcher: the peer
+/// sends it awards in the dispatcher's name, and intercepts its messages to the dispatcher before they reach the
+/// network.
 /// </summary>
 public abstract partial class PeerWork
 {
-    /// <summary>Empty between two reactions.</summary>
+    /// <summary>The worker's intercepted messages; empty between two reactions.</summary>
     private readonly Queue<IMessage> _said = new();
 
     /// <summary>The <see cref="PeerBoard.Changes"/> when the world was last told what the peer knows.</summary>
     private int _changesReported;
 
-    /// <summary>The work of one peer of a swarm.</summary>
+    /// <summary>Creates the adapter for one peer of a swarm.</summary>
     protected PeerWork(SwarmPlan plan, AgentId self)
     {
         Board = new PeerBoard(plan, self);
@@ -36,26 +37,28 @@ public abstract partial class PeerWork
     [EditorBrowsable(EditorBrowsableState.Never)]
     public PeerContacts Contacts { get; }
 
-    /// <summary>What the world is told at the end of the reaction.</summary>
+    /// <summary>The reports that are sent to the <see cref="PeerWorld"/> at the end of the reaction.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public List<Deed> Deeds { get; } = [];
 
-    /// <summary>The tasks that the worker has begun, until the protocol is told.</summary>
+    /// <summary>The tasks that the worker has begun and of which the protocol has not been told yet.</summary>
     internal Queue<TaskId> Arrivals { get; } = new();
 
     /// <summary>The agent that does the tasks.</summary>
     public abstract Agent Worker { get; }
 
-    /// <summary>Whether the worker has broken down, so that the peer is as good as crashed.</summary>
+    /// <summary>Whether the worker has broken down, so that the peer behaves as if crashed.</summary>
     public virtual bool IsBroken => false;
 
     /// <summary>Whether the run has to wait for the worker even if all tasks are closed.</summary>
     public virtual bool IsUnderWay => false;
 
-    /// <summary>Whether the worker will never be able to do more than it can now.</summary>
+    /// <summary>Whether the worker is idle, so that its capacity for tasks will never be greater than now.</summary>
     public virtual bool IsIdle => Participant.Held.Count == 0;
 
-    /// <summary>Whether the peer holds a task, or knows of one that may yet fall to it. The task may long be done.
+    /// <summary>
+    /// Whether the peer holds a task, or knows of a task that it may still take. That task may long be done without the
+    /// peer knowing.
     /// </summary>
     internal bool ExpectsWork => !Contacts.Own.Claims.IsEmpty || Board.Unfinished.Any(MayTake);
 
@@ -69,8 +72,10 @@ public abstract partial class PeerWork
 
     private AgentId Centre => Board.Plan.Settings.World;
 
-    /// <summary>Lets the world know where the worker is, and looks around. Called with each heartbeat, and when it
-    /// begins a task.</summary>
+    /// <summary>
+    /// Reports the worker's position to the world, which answers with what the worker can sense there. Called with each
+    /// heartbeat, and when the worker begins a task.
+    /// </summary>
     public virtual void Locate(AgentContext context)
     {
         if (Board.Plan.Settings.SenseWithin is not null && Board.Plan.HasPlaces)
@@ -96,7 +101,9 @@ public abstract partial class PeerWork
     {
     }
 
-    /// <summary>What tasks would cost once the worker had taken some others; null for those that it could not do.
+    /// <summary>
+    /// A function that gives the cost of a task after the worker has taken the tasks <paramref name="taken"/>; it
+    /// returns null for a task that the worker could not do.
     /// </summary>
     public abstract Func<TaskSpec, double?> CostsAfter(AgentContext context, IEnumerable<TaskSpec> taken);
 
@@ -112,7 +119,7 @@ public abstract partial class PeerWork
         return bid.Refusal is null ? BidDecision.Propose(bid.Cost * context.BidFactor, bid.Terms) : bid;
     }
 
-    /// <summary>Whether the user's code has no say in the bid for a task, such as a drone's own landing.</summary>
+    /// <summary>Whether a user's bid rule is bypassed for a task, such as a drone's own landing.</summary>
     protected virtual bool IsMandatory(TaskId task) => false;
 
     private BidDecision Reconsider(AgentContext context, TaskSpec task, BidDecision own) =>
@@ -122,7 +129,7 @@ public abstract partial class PeerWork
     /// </summary>
     protected virtual IEnumerable<Vacancy> VacanciesToJudge(AgentContext context) => IsIdle ? Board.Vacancies : [];
 
-    /// <summary>Tells all of the vacant tasks that the worker will never do.</summary>
+    /// <summary>Tells the peers and the world which vacant tasks the worker will never do.</summary>
     internal void RefuseWhatIsImpossible(AgentContext context)
     {
         foreach (Vacancy vacancy in VacanciesToJudge(context))
@@ -137,7 +144,7 @@ public abstract partial class PeerWork
         }
     }
 
-    /// <summary>Lets the world note what the peer has learnt since the last time.</summary>
+    /// <summary>Reports to the world which tasks have become known, ready or blocked since the last report.</summary>
     internal void ReportKnowledge()
     {
         if (_changesReported == Board.Changes)
@@ -165,8 +172,8 @@ public abstract partial class PeerWork
         }
     }
 
-    /// <summary>Follows a fork.</summary>
-    /// <param name="now">Its instant.</param>
+    /// <summary>Adapts to the changed scenario of a fork.</summary>
+    /// <param name="now">The time of the fork.</param>
     /// <param name="undone">The tasks that have ended undone, which a revised scenario does not offer again; null if
     /// the scenario is not revised.</param>
     internal void Revise(SimTime now, IReadOnlyList<TaskId>? undone)
@@ -183,7 +190,10 @@ public abstract partial class PeerWork
         }
     }
 
-    /// <summary>Learns of a task from the world. Peers take turns to call for the tasks that all are given.</summary>
+    /// <summary>
+    /// Learns of a task from the world. Tasks that all peers are given are assigned round-robin to the peer that calls
+    /// for them.
+    /// </summary>
     internal void Learn(SimTime now, TaskId task)
     {
         SwarmPlan plan = Board.Plan;
@@ -201,7 +211,8 @@ public abstract partial class PeerWork
     /// <summary>Claims a task and gives it to the worker.</summary>
     internal void Take(AgentContext context, TaskSpec task, int attempt, BidDecision bid, PeerAward? award)
     {
-        // The initiator has given up on other holders. One that is there and has the better claim repeats it.
+        // The initiator has given up on the other holders. A holder that is alive and has the better claim will repeat
+        // it.
         KnownTask known = Board.Find(task.Id)!;
         known.Claims.Clear();
         attempt = Math.Max(attempt, known.Attempt + 1);
@@ -229,12 +240,16 @@ public abstract partial class PeerWork
         return raised;
     }
 
-    /// <summary>Whether a silent peer that may be out of range keeps its tasks; by default, until it should have done
-    /// them.</summary>
+    /// <summary>
+    /// Whether a silent peer that may be out of range keeps its tasks; by default, until a lease after their expected
+    /// end.
+    /// </summary>
     internal virtual bool Awaits(SimTime now, PeerStatus last) =>
         last.Claims.Any(claim => now < claim.End + Board.Plan.Options.Lease);
 
-    /// <summary>Corrects the ends in its claims, which tell the others how long to wait for it.</summary>
+    /// <summary>
+    /// Updates the expected ends in this peer's claims, which tell other peers how long to wait for it.
+    /// </summary>
     internal void Retime(AgentContext context, IEnumerable<AwardProgress> queue)
     {
         foreach (AwardProgress progress in queue)
@@ -303,7 +318,7 @@ public abstract partial class PeerWork
     {
     }
 
-    /// <summary>Called in the same reactions, after it has allocated.</summary>
+    /// <summary>Called once in each reaction of a peer that is not broken, after it has allocated.</summary>
     public virtual void AfterAllocating(AgentContext context)
     {
     }
@@ -320,10 +335,12 @@ public abstract partial class PeerWork
     /// <summary>Sends an award to the worker, with the terms that it expects.</summary>
     protected virtual void Hand(AgentContext context, AcceptProposal accept, PeerAward? award) => Tell(context, accept);
 
-    /// <summary>Handles a message of the worker that is the kind's own, or a refusal to give up a task.</summary>
+    /// <summary>
+    /// Handles a kind-specific message from the worker, a failure report, or the worker's refusal to give up a task.
+    /// </summary>
     protected abstract void OnSaid(AgentContext context, IMessage message);
 
-    /// <summary>Hands the worker a message in the centre's name.</summary>
+    /// <summary>Delivers a message to the worker as if the dispatcher had sent it.</summary>
     protected void Tell(AgentContext context, IMessage message)
     {
         Worker.OnMessage(context, Centre, message);
@@ -339,7 +356,7 @@ public abstract partial class PeerWork
         }
     }
 
-    /// <summary>Comes upon a task that the world has not announced.</summary>
+    /// <summary>Records that the peer has discovered a task that the world has not announced.</summary>
     protected void Discover(AgentContext context, TaskId task)
     {
         if (Board.Find(task) is null && Board.ClosingOf(task) is null)
@@ -409,7 +426,8 @@ public abstract partial class PeerWork
 
         if (Drop(context, task) is Vacancy vacancy)
         {
-            // After a restart, the answers to its first heartbeat tell whether another has the task by now.
+            // Wait a round trip: after a restart, the answers to the first heartbeat tell whether another peer has
+            // taken the task.
             int setbacks = Board.Find(task)!.Setbacks++;
             vacancy.Reason = reason;
             vacancy.From = context.Now + (setbacks == 0 ? Board.Plan.Arrival * 2 : Board.Plan.PauseAfter(setbacks));

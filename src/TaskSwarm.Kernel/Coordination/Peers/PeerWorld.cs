@@ -49,7 +49,10 @@ public class PeerWorld(SwarmPlan plan) : Agent
         OnScenarioChanged(context);
     }
 
-    /// <summary>Notes the <see cref="Revision.Tasks"/>. Peers may now take what they have refused.</summary>
+    /// <summary>
+    /// Records the <see cref="Revision.Tasks"/>, and clears all refusals, since peers may now take tasks that they
+    /// refused.
+    /// </summary>
     internal void Revise(IEnumerable<TaskRecord> tasks)
     {
         _scheduled = ~Timetable;
@@ -154,11 +157,11 @@ public class PeerWorld(SwarmPlan plan) : Agent
         }
     }
 
-    /// <summary>Lets a kind follow the run.</summary>
+    /// <summary>A hook that lets a kind observe the run after each reaction, and decide when it ends.</summary>
     /// <returns>Whether the run is over; by default, if all tasks are closed and all peers are back.</returns>
     protected virtual bool Proceed(AgentContext context, bool isAllDone) => isAllDone;
 
-    /// <summary>How a task ends that nobody can do.</summary>
+    /// <summary>The event that ends a task that no peer can do.</summary>
     protected virtual TaskEvent EndOf(TaskId task, Reason reason) => new TaskFailed(task, reason);
 
     private static void Include(SortedSet<AgentId> peers, AgentId peer, bool isMember)
@@ -215,7 +218,7 @@ public class PeerWorld(SwarmPlan plan) : Agent
     {
         if (plan[task].Spec.Deadline is var deadline && deadline < SimTime.Never)
         {
-            // Work that ends at the deadline is heard of a message later.
+            // Wait one message delay longer, so that the report of work that ends exactly at the deadline can arrive.
             context.Schedule(SimTime.Max(deadline, context.Now) + plan.Arrival - context.Now, new ExpiryTag(task));
         }
     }
@@ -247,8 +250,10 @@ public class PeerWorld(SwarmPlan plan) : Agent
         }
     }
 
-    /// <summary>The nearest peer that is up and could do a task, if there is one. Tasks without a place, or equally
-    /// near to several peers, go to them in turn.</summary>
+    /// <summary>
+    /// The nearest peer that is up and could do a task, if there is one. Tasks without a location, or equally near to
+    /// several peers, are spread round-robin.
+    /// </summary>
     private IEnumerable<AgentId> Nearest(AgentContext context, TaskId task)
     {
         AgentId[] able = [.. plan.Settings.Agents.Where(peer => plan.CanDo(peer, task))];
@@ -285,7 +290,9 @@ public class PeerWorld(SwarmPlan plan) : Agent
         }
     }
 
-    /// <summary>A change of the scenario is given to all peers, as the scenario itself was.</summary>
+    /// <summary>
+    /// Applies a fork's changes. All peers are told of cancellations directly, just as they all know the scenario.
+    /// </summary>
     private void FollowRevision(AgentContext context)
     {
         TaskId[] cancelled =
@@ -333,16 +340,18 @@ public class PeerWorld(SwarmPlan plan) : Agent
 
         // A task that appeared while all who could do it were down goes to the first that is up.
         Give(context, [.. _open.Keys.Where(task => _open[task].Knowers.Count == 0)]);
-        new Stalls(plan, _open, _loads).Record(context);
+        new StallDetector(plan, _open, _loads).Record(context);
         CloseForgotten(context);
     }
 
-    /// <summary>Once all peers rest and all other tasks are closed, nobody will come upon a task that no peer knows.
+    /// <summary>
+    /// Closes the tasks that no remaining peer knows, once all peers are idle and no other task can proceed: no peer
+    /// will discover them any more.
     /// </summary>
     private void CloseForgotten(AgentContext context)
     {
         bool IsForgotten(TaskId task) =>
-            _open[task].Stall is not null && Stalls.IsForgotten(context.World, _open[task]);
+            _open[task].Stall is not null && StallDetector.IsForgotten(context.World, _open[task]);
         bool Rests(AgentId peer) => context.World.HasLeft(peer) || (IsUp(context, peer) && !_busy.Contains(peer));
         if (_awaited > 0 || !plan.Settings.Agents.All(Rests)
             || !_open.Keys.All(task => IsForgotten(task) || plan[task].Spec.After.Any(_open.ContainsKey)))
@@ -356,7 +365,8 @@ public class PeerWorld(SwarmPlan plan) : Agent
         }
     }
 
-    /// <summary>Closes those of some tasks that lack an input for good, or that all remaining peers have refused.
+    /// <summary>
+    /// Closes each given task if one of its inputs ended undone, or if too few remaining peers can and will do it.
     /// </summary>
     private void CloseImpossible(AgentContext context, TaskId[] tasks)
     {
@@ -396,7 +406,7 @@ public class PeerWorld(SwarmPlan plan) : Agent
         }
     }
 
-    /// <summary>Closes a task as not done, and all that need its output.</summary>
+    /// <summary>Closes a task as not done, together with all tasks that need its output.</summary>
     protected void CloseUndone(AgentContext context, TaskEvent end)
     {
         var ends = new Queue<TaskEvent>([end]);

@@ -8,11 +8,15 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Peers;
 
-/// <summary>Tells a peer's protocol of what has happened in a reaction. A fork to another strategy starts it anew.
+/// <summary>
+/// Runs a peer's protocol: calls it back for what has happened in a reaction. A fork to another strategy resets it.
 /// </summary>
 internal sealed class ProtocolHost : IStrategyPart
 {
-    /// <summary>Far more than a contract net needs that awards thousands of tasks to itself.</summary>
+    /// <summary>
+    /// The limit on callbacks in one reaction, to detect a livelock. Far more than a contract net needs even when a
+    /// peer awards thousands of tasks to itself.
+    /// </summary>
     private const int MaxCallsAtOnce = 200_000;
 
     private readonly PeerWork _work;
@@ -24,7 +28,7 @@ internal sealed class ProtocolHost : IStrategyPart
 
     private int _changesSeen = -1;
 
-    /// <summary>When the next task that was left alone is open again.</summary>
+    /// <summary>When the next postponed task becomes open again.</summary>
     private SimTime _nextOpening = SimTime.Never;
 
     private bool _isHeartbeatDue;
@@ -49,7 +53,9 @@ internal sealed class ProtocolHost : IStrategyPart
 
     public void NoteHeartbeat() => _isHeartbeatDue = true;
 
-    /// <summary>Keeps a message until the last of its instant has arrived.</summary>
+    /// <summary>
+    /// Buffers a message, so that all messages that arrive at the same instant are delivered together.
+    /// </summary>
     public void Receive(AgentContext context, AgentId sender, PeerPacket packet)
     {
         _work.Contacts.Hear(context, sender, packet.Gossip);
@@ -71,11 +77,11 @@ internal sealed class ProtocolHost : IStrategyPart
         _own.Enqueue(message);
     }
 
-    /// <summary>Makes the calls that are due.</summary>
-    /// <returns>When the next one is, if nothing happens until then.</returns>
-    public SimTime GoOn(AgentContext context)
+    /// <summary>Makes the protocol's callbacks that are due.</summary>
+    /// <returns>When the next callback is due, if nothing happens until then.</returns>
+    public SimTime RunDueCallbacks(AgentContext context)
     {
-        Rebalancing?.GoOn(context);
+        Rebalancing?.RebalanceIfDue(context);
         var peer = new Peer(context, _work, this);
         for (int calls = 0; TryCall(context, peer); calls++)
         {
@@ -136,7 +142,9 @@ internal sealed class ProtocolHost : IStrategyPart
         nameof(PeerProtocol.OnMessage), (peer, sender, message),
         static (protocol, given) => protocol.OnMessage(given.peer, given.sender, given.message));
 
-    /// <summary>Names the method if it fails. The arguments are passed along, so that no closure is allocated.
+    /// <summary>
+    /// Invokes a callback, and names its method in the error if it throws. The arguments are passed explicitly, so that
+    /// no closure is allocated.
     /// </summary>
     private void Call<TArguments>(string method, TArguments arguments, Action<PeerProtocol, TArguments> call)
     {
@@ -159,7 +167,8 @@ internal sealed class ProtocolHost : IStrategyPart
         {
             if (plan.IsMission || (vacancy.IsMine && !plan.IsCommon(vacancy.Task)))
             {
-                // Its neighbours hear of the task first, so that it has no head start, and the world records a find.
+                // Wait until the neighbours have heard of the task, so that this peer has no head start, and until the
+                // world has recorded a discovered task.
                 vacancy.From = SimTime.Max(vacancy.From, vacancy.Since + plan.Arrival);
             }
 

@@ -9,9 +9,10 @@ namespace TaskSwarm.Kernel.Peers;
 internal sealed record SpeedNews(SimTime At) : IUnrecordedMessage;
 
 /// <summary>
-/// Gives up a peer's unstarted tasks when the bids that won them are outdated, so that its protocol allocates them
-/// anew. It does so at once if its own speed changes. If another peer returns or changes its speed, it waits until some
-/// peer is idle: all hear of that together, and a short gap in a link leaves the plan alone.
+/// Gives up a peer's unstarted tasks when the bids that won them are outdated, so that its protocol reallocates them.
+/// It does so at once if the peer's own speed changes. If another peer returns or changes its speed, it waits until
+/// some peer is idle. All peers hear of the idle peer at the same time, and a short link outage leaves the plan
+/// unchanged.
 /// </summary>
 internal sealed class Rebalancing(PeerWork work)
 {
@@ -27,7 +28,9 @@ internal sealed class Rebalancing(PeerWork work)
         SendNews(context);
     }
 
-    /// <summary>Repeats the news for a lease, since it may be lost.</summary>
+    /// <summary>
+    /// Broadcasts this peer's change of speed. It is repeated for a lease, since messages may be lost.
+    /// </summary>
     public void SendNews(AgentContext context)
     {
         if (_ownChange > SimTime.Zero && context.Now <= _ownChange + Plan.Options.Lease)
@@ -38,7 +41,7 @@ internal sealed class Rebalancing(PeerWork work)
 
     public void Hear(SpeedNews news) => _othersChange = SimTime.Max(_othersChange, news.At);
 
-    public void GoOn(AgentContext context)
+    public void RebalanceIfDue(AgentContext context)
     {
         bool hasChanged = _ownChange > _offeredAt;
         if (!hasChanged && SimTime.Max(_othersChange, work.Contacts.LastReturn) <= _offeredAt)
@@ -52,7 +55,8 @@ internal sealed class Rebalancing(PeerWork work)
             return;
         }
 
-        // From the end of the queue, or the worker would begin each next task in turn.
+        // Give up tasks from the end of the queue; otherwise the worker would begin each next task before it is given
+        // up.
         TaskId[] waiting = [.. work.Waiting.Where(IsMovable).Reverse()];
         if (waiting.Length > 0 && !waiting.Any(task => takers.Any(peer => MayTake(peer, task))))
         {

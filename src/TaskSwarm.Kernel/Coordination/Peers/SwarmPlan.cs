@@ -21,17 +21,17 @@ public enum KnownTo
 }
 
 /// <summary>What a scenario's common sections say about its peers.</summary>
-/// <param name="World">The agent that stands in the leader's place; see <see cref="PeerWorld"/>.</param>
-/// <param name="Agents">The peers, ascending and without gaps.</param>
+/// <param name="World">The <see cref="PeerWorld"/> agent, which takes the place of the leader.</param>
+/// <param name="Agents">The peers, with consecutive ascending ids.</param>
 /// <param name="ContractNet">Timeouts and the heartbeat.</param>
 /// <param name="TalkTime">The longest delay of a message.</param>
 public sealed record PeerSettings(
     AgentId World, IReadOnlyList<AgentId> Agents, ContractNetOptions ContractNet, SimDuration TalkTime)
 {
-    /// <summary>Whether distance can part two peers.</summary>
+    /// <summary>Whether radio range is limited, so that distance can disconnect two peers.</summary>
     public bool HasRange { get; init; }
 
-    /// <summary>Null leaves the choice to the kind.</summary>
+    /// <summary>Which peers learn of a task directly; null for the kind's default.</summary>
     public KnownTo? KnownTo { get; init; }
 
     /// <summary>How far a peer senses tasks and stranded loads, in metres; null if it does not.</summary>
@@ -40,7 +40,7 @@ public sealed record PeerSettings(
     /// <summary>Creates a peer's side of CBBA; null in a contract net.</summary>
     public Func<AgentId, IBundleConsensus>? Consensus { get; init; }
 
-    /// <summary>The pairs that talk to each other, in both directions; null: all.</summary>
+    /// <summary>The pairs of peers that can communicate, listed in both directions; null for all pairs.</summary>
     public IReadOnlySet<(AgentId From, AgentId To)>? Links { get; init; }
 
     /// <summary>The strategy's own protocol; null for CBBA and the contract net.</summary>
@@ -52,7 +52,7 @@ public sealed record PeerSettings(
 
 /// <summary>A task that peers share out.</summary>
 /// <param name="Spec">The task; its number is its index in the plan.</param>
-/// <param name="KnownFrom">When it appears; <see cref="SimTime.Never"/> if a peer has to come upon it.</param>
+/// <param name="KnownFrom">When it appears; <see cref="SimTime.Never"/> if a peer has to discover it.</param>
 /// <param name="Rank">Tasks of a lower rank are called for first.</param>
 public sealed record PeerTask(TaskSpec Spec, SimTime KnownFrom, int Rank);
 
@@ -75,18 +75,20 @@ public abstract class SwarmPlan(PeerSettings settings, IReadOnlyList<PeerTask> t
     internal ILookup<SimTime, TaskId> Arrivals { get; } = tasks.Where(static task => task.KnownFrom < SimTime.Never)
         .ToLookup(static task => task.KnownFrom, static task => task.Spec.Id);
 
-    /// <summary>After this time a message has arrived or is lost.</summary>
+    /// <summary>The delay after which a message has either arrived or been lost.</summary>
     public SimDuration Arrival => settings.TalkTime + new SimDuration(1);
 
-    /// <summary>How long before it takes a load a vehicle has to look for it, so that it has seen it by then.</summary>
+    /// <summary>
+    /// How long before taking a load a vehicle must look for it, so that the world's answer arrives in time.
+    /// </summary>
     public SimDuration LookAhead => Arrival * 2;
 
     internal bool HasDeadlines { get; } = tasks.Any(static task => task.Spec.Deadline < SimTime.Never);
 
-    /// <summary>Whether each peer reaches all others directly, unless a fault parts them.</summary>
+    /// <summary>Whether each peer reaches all other peers directly, unless a fault disconnects them.</summary>
     internal bool IsOneHop => settings is { HasRange: false, Links: null };
 
-    /// <summary>Made at first use, by whichever peer asks.</summary>
+    /// <summary>The tasks by name, built lazily by whichever peer asks first.</summary>
     internal ILookup<string, TaskId> TasksByName =>
         field ??= tasks.ToLookup(static task => task.Spec.Name, static task => task.Spec.Id, StringComparer.Ordinal);
 
@@ -99,10 +101,10 @@ public abstract class SwarmPlan(PeerSettings settings, IReadOnlyList<PeerTask> t
 
     internal KnownTo KnownTo => settings.KnownTo ?? (IsMission ? KnownTo.All : KnownTo.Nearest);
 
-    /// <summary>Whether a task that has begun is a load, which is where its holder is.</summary>
+    /// <summary>Whether a begun task is a physical load, which its holder carries.</summary>
     public virtual bool AreLoads => false;
 
-    /// <summary>Whether the shipped protocols have <see cref="Rebalancing"/>.</summary>
+    /// <summary>Whether the built-in protocols use <see cref="Rebalancing"/>.</summary>
     internal virtual bool Rebalances => false;
 
     /// <summary>How often a peer that does not answer is called for one task.</summary>
@@ -118,11 +120,17 @@ public abstract class SwarmPlan(PeerSettings settings, IReadOnlyList<PeerTask> t
     /// <summary>Whether all peers learn of a task when it appears.</summary>
     internal bool IsCommon(TaskId task) => KnownTo == KnownTo.All && this[task].KnownFrom < SimTime.Never;
 
-    /// <summary>Whether no peer is given a task. One without a place cannot be sensed, so it is given to one.</summary>
+    /// <summary>
+    /// Whether peers learn of a task only by sensing it. A task without a location cannot be sensed, so it is given to
+    /// a peer instead.
+    /// </summary>
     internal bool MustBeSensed(TaskId task) =>
         KnownTo == KnownTo.Sensed && HasPlaces && this[task].Spec.Locations.Count > 0;
 
-    /// <summary>How long a peer leaves a task alone after it has got nowhere with it so many times before.</summary>
+    /// <summary>
+    /// The exponential back-off: how long a peer leaves a task alone after <paramref name="setbacks"/> earlier failures
+    /// with it.
+    /// </summary>
     public SimDuration PauseAfter(int setbacks) =>
         Options.RetryAfter * (1L << Math.Min(setbacks, Options.MaxBackoffDoublings));
 
@@ -132,7 +140,7 @@ public abstract class SwarmPlan(PeerSettings settings, IReadOnlyList<PeerTask> t
     /// <summary>Whether some agents, each of which could take part in a task, suffice for it.</summary>
     public virtual bool AreEnough(IEnumerable<AgentId> able, TaskId task) => able.Any();
 
-    /// <summary>The winner of a call among bids that are not empty.</summary>
+    /// <summary>Chooses the winner of a call. There is at least one bid.</summary>
     public virtual AwardDecision Decide(TaskId task, IReadOnlyList<Bid> bids) =>
         AwardDecision.Award(LowestCost.Best(bids)!.Value);
 }

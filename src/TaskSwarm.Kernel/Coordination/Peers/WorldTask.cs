@@ -14,12 +14,12 @@ internal sealed class WorldTask
     /// <summary>The peers that know of it, from the world or from others.</summary>
     public SortedSet<AgentId> Knowers { get; } = [];
 
-    /// <summary>Those of them that believe that it can be done now.</summary>
+    /// <summary>The peers that believe that the task can be done now.</summary>
     public SortedSet<AgentId> Ready { get; } = [];
 
     public SortedDictionary<AgentId, string> Refusals { get; } = [];
 
-    /// <summary>What kept it from being done when the world looked last; null if nothing did.</summary>
+    /// <summary>What kept the task from being done at the world's last check; null if nothing did.</summary>
     public string? Obstacle { get; set; }
 
     public SimTime ObstacleSince { get; set; }

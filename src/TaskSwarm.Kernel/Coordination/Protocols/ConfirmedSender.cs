@@ -8,8 +8,8 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.Kernel.Protocols;
 
 /// <summary>
-/// Sends messages until their receivers confirm them; owned by the sending agent. The receiver confirms every copy by
-/// an answer of its own with the message's key, and acts on the first.
+/// Resends messages until their receivers confirm them (at-least-once delivery); owned by the sending agent. The
+/// receiver must confirm every copy with its own reply that carries the message's key, and act only on the first copy.
 /// </summary>
 /// <typeparam name="TKey">Identifies a message, for instance the number of its task.</typeparam>
 /// <param name="name">A constant name; distinguishes several senders of one agent.</param>
@@ -55,8 +55,10 @@ public sealed class ConfirmedSender<TKey>(string name = "")
         }
     }
 
-    /// <summary>For owners that decide themselves whether to repeat an overdue message, to send another with its key,
-    /// or to give up.</summary>
+    /// <summary>
+    /// Checks whether a timer marks a message as overdue. For owners that decide themselves whether to repeat the
+    /// message, to send another with its key, or to give up.
+    /// </summary>
     /// <param name="tag">Any timer of the owner.</param>
     /// <param name="key">The key of the overdue message.</param>
     /// <returns>Whether the timer is this sender's and its message still unconfirmed.</returns>
@@ -99,7 +101,7 @@ public sealed class ConfirmedSender<TKey>(string name = "")
 
 internal sealed record SentMessage(AgentId To, IMessage Message, ResendPolicy Policy)
 {
-    /// <summary>Number of its latest copy, which the timer carries.</summary>
+    /// <summary>The number of the message's latest copy, which the timer carries.</summary>
     public long Number { get; init; }
 
     public int Times { get; init; }

@@ -25,8 +25,10 @@ public class Inquiry(string name = "")
     /// <summary>The timer of the deadline. It has no effect after the end, so it need not be cancelled.</summary>
     public TimerId Deadline { get; private set; }
 
-    /// <summary>Begins the next inquiry, to end <paramref name="within"/> some time. When the question for each agent
-    /// is made, <see cref="Number"/> is the new one already.</summary>
+    /// <summary>
+    /// Begins the next inquiry, with a deadline after <paramref name="within"/>. <see cref="Number"/> is incremented
+    /// before <paramref name="question"/> is called for each agent.
+    /// </summary>
     public void Ask(
         AgentContext context, IEnumerable<AgentId> asked, Func<AgentId, IMessage> question, SimDuration within)
     {
@@ -82,7 +84,7 @@ public class Inquiry(string name = "")
     public bool TryEnd() => _awaited.Count == 0 && End();
 
     /// <summary>Ends the inquiry at its deadline.</summary>
-    /// <returns>Whether it has ended now; <see cref="Awaited"/> has not answered.</returns>
+    /// <returns>Whether it has ended now; <see cref="Awaited"/> then lists the agents that did not answer.</returns>
     public bool OnTimer(IMessage tag) => tag is DeadlineTimer due && due.Name == name && due.Number == Number && End();
 
     /// <summary>Ends the inquiry without a result, for instance after a restart of the owner, which loses the
@@ -114,7 +116,7 @@ public sealed class Inquiry<T>(string name = "") : Inquiry(name)
     public IReadOnlyDictionary<AgentId, T> Answers => _answers;
 
     /// <summary>Accepts an awaited answer, which states the number of its inquiry.</summary>
-    /// <returns>False for one that is late or repeated.</returns>
+    /// <returns>False for an answer that is late or a duplicate.</returns>
     public bool Take(AgentId from, int number, T answer) =>
         number == Number && Release(from) && _answers.TryAdd(from, answer);
 

@@ -17,7 +17,9 @@ public sealed class PeerWatch
     /// <summary>The share of calls that stay unanswered if a tenth of all messages is lost.</summary>
     private const double HeavyLoss = 0.19;
 
-    /// <summary>About how many messages are remembered of each peer, and of all together.</summary>
+    /// <summary>
+    /// The approximate number of recent messages that the loss estimates cover: per peer, and for all peers together.
+    /// </summary>
     private const double OwnMemory = 100, CommonMemory = 500;
 
     private readonly SilencePolicy _policy;
@@ -42,14 +44,14 @@ public sealed class PeerWatch
     internal IEnumerable<AgentId> Live =>
         _peers.Where(static p => p.Value is { IsWatched: true, IsSuspected: false }).Select(static p => p.Key);
 
-    /// <summary>Whether heartbeats have been lost; known only by accrual.</summary>
+    /// <summary>Whether heartbeats have been lost; only an accrual detector tracks this.</summary>
     internal bool HasSeenLoss => _heartbeats.Lost > 0;
 
     /// <summary>Whether so many calls go unanswered that a lost message should be repeated without waiting for
     /// heartbeats. Calls reveal that long before heartbeats do.</summary>
     internal bool IsLossHeavy => _answers.Chance > HeavyLoss;
 
-    /// <summary>The grace of a peer whose own losses are like those of all.</summary>
+    /// <summary>The extra timeout for a peer whose loss rate is that of all peers together.</summary>
     internal SimDuration CommonGrace => _policy.GraceAt(_heartbeats.Chance);
 
     private bool GrantsGrace => HasSeenLoss || _hasSlowLinks;
@@ -72,7 +74,7 @@ public sealed class PeerWatch
     /// <summary>No longer watches a peer for silence.</summary>
     public void Unwatch(AgentId peer) => Find(peer)?.IsWatched = false;
 
-    /// <summary>Counts the silence of a peer from now, if it is watched.</summary>
+    /// <summary>Restarts the silence timeout of a peer, if it is watched.</summary>
     public void Excuse(AgentId peer, SimTime now)
     {
         if (IsWatched(peer))
@@ -81,7 +83,9 @@ public sealed class PeerWatch
         }
     }
 
-    /// <summary>Counts the silence of all watched peers from now, for instance after a restart of the owner.</summary>
+    /// <summary>
+    /// Restarts the silence timeouts of all watched peers, for instance after a restart of the owner.
+    /// </summary>
     public void ExcuseAll(SimTime now)
     {
         foreach (Peer known in _peers.Values.Where(static p => p.IsWatched))
@@ -126,7 +130,7 @@ public sealed class PeerWatch
     }
 
     /// <summary>Suspects the watched peers that have been silent for too long.</summary>
-    /// <returns>Those that were not suspected before, in ascending order.</returns>
+    /// <returns>The newly suspected peers, in ascending order.</returns>
     public IReadOnlyList<AgentId> FindSilent(SimTime now)
     {
         AgentId[] silent = [.. _peers.Where(p => p.Value.IsWatched && IsSilent(p.Value, now)).Select(p => p.Key)];
@@ -136,8 +140,10 @@ public sealed class PeerWatch
     /// <summary>Whether a peer, watched or not, has been silent for too long.</summary>
     internal bool IsSilent(AgentId peer, SimTime now) => Find(peer) is not Peer known || IsSilent(known, now);
 
-    /// <summary>Learns from the gap before a heartbeat; <paramref name="isRegular"/> says whether the next one follows
-    /// after the usual interval.</summary>
+    /// <summary>
+    /// Updates the loss estimate from the gap before a heartbeat. <paramref name="isRegular"/> says whether the next
+    /// heartbeat will follow after the usual interval.
+    /// </summary>
     internal void CountHeartbeat(AgentId peer, SimTime sentAt, SimTime upSince, bool isRegular)
     {
         Peer known = Of(peer);
@@ -165,8 +171,10 @@ public sealed class PeerWatch
     /// <summary>When the latest heartbeat that has arrived was sent.</summary>
     internal SimTime LastSentBy(AgentId peer) => Find(peer)?.SentAt ?? SimTime.Zero;
 
-    /// <summary>Grants a grace to a peer whose heartbeats cannot be answered before the next, unless the timeout is
-    /// fixed.</summary>
+    /// <summary>
+    /// Extends the timeout of a peer whose round trip takes a heartbeat interval or longer, unless the timeout is
+    /// fixed.
+    /// </summary>
     internal void AllowForLink(AgentContext context, AgentId peer)
     {
         if (_policy.Accrual is not var (heartbeat, _) || heartbeat.Micros == 0 || context.LongestDelay * 2 < heartbeat)
@@ -185,14 +193,19 @@ public sealed class PeerWatch
         }
     }
 
-    /// <summary>All peers together reveal a bad network sooner, a peer's own losses a bad link.</summary>
+    /// <summary>
+    /// The extra timeout for a peer, by the higher of two loss rates: the rate of all peers reveals a bad network
+    /// sooner, and the peer's own rate reveals a bad link.
+    /// </summary>
     internal SimDuration GraceOf(AgentId peer) => GrantsGrace
         ? _policy.GraceAt(Math.Max(Find(peer)?.Heartbeats.Chance ?? 0, _heartbeats.Chance))
             + (Find(peer)?.LinkGrace ?? SimDuration.Zero)
         : SimDuration.Zero;
 
-    /// <summary>The instant from which the silence of a peer counts, if it is heard or gets an award now. It never
-    /// moves back, since the peer may rely on an earlier grace.</summary>
+    /// <summary>
+    /// The instant from which a peer's silence is counted, if it is heard or gets an award now. It never decreases,
+    /// since the peer may rely on an extension granted earlier.
+    /// </summary>
     internal SimTime Trust(AgentId peer, SimTime now) =>
         GrantsGrace ? Of(peer).Trusted = SimTime.Max(Of(peer).Trusted, now + GraceOf(peer)) : now;
 
@@ -217,12 +230,15 @@ public sealed class PeerWatch
         /// <summary>Since when it has been watched.</summary>
         public SimTime Since { get; set; }
 
-        /// <summary>Its last start that it has stated.</summary>
+        /// <summary>The latest start time that the peer has reported.</summary>
         public SimTime UpSince { get; set; }
 
         public bool IsSuspected { get; set; }
 
-        /// <summary>Whether it was suspected since it last stated its start: a restart is then no news.</summary>
+        /// <summary>
+        /// Whether the peer has been suspected since it last reported its start time; a restart is then not reported as
+        /// news.
+        /// </summary>
         public bool IsFailureKnown { get; set; }
 
         public SimTime SentAt { get; set; }
@@ -240,13 +256,15 @@ public sealed class PeerWatch
 /// <summary>What a message reveals about its sender.</summary>
 public enum PeerNews
 {
-    /// <summary>Nothing but that it is up.</summary>
+    /// <summary>Only that the sender is up.</summary>
     None,
 
-    /// <summary>It has failed and restarted without having been suspected.</summary>
+    /// <summary>The sender has failed and restarted without having been suspected.</summary>
     Restarted,
 
-    /// <summary>It was sent before a restart that is known already: a later message has overtaken it.</summary>
+    /// <summary>
+    /// The message was sent before a restart that is already known: a later message has overtaken it.
+    /// </summary>
     Outdated,
 }
 
@@ -268,8 +286,8 @@ public sealed class HeartbeatSender(SimDuration every)
     /// <summary>Sends a heartbeat now.</summary>
     public void Send(AgentContext context, AgentId to) => context.Send(to, new Heartbeat(_upSince));
 
-    /// <summary>Sends the heartbeat that is due, if the timer is this one's.</summary>
-    /// <returns>Whether it was.</returns>
+    /// <summary>Sends a heartbeat and schedules the next, if the timer is the heartbeat timer.</summary>
+    /// <returns>Whether the timer was the heartbeat timer.</returns>
     public bool OnTimer(AgentContext context, IMessage tag, AgentId to)
     {
         if (tag is not HeartbeatTimer)

@@ -14,18 +14,19 @@ internal readonly record struct PeerBid(AgentId Bidder, TaskId Task, int Priorit
     public bool Beats(PeerBid other) => Key.CompareTo(other.Key) < 0;
 }
 
-/// <summary>All that one peer bids at an instant.</summary>
+/// <summary>All bids of one peer at an instant.</summary>
 internal sealed record BidList(AgentId Bidder, SimTime At, IReadOnlyList<PeerBid> Bids);
 
-/// <summary>The sender's list, and the latest that it has of others.</summary>
+/// <summary>The sender's bid list, and the latest lists that it has from other peers.</summary>
 internal sealed record BidLists(IReadOnlyList<BidList> Lists) : IUnrecordedMessage
 {
     public int SizeBytes { get; } = 1 + Lists.Sum(static list => 12 + (12 * list.Bids.Count));
 }
 
 /// <summary>
-/// Consensus on the lowest bids. Only its bidder changes a list, so the latest copy is right, whoever passes it on.
-/// Bids that are not repeated expire, so that those of a lost peer hold nobody up.
+/// Base class of protocols that reach consensus on the lowest bids by gossiping bid lists. Only its bidder changes a
+/// list, so the latest copy is correct, whoever passes it on. Bids that are not repeated expire, so that a lost peer's
+/// bids block no other peer.
 /// </summary>
 internal abstract class BidExchange : RoundProtocol
 {
@@ -64,7 +65,7 @@ internal abstract class BidExchange : RoundProtocol
     protected static PeerBid? BidOf(Peer peer, TaskId task, IReadOnlyList<TaskId> path) =>
         peer.BidFor(task, path) is { } bid ? new PeerBid(peer.Self, task, peer.SpecOf(task).Priority, bid.Cost) : null;
 
-    /// <summary>The same for all open tasks.</summary>
+    /// <summary>The peer's bids for adding each open task to a path.</summary>
     protected IEnumerable<PeerBid> BidsOn(Peer peer, IReadOnlyList<TaskId> path) =>
         Offered.Select(task => BidOf(peer, task, path)).OfType<PeerBid>();
 
@@ -74,14 +75,14 @@ internal abstract class BidExchange : RoundProtocol
 
     protected virtual void OnNewBid(Peer peer) => NoteChange(peer);
 
-    /// <summary>The peer's bids in this round. Those that stand keep their price, although the robot moves.</summary>
+    /// <summary>The peer's bids in this round. Standing bids keep their price, although the robot moves.</summary>
     protected abstract IReadOnlyList<PeerBid> Revise(Peer peer, IReadOnlyList<PeerBid> standing);
 
     protected virtual bool HasWon(Peer peer) => IsQuietFor(peer, 2 * peer.Hops);
 
-    protected sealed override bool Play(Peer peer)
+    protected sealed override bool RunRound(Peer peer)
     {
-        long oldest = ++_round - Patience - peer.Hops;
+        long oldest = ++_round - GraceRounds - peer.Hops;
         foreach ((AgentId silent, _) in _lists.Where(known => known.Value.Round < oldest).ToArray())
         {
             _lists.Remove(silent);

@@ -5,27 +5,30 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Peers;
 
-/// <summary>A call that a peer is to make.</summary>
+/// <summary>A call for proposals that a peer is due to make.</summary>
 /// <param name="Task">The task.</param>
-/// <param name="Called">Whom it calls.</param>
-/// <param name="Ceiling">Only lower bids count.</param>
+/// <param name="Called">The peers to call.</param>
+/// <param name="Ceiling">Only bids below this cost count.</param>
 internal sealed record CallTurn(TaskId Task, IReadOnlyList<AgentId> Called, double Ceiling = double.PositiveInfinity);
 
 /// <summary>
-/// Decides when a peer calls, and for what. Peers take turns by the rank of their tasks, so that each bid knows the
-/// awards before it. When no call has been heard for a while, a peer calls out of turn, and takes up any task for
-/// which it can bid itself: its initiator may be lost, or out of reach. Last, it offers idle peers a task of its own.
+/// Decides when a peer calls for bids, and for which task. Peers take turns by the rank of their tasks, so that each
+/// bid reflects the earlier awards. When no call has been heard for a while, a peer calls out of turn for any task that
+/// it can bid on itself, since the task's initiator may be lost or out of reach. If there is no such task, it offers
+/// one of its own tasks to idle peers.
 /// </summary>
 internal sealed class CallTurns
 {
-    /// <summary>The tasks that this peer has offered to idle ones, at each price once.</summary>
+    /// <summary>
+    /// The offers that this peer has made to idle peers, so that a task is offered to a peer only once per price.
+    /// </summary>
     private readonly SortedSet<(TaskId Task, AgentId Peer, double Cost)> _offered = [];
     private SimTime _lastCallHeard;
 
     /// <summary>When a turn may come if nothing changes.</summary>
     public SimTime Next { get; private set; }
 
-    /// <summary>When the peer last took a task; its bids from before may be too low.</summary>
+    /// <summary>When the peer last took a task; bids that it made before then may be too low.</summary>
     public SimTime TookAt { get; set; } = new(-1);
 
     public void LookAgain() => Next = SimTime.Zero;
@@ -67,11 +70,17 @@ internal sealed class CallTurns
     private static SimDuration CycleOf(PeerClaims claims) =>
         (claims.ReplyTime * claims.Plan.MaxRounds) + (claims.Plan.Arrival * 3);
 
-    /// <summary>Tasks that appear at once are known to all after one message.</summary>
+    /// <summary>
+    /// When a peer may call in turn: one message delay after the vacancy arose, so that all peers know of tasks that
+    /// appeared together.
+    /// </summary>
     private static SimTime InTurn(Peer peer, Vacancy vacancy) =>
         SimTime.Max(vacancy.From, vacancy.Since + peer.Claims.Plan.Arrival);
 
-    /// <summary>Each peer waits a message longer than the one before it, so that it hears that one's call.</summary>
+    /// <summary>
+    /// Staggers the peers: each waits one message delay longer than the previous peer, so that it hears that peer's
+    /// call first.
+    /// </summary>
     private static SimTime Staggered(Peer peer, SimTime from)
     {
         SwarmPlan plan = peer.Claims.Plan;
@@ -95,7 +104,10 @@ internal sealed class CallTurns
         return null;
     }
 
-    /// <summary>Of the first rank with a task for which the peer can bid, the one that costs it least.</summary>
+    /// <summary>
+    /// A task to call for in place of another peer: the cheapest for this peer, within the first rank that has a task
+    /// on which it can bid.
+    /// </summary>
     private TaskId? TakenUp(Peer peer)
     {
         PeerBoard board = peer.Claims.Board;
@@ -143,7 +155,10 @@ internal sealed class CallTurns
         return idle.Length > 0 ? new CallTurn(last.Task, idle, last.Cost) : null;
     }
 
-    /// <summary>Calls that never cease hold nobody up for longer than two leases.</summary>
+    /// <summary>
+    /// When a peer may call out of turn: after a silence, but after two leases at the latest, even if other calls never
+    /// stop.
+    /// </summary>
     private SimTime OutOfTurn(Peer peer, Vacancy vacancy)
     {
         SimTime latest = Staggered(peer, vacancy.Since + (peer.Claims.Plan.Options.Lease * 2));

@@ -4,8 +4,8 @@ namespace TaskSwarm.Kernel.Peers;
 
 /// <summary>
 /// The sequential single-item auction without an auctioneer (Lagoudakis et al., RSS 2005). Each peer broadcasts its
-/// cheapest insertion, and the one whose bid is the lowest of all takes its task. A bid for a task that is gone still
-/// holds the others back, since its bidder's next may be hardly higher.
+/// cheapest insertion, and the peer with the lowest bid of all takes its task. A bid for a task that has been taken
+/// still blocks higher bids, since that bidder's next bid may be only slightly higher.
 /// </summary>
 internal sealed class PeerAuction : BidExchange
 {
@@ -13,7 +13,10 @@ internal sealed class PeerAuction : BidExchange
 
     protected override void OnOffered(TaskId task) => _hasNewTasks = true;
 
-    /// <summary>Bids need no answer. Only new tasks make it wait for those of all others.</summary>
+    /// <summary>
+    /// A new bid does not restart the wait for agreement. Only new tasks make a peer wait for the bids of all other
+    /// peers.
+    /// </summary>
     protected override void OnNewBid(Peer peer)
     {
     }

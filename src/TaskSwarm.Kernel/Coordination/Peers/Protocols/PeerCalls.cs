@@ -9,8 +9,9 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.Kernel.Peers;
 
 /// <summary>
-/// The contract net among peers. The initiator of a task calls those that count as up, itself included, and awards
-/// it; the winner's claim tells all. <see cref="CallTurns"/> decides who calls for what.
+/// The contract net among peers. The initiator of a task calls all live peers, itself included, and awards the task;
+/// the other peers learn the result from the winner's claim. <see cref="CallTurns"/> decides which peer calls for which
+/// task.
 /// </summary>
 internal sealed class PeerCalls : PeerProtocol
 {
@@ -28,7 +29,9 @@ internal sealed class PeerCalls : PeerProtocol
         LookAgain(peer);
     }
 
-    /// <summary>Takes one step at a time, so that the messages to itself are handled before the next.</summary>
+    /// <summary>
+    /// Takes one step per timer call, so that the peer's messages to itself are handled before the next step.
+    /// </summary>
     public override void OnTimer(Peer peer)
     {
         if (_call is OpenCall call)
@@ -158,7 +161,7 @@ internal sealed class PeerCalls : PeerProtocol
         Bid[] others = [.. bids.Where(bid => bid.Bidder != decision.Winner?.Bidder)];
         if (decision.Winner is Bid winner)
         {
-            // A winner that was not chosen for its cost need not stay the cheapest.
+            // No next-best bid for a winner that was not chosen by its cost: it need not stay the cheapest.
             Bid[] rivals = team.Count > 0 || peer.Claims.Context.HasOutsideAwards ? [] : others;
             var terms = new PeerAward(
                 call.At, LowestCost.Best(rivals)?.Cost ?? double.PositiveInfinity, team,
@@ -202,8 +205,10 @@ internal sealed class PeerCalls : PeerProtocol
             });
     }
 
-    /// <summary>A winner that has taken another task since the call bids anew, and declines unless it is still the
-    /// best: calls of different initiators can overlap.</summary>
+    /// <summary>
+    /// Handles an award. Calls of different initiators can overlap, so a winner that has taken another task since the
+    /// call recomputes its bid, and declines unless that bid is still the best.
+    /// </summary>
     private void Accept(Peer peer, AgentId initiator, AcceptProposal accept)
     {
         var award = (PeerAward)accept.Terms!;
@@ -239,7 +244,7 @@ internal sealed class PeerCalls : PeerProtocol
     {
         public ConversationId Conversation { get; init; }
 
-        /// <summary>The number of the task's last claim before the call.</summary>
+        /// <summary>The attempt number of the task's last claim before the call.</summary>
         public int Attempt { get; init; }
 
         public SimTime At { get; init; }

@@ -13,8 +13,8 @@ internal sealed record BundleBeliefs(ConsensusNews News, bool AwaitsAnswer) : IU
 
 /// <summary>
 /// CBBA among peers (Choi, Brunet and How, IEEE T-RO 25(4), 2009), on whichever tasks are open. In each round a peer
-/// extends its bundle by best insertion, and sends its beliefs to those in reach. It takes its bundle when they have
-/// not changed for twice the greatest possible number of hops.
+/// extends its bundle by best insertion, and sends its beliefs to the peers in reach. It takes its bundle when its
+/// beliefs have not changed for twice as many rounds as the greatest possible number of hops.
 /// </summary>
 internal sealed class PeerConsensus(IBundleConsensus bundle) : RoundProtocol
 {
@@ -30,7 +30,7 @@ internal sealed class PeerConsensus(IBundleConsensus bundle) : RoundProtocol
             NoteChange(peer);
         }
 
-        // A neighbour may have missed its last word.
+        // Broadcast again, since a neighbour may have missed this peer's last message.
         _mustSpeak = true;
         base.OnHeartbeat(peer);
     }
@@ -63,7 +63,7 @@ internal sealed class PeerConsensus(IBundleConsensus bundle) : RoundProtocol
 
     protected override void OnWithdrawn(TaskId task) => _bundle.Withdraw(task);
 
-    protected override bool Play(Peer peer)
+    protected override bool RunRound(Peer peer)
     {
         if (Build(peer))
         {
@@ -84,13 +84,17 @@ internal sealed class PeerConsensus(IBundleConsensus bundle) : RoundProtocol
         return !isAgreed;
     }
 
-    /// <summary>A gain that is above zero, falls as the cost rises, and is greater for any task of a higher priority.
+    /// <summary>
+    /// Converts a cost to a CBBA score: above zero, falling as the cost rises, and always greater for a task of higher
+    /// priority.
     /// </summary>
     private static double GainOf(TaskSpec task, double cost) =>
         Math.Max(0, task.Priority) + (cost >= 0 ? 0.5 / (1 + cost) : 1 - (0.5 / (1 - cost)));
 
-    /// <summary>The robot's path also has the tasks of earlier agreements, so the consensus keeps only the order of the
-    /// bundle, from which the path follows.</summary>
+    /// <summary>
+    /// Extends the bundle. The robot's path also contains tasks from earlier agreements, so the consensus keeps only
+    /// the order of the bundle, and the path is rebuilt from that.
+    /// </summary>
     private bool Build(Peer peer)
     {
         int most = _bundle.Bundle.Count + ShareOf(peer);
@@ -111,7 +115,7 @@ internal sealed class PeerConsensus(IBundleConsensus bundle) : RoundProtocol
         });
     }
 
-    /// <summary>What the robot can no longer do is offered anew.</summary>
+    /// <summary>Takes the tasks of the bundle. Tasks that the robot can no longer do are offered again.</summary>
     private void TakeBundle(Peer peer)
     {
         TaskId[] won = [.. _bundle.Bundle];

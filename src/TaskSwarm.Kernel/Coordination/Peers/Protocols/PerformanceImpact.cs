@@ -5,20 +5,28 @@ namespace TaskSwarm.Kernel.Peers;
 /// <summary>
 /// The performance impact algorithm (Zhao, Meng and Chung, IEEE Trans. Cybernetics 46(4), 2016). The significance of a
 /// task is what its holder would save without it. A peer includes the task whose significance it can lower most, and
-/// removes those that have a lower one elsewhere. Unlike a bid in CBBA, a significance changes with the whole path.
+/// removes the tasks that have a lower significance on another peer. Unlike a bid in CBBA, a significance depends on
+/// the whole path.
 /// </summary>
 internal sealed class PerformanceImpact : BidExchange
 {
-    /// <summary>Two peers could swap a task for ever. After so many removals, a peer takes it only if nobody else does
-    /// (Whitbrook, Meng and Chung, IEEE T-ASE 15(2), 2018).</summary>
+    /// <summary>
+    /// Two peers could swap a task for ever. After this many removals, a peer takes the task only if no other peer bids
+    /// for it (Whitbrook, Meng and Chung, IEEE T-ASE 15(2), 2018).
+    /// </summary>
     private const int MaxRemovals = 3;
 
-    /// <summary>A smaller share of a significance is no gain, but a tie-break.</summary>
+    /// <summary>
+    /// An improvement below this share of a significance is only a tie-break, and does not count as a gain.
+    /// </summary>
     private const double Slight = 1e-6;
 
     private readonly SortedDictionary<TaskId, int> _removals = [];
 
-    /// <summary>From then on its significance stays, or two peers could each keep giving way to the other.</summary>
+    /// <summary>
+    /// The frozen significance of each task that has been removed <see cref="MaxRemovals"/> times. Otherwise two peers
+    /// could keep yielding to each other.
+    /// </summary>
     private readonly SortedDictionary<TaskId, PeerBid> _final = [];
 
     protected override void OnWithdrawn(TaskId task)
@@ -43,7 +51,9 @@ internal sealed class PerformanceImpact : BidExchange
         ];
     }
 
-    /// <summary>Removes one task at a time, since that may make the others cheap enough to keep.</summary>
+    /// <summary>
+    /// Removes outbid tasks one at a time, since each removal may make the remaining tasks cheap enough to keep.
+    /// </summary>
     private IReadOnlyList<PeerBid> Remove(Peer peer, IReadOnlyList<PeerBid> own, Dictionary<TaskId, PeerBid> rivals)
     {
         bool IsLost(PeerBid bid) => rivals.TryGetValue(bid.Task, out PeerBid rival) && rival.Beats(bid);
@@ -63,7 +73,10 @@ internal sealed class PerformanceImpact : BidExchange
         return own;
     }
 
-    /// <summary>A task without a holder has an infinite significance, so the cheapest of those comes first.</summary>
+    /// <summary>
+    /// Adds the tasks with the greatest gain. A task without a holder has an infinite significance, so the cheapest
+    /// such task comes first.
+    /// </summary>
     private IReadOnlyList<PeerBid> Include(Peer peer, IReadOnlyList<PeerBid> own, Dictionary<TaskId, PeerBid> rivals)
     {
         double GainOf(PeerBid bid)

@@ -5,27 +5,28 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.Kernel.Peers;
 
 /// <summary>
-/// The rounds of a protocol in which all peers bid and broadcast on a common beat. The papers assume that no message is
-/// lost. Here a peer takes a result as agreed only when it has been quiet for long enough, and the peer has since heard
-/// of every other, or has waited for that in vain.
+/// Base class of protocols in which all peers bid and broadcast in synchronous rounds. The papers assume that no
+/// message is lost. Here a peer treats a result as agreed only when nothing has changed for long enough, and it has
+/// heard from every other peer since the last change or has timed out waiting.
 /// </summary>
 internal abstract class RoundProtocol : PeerProtocol
 {
-    /// <summary>The rounds for which a silent peer is awaited. With half of all messages lost, one in 250 is missed.
+    /// <summary>
+    /// The rounds to wait for a silent peer. At 50 % message loss, a live peer is missed once in about 250 waits.
     /// </summary>
-    protected const int Patience = 8;
+    protected const int GraceRounds = 8;
 
     /// <summary>The rounds that an agreement may take beyond twice the papers' bound.</summary>
     private const int SpareRounds = 100;
 
-    /// <summary>When each peer sent the latest that is known of it.</summary>
+    /// <summary>For each peer, the sending time of its latest known message.</summary>
     private readonly SortedDictionary<AgentId, SimTime> _heard = [];
 
     private SimTime _nextRound = SimTime.Never;
     private SimTime _changedAt;
     private int _quietRounds;
 
-    /// <summary>The rounds in a row since a task was last taken.</summary>
+    /// <summary>The number of consecutive rounds since a task was last taken.</summary>
     private long _fruitlessRounds;
 
     /// <summary>The open tasks.</summary>
@@ -58,7 +59,7 @@ internal abstract class RoundProtocol : PeerProtocol
     {
         _nextRound = SimTime.Never;
         _quietRounds++;
-        bool goesOn = Play(peer);
+        bool goesOn = RunRound(peer);
         _fruitlessRounds = goesOn ? _fruitlessRounds + 1 : 0;
 
         // Only now is the size of its broadcast known.
@@ -66,7 +67,9 @@ internal abstract class RoundProtocol : PeerProtocol
         peer.WakeAt(_nextRound);
     }
 
-    /// <summary>How many tasks a peer adds in one round. Bids for all would mostly be lost, after much computing.
+    /// <summary>
+    /// How many tasks a peer adds in one round. Bidding for all tasks would take much computing, and most of those bids
+    /// would lose.
     /// </summary>
     protected int ShareOf(Peer peer) => 1 + (Offered.Count / (peer.Others.Count + 1));
 
@@ -80,9 +83,9 @@ internal abstract class RoundProtocol : PeerProtocol
 
     /// <summary>Bids, broadcasts, and takes what is agreed.</summary>
     /// <returns>Whether another round is needed.</returns>
-    protected abstract bool Play(Peer peer);
+    protected abstract bool RunRound(Peer peer);
 
-    /// <summary>Notes that the agreement has to begin again.</summary>
+    /// <summary>Records a change, which restarts the wait for agreement.</summary>
     protected void NoteChange(Peer peer)
     {
         _quietRounds = 0;
@@ -90,7 +93,7 @@ internal abstract class RoundProtocol : PeerProtocol
         AskForRound(peer);
     }
 
-    /// <returns>Whether that is later than all that was known of the other peer.</returns>
+    /// <returns>Whether <paramref name="sentAt"/> is later than any earlier known message of that peer.</returns>
     protected bool NoteHeard(AgentId other, SimTime sentAt)
     {
         bool isNews = sentAt > _heard.GetValueOrDefault(other);
@@ -102,13 +105,18 @@ internal abstract class RoundProtocol : PeerProtocol
         return isNews;
     }
 
-    /// <summary>Whether nothing has changed for more than some rounds, in which all have had their say.</summary>
+    /// <summary>
+    /// Whether nothing has changed for more than <paramref name="rounds"/> rounds, and every other peer has been heard
+    /// since the last change or has timed out.
+    /// </summary>
     protected bool IsQuietFor(Peer peer, int rounds) => _quietRounds > rounds
-        && (_quietRounds > (2 * peer.Hops) + Patience
+        && (_quietRounds > (2 * peer.Hops) + GraceRounds
             || peer.Others.All(other => _heard.GetValueOrDefault(other) > _changedAt));
 
-    /// <summary>Whether the peer should take what it has, and leave conflicts to the claims. The proofs of convergence
-    /// do not cover robots that move, or tasks that keep arriving.</summary>
+    /// <summary>
+    /// Whether the agreement has taken too long, so that the peer should take its current tasks and let the claims
+    /// resolve conflicts. The proofs of convergence do not cover robots that move, or tasks that keep arriving.
+    /// </summary>
     protected bool IsOverdue(Peer peer) => _fruitlessRounds > SpareRounds + (2L * Offered.Count * peer.Hops);
 
     protected void AskForRound(Peer peer)
@@ -128,7 +136,9 @@ internal abstract class RoundProtocol : PeerProtocol
 
 internal static class PeerPaths
 {
-    /// <summary>A path with further tasks, each in turn at its best place; without those that do not fit.</summary>
+    /// <summary>
+    /// Inserts tasks into a path one by one, each at its best position; skips the tasks that do not fit.
+    /// </summary>
     public static List<TaskId> Insert(this Peer peer, IEnumerable<TaskId> tasks, IReadOnlyList<TaskId> path)
     {
         List<TaskId> longer = [.. path];

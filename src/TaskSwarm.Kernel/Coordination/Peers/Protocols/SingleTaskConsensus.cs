@@ -4,8 +4,8 @@ namespace TaskSwarm.Kernel.Peers;
 
 /// <summary>
 /// The consensus-based auction algorithm (CBAA; Choi, Brunet and How, IEEE T-RO 25(4), 2009, section III). A robot
-/// without a task bids for the cheapest at which it beats the best known bid, and for another when it is outbid. It
-/// takes part again when it has done its task.
+/// without a task bids for the cheapest task on which it beats the best known bid, and for another task when it is
+/// outbid. It takes part again when it has finished its task.
 /// </summary>
 internal sealed class SingleTaskConsensus : BidExchange
 {

@@ -7,9 +7,11 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Peers;
 
-/// <summary>No peer is at work on a task, for lack of knowledge. Only an observer can tell.</summary>
+/// <summary>
+/// No peer works on a task because the peers lack some knowledge. Only the <see cref="PeerWorld"/> can detect this.
+/// </summary>
 /// <param name="Task">The task.</param>
-/// <param name="Obstacle">What is lacking; null once that is over.</param>
+/// <param name="Obstacle">What is lacking; null when the stall has ended.</param>
 internal sealed record TaskStalled(TaskId Task, string? Obstacle) : DomainEvent, IExplainedEvent
 {
     public EventExplanation Explain() => Obstacle is null
@@ -17,15 +19,20 @@ internal sealed record TaskStalled(TaskId Task, string? Obstacle) : DomainEvent,
         : new(ExplanationKind.Failure, Task, $"sees that nobody has it: {Obstacle}");
 }
 
-/// <summary>Finds out, for the reports of a run, which open tasks the peers do not know enough of.</summary>
-internal sealed class Stalls(SwarmPlan plan, SortedDictionary<TaskId, WorldTask> open, LoadPlaces loads)
+/// <summary>
+/// Detects, for the reports of a run, the open tasks that are stalled because the peers lack some knowledge.
+/// </summary>
+internal sealed class StallDetector(SwarmPlan plan, SortedDictionary<TaskId, WorldTask> open, LoadPlaces loads)
 {
     public static bool IsForgotten(WorldView world, WorldTask task) => task.Knowers.All(world.HasLeft);
 
-    /// <summary>Records the obstacles that have lasted for longer than news usually takes.</summary>
+    /// <summary>
+    /// Emits <see cref="TaskStalled"/> for obstacles that have lasted a lease plus a heartbeat, the time that news
+    /// usually needs to spread.
+    /// </summary>
     public void Record(AgentContext context)
     {
-        SimDuration patience = plan.Options.Lease + plan.Options.Heartbeat;
+        SimDuration threshold = plan.Options.Lease + plan.Options.Heartbeat;
         foreach ((TaskId id, WorldTask task) in open)
         {
             string? obstacle = ObstacleOf(context, id, task);
@@ -35,7 +42,7 @@ internal sealed class Stalls(SwarmPlan plan, SortedDictionary<TaskId, WorldTask>
                 task.ObstacleSince = context.Now;
             }
 
-            if (obstacle != task.Stall && (obstacle is null || context.Now - task.ObstacleSince >= patience))
+            if (obstacle != task.Stall && (obstacle is null || context.Now - task.ObstacleSince >= threshold))
             {
                 task.Stall = obstacle;
                 context.Emit(new TaskStalled(id, obstacle));
