@@ -28,7 +28,9 @@ internal sealed class AgentForecast(
     /// <summary>Number of finished, running and held tasks.</summary>
     private int _count;
 
-    /// <summary>The ways to the queued tasks; counted only if the objective weighs them.</summary>
+    /// <summary>
+    /// Distance travelled to the queued tasks, in metres; counted only if the objective weighs distance.
+    /// </summary>
     private double _metres;
 
     public CrewTasks Tasks => tasks;
@@ -43,7 +45,7 @@ internal sealed class AgentForecast(
 
     public bool IsBeforeOpening => now <= tasks.Plan.Opening;
 
-    /// <summary>Where the agent will be.</summary>
+    /// <summary>The agent's leg of travel at the end of the forecast, which gives its position then.</summary>
     public Leg Leg { get; private set; } = leg;
 
     /// <summary>The last task of the queue; -1 if it is empty.</summary>
@@ -61,12 +63,14 @@ internal sealed class AgentForecast(
     /// <summary>Finished, running and queued work.</summary>
     public SimDuration Load { get; private set; }
 
-    /// <summary>When the agent has done everything and is at home, if it has to end there.</summary>
+    /// <summary>When the agent has finished all tasks and, if it has a home, has returned there.</summary>
     public SimTime Finish => _self.Home is Vec3 home && tasks.HasTravel
         ? FreeFrom + new SimDuration(AllocationProblem.PlannedMicros(Position.DistanceTo(home) / _self.Speed * 1e6))
         : FreeFrom;
 
-    /// <summary>The length of its ways until then, if the objective weighs it.</summary>
+    /// <summary>
+    /// Distance travelled until <see cref="Finish"/>, in metres; complete only if the objective weighs distance.
+    /// </summary>
     public double Metres => _metres + _self.MetresBetween(Position, _self.Home);
 
     private Vec3 Position => Leg.PositionAt(FreeFrom);
@@ -78,7 +82,7 @@ internal sealed class AgentForecast(
         return copy;
     }
 
-    /// <summary>Becomes like a forecast of which this is a <see cref="Copy"/>.</summary>
+    /// <summary>Overwrites this forecast's state with that of another forecast of the same agent and instant.</summary>
     public void CopyFrom(AgentForecast other)
     {
         other._slots.AsSpan().CopyTo(_slots);
@@ -104,7 +108,7 @@ internal sealed class AgentForecast(
         Speed = _self.Speed * speedFactor,
     };
 
-    /// <summary>Microseconds of travel or set-up that are left for a task that is appended.</summary>
+    /// <summary>Microseconds of travel or set-up that the agent needs to reach a task appended to its queue.</summary>
     public long MicrosTo(int task)
     {
         SimTime leaves = tasks.OpenFrom(agent, FreeFrom);
@@ -115,7 +119,9 @@ internal sealed class AgentForecast(
     public double? MetresTo(int task) =>
         tasks[task].Place is Vec3 goal && !double.IsInfinity(_self.Speed) ? (goal - Position).Length : null;
 
-    /// <summary>The metres that a task adds to the way to the next place; without one, to the way home.</summary>
+    /// <summary>
+    /// The extra metres of visiting a task on the way to <paramref name="next"/>, or on the way home if that is null.
+    /// </summary>
     public double DetourTo(int task, Vec3? next) => _self.DetourOf(Position, tasks[task].Place, next ?? _self.Home);
 
     /// <summary>Microseconds that a task, or one of its parts, takes at the agent's speed.</summary>
@@ -153,10 +159,12 @@ internal sealed class AgentForecast(
         }
     }
 
-    /// <summary>Whether budget and task limit allow another task with some need.</summary>
+    /// <summary>
+    /// Whether the agent's budget and task limit allow another task that uses <paramref name="need"/> of the budget.
+    /// </summary>
     public bool HasRoomFor(double need) => _spent + need <= _self.Limit && _count < _self.MaxTasks;
 
-    /// <summary>Why they do not.</summary>
+    /// <summary>Says whether the task limit or the budget made <see cref="HasRoomFor"/> false.</summary>
     public string RoomLeft(double need) => _count >= _self.MaxTasks
         ? Invariant($"has the {_self.MaxTasks} tasks that it may do")
         : Invariant($"has {Math.Max(0, _self.Budget - _spent):0.###} of its budget left where it takes {need:0.###}");
@@ -165,7 +173,9 @@ internal sealed class AgentForecast(
     public SimTime RoomFrom(int task) =>
         new(Math.Max(_slots[Math.Min(tasks[task].Slots, _slots.Length) - 1], _memory.FreeAt(tasks[task].Memory)));
 
-    /// <summary>The start of a task with some microseconds of work, if it is appended to the queue.</summary>
+    /// <summary>
+    /// When a task would start if appended to the queue; <paramref name="work"/> is its duration in microseconds.
+    /// </summary>
     public SimTime StartOf(int task, long work, SimTime inputs)
     {
         var free = SimTime.Max(RoomFrom(task), freeFrom);

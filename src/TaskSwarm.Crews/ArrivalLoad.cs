@@ -5,23 +5,24 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.Crews;
 
 /// <summary>
-/// The load that the tasks which have arrived so far put on the crew, and on the agents with each scarce skill. A bid
-/// counts the tasks that are known. While more keep arriving, an award also delays those: it takes up an agent that
-/// they would need, or prefer for its speed.
+/// The load that the tasks that have arrived so far put on the crew, and on the agents with each scarce skill. A bid
+/// considers only known tasks. While tasks keep arriving, an award also delays future tasks: it occupies an agent that
+/// they would need for its skills or prefer for its speed.
 /// </summary>
 internal sealed class ArrivalLoad(CrewState crew)
 {
-    /// <summary>Stands for all tasks and agents among the skills.</summary>
+    /// <summary>A pseudo-skill that every task needs and every agent has.</summary>
     private const int AnySkill = 64;
 
-    /// <summary>At full load, this share of a fast agent's advantage is left to later tasks. Tuned on the benchmark of
-    /// regret.</summary>
+    /// <summary>
+    /// At full load, this share of a fast agent's advantage is reserved for later tasks. Tuned on the regret benchmark.
+    /// </summary>
     private const double SpeedLeft = 0.5;
 
     /// <summary>For each skill, the seconds of work in the tasks that need it.</summary>
     private readonly SortedDictionary<int, double> _work = [];
 
-    /// <summary>For each skill, the slots of the agents that have it, each counted by its speed.</summary>
+    /// <summary>For each skill, the total slots of the agents that have it, weighted by their work rates.</summary>
     [Transient]
     private double[]? _slots;
 
@@ -29,7 +30,7 @@ internal sealed class ArrivalLoad(CrewState crew)
 
     private double[] Slots => _slots ??= [.. Enumerable.Range(0, AnySkill + 1).Select(SlotsWith)];
 
-    /// <summary>Notes that a task has become known after the opening.</summary>
+    /// <summary>Records a task that became known after the opening.</summary>
     public void Add(int task)
     {
         foreach (int skill in SkillsIn(crew.Tasks[task].Skills).Append(AnySkill))
@@ -38,8 +39,10 @@ internal sealed class ArrivalLoad(CrewState crew)
         }
     }
 
-    /// <summary>The seconds by which a task on an agent is expected to delay later ones, more than on an average
-    /// agent; 0 if the scenario states its objective, which is followed to the letter.</summary>
+    /// <summary>
+    /// The expected delay to future tasks, in seconds, from giving a task to this agent rather than an average agent. 0
+    /// if the scenario states its own objective, which is followed exactly.
+    /// </summary>
     public double DelayBy(int agent, int task, SimTime now)
     {
         double mean = crew.MeanSecondsOf(task);
@@ -61,8 +64,8 @@ internal sealed class ArrivalLoad(CrewState crew)
             }
         }
 
-        // A slow server pays from a shorter queue than each task alone would choose (Lin and Kumar, IEEE TAC 29(8),
-        // 1984).
+        // For the system as a whole, using a slow server pays off at a shorter queue than a selfish task would choose
+        // (Lin and Kumar, IEEE TAC 29(8), 1984).
         double advantage = mean * (1 - (1 / crew.Tasks.Abilities.WorkRateOf(agent)));
         return (needed * crew.ExpectedMicros(agent, task) / 1e6) + (SpeedLeft * LoadOf(AnySkill) * advantage);
     }

@@ -4,13 +4,17 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm.Crews;
 
 /// <summary>How far the radio between two agents reaches, as the scenario states it.</summary>
-/// <param name="Edge">The metres beyond which silence is no sign of failure; infinite without a limit.</param>
-/// <param name="Reliable">The metres within which an agent that seeks contact stops.</param>
+/// <param name="Edge">
+/// The distance in metres beyond which silence does not imply failure; infinite for unlimited range.
+/// </param>
+/// <param name="Reliable">The distance in metres to which an agent approaches to regain contact.</param>
 internal readonly record struct Coverage(double Edge, double Reliable)
 {
     private const double ReliableShareOfRange = 0.9;
 
-    /// <summary>With the usual exponent of 3, seven messages in eight arrive from there.</summary>
+    /// <summary>
+    /// With the usual path-loss exponent of 3, seven of eight messages arrive at this share of the fading distance.
+    /// </summary>
     private const double ReliableShareOfFading = 0.5;
 
     public static Coverage Between(AgentContext context, AgentId one, AgentId other)

@@ -5,15 +5,15 @@ using static System.FormattableString;
 namespace TaskSwarm.Crews;
 
 /// <summary>
-/// Which agents can do which tasks, and how fast. A large crew is looked at type by type, so the time grows with tasks
-/// times types, not with tasks times agents. Immutable; what needs all tasks is computed at its first use.
+/// Which agents can do which tasks, and how fast. A large crew is examined by agent type, so the time grows with tasks
+/// times types, not tasks times agents. Immutable; values that depend on all tasks are computed lazily.
 /// </summary>
 [Immutable]
 internal sealed class CrewAbilities
 {
     private readonly AllocationProblem _whole;
 
-    /// <summary>The agents of each type, ascending; the first stands for all.</summary>
+    /// <summary>The agents of each type, ascending; the first agent represents its type.</summary>
     private readonly int[][] _types;
     private readonly int[] _typeOf;
     private readonly Lazy<double[]> _meanSeconds;
@@ -44,7 +44,7 @@ internal sealed class CrewAbilities
     /// <summary>The mean duration of a task of the plan over the agents that can do it; 0 if none can.</summary>
     public double MeanSeconds(int task) => _meanSeconds.Value[task];
 
-    /// <summary>How fast an agent works compared with all that can do its tasks; 1 is the mean.</summary>
+    /// <summary>An agent's speed relative to the other agents that can do the same tasks; 1 is average.</summary>
     public double WorkRateOf(int agent) => _workRates.Value[_typeOf[agent]];
 
     /// <summary>
@@ -90,7 +90,7 @@ internal sealed class CrewAbilities
             if (members.Count < _types.Length && string.Join(',', members) is var key
                 && !names.TryGetValue(key, out ofTask[task]))
             {
-                // No skill of a scenario has brackets.
+                // The brackets avoid a clash: skill names in scenarios have none.
                 string name = Invariant($"[pool {names.Count + 1}]");
                 names[key] = ofTask[task] = name;
                 foreach (int type in members)

@@ -55,7 +55,7 @@ public static class CrewAgents
 
     private static void WarnOfUnusedFields(ScenarioReading scenario, CrewPlan plan)
     {
-        // The rule plain ends the re-auctions of every contract net, also of one that lists no rules.
+        // The rule "plain" turns off re-auctions in every contract net, even in a strategy that lists no rules.
         scenario.WarnOfOtherStrategies(
             scenario.IsByAwardRule && plan.Options.Rule == StrategyOptions.PlainRule ? ["rule"] : []);
         scenario.WarnIfGiven(
@@ -169,7 +169,9 @@ public static class CrewAgents
     /// serve the plan, which is reported.</summary>
     /// <param name="scenario">The scenario.</param>
     /// <param name="plan">Its plan.</param>
-    /// <param name="readerOf">Creates the kind's own reader for one run; it forwards events to the crew's log.</param>
+    /// <param name="readerOf">
+    /// Creates the kind's own reader for one run. That reader forwards events to the crew's log.
+    /// </param>
     public static Simulation? Simulate(
         ScenarioReading scenario, CrewPlan plan, Func<CrewLog, IReadOnlyList<Fault>, IRunReader> readerOf)
     {
@@ -212,7 +214,7 @@ public static class CrewAgents
         _ => [],
     };
 
-    /// <summary>Why no crew can use a strategy, as a message to users; null if some can.</summary>
+    /// <summary>Why no crew can use a strategy, as a message to users; null if crews can use it.</summary>
     public static string? Objection(Strategy strategy)
     {
         ArgumentNullException.ThrowIfNull(strategy);
@@ -221,7 +223,7 @@ public static class CrewAgents
             : null;
     }
 
-    /// <summary>Why the plan's strategy cannot serve it, as a message to users; null if it can.</summary>
+    /// <summary>Why the plan's strategy cannot solve the plan, as a message to users; null if it can.</summary>
     internal static string? Objection(CrewPlan plan) => plan.Strategy.Family != StrategyFamily.ContractNet
         ? plan.Strategies.CreateAllocator(plan.Strategy.Name, plan.Options).CallObjection(plan.Whole)
         : null;
@@ -232,7 +234,9 @@ internal sealed class CrewFacts(CrewPlan plan) : IScenarioFacts, IPausingWork, I
 {
     public SimDuration Planning => plan.Opening - SimTime.Zero;
 
-    /// <summary>Travel by the plan's own times is a set-up, which has an event.</summary>
+    /// <summary>
+    /// True for travel between coordinates, which emits no event. Set-ups (<c>Travel</c>) do emit an event.
+    /// </summary>
     public bool HasUntoldTravel => Tasks.HasTravel && plan.Whole.Travel is null;
 
     public CrewTasks Tasks { get; } = new(plan);
@@ -253,7 +257,7 @@ internal sealed class CrewFacts(CrewPlan plan) : IScenarioFacts, IPausingWork, I
             : Why(plan, place, Tasks.WholeOf(task.Number));
     }
 
-    /// <summary>A divisible task is announced in parts, of which there is always a first.</summary>
+    /// <summary>The tasks never announced. A divisible task counts as announced if its first part was.</summary>
     public IEnumerable<TaskSpec> Unannounced(Predicate<TaskId> isAnnounced) => plan.Whole.Tasks.Index()
         .Select(whole => (Id: new TaskId(Tasks.NumberOf(whole.Index)), whole.Index, Task: whole.Item))
         .Where(whole => !isAnnounced(whole.Id) && !isAnnounced(new TaskId(Tasks.PartsOf(whole.Index, 1)[0])))

@@ -2,10 +2,10 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Crews;
 
-/// <summary>A time in which an agent is expected to travel or wait before a task of its queue.</summary>
+/// <summary>An interval in which an agent is expected to travel or wait before a task of its queue.</summary>
 /// <param name="Agent">The agent's index in the plan.</param>
-/// <param name="From">When all its slots are free.</param>
-/// <param name="Leg">Where it is then.</param>
+/// <param name="From">When all of the agent's slots are free.</param>
+/// <param name="Leg">Where the agent is at that time.</param>
 /// <param name="Previous">The task before the gap in its queue; -1 for none.</param>
 /// <param name="Next">The task whose start ends the gap.</param>
 internal readonly record struct IdleGap(int Agent, SimTime From, Leg Leg, int Previous, int Next);
@@ -25,8 +25,10 @@ internal sealed class CrewForecast(CrewState crew, SimTime now, IEnumerable<int>
     /// <summary>Updates the expected start and end of all held tasks.</summary>
     public static void UpdateExpectedTimes(CrewState crew, SimTime now) => ScheduleAll(crew, now);
 
-    /// <summary>Schedules all queues as <see cref="ScheduleQueues"/> does, in a time that does not grow with the tasks
-    /// that are done.</summary>
+    /// <summary>
+    /// Schedules the queues of all agents by <see cref="ScheduleQueues"/>. The running time does not grow with the
+    /// number of finished tasks.
+    /// </summary>
     public static CrewForecast ScheduleAll(CrewState crew, SimTime now) =>
         ScheduleQueues(crew, now, Enumerable.Range(0, crew.Agents));
 
@@ -43,8 +45,8 @@ internal sealed class CrewForecast(CrewState crew, SimTime now, IEnumerable<int>
     }
 
     /// <summary>
-    /// Schedules the queues of some agents, in a time that does not grow with the crew. Inputs and coalition members in
-    /// other queues are expected when they were last. The forecast has times only, no budgets.
+    /// Schedules the queues of some agents; the running time does not grow with the crew. Inputs and coalition members
+    /// in other queues keep their last forecast times. The forecast has times only, no budgets.
     /// </summary>
     public static CrewForecast ScheduleQueues(CrewState crew, SimTime now, IEnumerable<int> agents)
     {

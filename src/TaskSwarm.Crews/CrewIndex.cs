@@ -15,8 +15,10 @@ internal sealed class CrewIndex(int agents)
 
     public IReadOnlyList<int> DoneBy(int agent) => _done[agent];
 
-    /// <summary>The tasks that an agent has reported done ahead of their end, ascending. One that has ended is
-    /// forgotten.</summary>
+    /// <summary>
+    /// The tasks that an agent has reported done but that have not ended yet, ascending. Drops the tasks that have
+    /// ended.
+    /// </summary>
     public IReadOnlyList<int> EndingOf(int agent, Predicate<int> hasEnded)
     {
         _ending[agent].RemoveAll(hasEnded);

@@ -3,12 +3,13 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Crews;
 
-/// <summary>Tells the near agents of a crew from the distant ones, so that those do not set everybody's timeouts.
+/// <summary>
+/// Classifies agents as near or distant by latency, so that distant agents do not set the timeouts of all.
 /// </summary>
 [Immutable]
 internal sealed class CrewLinks
 {
-    /// <summary>An agent is near if its round trip to the dispatcher is at most so many times the median.</summary>
+    /// <summary>An agent is near if its round trip to the dispatcher is at most this multiple of the median.</summary>
     private const int NearFactor = 2;
 
     private readonly CrewPlan _plan;
@@ -30,8 +31,10 @@ internal sealed class CrewLinks
 
     public bool IsNear(int agent) => _plan.RoundTripTo(agent) <= _longestNear;
 
-    /// <summary>Like <see cref="CrewPlan.Arrival"/>, for the messages of an agent and of those that are near. Jitter is
-    /// taken to grow with latency.</summary>
+    /// <summary>
+    /// Like <see cref="CrewPlan.Arrival"/>, but covers only the given agent and the near agents. Jitter is assumed to
+    /// be proportional to latency.
+    /// </summary>
     public SimDuration ArrivalAround(int agent)
     {
         long longest = Math.Max(_longestNear.Micros, _plan.RoundTripTo(agent).Micros);

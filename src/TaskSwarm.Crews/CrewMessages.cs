@@ -18,7 +18,9 @@ internal readonly record struct QueuePosition(SimTime Start, SimTime End, int Ra
 /// <param name="Bytes">Its size.</param>
 /// <param name="Agent">Index of the agent that produces or stores it; see <see cref="Store"/> and
 /// <see cref="Unknown"/>.</param>
-/// <param name="Expected">When it is expected to be available; on shared links, to have its turn.</param>
+/// <param name="Expected">
+/// When the input is expected to be available; on shared links, when its transfer can start.
+/// </param>
 internal readonly record struct InputSource(int Task, double Bytes, int Agent, SimTime Expected)
 {
     /// <summary>The input is to be fetched from the <see cref="OutputStore"/>.</summary>
@@ -43,11 +45,13 @@ internal sealed record CrewTerms(
 /// <summary>Requests the output of a task as soon as it is available.</summary>
 internal sealed record Fetch(int Task) : IMessage;
 
-/// <summary>The same over a shared link, with the bytes that are wanted and the planned start of the first task that
-/// needs them.</summary>
+/// <summary>
+/// Like <see cref="Fetch"/>, but over a shared link: also states the bytes wanted and the planned start of the first
+/// task that needs them.
+/// </summary>
 internal sealed record FetchByTurn(int Task, double Bytes, SimTime NeededAt) : IMessage;
 
-/// <summary>Requests the bytes that are missing of an output whose transfer has broken off so many times.</summary>
+/// <summary>Requests the missing bytes of an output whose transfer has been interrupted <c>Breaks</c> times.</summary>
 internal sealed record FetchRest(int Task, double Bytes, int Breaks) : IUnrecordedMessage;
 
 /// <summary>Withdraws a <see cref="FetchByTurn"/> for an output that is not made yet.</summary>
@@ -56,14 +60,16 @@ internal sealed record FetchWithdrawn(int Task) : IUnrecordedMessage;
 /// <summary>Starts the transfer of a task's output to the receiver, at a given time.</summary>
 internal sealed record Output(int Task, SimTime Since) : IMessage;
 
-/// <summary>The same over a shared link: the output is ready at one time, and has the sender's turn at another.
+/// <summary>
+/// Like <see cref="Output"/>, but over a shared link: the output is available at <c>Ready</c>, and its time slot on the
+/// sender's link starts at <c>Turn</c>.
 /// </summary>
 internal sealed record OutputByTurn(int Task, SimTime Ready, SimTime Turn) : IMessage;
 
 /// <summary>Reports to the producer of an output that a task that needs it has begun.</summary>
 internal sealed record OutputTaken(int Task) : IMessage;
 
-/// <summary>Orders a worker to do a task again whose output is lost.</summary>
+/// <summary>Orders a worker to recompute a task whose output is lost.</summary>
 internal sealed record Remake(int Task, CrewTerms Terms) : IUnrecordedMessage
 {
     public int SizeBytes => 32 + Terms.SizeBytes;
@@ -110,8 +116,10 @@ internal sealed record Join(int Task, int Attempt, CrewTerms Terms) : IMessage
     public int SizeBytes => 40 + Terms.SizeBytes;
 }
 
-/// <summary>Reports to a leader from when the sender is available, and how long its part takes. It stays reserved until
-/// it withdraws by <see cref="SimTime.Never"/>.</summary>
+/// <summary>
+/// Tells a leader from when the sender is available, and how long its part takes. The sender stays reserved until it
+/// withdraws by sending <see cref="SimTime.Never"/>.
+/// </summary>
 internal sealed record Present(int Task, int Attempt, SimTime At, long Micros) : IMessage;
 
 /// <summary>Fixes the common start and end; sent by the leader.</summary>

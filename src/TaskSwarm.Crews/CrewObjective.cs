@@ -5,33 +5,41 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.Crews;
 
 /// <summary>
-/// What the times of single tasks add to the plan's objective, for bids and re-auctions. Beyond the objective itself,
-/// they prefer urgent tasks, and where more is to come they keep slack before due times and free agents early.
+/// Each task's contribution to the plan's objective, given its times; used by bids and re-auctions. Heuristic terms
+/// favour urgent tasks and, where more tasks will arrive, keep slack before due times and free agents early.
 /// </summary>
 [Immutable]
 internal sealed class CrewObjective
 {
-    /// <summary>The weight of a tie-break beside the objective's own.</summary>
-    private const double Slight = 1e-4;
+    /// <summary>The weight of a tie-break relative to the objective's weights.</summary>
+    private const double TieWeight = 1e-4;
 
-    /// <summary>What counts of the end of a task that others wait for, if the ends of jobs are what matters.</summary>
+    /// <summary>
+    /// The share of the response weight that a task with successors gets under the default objective, where mainly the
+    /// end of the whole job matters.
+    /// </summary>
     private const double WithinJob = 0.02;
 
-    /// <summary>Slack below so many mean durations is a risk, as in the rule of apparent tardiness cost.</summary>
+    /// <summary>
+    /// Slack below this many mean durations counts as a risk, as in the apparent tardiness cost rule.
+    /// </summary>
     private const double LookAhead = 3;
 
-    /// <summary>The share of its weight that tardiness has at the due time already, where the future is uncertain.
+    /// <summary>
+    /// The share of the tardiness weight that already applies at the due time, if the future is uncertain.
     /// </summary>
     private const double Caution = 0.3;
 
     private readonly CrewTasks _tasks;
     private readonly AllocationObjective _weights;
-    private readonly Stakes[] _stakes;
+    private readonly TaskWeights[] _stakes;
     private readonly double _caution;
     private readonly double _margin;
 
-    /// <summary>The weight of each second of delay of each second of work. It is the same for any order of a queue
-    /// without idle time, and keeps agents from waiting while they could work ahead.</summary>
+    /// <summary>
+    /// The weight per second of delay per second of work. This term is the same for every order of a queue without idle
+    /// time, so it only keeps agents from waiting while they could work ahead.
+    /// </summary>
     private readonly double _eagerness;
 
     public CrewObjective(CrewTasks tasks)
@@ -39,23 +47,23 @@ internal sealed class CrewObjective
         CrewPlan plan = tasks.Plan;
         _tasks = tasks;
         _weights = plan.Whole.Objective;
-        _stakes = new Stakes[plan.Whole.Tasks.Count];
-        Pace = _weights.Makespan + _weights.Response + (Slight * (_weights.Tardiness + _weights.Worth));
+        _stakes = new TaskWeights[plan.Whole.Tasks.Count];
+        Pace = _weights.Makespan + _weights.Response + (TieWeight * (_weights.Tardiness + _weights.Worth));
         int lowest = plan.Whole.Tasks.Select(static task => task.Priority).DefaultIfEmpty().Min();
         double shortest =
             tasks.SuccessorsFirst.Select(tasks.Abilities.MeanSeconds).Where(static s => s > 0).DefaultIfEmpty(1).Min();
         foreach (int whole in tasks.SuccessorsFirst)
         {
-            _stakes[whole] = StakesOf(whole, lowest, shortest);
+            _stakes[whole] = WeightsOf(whole, lowest, shortest);
         }
 
         HasPriorities = plan.Whole.Tasks.Any(task => task.Priority != lowest);
         MeanSeconds = _stakes.Select(static stakes => stakes.Seconds).DefaultIfEmpty().Average();
         bool hasDue = _weights.Tardiness > 0 && Array.Exists(_stakes, static stakes => double.IsFinite(stakes.Due));
-        IsOrderOfInterest = tasks.HasTravel || hasDue || _weights.Worth > 0 || _weights.Response > Slight * Pace
+        IsOrderOfInterest = tasks.HasTravel || hasDue || _weights.Worth > 0 || _weights.Response > TieWeight * Pace
             || Array.Exists(_stakes, static stakes => stakes.Urgency > 0);
 
-        // Tardiness that may come is only a guess, for which no cost, and nothing that was stated, is given up.
+        // Future tardiness is only a guess, so it is never traded against cost or an objective that the user stated.
         bool guesses = hasDue && _weights is { Cost: 0, Worth: 0, Imbalance: 0, Distance: 0 }
             && (plan.HasDefaultObjective || _weights is { Makespan: 0, Response: 0 });
         bool isUncertain = plan is { HasArrivals: true } or { HasBreakdowns: true } or { ReworkShare: > 0 }
@@ -63,24 +71,24 @@ internal sealed class CrewObjective
         _caution = guesses && isUncertain ? Caution : 0;
         _margin = LookAhead * MeanSeconds;
 
-        // What tasks that are yet to come are taken to lose. The factors are tuned on the benchmark of regret.
+        // The assumed loss to tasks that have yet to arrive. The factors are tuned on the regret benchmark.
         double tardiness = guesses ? _weights.Tardiness : 0;
         double makespan = _weights.Makespan / plan.Whole.Agents.Count;
-        Tidiness = plan.HasArrivals
+        FinishWeight = plan.HasArrivals
             ? (0.3 * _weights.Response) + (0.25 * makespan) + (0.01 * tardiness)
-            : 10 * Slight * makespan;
+            : 10 * TieWeight * makespan;
         double forArrivals = plan.HasArrivals ? (0.2 * _weights.Response) + (0.03 * tardiness) : 0;
 
-        // Any task may straggle and then end last, so none should wait beside an idle agent.
-        double forStragglers = plan.Stragglers is null ? 0 : 100 * Slight * makespan;
+        // Any task may straggle and become the last to end, so no task should wait while an agent is idle.
+        double forStragglers = plan.Stragglers is null ? 0 : 100 * TieWeight * makespan;
         _eagerness = MeanSeconds > 0 ? (forArrivals + forStragglers) / MeanSeconds : 0;
     }
 
-    /// <summary>What a second of delay of any task costs, roughly; 0 if times do not matter.</summary>
+    /// <summary>The approximate cost of delaying any task by a second; 0 if times do not matter.</summary>
     public double Pace { get; }
 
-    /// <summary>The weight of each second until an agent is free: tasks that are yet to come wait for it.</summary>
-    public double Tidiness { get; }
+    /// <summary>The weight of each second until an agent is free, which future tasks would have to wait.</summary>
+    public double FinishWeight { get; }
 
     public double MeanSeconds { get; }
 
@@ -90,25 +98,30 @@ internal sealed class CrewObjective
     /// <summary>Whether the order of a queue without idle time matters.</summary>
     public bool IsOrderOfInterest { get; }
 
-    /// <summary>Seconds from the start of a task to the end of all that waits for it, by mean durations: its upward
-    /// rank (Topcuoglu, Hariri and Wu, IEEE TPDS 13(3), 2002).</summary>
+    /// <summary>
+    /// Seconds from the start of a task to the end of all its successors, by mean durations: its upward rank
+    /// (Topcuoglu, Hariri and Wu, IEEE TPDS 13(3), 2002).
+    /// </summary>
     public double RankOf(int task) => this[task].Seconds + this[task].Tail;
 
-    /// <summary>The same from its end.</summary>
+    /// <summary>Seconds from the end of a task to the end of all its successors, by mean durations.</summary>
     public double TailOf(int task) => this[task].Tail;
 
-    /// <summary>The highest priority of a task, and of those that are known with it and wait for it.</summary>
+    /// <summary>
+    /// The highest priority among a task and those of its successors that are known no later than the task.
+    /// </summary>
     public int PriorityOf(int task) => this[task].Priority;
 
-    /// <summary>The latest end, in seconds, that lets a task and all that waits for it be in time.</summary>
+    /// <summary>
+    /// The latest end, in seconds, at which a task and all its successors can still meet their due times.
+    /// </summary>
     public double DueOf(int task) => this[task].Due;
 
-    /// <summary>What a task adds to the objective, where the tasks that wait for it are counted by themselves.
-    /// </summary>
+    /// <summary>A task's contribution to the objective, excluding that of its successors.</summary>
     public double Of(int task, SimTime end)
     {
         AllocationTask declared = _tasks[task];
-        ref readonly Stakes stakes = ref this[task];
+        ref readonly TaskWeights stakes = ref this[task];
         double weight = stakes.Response + stakes.Urgency + (_eagerness * stakes.Seconds * declared.Slots);
         double sum = weight * ((end.Micros - declared.Release.Micros) / 1e6);
         if (declared.Due < SimTime.Never && _weights.Tardiness > 0)
@@ -120,21 +133,25 @@ internal sealed class CrewObjective
         return sum;
     }
 
-    /// <summary>The same as a bidder estimates it, who knows the tasks that wait for it by the plan only.</summary>
+    /// <summary>
+    /// A bidder's estimate of a task's contribution, including the successors' tardiness as derived from the plan.
+    /// </summary>
     public double Estimate(int task, SimTime end)
     {
-        ref readonly Stakes stakes = ref this[task];
+        ref readonly TaskWeights stakes = ref this[task];
         return ((_weights.Response + stakes.Urgency) * ((end.Micros - _tasks[task].Release.Micros) / 1e6))
             + (_weights.Tardiness * stakes.Weight * Math.Max(0, end.Seconds - stakes.Due));
     }
 
-    /// <summary>The weighted value of a task, or of one of its parts, with some start.</summary>
+    /// <summary>The weighted value of a task, or of one of its parts, if it starts at the given time.</summary>
     public double WorthOf(int task, int parts, SimTime start) =>
         _weights.Worth > 0 ? _weights.Worth * PlacementBid.Worth(_tasks[task], start.Micros) / parts : 0;
 
-    private ref readonly Stakes this[int task] => ref _stakes[_tasks.WholeOf(task)];
+    private ref readonly TaskWeights this[int task] => ref _stakes[_tasks.WholeOf(task)];
 
-    /// <summary>Seconds of tardiness that little slack is taken for. Time between shifts is no slack.</summary>
+    /// <summary>
+    /// The penalty for low slack, in seconds of tardiness. Time between shifts does not count as slack.
+    /// </summary>
     private double RiskOf(SimTime end, SimTime due)
     {
         if (_caution == 0 || _margin == 0)
@@ -150,14 +167,14 @@ internal sealed class CrewObjective
         return _caution * lacking * lacking / (2 * _margin);
     }
 
-    private Stakes StakesOf(int whole, int lowestPriority, double shortestSeconds)
+    private TaskWeights WeightsOf(int whole, int lowestPriority, double shortestSeconds)
     {
         AllocationTask task = _tasks.Plan.Whole.Tasks[whole];
         double tail = 0;
         double weight = task.Weight;
         bool isLast = true;
         double due = task.Due < SimTime.Never ? task.Due.Seconds : double.PositiveInfinity;
-        foreach (Stakes next in _tasks.SuccessorsOf(whole).Select(successor => _stakes[successor]))
+        foreach (TaskWeights next in _tasks.SuccessorsOf(whole).Select(successor => _stakes[successor]))
         {
             tail = Math.Max(tail, next.Seconds + next.Tail);
             isLast = false;
@@ -170,23 +187,25 @@ internal sealed class CrewObjective
         int priority = _tasks.SuccessorsOf(whole).Where(next => _tasks.KnownFrom(next) <= _tasks.KnownFrom(whole))
             .Select(next => _stakes[next].Priority).Append(task.Priority).Max();
 
-        // The sum of response times is least in the order of weight over size (Smith's rule, NRLQ 3, 1956). So a large
-        // urgent task needs a weight in proportion, or it would wait for all small ones.
+        // The sum of response times is minimal when tasks are ordered by weight over size (Smith's rule, NRLQ 3, 1956).
+        // So a large urgent task needs a weight in proportion to its size, or it would wait for all small tasks.
         double seconds = _tasks.Abilities.MeanSeconds(whole);
         double size = Math.Max(1, seconds * task.Slots / shortestSeconds);
-        return new Stakes(
+        return new TaskWeights(
             seconds, tail, due, weight, priority,
             Response: _weights.Response * (isLast || !_tasks.Plan.HasDefaultObjective ? 1 : WithinJob),
-            Urgency: Math.Max(size * _weights.Response, 100 * Slight * Pace) * (task.Priority - lowestPriority));
+            Urgency: Math.Max(size * _weights.Response, 100 * TieWeight * Pace) * (task.Priority - lowestPriority));
     }
 
     /// <param name="Seconds">The task's mean duration.</param>
     /// <param name="Tail">See <see cref="TailOf"/>.</param>
     /// <param name="Due">See <see cref="DueOf"/>.</param>
-    /// <param name="Weight">The weight of the task whose due time that follows from.</param>
+    /// <param name="Weight">
+    /// The weight of the task, this one or a successor, whose due time determines <c>Due</c>.
+    /// </param>
     /// <param name="Priority">See <see cref="PriorityOf"/>.</param>
     /// <param name="Response">The weight of its response time.</param>
-    /// <param name="Urgency">What its priority adds to that.</param>
-    private readonly record struct Stakes(
+    /// <param name="Urgency">The extra weight on its response time that its priority gives it.</param>
+    private readonly record struct TaskWeights(
         double Seconds, double Tail, double Due, double Weight, int Priority, double Response, double Urgency);
 }

@@ -25,15 +25,15 @@ public sealed partial record CrewPlan
     public required AllocationProblem Whole { get; init; }
 
     /// <summary>
-    /// How many of the last tasks were added by forks. Their numbers follow those of all other tasks and parts, which
-    /// thereby keep theirs.
+    /// How many tasks at the end of the list were added by forks. They are numbered after all other tasks and parts, so
+    /// that existing numbers do not change.
     /// </summary>
     public int Added { get; init; }
 
     /// <summary>
-    /// A number for each agent, -1 or more: agents with one number have the same durations, costs and needs for all
-    /// tasks, so a large crew need not look at each of them for each task. Empty if these differ from pair to pair;
-    /// such a crew gets no directory unless the scenario asks for one.
+    /// A type number for each agent, -1 or more. Agents of one type have the same durations, costs and needs for all
+    /// tasks, so a large crew can be examined by type. Empty if these values are specific to each agent and task; such
+    /// a crew gets no directory unless the scenario asks for one.
     /// </summary>
     public IReadOnlyList<int> AgentTypes { get; init; } = [];
 
@@ -56,25 +56,29 @@ public sealed partial record CrewPlan
     /// <summary>Whether the transfers of an agent share its bandwidth; otherwise each has all of it.</summary>
     internal bool SharesLinks { get; init; }
 
-    /// <summary>Whether the kind has chosen the objective, which leaves room for judgement; a stated one is followed
-    /// to the letter.</summary>
+    /// <summary>
+    /// Whether the objective is the kind's default, to which heuristic terms may be added. An objective that the
+    /// scenario states is followed exactly.
+    /// </summary>
     internal bool HasDefaultObjective { get; init; }
 
-    /// <summary>Whether awards go anywhere into a queue, and re-auctions search for better queues: in the shipped
-    /// contract nets, unless they are plain.</summary>
+    /// <summary>
+    /// Whether awards may be inserted anywhere in a queue, and re-auctions search for better queues. True for the
+    /// built-in contract nets, unless the rule is <c>plain</c>.
+    /// </summary>
     internal bool ImprovesQueues => Strategy.Family == StrategyFamily.ContractNet
         && Strategy.Rules.Contains(StrategyOptions.PlainRule) && Options.Rule != StrategyOptions.PlainRule;
 
     /// <summary>Whether a contract net auctions held tasks again.</summary>
     internal bool HasReauctions => Options.Rule != StrategyOptions.PlainRule && ContractNet.Directory is null;
 
-    /// <summary>Whether workers order their own queues, since no dispatcher fills the gaps.</summary>
+    /// <summary>Whether the crew has no dispatcher, so that workers order their own queues.</summary>
     internal bool HasPeers { get; init; }
 
     /// <summary>Where the dispatcher stands; null if it has no place, and so is in every agent's range.</summary>
     internal Vec3? DispatcherPlace { get; init; }
 
-    /// <summary>The shortest range of a radio, m; null if the network does not depend on distance.</summary>
+    /// <summary>The shortest radio range, in metres; null if the network does not depend on distance.</summary>
     internal double? RadioReach { get; init; }
 
     /// <summary>Whether the bytes of inputs stand for parts that are carried from agent to agent.</summary>
@@ -110,7 +114,7 @@ public sealed partial record CrewPlan
     /// <summary>Null if every link has the usual <see cref="Latency"/>.</summary>
     internal LinkLatencies? Latencies { get; init; }
 
-    /// <summary>After this time a message has arrived or was lost: a microsecond or more.</summary>
+    /// <summary>The delay after which a message has either arrived or been lost; at least a microsecond.</summary>
     internal SimDuration Arrival => new(Math.Max(1, Math.Max(TalkTime.Micros, Latency.Micros)));
 
     /// <summary>The scenario's seed, for random draws that must be equal under all strategies.</summary>
@@ -123,8 +127,7 @@ public sealed partial record CrewPlan
     /// <see cref="Whole"/> include the checkpoints.</summary>
     internal IReadOnlyList<TaskRecovery> Recoveries { get; init; } = [];
 
-    /// <summary>What a second of one slot costs on each agent; empty if tasks cost the same however long they take.
-    /// </summary>
+    /// <summary>Each agent's price per slot and second; empty if costs do not depend on duration.</summary>
     internal IReadOnlyList<double> Prices { get; init; } = [];
 
     /// <summary>The divisible tasks.</summary>
@@ -156,15 +159,17 @@ public sealed partial record CrewPlan
     /// </summary>
     internal bool HasArrivals => KnownFrom.SkipLast(Added).Any(known => known > Opening);
 
-    /// <summary>Whether a directory costs little. It knows neither costs nor durations of single pairs, and rules out
-    /// the re-auction, which pays most before the opening.</summary>
+    /// <summary>
+    /// Whether a directory would cost little quality. A directory knows no costs or durations per agent and task, and
+    /// rules out re-auctions, which gain most before the opening.
+    /// </summary>
     private bool SuitsDirectory =>
         AgentTypes.Count > 0 && Whole.Objective is { IsTimed: true, Cost: 0 } && !IsReauctionedBeforeOpening;
 
     private bool IsReauctionedBeforeOpening => !HasArrivals && Options.Rule != StrategyOptions.PlainRule
         && (long)Whole.Agents.Count * (Whole.Tasks.Count - Added) <= Protocols.Reauction.Tries * Options.Effort;
 
-    /// <summary>The plan with a directory if the crew is large and loses little by it.</summary>
+    /// <summary>Adds a directory to the plan if the crew is large and would lose little quality by it.</summary>
     internal CrewPlan ForItsSize(ScenarioReading scenario)
     {
         DirectoryOptions? directory = ContractNet.Directory;
@@ -220,7 +225,7 @@ public sealed partial record CrewPlan
 
     private static AllocationSettings WithHeartbeat(ScenarioReading scenario, AllocationProblem whole)
     {
-        // A sample, since finding an agent for a task may take as long as the crew is large.
+        // Only a sample of the tasks, since finding an agent for a task may take time linear in the crew's size.
         const int Sampled = 200;
         int count = Math.Min(Sampled, whole.Tasks.Count);
         IEnumerable<SimDuration> work = Enumerable.Range(0, count)

@@ -51,7 +51,7 @@ public sealed class SkillCatalog(ScenarioReading scenario)
     /// <summary>Names of the skills by bit number.</summary>
     public IReadOnlyList<string> Names => _names;
 
-    /// <summary>The bit mask of some skills; reports a problem if there are more skills than bits.</summary>
+    /// <summary>The bit mask of some skills; reports a problem if there are more than 64 different skills.</summary>
     public ulong BitsOf(Located<IReadOnlyList<string>> skills)
     {
         foreach (string skill in skills.Value.Where(skill => !_names.Contains(skill)))

@@ -5,12 +5,16 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Crews;
 
-/// <summary>The open tasks at an instant as a problem for a central strategy, with the crew's numbers of the problem's
-/// agents and tasks, and the forecast of the work that stays where it is.</summary>
+/// <summary>
+/// A snapshot of the open tasks as an allocation problem for a central strategy. <c>Agents</c> and <c>Tasks</c> map the
+/// problem's indices to the crew's; <c>Forecast</c> covers the work that is not reallocated.
+/// </summary>
 internal sealed record CrewSnapshot(
     AllocationProblem Problem, IReadOnlyList<int> Agents, IReadOnlyList<int> Tasks, CrewForecast Forecast)
 {
-    /// <summary>The problem of all open tasks; to replan, also of held ones that are not about to start.</summary>
+    /// <summary>
+    /// The problem of all open tasks; with <paramref name="replan"/>, also of held tasks that are not about to start.
+    /// </summary>
     public static CrewSnapshot Of(CrewState crew, SimTime now, bool replan)
     {
         HashSet<int> starting = replan ? [.. crew.In(TaskPhase.Held).Where(t => IsAboutToStart(crew, t, now))] : [];
@@ -44,8 +48,9 @@ internal sealed record CrewSnapshot(
     }
 
     /// <summary>
-    /// Leaves the breaks between shifts out of all times, so that a strategy sees how little time is left until a due
-    /// date after a break. Work that lasts into a break seems to go on after it, which is later than it will end.
+    /// Converts all times to working time, without the breaks between shifts, so that a strategy sees how little time
+    /// is left until a due date after a break. Work that runs into a break is modelled as continuing after the break,
+    /// although it really ends earlier.
     /// </summary>
     public static AllocationProblem InWorkingTime(AllocationProblem problem, ShiftCalendar shifts, SimTime opening)
     {
@@ -108,15 +113,17 @@ internal sealed record CrewSnapshot(
         return new CrewSnapshot(problem, agents, tasks, forecast);
     }
 
-    /// <summary>Whether a held task starts before it could reach another agent, or the news of its start is on the
-    /// way. Moving such tasks with each new plan would keep a stream of short ones in transit.</summary>
+    /// <summary>
+    /// Whether a held task would start before it could be handed to another agent, or the report of its start is in
+    /// transit. Moving such tasks with each new plan would keep a stream of short tasks in transit.
+    /// </summary>
     private static bool IsAboutToStart(CrewState crew, int task, SimTime now)
     {
         SimDuration handOver = crew.Plan.RoundTripTo(crew[task].Team[0]) + crew.Plan.Latency;
         return Math.Abs((crew[task].Start - now).Micros) <= handOver.Micros;
     }
 
-    /// <summary>An agent as it is free for a task that is awarded now, which a distant one learns of later.</summary>
+    /// <summary>The agent with its free times delayed until an award sent now would reach it.</summary>
     private static AllocationAgent AfterAward(CrewPlan plan, AgentForecast queue, SimTime now)
     {
         AllocationAgent agent = queue.ToAgent();
@@ -167,7 +174,7 @@ internal sealed record CrewSnapshot(
             (_, _, int from, SimTime end) = crew.SourceOf(maker);
             if (bytes > 0 && crew[maker].Phase == TaskPhase.Done && crew[task] is { Phase: TaskPhase.Held } held)
             {
-                // The transfer to the holder has begun; any other agent would have to begin anew.
+                // The transfer to the holder has begun; a transfer to any other agent would have to start from zero.
                 from = held.Team[0];
                 end = crew.InputsAt(task, held.Team[0], now, input => input == maker);
             }

@@ -43,10 +43,10 @@ internal sealed class TaskProgress
     /// <summary>Actual or expected end.</summary>
     public SimTime End { get; set; } = SimTime.Never;
 
-    /// <summary>When its holders got it, and asked for its inputs.</summary>
+    /// <summary>When its holders were awarded the task and requested its inputs.</summary>
     public SimTime HeldSince { get; set; }
 
-    /// <summary>When no agent took it last.</summary>
+    /// <summary>When it was last postponed because no agent took it.</summary>
     public SimTime PutOffAt { get; set; }
 
     /// <summary>How often it has been taken back as a straggler.</summary>
@@ -55,7 +55,7 @@ internal sealed class TaskProgress
     /// <summary>The members of each team that has returned it, ascending.</summary>
     public List<IReadOnlyList<int>> FailedTeams { get; } = [];
 
-    /// <summary>Number of the award under which it was done; 0 before.</summary>
+    /// <summary>The attempt number of the award under which it was done; 0 until then.</summary>
     public int DoneAttempt { get; set; }
 
     /// <summary>All coalitions to which it was awarded, in order.</summary>
@@ -92,7 +92,7 @@ internal sealed class TaskProgress
 /// <summary>The dispatcher's knowledge of all tasks and agents.</summary>
 internal sealed class CrewState
 {
-    // Lists, since a fork may add tasks: what is not in them yet is not known yet.
+    // Lists, since a fork may add tasks. A task beyond the end of a list is not known yet.
     private readonly List<TaskProgress> _progress = [];
     private readonly List<int> _parts = [];
     private readonly bool[] _up;
@@ -159,7 +159,7 @@ internal sealed class CrewState
         _onMoved?.Invoke(task);
     }
 
-    /// <summary>Tells another index of each task that <see cref="Move"/> changes from now on.</summary>
+    /// <summary>Subscribes a callback, which <see cref="Move"/> calls with each task that it changes.</summary>
     public void Follow(Action<int> onMoved) => _onMoved += onMoved;
 
     /// <summary>The number of parts into which a task, or the task of a part, was split; at least 1.</summary>
@@ -199,7 +199,7 @@ internal sealed class CrewState
     /// <summary>The instant for which the leg of an agent is known.</summary>
     public SimTime LegKnownAt(int agent) => _legs[agent].AsOf;
 
-    /// <summary>Records where an agent was at an instant, unless a later report has overtaken this one.</summary>
+    /// <summary>Records an agent's leg as of the given time, unless a more recent leg is already recorded.</summary>
     public void RecordLeg(int agent, Leg leg, SimTime asOf)
     {
         if (asOf >= _legs[agent].AsOf)
@@ -222,7 +222,10 @@ internal sealed class CrewState
         }
     }
 
-    /// <summary>All tasks that are open, held or running, ascending; not to be read while tasks move.</summary>
+    /// <summary>
+    /// The tasks in a phase (open, held or running only), ascending. Do not call <see cref="Move"/> while enumerating
+    /// them.
+    /// </summary>
     public IReadOnlyCollection<int> In(TaskPhase phase) => Index.In(phase);
 
     /// <summary>The tasks that an agent holds or works on, ascending.</summary>
@@ -231,15 +234,18 @@ internal sealed class CrewState
     /// <summary>The tasks that an agent holds, works on or has done, ascending.</summary>
     public IEnumerable<int> AllOf(int agent) => Index.CurrentOf(agent).Concat(Index.DoneBy(agent)).Order();
 
-    /// <summary>The tasks that keep an agent busy after an instant, which is no earlier than that of the call before.
-    /// A report may arrive before the end of its work.</summary>
+    /// <summary>
+    /// The tasks that keep an agent busy after <paramref name="now"/>, including tasks reported done ahead of their
+    /// end. <paramref name="now"/> must not decrease between calls.
+    /// </summary>
     public IEnumerable<int> PendingOf(int agent, SimTime now) =>
         CurrentOf(agent).Concat(Index.EndingOf(agent, task => _progress[task].End <= now));
 
     public bool IsIdle(int agent) => IsUp(agent) && CurrentOf(agent).Count == 0;
 
-    /// <summary>Whether a task fits into an agent's budget and task limit beside all that it has done or
-    /// holds.</summary>
+    /// <summary>
+    /// Whether a task fits an agent's budget and task limit, given the tasks that the agent has done or holds.
+    /// </summary>
     public bool HasRoomFor(int agent, int task)
     {
         AllocationAgent limits = Plan.Whole.Agents[agent];
@@ -299,8 +305,10 @@ internal sealed class CrewState
         return new CrewTerms(PartCountOf(task), [.. inputs], progress.Order, progress.Team, progress.Repeat);
     }
 
-    /// <summary>When the award of a task and all its inputs, or some, are expected to reach an agent. They have been on
-    /// their way to its holders since the award; any other agent would get the award now.</summary>
+    /// <summary>
+    /// When a task's award and its inputs (those that <paramref name="counts"/> selects, or all) are expected to reach
+    /// an agent. For a holder, transfers began with its award; any other agent is assumed to be awarded the task now.
+    /// </summary>
     public SimTime InputsAt(int task, int agent, SimTime now, Predicate<int>? counts = null)
     {
         TaskProgress progress = this[task];

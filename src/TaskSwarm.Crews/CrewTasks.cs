@@ -94,9 +94,9 @@ internal sealed class CrewTasks
     public bool AreIndependent { get; }
 
     /// <summary>
-    /// Whether a task is called for only once its inputs have begun. One that is awarded earlier blocks its agent while
-    /// it waits for them, and with a directory no re-auction undoes that. Critical paths and windows need the early
-    /// award.
+    /// Whether the call for proposals for a task waits until the tasks that produce its inputs have begun. A task that
+    /// is awarded earlier blocks its agent while waiting for them, and with a directory no re-auction corrects that.
+    /// False with a makespan objective or time windows, which need early awards.
     /// </summary>
     public bool AreCalledLate { get; }
 
@@ -108,7 +108,7 @@ internal sealed class CrewTasks
     /// <summary>The declaration of a task, or of the task to which a part belongs.</summary>
     public AllocationTask this[int task] => _declared[task];
 
-    /// <summary>The task of the plan to which a part belongs; the task itself if it is no part.</summary>
+    /// <summary>The task of the plan to which a part belongs; the task itself if it is not a part.</summary>
     public int WholeOf(int task) => _wholeOf[task];
 
     /// <summary>Whether a task has a deadline or a latest start.</summary>
@@ -147,7 +147,7 @@ internal sealed class CrewTasks
         ? Invariant($"{this[task].Name}/{part}")
         : this[task].Name;
 
-    /// <summary>Converts microseconds at full speed to a speed factor: at 0.5 they double.</summary>
+    /// <summary>Scales microseconds at full speed by a speed factor: at 0.5 they double.</summary>
     public static long AtSpeed(long micros, double speedFactor) =>
         speedFactor == 1 ? micros : AllocationProblem.PlannedMicros(micros / speedFactor);
 
@@ -166,7 +166,9 @@ internal sealed class CrewTasks
         return checkpoint?.AddTo(part) ?? part;
     }
 
-    /// <summary>The same at a multiple of the plan's speed; infinite if the agent cannot do the task.</summary>
+    /// <summary>
+    /// Duration in microseconds at a multiple of the plan's speed; infinite if the agent cannot do the task.
+    /// </summary>
     public double DurationOf(int agent, int task, int parts, double speedFactor) =>
         double.IsFinite(_whole.Duration[agent, _wholeOf[task]])
             ? AtSpeed(DurationOf(agent, task, parts), speedFactor)
@@ -190,8 +192,10 @@ internal sealed class CrewTasks
 
     public TaskRecovery RecoveryOf(int task) => Plan.Recoveries.Count == 0 ? default : Plan.Recoveries[_wholeOf[task]];
 
-    /// <summary>The least time by which slow links delay the result of a task on its way from an agent to those that
-    /// can go on with it.</summary>
+    /// <summary>
+    /// The delay that link latency adds to a task's result on an agent: the longest, over the successors that the agent
+    /// cannot do itself, of the latency to the nearest agent that can.
+    /// </summary>
     public SimDuration ReturnTimeOf(int agent, int task)
     {
         long ToNearestFor(int next) => Abilities.AbleFor(next)
@@ -204,13 +208,18 @@ internal sealed class CrewTasks
 
     public SimTime EarliestOf(int task) => SimTime.Max(Plan.Opening, this[task].Release);
 
-    /// <summary>The first time at or after another that is in a shift.</summary>
+    /// <summary>The earliest time at or after <paramref name="at"/> that is in a shift.</summary>
     public SimTime OpenFrom(SimTime at) => Plan.Shifts?.FirstFrom(at, Plan.Opening) ?? at;
 
-    /// <summary>The first time at or after another at which an agent may begin anything.</summary>
+    /// <summary>
+    /// The earliest time at or after <paramref name="at"/> that is in a shift and outside the agent's absences.
+    /// </summary>
     public SimTime OpenFrom(int agent, SimTime at) => StartOf(agent, task: -1, at, micros: 0);
 
-    /// <summary>The first time at or after another at which an agent may begin some work on a task.</summary>
+    /// <summary>
+    /// The earliest time at or after <paramref name="ready"/> at which shifts and absences let an agent begin
+    /// <paramref name="micros"/> of work on a task.
+    /// </summary>
     public SimTime StartOf(int agent, int task, SimTime ready, long micros)
     {
         SimTime start = OpenFrom(ready);
@@ -222,7 +231,9 @@ internal sealed class CrewTasks
         return start;
     }
 
-    /// <summary>When some work on a task or its set-up ends, with its pauses.</summary>
+    /// <summary>
+    /// When <paramref name="micros"/> of work or set-up for a task end, including pauses between shifts.
+    /// </summary>
     public SimTime EndOf(int task, SimTime start, long micros)
     {
         if (micros == 0 || PausesOf(task) is not ShiftCalendar shifts)
@@ -235,14 +246,16 @@ internal sealed class CrewTasks
         return shifts.After(worked, Plan.Opening) + new SimDuration(1);
     }
 
-    /// <summary>Until when a running task is taken to keep its agent. A straggler that has overrun its planned end is
-    /// expected to go on for as long again as it has run.</summary>
+    /// <summary>
+    /// Until when a running task is assumed to occupy its agent. A straggler that has overrun its planned end is
+    /// expected to need as much time again as it has already run.
+    /// </summary>
     public SimTime BusyUntil(int agent, SimTime start, SimTime plannedEnd, SimTime now) =>
         Plan.Stragglers is not null && now > plannedEnd + Links.ArrivalAround(agent)
             ? now + (now - start)
             : SimTime.Max(now, plannedEnd);
 
-    /// <summary>The time between two instants in which work on a task goes on.</summary>
+    /// <summary>The time between two instants, without the breaks during which the task pauses.</summary>
     public SimDuration WorkedOn(int task, SimTime from, SimTime until) => PausesOf(task) is ShiftCalendar shifts
         ? shifts.LengthUntil(until, Plan.Opening) - shifts.LengthUntil(from, Plan.Opening)
         : until - from;
@@ -272,7 +285,9 @@ internal sealed class CrewTasks
     internal ShiftCalendar? PausesOf(int task) =>
         Plan.Pausing.Count > 0 && Plan.Pausing[_wholeOf[task]] ? Plan.Shifts : null;
 
-    /// <summary>An absence that some work would run into. One that lies within a pause is no obstacle.</summary>
+    /// <summary>
+    /// An absence that the work would overlap, or null. An absence within a pause between shifts does not count.
+    /// </summary>
     private PlannedAbsence? AbsenceIn(int agent, int task, SimTime start, long micros)
     {
         SimTime end = EndOf(task, start, micros);

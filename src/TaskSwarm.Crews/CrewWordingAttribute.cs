@@ -45,7 +45,7 @@ internal sealed class CrewWordingAttribute : EventWordingAttribute
         AuctionRoundDecided or AuctionBidCameLate or ConsensusReached or ReauctionOvertaken
             or ReauctionDecided { Moved: > 0 } or WorkStopped => EventImportance.Negotiation,
 
-        // The start of the task says as much.
+        // For a single worker this only repeats the task's start event.
         WorkBegan { Team.Count: <= 1 } => EventImportance.Sample,
         WorkBegan or HomeReached or CheckpointWritten or AgentUnblocked or TravelBegan or SplitJudged
             or BundleClaimed => EventImportance.Routine,

@@ -4,9 +4,12 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Crews;
 
-/// <summary>Where an agent is, or the way that it is on. On a straight line it can turn at any point. A set-up (travel
-/// by the plan's own times) is finished or given up, and one that is given up counts as not begun. Origin and goal are
-/// the tasks of the plan at whose locations the way begins and ends; -1 for none.</summary>
+/// <summary>
+/// An agent's position, or its current leg of travel. On a straight line the agent can turn at any point. A set-up
+/// (travel by the plan's table of times) is either finished or abandoned, and an abandoned set-up counts as never
+/// begun. <c>Origin</c> and <c>Goal</c> are the tasks of the plan at whose locations the leg begins and ends; -1 for
+/// none.
+/// </summary>
 internal readonly record struct Leg(int Origin, int Goal, Vec3 From, Vec3 To, SimTime Since, SimTime Until)
 {
     public static Leg At(int place, Vec3 position) => new(place, place, position, position, default, default);
@@ -31,7 +34,7 @@ internal readonly record struct Leg(int Origin, int Goal, Vec3 From, Vec3 To, Si
     public Leg StoppedAt(CrewTasks tasks, SimTime at) =>
         at >= Until ? this : At(tasks.Plan.Whole.Travel is null ? -1 : Origin, PositionAt(at));
 
-    /// <summary>When an agent is at a task, or set up for it, if it heads for it from an instant on.</summary>
+    /// <summary>When an agent reaches a task, or is set up for it, if it leaves at <paramref name="leaves"/>.</summary>
     public SimTime ArrivalAt(CrewTasks tasks, int agent, int task, SimTime leaves, double speedFactor)
     {
         if (!tasks.HasTravel || !tasks.HasPlace(task))
@@ -41,8 +44,10 @@ internal readonly record struct Leg(int Origin, int Goal, Vec3 From, Vec3 To, Si
 
         if (tasks.Plan.Whole.Travel is not null)
         {
-            SimTime onward = Onward(tasks, agent, task, leaves, speedFactor);
-            return leaves >= Until ? onward : SimTime.Min(onward, Anew(tasks, agent, task, leaves, speedFactor));
+            SimTime onward = EndIfFinishedFirst(tasks, agent, task, leaves, speedFactor);
+            return leaves >= Until
+                ? onward
+                : SimTime.Min(onward, EndIfAbandoned(tasks, agent, task, leaves, speedFactor));
         }
 
         Vec3 place = tasks[task].Place!.Value;
@@ -64,8 +69,8 @@ internal readonly record struct Leg(int Origin, int Goal, Vec3 From, Vec3 To, Si
                 : new Leg(-1, goal, PositionAt(leaves), tasks[task].Place!.Value, leaves, there);
         }
 
-        // What takes no time leaves a machine as it is.
-        bool goesOn = there == Onward(tasks, agent, task, leaves, speedFactor);
+        // A set-up that takes no time does not change the machine's state.
+        bool goesOn = there == EndIfFinishedFirst(tasks, agent, task, leaves, speedFactor);
         var since = SimTime.Max(leaves, goesOn ? Until : Since);
         if (there > since)
         {
@@ -90,16 +95,16 @@ internal readonly record struct Leg(int Origin, int Goal, Vec3 From, Vec3 To, Si
     private static SimTime After(CrewTasks tasks, int agent, int task, SimTime from, long micros, double speedFactor) =>
         micros == 0 ? from : tasks.EndOf(task, tasks.OpenFrom(agent, from), CrewTasks.AtSpeed(micros, speedFactor));
 
-    /// <summary>The end of the set-up for a task if the present one is finished first.</summary>
-    private SimTime Onward(CrewTasks tasks, int agent, int task, SimTime leaves, double speedFactor)
+    /// <summary>The end of the set-up for a task if the current set-up is finished first.</summary>
+    private SimTime EndIfFinishedFirst(CrewTasks tasks, int agent, int task, SimTime leaves, double speedFactor)
     {
         int goal = tasks.WholeOf(task);
         long micros = goal == Goal && Until > Since ? 0 : tasks.Plan.Whole.TravelMicros(agent, Goal, goal);
         return After(tasks, agent, task, SimTime.Max(leaves, Until), micros, speedFactor);
     }
 
-    /// <summary>The end of the set-up for a task if the present one is given up.</summary>
-    private SimTime Anew(CrewTasks tasks, int agent, int task, SimTime leaves, double speedFactor) => After(
+    /// <summary>The end of the set-up for a task if the current set-up is abandoned.</summary>
+    private SimTime EndIfAbandoned(CrewTasks tasks, int agent, int task, SimTime leaves, double speedFactor) => After(
         tasks, agent, task, SimTime.Max(leaves, Since),
         tasks.Plan.Whole.TravelMicros(agent, Origin, tasks.WholeOf(task)), speedFactor);
 }

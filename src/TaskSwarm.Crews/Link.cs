@@ -2,20 +2,25 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Crews;
 
-/// <summary>The time of a transfer on a shared link. One in pieces counts as if they all came at its end.</summary>
+/// <summary>
+/// The time slot of a transfer on a shared link. A transfer that is split across gaps is recorded as one slot that ends
+/// when its last piece ends.
+/// </summary>
 internal readonly record struct LinkTurn(SimTime From, SimTime Until);
 
 /// <summary>One direction of an agent's link that transfers share, first come first served.</summary>
 internal sealed class Link
 {
-    /// <summary>When it is in use, ascending.</summary>
+    /// <summary>The busy intervals, ascending.</summary>
     private readonly List<(SimTime From, SimTime Until)> _used = [];
 
     /// <summary>The end of its last transfer.</summary>
     public SimTime FreeFrom => _used.Count == 0 ? SimTime.Zero : _used[^1].Until;
 
-    /// <summary>When some inputs of an agent have all arrived, if no others are on their way. Each has a sender, a
-    /// size, and a time from which it can be sent.</summary>
+    /// <summary>
+    /// When the given inputs have all reached an agent, assuming no other transfers. Each input has a sender, a size,
+    /// and a time from which it can be sent.
+    /// </summary>
     public static SimTime ArrivalOf(
         CrewPlan plan, int agent, IEnumerable<(int From, double Bytes, SimTime Since)> inputs)
     {
@@ -35,8 +40,10 @@ internal sealed class Link
         return arrival;
     }
 
-    /// <summary>From when an input can be sent that an agent asks for at an instant: its request has to arrive, and the
-    /// usual latency of the answer is no longer hidden in the end of the work.</summary>
+    /// <summary>
+    /// The earliest sending time of an input that an agent requests at <paramref name="asked"/>. Adds the latency of
+    /// the request and the usual latency of the answer, which an early commit can no longer hide.
+    /// </summary>
     public static SimTime FetchedFrom(CrewPlan plan, int from, int agent, SimTime asked) =>
         from == agent || from == InputSource.Unknown
             ? asked
@@ -47,8 +54,10 @@ internal sealed class Link
     public static SimDuration TimeFor(CrewPlan plan, int agent, double bytes) =>
         new(plan.Whole.TransferMicros(InputSource.Store, agent, bytes));
 
-    /// <summary>When the link of an agent, which is busy until <paramref name="free"/>, has also carried those of some
-    /// transfers that are ready by an instant.</summary>
+    /// <summary>
+    /// When an agent's link, which is busy until <paramref name="free"/>, has also carried the transfers that are ready
+    /// by <paramref name="by"/>.
+    /// </summary>
     public static SimTime FreeAfter(
         CrewPlan plan, int agent, SimTime free, IEnumerable<(SimTime Ready, double Bytes)> transfers, SimTime by)
     {
@@ -62,14 +71,14 @@ internal sealed class Link
 
     public void Clear() => _used.Clear();
 
-    /// <summary>Like <see cref="Reserve"/>.</summary>
+    /// <summary>Like <see cref="Reserve"/>, but returns the whole time slot.</summary>
     public LinkTurn TakeTurn(SimTime now, SimTime from, SimDuration length)
     {
         SimTime end = Reserve(now, from, length);
         return new LinkTurn(end - length, end);
     }
 
-    /// <summary>Frees the time of a transfer that has broken off.</summary>
+    /// <summary>Frees the time slot of an interrupted transfer.</summary>
     public void Release(LinkTurn turn)
     {
         int at = _used.FindIndex(use => use.From < turn.Until && turn.Until <= use.Until);
@@ -83,7 +92,9 @@ internal sealed class Link
         _used.InsertRange(at, rest.Where(static use => use.From < use.Until));
     }
 
-    /// <summary>Takes the first free time from an instant on, in pieces if earlier transfers have left gaps.</summary>
+    /// <summary>
+    /// Reserves the earliest free time from <paramref name="from"/> on, split across gaps between earlier reservations.
+    /// </summary>
     /// <returns>The end of the transfer.</returns>
     public SimTime Reserve(SimTime now, SimTime from, SimDuration length)
     {

@@ -57,8 +57,10 @@ public sealed class PrecedenceReader(ScenarioReading scenario, IReadOnlyList<Loc
         return false;
     }
 
-    /// <summary>What cannot be sorted is on a cycle or behind one. Each cycle is reported and cut, so that the next one
-    /// is found.</summary>
+    /// <summary>
+    /// Tasks that the topological sort leaves out are on a cycle or depend on one. Each cycle is reported and then cut,
+    /// so that the next cycle can be found.
+    /// </summary>
     private bool HasCycle(List<IReadOnlyList<TaskInput>> inputs)
     {
         ILookup<int, int> successors = TaskOrder.Successors(inputs);
@@ -80,7 +82,9 @@ public sealed class PrecedenceReader(ScenarioReading scenario, IReadOnlyList<Loc
         return cut.Count > 0;
     }
 
-    /// <summary>The members of a cycle, each before its predecessor, starting with the first in the file.</summary>
+    /// <summary>
+    /// The tasks of a cycle, each followed by its predecessor, starting with the task that is first in the file.
+    /// </summary>
     private static int[] CycleFrom(int start, List<IReadOnlyList<TaskInput>> inputs, HashSet<int> sorted)
     {
         var way = new List<int>();

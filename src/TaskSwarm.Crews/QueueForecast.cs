@@ -11,44 +11,49 @@ namespace TaskSwarm.Crews;
 /// <param name="Task">The task or part.</param>
 /// <param name="Parts">The number of parts into which its task was split.</param>
 /// <param name="Ready">When its inputs, and the other members of its team, are expected.</param>
-/// <param name="IsFixed">Whether others count on its start, so that no award may delay it.</param>
+/// <param name="IsFixed">Whether other agents rely on its start, so that no award may delay it.</param>
 internal readonly record struct QueuedTask(int Task, int Parts, SimTime Ready, bool IsFixed);
 
-/// <summary>A place for a task in a queue.</summary>
+/// <summary>A candidate position for inserting a task into a queue.</summary>
 /// <param name="Index">How many waiting tasks come before it.</param>
 /// <param name="Start">When it starts.</param>
 /// <param name="End">When it ends.</param>
-/// <param name="Cost">What it adds to the objective, with the delay of the tasks behind it; infinite if it, or one of
-/// them, would miss its window, or one of them its reservation.</param>
-/// <param name="Metres">The way to it; null without travel.</param>
+/// <param name="Cost">
+/// What the task adds to the objective, including the delay of the tasks behind it. Infinite if the task or a delayed
+/// task would miss its window, or if a delayed task's reservation would be broken.
+/// </param>
+/// <param name="Metres">The distance to the task; null without travel.</param>
 internal readonly record struct QueuePlace(int Index, SimTime Start, SimTime End, double Cost, double? Metres);
 
 /// <summary>
-/// The expected times of one agent's queue, and the place in it where another task costs least (cheapest insertion;
-/// Rosenkrantz, Stearns and Lewis, SIAM J. Comput. 6(3), 1977). The agent bids by it, and the dispatcher places the
-/// award by it.
+/// The expected times of one agent's queue, and the position at which another task costs least (cheapest insertion;
+/// Rosenkrantz, Stearns and Lewis, SIAM J. Comput. 6(3), 1977). The agent uses it to bid, and the dispatcher to place
+/// the award.
 /// </summary>
 internal sealed class QueueForecast
 {
-    /// <summary>What a second until the end of a task costs in any bid. Equal costs are common if times do not matter
-    /// or nothing is late yet; ties go to the earlier end.</summary>
+    /// <summary>
+    /// A tiny cost per second until a task's end, added to every bid so that ties go to the earlier end. Ties are
+    /// common if times do not matter or nothing is late yet.
+    /// </summary>
     public const double LeastPace = 1e-9;
 
-    // A bid takes time for each task behind each place that is tried, so long queues are tried only at their ends and
-    // where the order of calls would put the task, unless distance counts, by which most places are ruled out at once.
+    // Trying a position takes time for each task behind it. So in a long queue only the first and last positions are
+    // tried, plus the position that the call order suggests. If distance counts, all positions are tried, because the
+    // detour rules most of them out at once.
     private const int FirstPlaces = 4;
     private const int LastPlaces = 16;
 
     private readonly AgentForecast _begun;
     private readonly (SimTime Start, SimTime End)[] _times;
 
-    /// <summary>The last task before which the agent is idle; -1 for none.</summary>
+    /// <summary>The index of the last waiting task before which the agent is idle; -1 for none.</summary>
     private readonly int _lastGap = -1;
 
-    /// <summary>The first task with <see cref="WaitingTask.AwaitsRoom"/>; -1 for none.</summary>
+    /// <summary>The index of the first waiting task with <see cref="WaitingTask.AwaitsRoom"/>; -1 for none.</summary>
     private readonly int _awaitingRoom = -1;
 
-    /// <summary>The seconds of all waiting tasks, each times its slots.</summary>
+    /// <summary>The total work of the waiting tasks, in slot-seconds.</summary>
     private readonly double _work;
 
     /// <param name="begun">The agent with its finished and running work.</param>
@@ -81,7 +86,7 @@ internal sealed class QueueForecast
 
     public AgentForecast Whole { get; }
 
-    /// <summary>The places in a worker's queue that keep this order, for the tasks that may move.</summary>
+    /// <summary>The queue positions that give a worker this order, for the tasks that are not fixed.</summary>
     public IEnumerable<(int Task, QueuePosition Order)> Positions =>
         from each in Waiting.Zip(_times)
         where !each.First.IsFixed
@@ -116,7 +121,7 @@ internal sealed class QueueForecast
                 Obstacle.Time, Invariant($"could do it from {best.Start} to {best.End} only")));
     }
 
-    /// <summary>The best place for a task; the end of the queue unless another is better.</summary>
+    /// <summary>The cheapest position for a task; the end of the queue unless another position is better.</summary>
     public QueuePlace Cheapest(QueuedTask added)
     {
         QueuePlace best = Try(Whole, Waiting.Count, added, double.PositiveInfinity, trial: null, urgency: null);
@@ -153,16 +158,18 @@ internal sealed class QueueForecast
         return best;
     }
 
-    /// <summary>The queue with further tasks, in a row at the best place of the first.</summary>
+    /// <summary>The queue with the added tasks inserted consecutively at the best position of the first.</summary>
     public QueueForecast With(params QueuedTask[] added) => With(added, Cheapest(added[0]).Index);
 
     public QueueForecast With(QueuedTask[] added, int place) =>
         Instead([.. Waiting.Take(place), .. added, .. Waiting.Skip(place)]);
 
-    /// <summary>The same agent with other waiting tasks.</summary>
+    /// <summary>A forecast for the same agent with different waiting tasks.</summary>
     public QueueForecast Instead(IReadOnlyList<QueuedTask> waiting) => new(_begun, waiting);
 
-    /// <summary>The agent's share of the objective from now on; null if a task misses its window or has no room.
+    /// <summary>
+    /// The agent's part of the objective from now on; null if a task misses its window or exceeds the budget or task
+    /// limit.
     /// </summary>
     public double? Cost()
     {
@@ -191,10 +198,10 @@ internal sealed class QueueForecast
     /// <summary>The queue with its first waiting tasks only.</summary>
     public QueueForecast First(int count) => count == Waiting.Count ? this : new(_begun, [.. Waiting.Take(count)]);
 
-    /// <summary>When the task in a place of the queue is expected to end.</summary>
+    /// <summary>When the task at an index of the queue is expected to end.</summary>
     public SimTime EndOf(int place) => _times[place].End;
 
-    /// <summary>How the task in a place of the queue waits.</summary>
+    /// <summary>Describes the wait of the task at an index of the queue.</summary>
     public WaitingTask WaitAt(int place)
     {
         (int task, _, SimTime ready, _) = Waiting[place];
@@ -207,14 +214,17 @@ internal sealed class QueueForecast
 
     private double WorkAt(int place) => (EndOf(place) - TurnOf(place)).Seconds * Tasks[Waiting[place].Task].Slots;
 
-    /// <summary>When the task in a place begins, or the way or set-up for it.</summary>
+    /// <summary>When the task at an index begins, including its travel or set-up.</summary>
     private SimTime TurnOf(int place)
     {
         SimTime free = place == 0 ? _begun.FreeFrom : EndOf(place - 1);
         return Tasks.HasTravel ? SimTime.Min(free, _times[place].Start) : _times[place].Start;
     }
 
-    /// <summary>Whether a further task may not delay the one in a place until some end.</summary>
+    /// <summary>
+    /// Whether an added task would break the reservation of the task at <paramref name="place"/> by delaying it until
+    /// <paramref name="end"/>.
+    /// </summary>
     private bool BreaksReservation(int added, TaskUrgency urgency, int place, SimTime end)
     {
         Reservations reservations = Tasks.Reservations;
@@ -222,7 +232,7 @@ internal sealed class QueueForecast
             && (end - EndOf(place)).Seconds > reservations.SlackOf(WaitAt(place), urgency);
     }
 
-    /// <summary>What it costs that the result of a task has to cross a slow link.</summary>
+    /// <summary>The cost of the delay with which a task's result reaches its successors over a slow link.</summary>
     private double ReturnCost(int task, SimTime end)
     {
         SimDuration delay = Tasks.ReturnTimeOf(_begun.Agent, task);
@@ -232,8 +242,10 @@ internal sealed class QueueForecast
                 + (Tasks.Plan.Whole.Objective.Makespan * delay.Seconds);
     }
 
-    /// <summary>A task comes after coalitions, after what begins before its award can arrive, and after what ends
-    /// before its inputs, which may depend on it.</summary>
+    /// <summary>
+    /// The earliest index at which a task may be inserted: after coalition tasks, after tasks that start before its
+    /// award can arrive, and after tasks that end before its inputs are ready, since the inputs may depend on those.
+    /// </summary>
     private int FirstPlaceFor(QueuedTask added)
     {
         int place = Waiting.Count;
@@ -247,15 +259,19 @@ internal sealed class QueueForecast
         return place;
     }
 
-    /// <summary>The place of a task if the queue, from a place on, were in the order of calls.</summary>
+    /// <summary>
+    /// The index that a task would have if the queue from <paramref name="first"/> on were sorted in call order.
+    /// </summary>
     private int PlaceByUrgency(int task, int first)
     {
         (int, double, double, int) key = CallOrder.KeyOf(Tasks, task);
         return first + Waiting.Skip(first).Count(other => CallOrder.KeyOf(Tasks, other.Task).CompareTo(key) < 0);
     }
 
-    /// <summary>Puts a task into a place, and stops counting when its cost has reached a bound. Without an
-    /// urgency it ignores reservations.</summary>
+    /// <summary>
+    /// Evaluates inserting a task at an index, and stops early once the cost reaches <paramref name="bound"/>. Ignores
+    /// reservations if <paramref name="urgency"/> is null.
+    /// </summary>
     private QueuePlace Try(
         AgentForecast before, int place, QueuedTask added, double bound, AgentForecast? trial, TaskUrgency? urgency)
     {
@@ -265,7 +281,7 @@ internal sealed class QueueForecast
         double cost = Tasks.IsTooLate(added.Task, start, end) ? double.PositiveInfinity : CostOf(added, start, end);
         cost += DetourCost(before, place, added.Task);
 
-        // The makespan depends on the last task only: the bid has the latest end that the award causes.
+        // The makespan depends on the last task only, so the bid uses the latest end that the award causes.
         double latest = (end - Tasks.Plan.Opening).Seconds;
         double tail = objective.TailOf(added.Task);
         trial?.CopyFrom(before);

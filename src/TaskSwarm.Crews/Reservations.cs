@@ -4,29 +4,32 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Crews;
 
-/// <summary>How a task waits in the queue of its holder.</summary>
+/// <summary>The situation of a task that waits in its holder's queue.</summary>
 /// <param name="Task">The task or part.</param>
 /// <param name="Agent">The holder's index in the plan.</param>
 /// <param name="Now">The time of the forecast.</param>
-/// <param name="Start">Its expected start, or that of its way or set-up.</param>
+/// <param name="Start">Its expected start, including travel or set-up.</param>
 /// <param name="End">Its expected end.</param>
-/// <param name="HasInputs">Whether it waits for its holder only.</param>
-/// <param name="AwaitsRoom">Whether its turn has come, and it needs more slots or memory than are free.</param>
-/// <param name="OtherSeconds">The work of the other waiting tasks, for each slot.</param>
+/// <param name="HasInputs">Whether its inputs are ready, so that it waits only for its holder.</param>
+/// <param name="AwaitsRoom">Whether it is next to run but needs more slots or memory than are free.</param>
+/// <param name="OtherSeconds">The seconds of work of the other waiting tasks, per slot.</param>
 internal readonly record struct WaitingTask(
     int Task, int Agent, SimTime Now, SimTime Start, SimTime End, bool HasInputs, bool AwaitsRoom, double OtherSeconds);
 
-/// <summary>The highest priority of some tasks, and the earliest <see cref="CrewObjective.DueOf"/> that one of
-/// them is about to miss; infinity if all are in time.</summary>
+/// <summary>
+/// The highest priority among some tasks, and the earliest <see cref="CrewObjective.DueOf"/> that any of them is about
+/// to miss; infinity if all are on time.
+/// </summary>
 internal readonly record struct TaskUrgency(int Priority, double Due)
 {
     public TaskUrgency With(TaskUrgency other) => new(Math.Max(Priority, other.Priority), Math.Min(Due, other.Due));
 }
 
 /// <summary>
-/// Limits how far later arrivals may delay a waiting task. Each of them may lower the objective by going first, and so
-/// a stream of them would pass a long or wide task for ever. They may still fill the room around a reservation, as in
-/// EASY backfilling (Lifka, JSSPP 1995), here with slack (Talby and Feitelson, IPPS 1999).
+/// Prevents starvation by limiting how far later arrivals may delay a waiting task. Each arrival may lower the
+/// objective by going first, so a stream of arrivals could overtake a long or wide task for ever. Arrivals may still
+/// fill the gaps around a reservation, as in EASY backfilling (Lifka, JSSPP 1995), here with slack (Talby and
+/// Feitelson, IPPS 1999).
 /// </summary>
 /// <remarks>
 /// <para>A later task may still delay a reserved one if it has a higher priority, or if it would otherwise miss its
@@ -45,17 +48,21 @@ internal sealed class Reservations
     /// <summary>A call, a bid and an award.</summary>
     private const double RoundTripsToStart = 1.5;
 
-    /// <summary>While distant agents have room, they win each task that would wait longer than their messages take. So
-    /// a queue of several times that length shows that they have none.</summary>
+    /// <summary>
+    /// A distant agent with free capacity wins every task that would wait longer than the extra message delay to that
+    /// agent. So a backlog of this multiple of that delay shows that the distant agents are busy too.
+    /// </summary>
     private const double MaxDetoursOfBacklog = 3;
 
-    /// <summary>A factor on patience where a free order also saves ways or set-ups. Tuned on the benchmark of regret.
+    /// <summary>
+    /// Multiplies the allowed wait if reordering also saves travel or set-ups. Tuned on the regret benchmark.
     /// </summary>
-    private const double PatienceWithTravel = 4;
+    private const double WaitFactorWithTravel = 4;
 
-    /// <summary>A task without a due time makes another late only after it has waited so many times its patience.
+    /// <summary>
+    /// A task without a due time may make other tasks late only after it has waited this multiple of its allowed wait.
     /// </summary>
-    private const double PatienceWithDueTasks = 4;
+    private const double WaitFactorWithDueTasks = 4;
 
     private readonly CrewTasks _tasks;
 
@@ -78,16 +85,19 @@ internal sealed class Reservations
         }
     }
 
-    /// <summary>Whether the times of single tasks count. For a makespan it does not matter which task waits.</summary>
+    /// <summary>
+    /// Whether reservations are used: only if the times of individual tasks count. For a makespan it does not matter
+    /// which task waits.
+    /// </summary>
     public bool AreMade { get; }
 
     public SimTime ArrivalOf(int task) => SimTime.Max(_tasks.Plan.Opening, _tasks.KnownFrom(_tasks.WholeOf(task)));
 
-    /// <summary>The urgency of a task that has some end unless it passes others.</summary>
+    /// <summary>The urgency of a task that would end at <paramref name="end"/> if it overtook no other task.</summary>
     public TaskUrgency UrgencyOf(int task, SimTime end) =>
         new(_tasks.Objective.PriorityOf(task), end.Seconds > DueOf(task) ? DueOf(task) : double.PositiveInfinity);
 
-    /// <summary>The seconds by which tasks that have arrived later may still delay one: 0 to infinity.</summary>
+    /// <summary>The seconds by which later arrivals may still delay a waiting task: 0 to infinity.</summary>
     public double SlackOf(in WaitingTask wait, TaskUrgency later)
     {
         if (later.Priority > _tasks.Objective.PriorityOf(wait.Task))
@@ -95,7 +105,7 @@ internal sealed class Reservations
             return double.PositiveInfinity;
         }
 
-        double slack = PatienceOf(wait) - (wait.Start.Seconds - _earliest[_tasks.WholeOf(wait.Task)]);
+        double slack = AllowedWaitOf(wait) - (wait.Start.Seconds - _earliest[_tasks.WholeOf(wait.Task)]);
         double due = DueOf(wait.Task);
         if (double.IsInfinity(due) && later.Due < due && !MayMakeOthersLate(wait))
         {
@@ -114,13 +124,13 @@ internal sealed class Reservations
 
     private bool MayMakeOthersLate(in WaitingTask wait) => wait.AwaitsRoom
         || wait.Now.Seconds - _earliest[_tasks.WholeOf(wait.Task)]
-            > PatienceWithDueTasks * Math.Max(PatienceOf(wait), _tasks.Objective.MeanSeconds);
+            > WaitFactorWithDueTasks * Math.Max(AllowedWaitOf(wait), _tasks.Objective.MeanSeconds);
 
     private double DueOf(int task) =>
         _tasks.Plan.Whole.Objective.Tardiness > 0 ? _tasks.Objective.DueOf(task) : double.PositiveInfinity;
 
-    /// <summary>The seconds of waiting from which a task has a reservation.</summary>
-    private double PatienceOf(in WaitingTask wait)
+    /// <summary>The allowed wait: the seconds of waiting after which a task gets a reservation.</summary>
+    private double AllowedWaitOf(in WaitingTask wait)
     {
         if (!wait.HasInputs)
         {
@@ -133,13 +143,15 @@ internal sealed class Reservations
             return Math.Min(own, _tasks.Objective.MeanSeconds);
         }
 
-        // Under overload some tasks must wait, and the mean gains most if the long ones do.
-        double patience = own + wait.OtherSeconds;
-        return Math.Min(_tasks.HasTravel ? PatienceWithTravel * patience : patience, WaitElsewhere(wait));
+        // Under overload some tasks must wait, and the mean response time is lowest if the long tasks do.
+        double allowed = own + wait.OtherSeconds;
+        return Math.Min(_tasks.HasTravel ? WaitFactorWithTravel * allowed : allowed, WaitElsewhere(wait));
     }
 
-    /// <summary>The seconds after which a distant agent would have begun a task; infinite if it seems to be busy too.
-    /// A re-auction is too slow to move the task there later.</summary>
+    /// <summary>
+    /// The seconds after which a distant agent would have started a task; infinite if distant agents seem busy too.
+    /// This caps the allowed wait, because a re-auction is too slow to move the task there later.
+    /// </summary>
     private double WaitElsewhere(in WaitingTask wait)
     {
         double far = RoundTripsToStart * _tasks.Links.LongestRoundTrip.Seconds;

@@ -90,8 +90,8 @@ internal sealed class TaskSplitter(CrewState crew)
     private int SlotsInUse(int agent) => crew.CurrentOf(agent).Sum(task => crew.Tasks[task].Slots);
 
     /// <summary>
-    /// Slots times microseconds in use between two instants, on agents that can do parts of a task. All their work
-    /// counts: an agent that is busy with another task is not idle.
+    /// The slot-microseconds in use between two instants, on agents that can do parts of a task. All their work counts:
+    /// an agent that is busy with another task is not idle.
     /// </summary>
     private double BusyMicros(int whole, SimTime from, SimTime until)
     {

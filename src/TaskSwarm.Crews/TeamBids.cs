@@ -5,9 +5,10 @@ using TaskSwarm.Kernel.Negotiation;
 namespace TaskSwarm.Crews;
 
 /// <summary>
-/// Winner determination for a coalition task: composes the cheapest team from one bid per agent. A bid is the sender's
-/// marginal cost. Its placement cost is summed over the members; the rest depends on time, so only the highest value in
-/// the team counts. Ties go to the smaller team, then to the lower sum of bids, then to the lower agents.
+/// Winner determination for a coalition task: forms the cheapest team from one bid per agent. A bid is the sender's
+/// marginal cost. Its placement cost is summed over the members; the rest of a bid depends on time, so only the highest
+/// value in the team counts. Ties go to the smaller team, then to the lower sum of bids, then to the lower agent
+/// indices.
 /// </summary>
 /// <remarks>Exact for up to 10 required skills: for each possible latest member, a minimum-cost set cover by dynamic
 /// programming over sets of skills. For more skills greedy, with redundant members removed.</remarks>
@@ -61,7 +62,7 @@ internal sealed class TeamBids(AllocationProblem problem, int task)
             bool rises = last + 1 < _bids.Count && _bids[last + 1].Time > _bids[last].Time;
             if (rises && _bids.TrueForAll(static b => b.Cost == 0))
             {
-                // Teams with later bids would only be later.
+                // Teams that include later bids would only end later.
                 break;
             }
         }

@@ -5,8 +5,9 @@ using TaskSwarm.Kernel.Codec;
 namespace TaskSwarm.Crews;
 
 /// <summary>
-/// Decides between agents that would end a task at the same time, so that their order in the file does not: the cheaper
-/// wins, then the one whose other skills are missed least. It is stated as a delay, which outweighs jitter.
+/// Breaks ties between agents that would end a task at the same time, so that their order in the file does not decide.
+/// The cheaper agent wins, then the agent whose other skills are least scarce. The preference is expressed as a small
+/// delay, large enough to outweigh jitter.
 /// </summary>
 [Immutable]
 internal sealed class TieBreaks
@@ -17,7 +18,7 @@ internal sealed class TieBreaks
 
     private const double MaxSeconds = 1;
 
-    /// <summary>What skills count beside prices, where there are any.</summary>
+    /// <summary>The weight of skill scarcity relative to price, if tasks have prices.</summary>
     private const double SkillsBesidePrices = 0.01;
 
     private readonly CrewTasks _tasks;
@@ -27,7 +28,8 @@ internal sealed class TieBreaks
     /// </summary>
     private readonly double[] _scarcity = new double[64];
 
-    /// <summary>For each task of the plan, its cost on the dearest agent; 0 if the objective counts costs itself.
+    /// <summary>
+    /// For each task of the plan, its cost on the most expensive agent; 0 if the objective already counts costs.
     /// </summary>
     private readonly double[] _dearest;
 
@@ -43,14 +45,14 @@ internal sealed class TieBreaks
 
         double sum = _scarcity.Sum();
         _scarcity = Array.ConvertAll(_scarcity, share => sum > 0 ? share / sum : 0);
-        _dearest = [.. Enumerable.Range(0, _whole.Tasks.Count).Select(DearestCostOf)];
+        _dearest = [.. Enumerable.Range(0, _whole.Tasks.Count).Select(HighestCostOf)];
         DoAgentsDiffer = sum > 0 || Array.Exists(_dearest, static cost => cost > 0);
     }
 
     /// <summary>Whether any agent has a price, or a skill that others lack.</summary>
     public bool DoAgentsDiffer { get; }
 
-    /// <summary>The seconds by which an agent is taken to end a task later than it does.</summary>
+    /// <summary>The tie-break: the seconds added to an agent's expected end of a task.</summary>
     public double SecondsOf(int agent, int task)
     {
         int whole = _tasks.WholeOf(task);
@@ -66,7 +68,7 @@ internal sealed class TieBreaks
         return rank * Math.Clamp(Share * _tasks.Abilities.MeanSeconds(whole), 1e-6, MaxSeconds);
     }
 
-    private double DearestCostOf(int task) => _whole.Objective.Cost > 0
+    private double HighestCostOf(int task) => _whole.Objective.Cost > 0
         ? 0
         : _tasks.Abilities.ExamplesFor(task).Select(agent => _whole.Cost[agent, task]).DefaultIfEmpty().Max();
 }

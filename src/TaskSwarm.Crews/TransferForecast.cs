@@ -15,8 +15,10 @@ internal sealed class TransferForecast(CrewState crew)
     private readonly SortedDictionary<int, SimTime> _sending = [];
     private readonly SortedDictionary<int, SimTime> _receiving = [];
 
-    /// <summary>For the copies of unfinished outputs, the task that needed each first, and its wait for the links as
-    /// it was expected at that award.</summary>
+    /// <summary>
+    /// For each requested copy of an unfinished output: the first task that needed it, and the wait for the links that
+    /// was expected when that task was awarded.
+    /// </summary>
     private readonly SortedDictionary<(int Output, int Agent), (int Task, SimDuration Wait)> _ordered = [];
 
     private CrewPlan Plan => crew.Plan;
@@ -29,7 +31,9 @@ internal sealed class TransferForecast(CrewState crew)
     public SimTime? ArrivalOf(int output, int agent) =>
         _arrivals.TryGetValue((output, agent), out SimTime arrival) ? arrival : null;
 
-    /// <summary>When an input can leave for an agent, which has asked for it by an instant.</summary>
+    /// <summary>
+    /// When an input can start its transfer to an agent, but no earlier than <paramref name="asked"/>.
+    /// </summary>
     public SimTime TurnOf(InputSource input, int agent, SimTime asked)
     {
         var ready = SimTime.Max(input.Expected, asked);
@@ -50,8 +54,10 @@ internal sealed class TransferForecast(CrewState crew)
             NextTurnAt(input.Agent, ready), Link.FreeAfter(Plan, agent, ReceivesUntil(agent), others, ready));
     }
 
-    /// <summary>An input as the terms of a task state it: with its turn for the holder, or in a call with the next turn
-    /// on the sender's link.</summary>
+    /// <summary>
+    /// An input with its expected time adjusted for shared links: in an award, to the start of its transfer to the
+    /// holder; in a call (empty team), to the next free slot on the sender's link.
+    /// </summary>
     public InputSource Stated(InputSource input, IReadOnlyList<int> team)
     {
         if (!IsOnSharedLink(input))
@@ -114,7 +120,9 @@ internal sealed class TransferForecast(CrewState crew)
     private bool NeedsTurn(InputSource input, int agent) =>
         IsOnSharedLink(input) && !crew[input.Task].Team.Contains(agent) && ArrivalOf(input.Task, agent) is null;
 
-    /// <summary>Null if the agent has not ordered the output, or no longer needs a copy.</summary>
+    /// <summary>
+    /// The expected wait for the links; null if the agent has not requested the output, or no longer needs a copy.
+    /// </summary>
     private SimDuration? WaitOf(int output, int agent) =>
         _ordered.TryGetValue((output, agent), out (int Task, SimDuration Wait) order) && crew[output].IsAwarded
         && crew[order.Task].Team.Contains(agent) && !crew[output].Team.Contains(agent)

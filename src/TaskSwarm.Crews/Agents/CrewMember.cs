@@ -34,7 +34,7 @@ internal sealed class CrewMember(CrewTasks tasks, int index)
         new RandomStream(Plan.Seed, tasks.NameOf(job.Task), StreamPurposes.Stragglers), job.Terms.Repeat) ?? 1;
 }
 
-/// <summary>The timers that a worker's parts share, so that none is set twice.</summary>
+/// <summary>Wake-up and retry timers, shared by a worker's components so that no timer is set twice.</summary>
 internal sealed class Alarms(SimDuration retryAfter)
 {
     private SimTime _wakeAt = SimTime.Never;
@@ -49,7 +49,9 @@ internal sealed class Alarms(SimDuration retryAfter)
         }
     }
 
-    /// <summary>Sets the timer for the next retry, which is of no use before an instant.</summary>
+    /// <summary>
+    /// Schedules the next retry after the retry interval, but no earlier than <paramref name="notBefore"/>.
+    /// </summary>
     public void ArmRetry(AgentContext context, SimTime notBefore = default)
     {
         var at = SimTime.Max(notBefore, context.Now + retryAfter);
@@ -60,7 +62,9 @@ internal sealed class Alarms(SimDuration retryAfter)
         }
     }
 
-    /// <summary>Lets a job wait for inputs or members, which are asked for again at each retry from an instant on.
+    /// <summary>
+    /// Marks a job as waiting for inputs or team members, and schedules a retry for <paramref name="overdue"/> or
+    /// later.
     /// </summary>
     public void Await(AgentContext context, Job job, SimTime overdue = default)
     {

@@ -7,7 +7,10 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Crews.Agents;
 
-/// <summary>The dispatcher's view of all queues: keeps each task behind its inputs, and forecasts times.</summary>
+/// <summary>
+/// The dispatcher's view of all workers' queues: keeps each task behind the tasks that produce its inputs, and
+/// forecasts start and end times.
+/// </summary>
 internal sealed class CrewQueues(CrewState crew)
 {
     private readonly SortedSet<int> _reordered = [];
@@ -18,7 +21,7 @@ internal sealed class CrewQueues(CrewState crew)
 
     public void DiscardForecast() => _forecast = null;
 
-    /// <summary>Updates when the inputs of a task are expected that have not begun.</summary>
+    /// <summary>Updates the expected times of the tasks that produce a task's inputs and are still queued.</summary>
     public void UpdateInputs(SimTime now, int task)
     {
         IEnumerable<TaskProgress> makers = crew.InputsOf(task).Select(input => crew[input.Task]);
@@ -29,11 +32,13 @@ internal sealed class CrewQueues(CrewState crew)
         }
     }
 
-    /// <summary>Some agents with a queue whose running work ends first. A directory knows only when queues end, but a
-    /// short or urgent task may go to the front of one.</summary>
+    /// <summary>
+    /// The few agents with queued tasks whose running task ends soonest. A directory knows only when whole queues end,
+    /// but a short or urgent task may go to the front of a queue.
+    /// </summary>
     public IEnumerable<int> SoonestToOvertake(int task)
     {
-        // The oldest tasks are a sample, so that the time does not grow with the crew.
+        // Only the oldest running tasks are sampled, so that the search time does not grow with the crew.
         const int Sampled = 200;
         const int Named = 4;
         bool mayOvertake = crew.Plan.ImprovesQueues && crew.Tasks.Objective.IsOrderOfInterest;
@@ -52,7 +57,7 @@ internal sealed class CrewQueues(CrewState crew)
         crew[task].Schedule(BehindInputs(task, order));
     }
 
-    /// <summary>Puts a task where an agent has had it all along.</summary>
+    /// <summary>Records a task that an agent reports it still holds, with the times that the agent reports.</summary>
     public void Resume(SimTime now, int agent, AwardProgress progress)
     {
         int task = progress.Task.Number;
@@ -139,8 +144,9 @@ internal sealed class CrewQueues(CrewState crew)
         .Aggregate(order, (at, input) => at.CompareTo(crew[input.Task].Order) <= 0 ? Behind(input.Task, task, at) : at);
 
     /// <summary>
-    /// Whether a running task has overtaken one that must keep a window. A task that changes hands is awarded a round
-    /// trip later than the rest of its plan, and its new holder may have begun the next one by then.
+    /// Whether a running task has started ahead of a task with a time window that was planned before it. A reassigned
+    /// task is awarded a round trip later than the rest of its plan, and by then its new holder may have begun the next
+    /// task.
     /// </summary>
     public bool Overtakes(int running, int task, QueuePosition order) =>
         crew.Tasks.HasWindow(task) && order.CompareTo(crew[running].Order) < 0;
@@ -162,15 +168,20 @@ internal sealed class CrewQueues(CrewState crew)
         _reordered.Clear();
     }
 
-    /// <summary>A forecast that covers some agents. The whole crew's takes time for every task that is held, so it is
-    /// made only where queues depend on each other and the crew is small.</summary>
+    /// <summary>
+    /// A forecast that covers at least the given agents. Forecasting the whole crew takes time for every held task, so
+    /// that is done only if queues depend on each other and the crew is small.
+    /// </summary>
     private CrewForecast ForecastOf(SimTime now, IEnumerable<int> agents) =>
         _forecast is null && (crew.Plan.IsLarge || crew.Tasks.AreIndependent)
             ? CrewForecast.ScheduleQueues(crew, now, agents)
             : Forecast(now);
 
-    /// <summary>A position that follows that of another task; unchanged if it does already. With several slots the
-    /// two may run side by side, and a worker that has new positions starts nothing before its planned time.</summary>
+    /// <summary>
+    /// Moves a queue position behind that of the task <paramref name="other"/>, unless it is behind already. On an
+    /// agent with several slots only the start is moved behind the other start: the two tasks may run in parallel, and
+    /// a reordered worker starts nothing before its planned time.
+    /// </summary>
     private QueuePosition After(int other, QueuePosition order)
     {
         bool hasOneSlot = crew.Plan.Whole.Agents[crew[other].Team[0]].Slots == 1;
@@ -212,7 +223,10 @@ internal sealed class Backfilling(CrewState crew, CrewQueues queues)
             .MinBy(award => award.Order);
     }
 
-    /// <summary>Otherwise the strategy could have placed the task, and has chosen not to.</summary>
+    /// <summary>
+    /// Whether a task would miss its window at the end of a queue. If not, the strategy could have placed the task
+    /// there and chose not to.
+    /// </summary>
     private bool IsTooLateBehind(AgentForecast queue, int task, SimTime now)
     {
         (SimTime start, SimTime end) = queue.Peek(task, crew.PartCountOf(task), crew.InputsAt(task, queue.Agent, now));

@@ -7,21 +7,23 @@ using static TaskSwarm.Crews.CrewAgents;
 namespace TaskSwarm.Crews.Agents;
 
 /// <summary>
-/// Ends a run in which all that is left waits for agents that are lost for good. The dispatcher cannot tell these from
-/// agents in repair, and would wait until the end of the simulated time. So this is an observer beside it: it sees the
-/// world, answers no question, and can only cut the run short.
+/// Ends a run in which all remaining tasks wait for permanently lost agents. The dispatcher cannot tell such agents
+/// from agents in repair, and would wait until the simulated time runs out. This observer sees the true state of the
+/// world, but tells the dispatcher nothing: it can only end the run.
 /// </summary>
 internal sealed class DeadEnd(CrewState crew, TaskArrivals arrivals)
 {
-    /// <summary>The tasks that the dispatcher keeps in vain.</summary>
+    /// <summary>
+    /// Tasks that the dispatcher keeps waiting, although the agents that they need are permanently lost.
+    /// </summary>
     private readonly SortedSet<int> _stranded = [];
     private SimTime _nextLook;
 
-    /// <summary>Notes a task that the dispatcher keeps in the hope that some agents will do it.</summary>
+    /// <summary>Records a task that the dispatcher keeps open because some agents may still do it.</summary>
     /// <param name="context">The dispatcher's context.</param>
     /// <param name="task">The task.</param>
-    /// <param name="able">The agents.</param>
-    /// <param name="isEnough">Whether some of them would justify that hope.</param>
+    /// <param name="able">The agents that can do the task.</param>
+    /// <param name="isEnough">Whether a subset of those agents may still do the task.</param>
     public void NoteKept(AgentContext context, int task, int[] able, Predicate<int[]> isEnough)
     {
         if (isEnough(Array.FindAll(able, agent => !context.World.HasLeft(AgentOf(agent)))))
@@ -34,7 +36,7 @@ internal sealed class DeadEnd(CrewState crew, TaskArrivals arrivals)
         }
     }
 
-    /// <summary>Notes a worker that waits for an output which nobody can send or make now.</summary>
+    /// <summary>Records that a worker waits for an output which no agent can send or recompute now.</summary>
     public void NoteLacking(AgentContext context, int worker, int output)
     {
         IEnumerable<int> able = crew.Tasks.Abilities.AbleFor(crew.Tasks.WholeOf(output));
@@ -54,7 +56,7 @@ internal sealed class DeadEnd(CrewState crew, TaskArrivals arrivals)
             return;
         }
 
-        // A look takes as long as there are tasks.
+        // A check takes time linear in the number of tasks, so it runs at most once per retry interval.
         _nextLook = context.Now + crew.Plan.ContractNet.RetryAfter;
         _stranded.RemoveWhere(task => crew[task].Phase >= TaskPhase.Done);
         HashSet<int> behind = Behind(_stranded.Select(crew.Tasks.WholeOf));
@@ -66,7 +68,7 @@ internal sealed class DeadEnd(CrewState crew, TaskArrivals arrivals)
         }
     }
 
-    /// <summary>The tasks of the plan that need one of some others, directly or not.</summary>
+    /// <summary>The tasks of the plan that depend on any of the given tasks, directly or transitively.</summary>
     private HashSet<int> Behind(IEnumerable<int> wholes) =>
         [.. Sequences.Reachable([.. wholes.SelectMany(crew.Tasks.SuccessorsOf)], crew.Tasks.SuccessorsOf)];
 }

@@ -5,22 +5,24 @@ using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.Crews.Agents;
 
-/// <content>Follows a fork.</content>
+/// <content>Adapts to the changed scenario of a fork.</content>
 internal sealed partial class DispatcherAgent
 {
-    /// <summary>The tasks to allocate anew; null unless a fork has changed what the crew knows.</summary>
+    /// <summary>The tasks to reallocate; null unless a fork has changed the crew's plan.</summary>
     private int[]? _revised;
 
     public override bool IsOutdated => _strategy != Plan.Strategy.Name || _arrivals.IsOutdated || _revised is not null;
 
-    /// <summary>Notes the tasks to allocate anew, and ends the negotiation in progress.</summary>
+    /// <summary>Records the tasks to reallocate, and ends the negotiation in progress.</summary>
     public void Revise(IEnumerable<int> tasks)
     {
         _revised = [.. tasks];
         _protocol.OnRestart();
     }
 
-    /// <summary>Without a revision awards stay; the strategy gets all tasks that are open.</summary>
+    /// <summary>
+    /// Existing awards stay, except those passed to <c>Revise</c>; the strategy then gets all open tasks.
+    /// </summary>
     public override void OnScenarioChanged(AgentContext context)
     {
         _strategy = Plan.Strategy.Name;
@@ -36,7 +38,7 @@ internal sealed partial class DispatcherAgent
             foreach (int task in _revised)
             {
                 ContractNet.Revise(context, Tasks.SpecOf(task), hasBegun: false);
-                DoomIfInputFailed(context, Tasks.WholeOf(task));
+                AbandonIfInputFailed(context, Tasks.WholeOf(task));
             }
 
             _revised = null;
@@ -57,14 +59,14 @@ internal sealed partial class DispatcherAgent
         }
     }
 
-    /// <summary>Only a fork gives a task an input that has failed already.</summary>
-    private bool DoomIfInputFailed(AgentContext context, int whole)
+    /// <summary>Abandons a task if one of its inputs has already failed. Only a fork can add such an input.</summary>
+    private bool AbandonIfInputFailed(AgentContext context, int whole)
     {
         int failed = Plan.Whole.Tasks[whole].Inputs.SelectMany(i => Crew.PartsOf(i.Task))
             .FirstOrDefault(t => Crew[t].Phase == TaskPhase.Failed, -1);
         if (failed >= 0)
         {
-            Doom(context, whole, new Reason(ReasonCode.InputNotDone, Tasks.NameOf(failed)));
+            AbandonParts(context, whole, new Reason(ReasonCode.InputNotDone, Tasks.NameOf(failed)));
         }
 
         return failed >= 0;

@@ -87,8 +87,10 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
 
     public bool CallsAtOnce(AgentContext context, TaskSpec spec) => false;
 
-    /// <summary>In a large crew the agents that have the task's inputs are called too: they save a transfer. So are
-    /// those at which it could overtake a queue soonest.</summary>
+    /// <summary>
+    /// In a large crew, the query favours the agents that have the task's inputs, which saves a transfer, and the
+    /// agents at which the task could start soonest by overtaking the queue.
+    /// </summary>
     public DirectoryQuery QueryFor(AgentContext context, TaskSpec spec)
     {
         if (!Plan.IsLarge)
@@ -171,16 +173,16 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
         Crew[task].PutOffAt = context.Now;
         Note(AllocationChange.PutOff);
 
-        // The limit ends the awards to an agent that finds less time in its gap than the forecast does.
+        // The limit on attempts stops repeated awards to an agent that finds its gap shorter than the forecast does.
         if (!Tasks[task].IsCoalition && Tasks.HasWindow(task)
             && ContractNet.AttemptOf(spec.Id) <= Plan.ContractNet.MaxReannouncements)
         {
-            // Behind the other decisions of this reaction, which may fill the gaps.
+            // Enqueued after the other decisions of this reaction, which may fill the gaps.
             Enqueue(new Backfill(spec.Id));
         }
     }
 
-    /// <summary>Whether agents that are silent or busy could do a task later: a silent one may be in repair.</summary>
+    /// <summary>Whether a silent or busy agent could do a task later. A silent agent may only be in repair.</summary>
     public bool MayStillBeDone(AgentContext context, TaskSpec spec)
     {
         int task = spec.Id.Number;
@@ -198,7 +200,10 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
         return true;
     }
 
-    /// <summary>Awards a task that its holders have returned as planned, if its new holders are up.</summary>
+    /// <summary>
+    /// Handles a task that its holders have returned: awards it to the planned new holders if they are all up, and
+    /// otherwise announces it again.
+    /// </summary>
     public void OnReturned(AgentContext context, TaskSpec spec, bool wasHeld, Decision next)
     {
         if (!wasHeld || next is not PlannedAward award || !award.Team.All(Crew.IsUp))
@@ -245,7 +250,7 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
         return spec;
     }
 
-    /// <summary>The task may have been done under an earlier award.</summary>
+    /// <summary>Records a completion report, which may belong to an earlier award of the task.</summary>
     public void OnDone(AgentContext context, TaskSpec spec, AgentId by, InformDone report)
     {
         TaskProgress progress = Crew[spec.Id.Number];
@@ -266,7 +271,7 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
         Note(AllocationChange.Lost);
         foreach (int task in Crew.AllOf(lost))
         {
-            // An agent that is not failed has reported its restart, so its work is lost for certain.
+            // If the agent is not marked as failed, it has reported a restart, so its work is certainly lost.
             TaskProgress progress = Crew[task];
             bool isKept = ContractNet.IsFailed(failed)
                 && (_excursions.Keep(context, lost, task) || _silentTeams.Keep(context, task));
@@ -423,7 +428,7 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
             Crew.Move(task, TaskPhase.Failed);
             foreach (int successor in successors)
             {
-                Doom(context, successor, new Reason(ReasonCode.InputNotDone, spec.Name));
+                AbandonParts(context, successor, new Reason(ReasonCode.InputNotDone, spec.Name));
             }
 
             Note(AllocationChange.Lost);
@@ -441,7 +446,7 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
         foreach (int whole in successors
             .Where(s => Tasks.DivisibleOf(s) is not null && Tasks.KnownFrom(s) <= context.Now))
         {
-            Reveal(context, whole);
+            AnnounceIfReady(context, whole);
         }
 
         Note(Crew[task].Team.Any(Crew.IsIdle) ? AllocationChange.Idle : AllocationChange.None);
@@ -473,7 +478,7 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
     {
         foreach (int task in _arrivals.TakeUntil(context.Now))
         {
-            Reveal(context, task);
+            AnnounceIfReady(context, task);
         }
 
         if (_arrivals.AwaitNext() is SimTime next && next < SimTime.Never)
@@ -482,9 +487,10 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
         }
     }
 
-    private void Reveal(AgentContext context, int whole)
+    private void AnnounceIfReady(AgentContext context, int whole)
     {
-        if (_arrivals.Unknown.Contains(whole) && !DoomIfInputFailed(context, whole) && !_arrivals.WaitsForInputs(whole))
+        if (_arrivals.Unknown.Contains(whole) && !AbandonIfInputFailed(context, whole)
+            && !_arrivals.WaitsForInputs(whole))
         {
             Announce(context, whole, _splitter.PartsFor(context, whole));
             Note(AllocationChange.NewTasks);
@@ -507,7 +513,9 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
         }
     }
 
-    /// <summary>The parts of a task of the plan; one that is not known yet is announced first, unsplit.</summary>
+    /// <summary>
+    /// The parts of a task of the plan. If the task is not announced yet, announces it as a single part.
+    /// </summary>
     private IReadOnlyList<int> AnnouncedPartsOf(AgentContext context, int whole)
     {
         if (Crew.PartsOf(whole).Count == 0)
@@ -519,7 +527,7 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
     }
 
     /// <summary>Closes tasks that can never be done because an input failed.</summary>
-    private void Doom(AgentContext context, int whole, Reason reason)
+    private void AbandonParts(AgentContext context, int whole, Reason reason)
     {
         foreach (int task in AnnouncedPartsOf(context, whole).Where(t => Crew[t].Phase < TaskPhase.Done))
         {
@@ -545,7 +553,7 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
         else if (progress.Phase == TaskPhase.Held
             && (!progress.Team.SequenceEqual(award.Team) || ContractNet.IsAskedBack(award.Task)))
         {
-            // Its successors are placed behind its new position while it is on its way back.
+            // Record the new position now, so that successors are queued behind it while the task is being returned.
             progress.Schedule(_queues.BehindInputs(task, award.Order));
             ContractNet.AskBack(context, award.Task, ReasonCode.Replanned, award);
         }
@@ -555,7 +563,10 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
         }
     }
 
-    /// <summary>A strategy does not know which teams have failed, and would choose them again.</summary>
+    /// <summary>
+    /// Replaces an award's team if that team has failed at the task before. Strategies do not know of such failures,
+    /// and would choose the same team again.
+    /// </summary>
     private PlannedAward WithoutFailedTeam(PlannedAward award)
     {
         int task = award.Task.Number;
@@ -621,8 +632,10 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
         }
     }
 
-    /// <summary>Whether some able agents may yet do a task. Idle ones that do not take it never will, once its inputs
-    /// are there.</summary>
+    /// <summary>
+    /// Whether the given agents may still do a task. If its inputs are done and all these agents are idle and
+    /// responsive, they have declined it for good.
+    /// </summary>
     private bool MayBeDoneBy(int[] able, int task)
     {
         ulong skills = able.Aggregate(0UL, (all, agent) => all | Plan.Whole.Agents[agent].Skills);
@@ -640,8 +653,10 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
     private IEnumerable<int> TasksOf(IReadOnlyList<int> team, TaskPhase phase) =>
         team.SelectMany(Crew.CurrentOf).Where(task => Crew[task].Phase == phase);
 
-    /// <summary>Whether an agent has sent nothing since the last try for a task. It may have crashed: the retries can
-    /// end before the failure detector notices. Central strategies ask nobody.</summary>
+    /// <summary>
+    /// Whether an agent has sent nothing since a task was last postponed. The agent may have crashed: the retries can
+    /// run out before the failure detector notices. Always false for central strategies, which ask for no bids.
+    /// </summary>
     private bool IsSilent(int agent, int task) => _protocol is not CentralPlanner
         && Plan.ContractNet.Heartbeat.Micros > 0 && _heardAt[agent] < Crew[task].PutOffAt;
 

@@ -5,8 +5,10 @@ using static TaskSwarm.Crews.CrewAgents;
 
 namespace TaskSwarm.Crews.Agents;
 
-/// <summary>The outputs that a worker receives, by their tasks. Of a transfer that breaks off, it keeps the bytes that
-/// have arrived.</summary>
+/// <summary>
+/// The outputs that a worker receives, keyed by the producing task. If a transfer is interrupted, the bytes that have
+/// arrived are kept.
+/// </summary>
 internal sealed class Downloads(CrewMember member)
 {
     private readonly Dictionary<int, Download> _received = [];
@@ -14,26 +16,30 @@ internal sealed class Downloads(CrewMember member)
     private readonly List<int> _underWay = [];
     private readonly Link _link = new();
 
-    /// <summary>When a shared link has carried all that was announced to the worker.</summary>
+    /// <summary>When the worker's shared link finishes all transfers that have been announced to it.</summary>
     public SimTime FreeFrom => _link.FreeFrom;
 
     /// <inheritdoc cref="Supplies.Received"/>
     public (int From, SimTime Since)? Find(int task) =>
         _received.TryGetValue(task, out Download sent) ? (sent.From, sent.Since) : null;
 
-    /// <summary>When some bytes of an output are here; null if it is not on its way.</summary>
+    /// <summary>
+    /// When the first <paramref name="bytes"/> of an output have arrived; null if the output has not been sent.
+    /// </summary>
     public SimTime? ArrivalOf(int task, double bytes) => _received.TryGetValue(task, out Download sent)
         ? sent.Since + TimeFor(sent.From, MissingOf(task, bytes))
         : null;
 
-    /// <summary>How many of some bytes of an output no broken transfer has brought.</summary>
+    /// <summary>
+    /// How many of the first <paramref name="bytes"/> of an output are still missing after interrupted transfers.
+    /// </summary>
     public double MissingOf(int task, double bytes) => Math.Max(0, bytes - _broken.GetValueOrDefault(task).Kept);
 
     public int BreaksOf(int task) => _broken.GetValueOrDefault(task).Breaks;
 
     /// <summary>
-    /// Takes note of a transfer. A shared link carries it from the instant at which it is ready, beside the sender's
-    /// other transfers, so it ends when both links have had the time for it.
+    /// Records the start of a transfer. On shared links the receiver's link carries it from <paramref name="ready"/>
+    /// on, concurrently with the sender's other transfers, so it ends when both links have had enough time for it.
     /// </summary>
     public void Begin(AgentContext context, int from, Output output, double bytes, SimTime ready)
     {
@@ -55,7 +61,9 @@ internal sealed class Downloads(CrewMember member)
         }
     }
 
-    /// <summary>Watches the transfer of an output for breaks until some bytes of it are here.</summary>
+    /// <summary>
+    /// Watches the transfer of an output for interruptions until <paramref name="bytes"/> of it have arrived.
+    /// </summary>
     public void Watch(int task, double bytes)
     {
         if (!_received.TryGetValue(task, out Download sent) || bytes <= sent.Bytes)
@@ -70,8 +78,8 @@ internal sealed class Downloads(CrewMember member)
         }
     }
 
-    /// <summary>Ends the transfers from other workers that have broken off before an instant.</summary>
-    /// <returns>Their tasks.</returns>
+    /// <summary>Ends the transfers from other workers that were interrupted before the given time.</summary>
+    /// <returns>The tasks whose outputs were being transferred.</returns>
     public int[] EndBroken(AgentContext context, SimTime before)
     {
         int[] broken = [];
@@ -96,7 +104,7 @@ internal sealed class Downloads(CrewMember member)
         return broken;
     }
 
-    /// <summary>Loses all of the outputs that had not fully arrived when the worker crashed.</summary>
+    /// <summary>Discards every output that had not fully arrived when the worker crashed.</summary>
     public void OnRestart(AgentContext context, SimTime crashedAt, IEnumerable<InputSource> needed)
     {
         EndBroken(context, crashedAt);

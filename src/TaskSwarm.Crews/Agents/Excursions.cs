@@ -8,13 +8,15 @@ using static TaskSwarm.Crews.CrewAgents;
 namespace TaskSwarm.Crews.Agents;
 
 /// <summary>
-/// Keeps the awards of workers whose tasks have taken them beyond the dispatcher's radio, until they should be back.
-/// Their silence is no sign of failure, and each stand-in would fall silent at the same place. It goes by the ways that
-/// workers have reported, and by their queues.
+/// Keeps the awards of workers whose tasks take them out of the dispatcher's radio range, until they are due back.
+/// Their silence does not mean failure, and any replacement would go silent at the same place. Positions are estimated
+/// from the legs that workers have reported and from their queues.
 /// </summary>
 internal sealed class Excursions(CrewState crew, ContractNetInitiator contractNet)
 {
-    /// <summary>A worker needs one lease to notice that it is not heard, and one to be heard again.</summary>
+    /// <summary>
+    /// A returning worker needs one lease to notice that it is out of contact, and another to be heard again.
+    /// </summary>
     private const int SpareLeases = 2;
 
     private readonly SortedDictionary<int, Excursion> _away = [];
@@ -34,7 +36,9 @@ internal sealed class Excursions(CrewState crew, ContractNetInitiator contractNe
         }
     }
 
-    /// <summary>Keeps an award whose lease has ended, if a worker of its team has taken it out of range.</summary>
+    /// <summary>
+    /// Whether to keep an award whose lease has expired: true if the worker got it before going out of range.
+    /// </summary>
     public bool Keep(AgentContext context, int worker, int task)
     {
         if (!HasRange)
@@ -52,8 +56,7 @@ internal sealed class Excursions(CrewState crew, ContractNetInitiator contractNe
         return _away.TryGetValue(worker, out Excursion? excursion) && crew[task].HeldSince <= excursion.LeftBy;
     }
 
-    /// <summary>Ends the excursions of workers that are back, and announces the tasks of those that are overdue.
-    /// </summary>
+    /// <summary>Ends the excursions of workers that are back, and re-announces the tasks of overdue workers.</summary>
     public void Review(AgentContext context)
     {
         if (_away.Count == 0)
@@ -65,7 +68,7 @@ internal sealed class Excursions(CrewState crew, ContractNetInitiator contractNe
         {
             if (!excursion.IsBack && !IsSilent(context.Now, worker))
             {
-                // Its results follow its first heartbeat, and may have to be repeated.
+                // The worker's results arrive after its first heartbeat and may need resending, so wait one more lease.
                 _away[worker] = excursion with { Until = context.Now + Options.Lease, IsBack = true };
             }
             else if (context.Now > excursion.Until)
@@ -88,7 +91,10 @@ internal sealed class Excursions(CrewState crew, ContractNetInitiator contractNe
     private bool IsSilent(SimTime now, int worker) => contractNet.IsFailed(AgentOf(worker))
         || now > _heardAt.GetValueOrDefault(worker) + Options.Heartbeat + crew.Plan.Arrival;
 
-    /// <summary>The report that it has set out for its next task may be lost, so that way counts too.</summary>
+    /// <summary>
+    /// Whether a worker may have driven out of range. The route to its next task counts too, because the report of its
+    /// departure may have been lost.
+    /// </summary>
     private bool MayBeOutOfRange(AgentContext context, int worker)
     {
         if (!_heardAt.TryGetValue(worker, out SimTime heardAt))
@@ -107,7 +113,9 @@ internal sealed class Excursions(CrewState crew, ContractNetInitiator contractNe
         return !places.TrueForAll(place => IsCovered(context, worker, place));
     }
 
-    /// <summary>Whether a worker would be heard from a place, directly or through the workers that are heard.</summary>
+    /// <summary>
+    /// Whether a worker at a place would reach the dispatcher, directly or relayed by workers in contact.
+    /// </summary>
     private bool IsCovered(AgentContext context, int worker, Vec3 place)
     {
         List<(AgentId Agent, Vec3 Place)> reached = [(DispatcherId, Station)];
@@ -124,8 +132,10 @@ internal sealed class Excursions(CrewState crew, ContractNetInitiator contractNe
         return IsReached((AgentOf(worker), place));
     }
 
-    /// <summary>When a worker could be at the dispatcher after the distant tasks with which its queue begins. No way to
-    /// a place in range takes longer to enter it.</summary>
+    /// <summary>
+    /// When a worker could reach the dispatcher after the out-of-range tasks at the head of its queue. A trip to any
+    /// other place in range would enter the range no later.
+    /// </summary>
     private SimTime ReturnOf(AgentContext context, int worker)
     {
         var coverage = Coverage.Between(context, AgentOf(worker), DispatcherId);
@@ -159,8 +169,8 @@ internal sealed class Excursions(CrewState crew, ContractNetInitiator contractNe
         leg.Towards(goal, crew.Plan.Whole.Agents[worker], leaves, crew.SpeedFactorOf(worker));
 
     /// <summary>A worker's time out of range.</summary>
-    /// <param name="LeftBy">Later awards have not reached it.</param>
-    /// <param name="Until">When the wait for it ends.</param>
-    /// <param name="IsBack">Whether it has been heard since.</param>
+    /// <param name="LeftBy">Awards made after this time have not reached the worker.</param>
+    /// <param name="Until">When the dispatcher stops waiting for the worker.</param>
+    /// <param name="IsBack">Whether the worker has been heard again.</param>
     private sealed record Excursion(SimTime LeftBy, SimTime Until, bool IsBack = false);
 }

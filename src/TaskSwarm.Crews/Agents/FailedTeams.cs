@@ -4,16 +4,18 @@ using static TaskSwarm.Crews.CrewAgents;
 
 namespace TaskSwarm.Crews.Agents;
 
-/// <summary>Keeps a task from going to the same team again and again. Members that all reach the one who awards it may
-/// still not reach each other, and only their failures show that.</summary>
+/// <summary>
+/// Keeps a task from being awarded to the same failing team repeatedly. Members that all reach the awarding agent may
+/// still be unable to reach each other, and only their failures reveal that.
+/// </summary>
 internal static class FailedTeams
 {
-    /// <summary>Limits the search among the teams that leave out members of the best ones.</summary>
+    /// <summary>The most teams to try. Each further candidate leaves out a member of a cheaper team.</summary>
     private const int MaxTried = 64;
 
     /// <summary>The cheapest of the teams that have failed at a task least often.</summary>
     /// <param name="problem">The crew's problem.</param>
-    /// <param name="task">The task in it.</param>
+    /// <param name="task">The task's index in the problem.</param>
     /// <param name="bids">One bid of each agent that could join.</param>
     /// <param name="failed">The members of each team that has returned the task, ascending.</param>
     public static AwardDecision Avoid(

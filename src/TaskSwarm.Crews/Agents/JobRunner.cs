@@ -34,12 +34,16 @@ internal sealed class JobRunner(
         journey.SeekContactIfIdle(context);
     }
 
-    /// <summary>Starts nothing ahead of its planned time for a while: a task that changes hands arrives a round trip
-    /// later than the rest of its plan, and may have to come first.</summary>
+    /// <summary>
+    /// For a short time, starts no job before its planned time: a reassigned task arrives a round trip later than the
+    /// rest of a new plan, and may have to run first.
+    /// </summary>
     public void AwaitRestOfPlan(AgentContext context) =>
         _planCompleteAt = context.Now + (Tasks.Links.ArrivalAround(member.Index) * 4);
 
-    /// <summary>Committed jobs and those of coalitions keep their ends.</summary>
+    /// <summary>
+    /// Recomputes the ends of running jobs at the new speed, except for committed jobs and coalition jobs.
+    /// </summary>
     public void OnSpeedChanged(AgentContext context)
     {
         foreach (Job job in queue.Jobs.Where(j => j.Running && !j.Committed && !j.IsTeamwork).ToArray())
@@ -103,8 +107,9 @@ internal sealed class JobRunner(
 
     /// <summary>
     /// Tries to start a job, in queue order. A waiting job reserves its slots and memory, so that the order is kept. If
-    /// its inputs are missing for longer than a lease, later jobs may overtake it, since the inputs may be queued
-    /// behind them on some agent. Once they have arrived it reserves again, so it only waits for jobs started before.
+    /// its inputs are missing for longer than the input timeout, later jobs may overtake it, because the tasks that
+    /// produce those inputs may be queued behind those jobs on some agent. Once its inputs arrive the job reserves
+    /// again, so it waits only for jobs that have already started.
     /// </summary>
     /// <returns>Whether a job was started or given up, so that the queue must be checked again.</returns>
     private bool StartsOne(AgentContext context)
@@ -172,7 +177,7 @@ internal sealed class JobRunner(
         && supplies.ReadyAt(job) == SimTime.Never
         && context.Now - SimTime.Max(job.WaitingSince, job.Order.Start) > member.InputTimeout;
 
-    /// <summary>Postpones a job behind an earlier one.</summary>
+    /// <summary>Makes a job wait behind an earlier job, and withdraws the worker's promise to its coalition.</summary>
     private void PutOff(AgentContext context, Job job)
     {
         job.WaitingSince = SimTime.Never;
@@ -255,7 +260,10 @@ internal sealed class JobRunner(
         return false;
     }
 
-    /// <summary>Whether enough slots, or all, become free within two latencies, and when.</summary>
+    /// <summary>
+    /// Whether the missing slots (or all slots) become free within two latencies. Advances <paramref name="from"/> to
+    /// that time.
+    /// </summary>
     private bool IsFreeSoon(AgentContext context, int missing, bool all, ref SimTime from)
     {
         SimDuration notice = member.Plan.Latency * 2;
@@ -275,7 +283,10 @@ internal sealed class JobRunner(
         return missing <= 0;
     }
 
-    /// <summary>Starts the worker's part at the common start, if it fits: a slow-down may have delayed it.</summary>
+    /// <summary>
+    /// Starts the worker's part at the coalition's common start. Gives up if the worker is not ready, as after a
+    /// slow-down.
+    /// </summary>
     private void StartTogether(AgentContext context, Job job, bool fits)
     {
         if (!fits || !queue.HasRoomFor(job.Task, job.Terms))
@@ -313,8 +324,8 @@ internal sealed class JobRunner(
     }
 
     /// <summary>
-    /// Sets the end of a job and schedules its commit: one latency before the end, for coalition members two, so that
-    /// the leader is informed in time.
+    /// Sets the end of a job and schedules its commit one latency before the end. Coalition members other than the
+    /// leader commit two latencies before, so that the leader is informed in time.
     /// </summary>
     private void Run(AgentContext context, Job job, SimTime since, double speed, double work)
     {

@@ -5,20 +5,26 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Crews.Agents;
 
-/// <summary>Where a worker is, and its travel from task to task, of which it tells the dispatcher. For a machine,
-/// travel is the set-up.</summary>
+/// <summary>
+/// Tracks a worker's position and its travel between tasks, and reports each leg to the dispatcher. For a machine,
+/// travel means set-up.
+/// </summary>
 internal sealed class Journey(CrewMember member, WorkQueue queue, Alarms alarms, RadioContact contact)
 {
-    /// <summary>The task at which it worked last, or -1, and when it first set out from there.</summary>
+    /// <summary>
+    /// The last task with a location that the worker began, or -1, and when the worker first left that location.
+    /// </summary>
     private (int Task, SimTime Left) _worked = (-1, SimTime.Never);
 
-    /// <summary>The length of its ways before the present leg.</summary>
+    /// <summary>Distance travelled before the current leg, in metres.</summary>
     private double _metres;
 
     /// <summary>Whether the present leg leads back into radio range.</summary>
     private bool _seeksContact;
 
-    /// <summary>Whether it has left its home since its last work, because it is not heard there.</summary>
+    /// <summary>
+    /// Whether the worker has left its home since its last task because the home is out of radio range.
+    /// </summary>
     private bool _shunsHome;
 
     public Leg Leg
@@ -31,20 +37,22 @@ internal sealed class Journey(CrewMember member, WorkQueue queue, Alarms alarms,
         }
     } = Leg.AtStart(member.Plan, member.Index);
 
-    /// <summary>When it can work or leave: after its maintenance or restart.</summary>
+    /// <summary>When the worker can next work or leave, after maintenance or a restart.</summary>
     public SimTime FreeFrom { get; set; }
 
-    /// <summary>Whether it has no work, and is on its way home.</summary>
+    /// <summary>Whether the worker has no jobs and is travelling home.</summary>
     public bool IsHomeward { get; private set; }
 
     private CrewTasks Tasks => member.Tasks;
 
     private bool IsSetUp => member.Plan.Whole.Travel is not null;
 
-    /// <summary>Whether it works, or has set out for work.</summary>
+    /// <summary>Whether the worker has begun a job or has set out for a job.</summary>
     private bool IsEngaged => queue.Jobs.Any(static job => job.HasStart || job.There < SimTime.Never);
 
-    /// <summary>How far it has travelled, also towards tasks that it has not done; null without places.</summary>
+    /// <summary>
+    /// Metres travelled, including towards tasks that were never done; null if the crew has no locations.
+    /// </summary>
     public double? MetresUntil(SimTime at) =>
         Tasks.HasTravel && !IsSetUp ? _metres + member.Self.MetresBetween(Leg.From, Leg.PositionAt(at)) : null;
 
@@ -52,7 +60,9 @@ internal sealed class Journey(CrewMember member, WorkQueue queue, Alarms alarms,
     public bool HasToMove(Job job, SimTime now) =>
         job.There == SimTime.Never && Leg.ArrivalAt(Tasks, member.Index, job.Task, now, speedFactor: 1) > now;
 
-    /// <summary>When the worker would arrive if it left as soon as it can from an instant on.</summary>
+    /// <summary>
+    /// When the worker would arrive at a job if it left as early as possible, but not before <paramref name="from"/>.
+    /// </summary>
     public SimTime ArrivalAt(Job job, SimTime from, double speedFactor)
     {
         var leaves = SimTime.Max(from, FreeFrom);
@@ -62,7 +72,7 @@ internal sealed class Journey(CrewMember member, WorkQueue queue, Alarms alarms,
             return there;
         }
 
-        // A set-up that served no work is no short cut between two others.
+        // An unused set-up in between must not make the change of set-up faster than the direct change.
         long direct = member.Plan.Whole.TravelMicros(member.Index, _worked.Task, Tasks.WholeOf(job.Task));
         return SimTime.Max(there, _worked.Left + new SimDuration(CrewTasks.AtSpeed(direct, speedFactor)));
     }
@@ -71,7 +81,9 @@ internal sealed class Journey(CrewMember member, WorkQueue queue, Alarms alarms,
     /// Heads for a job's location as soon as the worker is free, even before the inputs arrive, from wherever it is.
     /// Jobs at other locations then need to travel again.
     /// </summary>
-    /// <returns>The arrival time; never while it has to await the inputs within radio range.</returns>
+    /// <returns>
+    /// The arrival time; <see cref="SimTime.Never"/> while the worker must stay in radio range to await inputs.
+    /// </returns>
     public SimTime SetOut(AgentContext context, Job job, SimTime from)
     {
         if (contact.HoldsBack(context, job, Leg.To))
@@ -128,7 +140,7 @@ internal sealed class Journey(CrewMember member, WorkQueue queue, Alarms alarms,
         }
     }
 
-    /// <summary>Stops on a way that no job needs any longer. A set-up goes on, since it may serve the next.</summary>
+    /// <summary>Stops travel that no job needs any more. A set-up continues, because the next job may use it.</summary>
     public void StopIfUnneeded(AgentContext context)
     {
         IsHomeward &= queue.Jobs.Count == 0;
@@ -141,7 +153,8 @@ internal sealed class Journey(CrewMember member, WorkQueue queue, Alarms alarms,
         }
     }
 
-    /// <summary>A worker with a home cannot know whether its last task was the last of all, so it drives there.
+    /// <summary>
+    /// Sends an idle worker to its home, if it has one. The worker cannot know whether more tasks will come.
     /// </summary>
     public void GoHomeIfIdle(AgentContext context)
     {
@@ -167,8 +180,7 @@ internal sealed class Journey(CrewMember member, WorkQueue queue, Alarms alarms,
         }
     }
 
-    /// <summary>Drives back into radio range if there is nothing to do, to report its results and hear of new tasks.
-    /// </summary>
+    /// <summary>Drives an idle worker back into radio range, to report its results and hear of new tasks.</summary>
     public void SeekContactIfIdle(AgentContext context)
     {
         if (member.Plan.RadioReach is null)
@@ -188,7 +200,10 @@ internal sealed class Journey(CrewMember member, WorkQueue queue, Alarms alarms,
         Take(context, Leg.Towards(goal, member.Self, context.Now, context.SpeedFactor));
     }
 
-    /// <summary>The rest of the way is travelled at the new speed, unless a coalition counts on the arrival.</summary>
+    /// <summary>
+    /// Stops the current leg so that the rest is travelled at the new speed, unless a coalition relies on the arrival
+    /// time.
+    /// </summary>
     public void OnSpeedChanged(AgentContext context)
     {
         if (!IsSetUp && Leg.Until > context.Now && !queue.Jobs.Any(static job => job.IsStarting))
@@ -197,15 +212,17 @@ internal sealed class Journey(CrewMember member, WorkQueue queue, Alarms alarms,
         }
     }
 
-    /// <summary>Stays where the worker was at an instant.</summary>
+    /// <summary>Stops the worker at the position that it had at the given time.</summary>
     public void Stop(AgentContext context, SimTime at)
     {
         ForgetArrivals();
         Take(context, Leg.StoppedAt(Tasks, at));
     }
 
-    /// <summary>Publishes where the worker is, for the range of its radio, and again until a leg ends. Does nothing if
-    /// the worker has turned off that leg.</summary>
+    /// <summary>
+    /// Publishes the worker's position, which determines its radio range, and repeats that until the leg ends. Does
+    /// nothing if the worker has abandoned the leg.
+    /// </summary>
     public void ShowPlace(AgentContext context, Leg leg)
     {
         if (member.Plan.RadioReach is not double reach || IsSetUp || (leg != Leg && leg.To != Leg.From))

@@ -5,12 +5,12 @@ using static TaskSwarm.Crews.CrewAgents;
 namespace TaskSwarm.Crews.Agents;
 
 /// <summary>
-/// Has outputs made again that neither their producer nor the store can send, as MapReduce does. Their tasks stay done,
-/// so this is no award: the order is repeated for as long as a consumer asks.
+/// Orders the recomputation of outputs that neither their producer nor the store can send, as MapReduce does. The task
+/// stays done, so the order is not an award; it is repeated for as long as a consumer asks for the output.
 /// </summary>
 internal sealed class LostOutputs(CrewState crew, OutputStore store)
 {
-    /// <summary>Who makes each output again, and when it is expected.</summary>
+    /// <summary>For each lost output, the worker that recomputes it and the expected end.</summary>
     private readonly SortedDictionary<int, (int Maker, SimTime Expected)> _orders = [];
 
     /// <summary>Whether the producer of a task that is done seems to be gone.</summary>
@@ -19,8 +19,10 @@ internal sealed class LostOutputs(CrewState crew, OutputStore store)
 
     public bool IsOrdered(int task) => _orders.ContainsKey(task);
 
-    /// <summary>Orders an output that a worker lacks, if possible from that worker, which saves a transfer.</summary>
-    /// <returns>Where it will come from; null if no able agent is up.</returns>
+    /// <summary>
+    /// Orders the recomputation of an output that a worker lacks. That worker is preferred, which saves a transfer.
+    /// </summary>
+    /// <returns>The new source of the output; null if no capable agent is up.</returns>
     public SourceIs? Order(AgentContext context, int worker, int task)
     {
         if (!HasMaker(task, context.Now))
@@ -45,8 +47,8 @@ internal sealed class LostOutputs(CrewState crew, OutputStore store)
         return new SourceIs(task, maker, expected);
     }
 
-    /// <summary>Cancels the orders for outputs that their producer, which is heard again, can send sooner.</summary>
-    /// <returns>Their tasks.</returns>
+    /// <summary>Cancels recomputations of outputs that a producer, now back in contact, can send sooner.</summary>
+    /// <returns>The tasks whose recomputation was cancelled.</returns>
     public int[] CancelFor(AgentContext context, int producer)
     {
         if (_orders.Count == 0)
@@ -71,7 +73,10 @@ internal sealed class LostOutputs(CrewState crew, OutputStore store)
         return !IsProducerSilent(task, now) && now + new SimDuration(micros) < expected;
     }
 
-    /// <summary>An agent without awards may be silent although it works, so it has until the expected end.</summary>
+    /// <summary>
+    /// Whether a live worker is recomputing an output. A worker without awards may be silent although it is working, so
+    /// it is trusted until the expected end.
+    /// </summary>
     private bool HasMaker(int task, SimTime now) =>
         _orders.TryGetValue(task, out (int Maker, SimTime Expected) order) && crew.IsUp(order.Maker)
         && (now <= order.Expected || !store.IsOutOfReach(order.Maker, now));

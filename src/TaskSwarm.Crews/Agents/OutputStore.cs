@@ -6,33 +6,39 @@ using static TaskSwarm.Crews.CrewAgents;
 namespace TaskSwarm.Crews.Agents;
 
 /// <summary>
-/// The store of outputs, a place on the network where the dispatcher started. A worker uploads each output that other
-/// tasks need, and a consumer that gets no answer from the producer downloads it. Both take the time of their bytes on
-/// the worker's link, and advance only while the worker is heard.
+/// The store of task outputs, located on the network where the dispatcher started. A worker uploads each output that
+/// other tasks need, and a consumer downloads it if the producer does not answer. Uploads and downloads take the time
+/// that their bytes need on the worker's link, and progress only while the worker is in contact.
 /// </summary>
-/// <remarks>Heartbeats stand for the packets of these transfers, which so need no messages of their own.</remarks>
+/// <remarks>Heartbeats stand in for the packets of these transfers, so the transfers send no messages.</remarks>
 internal sealed class OutputStore(CrewState crew)
 {
     private static readonly SimDuration Instant = new(1);
 
-    /// <summary>For each worker, how long its link to the store has worked in all, and when it last did.</summary>
+    /// <summary>
+    /// For each worker, the total uptime of its link to the store, and when the link was last seen up.
+    /// </summary>
     private readonly SimDuration[] _linked = new SimDuration[crew.Agents];
     private readonly SimTime[] _linkedAt = new SimTime[crew.Agents];
 
-    /// <summary>When transfers began, on the scale of <see cref="_linked"/>.</summary>
+    /// <summary>The link's total uptime (<see cref="_linked"/>) at the start of each transfer.</summary>
     private readonly SortedDictionary<int, SimDuration> _uploads = [];
     private readonly SortedDictionary<(int Task, int Worker), SimDuration> _downloads = [];
 
-    /// <summary>The bytes that workers lack of outputs whose transfers from their producers have broken off.</summary>
+    /// <summary>
+    /// The bytes that a worker still lacks of an output after the transfer from its producer was interrupted.
+    /// </summary>
     private readonly SortedDictionary<(int Task, int Worker), double> _missing = [];
 
     private CrewPlan Plan => crew.Plan;
 
-    /// <summary>Takes a message of a worker as proof that its link has worked since the last one, but for no longer
-    /// than a heartbeat takes.</summary>
+    /// <summary>
+    /// Counts the time since a worker's previous message as uptime of its link, up to one heartbeat interval plus the
+    /// message delay.
+    /// </summary>
     public void OnHeard(AgentContext context, int worker)
     {
-        if (!IsOnTheWay(context, AgentOf(worker)))
+        if (!BothReachStore(context, AgentOf(worker)))
         {
             return;
         }
@@ -49,7 +55,7 @@ internal sealed class OutputStore(CrewState crew)
         int producer = crew[task].Team[0];
         if (Plan.AreInputsData && crew.Tasks.SuccessorsOf(crew.Tasks.WholeOf(task)).Any())
         {
-            // Even on an unlimited link, the output has to meet the store once.
+            // Even with unlimited bandwidth, the producer must be in contact with the store once.
             _uploads[task] = _linked[producer] + (_linkedAt[producer] == now ? SimDuration.Zero : Instant);
         }
     }
@@ -58,12 +64,14 @@ internal sealed class OutputStore(CrewState crew)
 
     public SimTime LastHeardAt(int worker) => _linkedAt[worker];
 
-    /// <summary>Whether a worker has not been heard at the store for longer than anybody waits for an input.</summary>
+    /// <summary>Whether the store has not heard from a worker for longer than the input timeout.</summary>
     public bool IsOutOfReach(int worker, SimTime now) =>
         now - _linkedAt[worker] > Plan.ContractNet.Lease + Plan.ContractNet.RetryAfter;
 
-    /// <summary>Whether a worker can get the output of a task that is done. One that is no data is not stored, and the
-    /// dispatcher's word releases it.</summary>
+    /// <summary>
+    /// Whether a worker can download the output of a finished task. An output without bytes is not stored: a message
+    /// from the dispatcher is enough to deliver it.
+    /// </summary>
     public bool CanServe(int worker, int task, SimTime now)
     {
         double bytes = BytesOf(task);
@@ -103,12 +111,16 @@ internal sealed class OutputStore(CrewState crew)
         return Plan.AreInputsData ? uses.Select(input => input.Bytes).Append(0).Max() / crew.PartCountOf(task) : 0;
     }
 
-    /// <summary>Whether the dispatcher's traffic with a worker shows that both reach the store. After the role has
-    /// moved, it takes other links than those of the store.</summary>
-    /// <remarks>This stands for the network, which delivers a packet to the store or not. The dispatcher learns only
-    /// what the store could tell it: that the worker's packet is there now, and only while it reaches the store itself.
+    /// <summary>
+    /// Whether a message between a worker and the dispatcher proves that both can reach the store. After another agent
+    /// has taken over the dispatcher's role, such messages use other links than the store does.
+    /// </summary>
+    /// <remarks>
+    /// This models the network, which either delivers a packet to the store or does not. The dispatcher learns only
+    /// what the store could tell it: that the worker's packet has just arrived, and only while the dispatcher can reach
+    /// the store.
     /// </remarks>
-    public static bool IsOnTheWay(AgentContext context, AgentId worker)
+    public static bool BothReachStore(AgentContext context, AgentId worker)
     {
         bool Reaches(AgentId agent) =>
             context.Broadcasts.DelayOf(agent, DispatcherId, context.Now, metres: 0) is not null;
@@ -117,7 +129,10 @@ internal sealed class OutputStore(CrewState crew)
         return holder == DispatcherId || (Reaches(worker) && Reaches(holder));
     }
 
-    /// <summary>The most that the tasks of a worker need of an output; all of it if it holds none of them.</summary>
+    /// <summary>
+    /// The most bytes of an output that any of a worker's tasks needs; <see cref="BytesOf"/> if none of its tasks needs
+    /// the output.
+    /// </summary>
     private double BytesFor(int worker, int task) => crew.CurrentOf(worker).SelectMany(crew.InputsOf)
         .Where(input => input.Task == task).Select(input => input.Bytes).DefaultIfEmpty(BytesOf(task)).Max();
 }

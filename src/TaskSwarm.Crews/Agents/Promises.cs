@@ -8,19 +8,21 @@ using static System.FormattableString;
 namespace TaskSwarm.Crews.Agents;
 
 /// <summary>
-/// Compares the pace that agents promise in their bids with the one that they keep. Once an agent has been slower than
-/// promised twice in a row, what it promises beyond the plan's pace is no longer believed. Work that takes longer than
-/// planned is no broken promise: that happens to honest agents too.
+/// Compares the speed that agents promise in their bids with the speed that they deliver. Once an agent has been slower
+/// than promised twice in a row, any speed it promises above the planned speed is discounted. Merely taking longer than
+/// planned is not a broken promise: that happens to honest agents too.
 /// </summary>
 internal sealed class Promises(CrewState crew)
 {
-    /// <summary>A promise is broken by work that takes this many times as long.</summary>
+    /// <summary>A promise is broken if the work takes more than this multiple of the promised time.</summary>
     private const double Tolerance = 1.1;
 
     private const int MaxBroken = 2;
 
-    /// <summary>Of the agents that have promised more than the plan's pace: how many times that pace in their last bid,
-    /// and how many promises they have broken in a row.</summary>
+    /// <summary>
+    /// For each agent that has promised more than the planned speed: the ratio of promised to planned speed in its last
+    /// bid, and the number of consecutive broken promises.
+    /// </summary>
     private readonly SortedDictionary<int, (double Haste, int Broken)> _records = [];
 
     /// <summary>The factor by which an agent's bids and reported costs are raised; 1 while it is believed.</summary>
@@ -29,7 +31,9 @@ internal sealed class Promises(CrewState crew)
             ? record.Haste
             : 1;
 
-    /// <summary>Notes what a proposal promises, and returns the cost with which it competes.</summary>
+    /// <summary>
+    /// Records the speed that a proposal promises, and returns its cost multiplied by <see cref="DiscountOf"/>.
+    /// </summary>
     public double Weigh(int agent, Propose proposal)
     {
         long planned = crew.ExpectedMicros(agent, proposal.Conversation.Task.Number);
@@ -48,8 +52,8 @@ internal sealed class Promises(CrewState crew)
         return proposal.Cost * DiscountOf(agent);
     }
 
-    /// <summary>Judges the report of a task that an agent has done alone.</summary>
-    /// <returns>That the plan is outdated, if the agent is discounted from now on.</returns>
+    /// <summary>Checks whether an agent kept its promised speed on a task that it did alone.</summary>
+    /// <returns><c>Outdated</c> if the agent has just become discounted; otherwise <c>None</c>.</returns>
     public AllocationChange Judge(AgentContext context, int agent, InformDone report)
     {
         int task = report.Conversation.Task.Number;
@@ -72,14 +76,16 @@ internal sealed class Promises(CrewState crew)
     }
 }
 
-/// <summary>The dispatcher raises the bids of the agent with an index by a factor from now on.</summary>
+/// <summary>
+/// From now on the dispatcher multiplies the bids of the agent with index <c>Agent</c> by <c>Factor</c>.
+/// </summary>
 internal sealed record BidderDiscounted(int Agent, double Factor) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note =>
         new("no longer believes the bids of an agent", IsFault: true, Other: CrewAgents.AgentOf(Agent));
 }
 
-/// <summary>Names the agents that were discounted.</summary>
+/// <summary>Lists the discounted agents among the problems of a run.</summary>
 internal sealed class PromiseLog(CrewPlan plan) : IRunReader, ITroubleSource
 {
     private readonly SortedDictionary<int, double> _factors = [];

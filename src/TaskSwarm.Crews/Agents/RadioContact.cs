@@ -8,24 +8,30 @@ using static TaskSwarm.Crews.CrewAgents;
 
 namespace TaskSwarm.Crews.Agents;
 
-/// <summary>A worker's side of its <see cref="Excursions"/>: whether it has left its dispatcher's range, and where it
-/// will be heard again.</summary>
+/// <summary>
+/// The worker's counterpart of <see cref="Excursions"/>: tracks whether the worker has left the dispatcher's radio
+/// range, and where to drive to regain contact.
+/// </summary>
 internal sealed class RadioContact(CrewMember member, Supplies supplies, Alarms alarms)
 {
-    /// <summary>When it last heard the dispatcher. One that never has knows of no contact to seek.</summary>
+    /// <summary>
+    /// When the worker last heard the dispatcher. A worker that has never heard it does not seek contact.
+    /// </summary>
     private SimTime _heardAt = SimTime.Never;
 
-    /// <summary>When it last found itself beyond the range.</summary>
+    /// <summary>When the worker was last out of range.</summary>
     private SimTime _beyondAt;
 
     private double _speedInContact = 1;
 
-    /// <summary>Where a peer goes to meet those that it misses; null if it misses nobody.</summary>
+    /// <summary>Where a peer drives to meet the peers that it has lost contact with; null if there are none.</summary>
     public Vec3? MeetingPlace { get; set; }
 
     private SimDuration Lease => member.Plan.ContractNet.Lease;
 
-    /// <summary>Notes a message, and repeats the reports that were sent out of range.</summary>
+    /// <summary>
+    /// Records a message from the dispatcher. After time out of range, reports the worker's leg and speed again.
+    /// </summary>
     public void Hear(AgentContext context, AgentId sender, IMessage message, Leg leg)
     {
         if (sender != DispatcherId || Coverage.StationOf(member.Plan) is null
@@ -55,16 +61,19 @@ internal sealed class RadioContact(CrewMember member, Supplies supplies, Alarms 
         }
     }
 
-    /// <summary>Whether distance explains why the dispatcher is silent. That lasts for a lease after the return.
+    /// <summary>
+    /// Whether the worker is out of range or was within the last lease, which explains a silent dispatcher.
     /// </summary>
     public bool IsAway(SimTime now) => _beyondAt > SimTime.Zero && now <= _beyondAt + Lease;
 
-    /// <summary>Whether a job lacks inputs that would not reach the worker at its place.</summary>
+    /// <summary>Whether a job must wait because it lacks inputs and its location is out of radio range.</summary>
     public bool HoldsBack(AgentContext context, Job job, Vec3 here) => !job.HasStart
         && IsBeyond(context, member.Tasks[job.Task].Place ?? here) && supplies.ReadyAt(job) == SimTime.Never;
 
-    /// <summary>Whether it has waited for its team for as long as the way to the dispatcher takes. Out of range, it
-    /// would never hear that the team is disbanded.</summary>
+    /// <summary>
+    /// Whether the worker, out of range, has waited for its team for the input timeout plus the travel time to the
+    /// dispatcher. Out of range, it would never hear that the team is disbanded.
+    /// </summary>
     public bool WaitsInVain(AgentContext context, Job job, Leg leg)
     {
         if (!job.IsTeamwork || job.HasStart || job.There > context.Now || !IsBeyond(context, leg.To))
@@ -76,7 +85,10 @@ internal sealed class RadioContact(CrewMember member, Supplies supplies, Alarms 
         return context.Now > leg.Towards(member.Plan.DispatcherPlace!.Value, member.Self, since, speedFactor: 1).Until;
     }
 
-    /// <summary>Where a worker without work has to drive; null if it can stay, as where others relay for it.</summary>
+    /// <summary>
+    /// Where an idle worker must drive to regain contact; null if it can stay, as when other workers relay its
+    /// messages.
+    /// </summary>
     public Vec3? Seek(AgentContext context, Vec3 here)
     {
         if (!IsBeyond(context, here))

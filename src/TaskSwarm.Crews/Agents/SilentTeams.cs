@@ -8,9 +8,10 @@ using static TaskSwarm.Crews.CrewAgents;
 namespace TaskSwarm.Crews.Agents;
 
 /// <summary>
-/// Keeps the award of a coalition at work while a member is silent. The members work side by side, so those that are
-/// heard are asked whether one has stopped. The wait is at most as long as the work that a new start would discard,
-/// which at worst doubles the loss (ski rental; Karlin, Manasse, Rudolph and Sleator, Algorithmica 3, 1988).
+/// Keeps the award of a running coalition task while a member is silent. The members work side by side, so the
+/// reachable members are asked whether any member has stopped. The wait is at most as long as the work that a restart
+/// would discard, which at worst doubles the loss (ski rental; Karlin, Manasse, Rudolph and Sleator, Algorithmica 3,
+/// 1988).
 /// </summary>
 internal sealed class SilentTeams(CrewState crew, ContractNetInitiator contractNet)
 {
@@ -20,7 +21,9 @@ internal sealed class SilentTeams(CrewState crew, ContractNetInitiator contractN
     public bool IsKept(int task) => _kept.TryGetValue(task, out (int Attempt, SimTime Until) kept)
         && kept.Attempt == contractNet.AttemptOf(new TaskId(task)) && crew[task].Phase == TaskPhase.Running;
 
-    /// <summary>Keeps the award of a task that a silent agent has, if it is that of a coalition at work.</summary>
+    /// <summary>
+    /// Keeps the award of a silent agent's task if it is a running coalition task; returns whether it is kept.
+    /// </summary>
     public bool Keep(AgentContext context, int task)
     {
         TaskProgress progress = crew[task];
@@ -38,7 +41,7 @@ internal sealed class SilentTeams(CrewState crew, ContractNetInitiator contractN
         return true;
     }
 
-    /// <summary>Timers are lost in a crash.</summary>
+    /// <summary>Resumes asking about the kept awards, because a crash loses the timers.</summary>
     public void OnRestart(AgentContext context)
     {
         foreach (int task in _kept.Keys.Where(IsKept))
@@ -93,7 +96,10 @@ internal sealed class SilentTeams(CrewState crew, ContractNetInitiator contractN
     internal sealed record AskTag(int Task, int Attempt, SimTime Until) : IUnrecordedMessage;
 }
 
-/// <summary>Asks a member of a coalition whether all of it is still at work. Only a no is answered.</summary>
+/// <summary>
+/// Asks a coalition member whether all members are still working. Only a negative answer is sent, as
+/// <see cref="TeamBroken"/>.
+/// </summary>
 internal sealed record TeamQuery(int Task, int Attempt, IReadOnlyList<int> Team) : IUnrecordedMessage;
 
 /// <summary>Reports that a member of a coalition has stopped.</summary>

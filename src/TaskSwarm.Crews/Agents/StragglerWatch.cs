@@ -27,8 +27,10 @@ internal sealed class StragglerWatch(CrewState crew, ContractNetInitiator contra
         }
     }
 
-    /// <summary>Moves the expected ends of a worker's running tasks to its new speed. A central strategy gets no bids,
-    /// and would take a slowed worker for free once the planned end has passed.</summary>
+    /// <summary>
+    /// Rescales the expected ends of a worker's running tasks to its new speed. A central strategy gets no bids, and
+    /// would otherwise treat a slowed worker as free once the planned end has passed.
+    /// </summary>
     public void OnSpeedChanging(SimTime now, int worker, double factor)
     {
         if (crew.Plan.Strategy.Family != StrategyFamily.Central)
@@ -58,7 +60,7 @@ internal sealed class StragglerWatch(CrewState crew, ContractNetInitiator contra
 
         if (!late.TakesBack)
         {
-            // The longer a straggler runs, the more of the queue behind it is better off elsewhere.
+            // The longer a straggler runs, the more of the tasks queued behind it should move to other workers.
             if (crew.Plan.Stragglers is not null)
             {
                 Schedule(context, context.Now + (context.Now - progress.Start), late);
@@ -80,8 +82,10 @@ internal sealed class StragglerWatch(CrewState crew, ContractNetInitiator contra
         return AllocationChange.None;
     }
 
-    /// <summary>Stragglers make forecasts unreliable, so the queues are planned again when a worker has run out of work
-    /// while it could do a task of another.</summary>
+    /// <summary>
+    /// Stragglers make forecasts unreliable, so this asks for replanning when a worker becomes idle and could do a
+    /// ready task from another worker's queue.
+    /// </summary>
     public AllocationChange OnDone(int task)
     {
         bool CouldHelp(int worker) =>

@@ -17,10 +17,14 @@ internal sealed class Supplies(CrewMember member, WorkQueue queue)
     /// <summary>For each output that is not made yet, the requests of the agents that want it.</summary>
     private readonly SortedDictionary<int, SortedDictionary<int, FetchByTurn>> _subscribers = [];
 
-    /// <summary>When outputs have had their turn on a shared link: a repeated request takes no second one.</summary>
+    /// <summary>
+    /// The time slot that each output has on the shared link, so that a repeated request reserves no second slot.
+    /// </summary>
     private readonly SortedDictionary<(int Task, int Consumer), LinkTurn> _sent = [];
 
-    /// <summary>How many breaks consumers have reported. Each break gets one new turn.</summary>
+    /// <summary>
+    /// How many interruptions each consumer has reported. Each interruption gets one new time slot on the link.
+    /// </summary>
     private readonly SortedDictionary<(int Task, int Consumer), int> _breaks = [];
     private readonly Link _sending = new();
 
@@ -43,12 +47,15 @@ internal sealed class Supplies(CrewMember member, WorkQueue queue)
         return ready;
     }
 
-    /// <summary>When all inputs are expected. One that has not been sent leaves when the dispatcher expects it to be
-    /// made, or now.</summary>
+    /// <summary>
+    /// When all inputs are expected to have arrived. An unsent input is assumed to leave when the dispatcher expects it
+    /// to be produced, but not before now.
+    /// </summary>
     public SimTime ExpectedAt(CrewTerms terms, SimTime now) =>
         terms.Inputs.Count == 0 ? SimTime.Zero : ExpectedAt(terms, _ => now);
 
-    /// <summary>When a task can begin whose award arrives at an instant, after which its inputs are asked for.
+    /// <summary>
+    /// When a task can begin if its award arrives at <paramref name="arrival"/> and its inputs are requested only then.
     /// </summary>
     public SimTime ReadyAfterAward(CrewTerms terms, SimTime arrival) => terms.Inputs.Count == 0
         ? arrival
@@ -66,7 +73,9 @@ internal sealed class Supplies(CrewMember member, WorkQueue queue)
         }
     }
 
-    /// <summary>Keeps the inputs of a job that has left the queue off shared links, unless another needs them.
+    /// <summary>
+    /// Withdraws the requests for a removed job's inputs so that they do not occupy shared links, unless another job
+    /// needs them.
     /// </summary>
     public void Unsubscribe(AgentContext context, Job job)
     {
@@ -82,7 +91,9 @@ internal sealed class Supplies(CrewMember member, WorkQueue queue)
     public void OnRestart(AgentContext context, SimTime crashedAt) =>
         _downloads.OnRestart(context, crashedAt, queue.Jobs.SelectMany(job => job.Terms.Inputs));
 
-    /// <summary>Asks for the rest of the inputs whose transfers have broken off, until they go on.</summary>
+    /// <summary>
+    /// Requests the rest of each interrupted input transfer, and repeats the request until the transfer resumes.
+    /// </summary>
     public void ResumeBrokenTransfers(AgentContext context)
     {
         foreach (int task in _downloads.EndBroken(context, context.Now))
@@ -109,11 +120,16 @@ internal sealed class Supplies(CrewMember member, WorkQueue queue)
         }
     }
 
-    /// <summary>Lets what is left of the transfer of a task's output go on at another rate. The whole transfer takes
-    /// <paramref name="before"/> microseconds at the old rate, <paramref name="after"/> at the new one.</summary>
+    /// <summary>
+    /// Continues the transfer of a task's output at another rate. The whole transfer takes <paramref name="before"/>
+    /// microseconds at the old rate and <paramref name="after"/> at the new rate.
+    /// </summary>
     public void Retime(int task, SimTime now, long before, long after) => _downloads.Retime(task, now, before, after);
 
-    /// <summary>Tells the producers when some tasks are now planned, if they send by turns.</summary>
+    /// <summary>
+    /// Tells the producers the new planned starts of reordered tasks. Only on shared links, where producers send
+    /// outputs in the order of need.
+    /// </summary>
     public void OnReordered(AgentContext context, IEnumerable<int> tasks)
     {
         if (!member.Plan.SharesLinks)
@@ -127,7 +143,7 @@ internal sealed class Supplies(CrewMember member, WorkQueue queue)
         }
     }
 
-    /// <summary>When the first of the inputs that a job lacks is overdue.</summary>
+    /// <summary>When the earliest of a job's missing inputs becomes overdue.</summary>
     public SimTime OverdueFrom(Job job) => job.Terms.Inputs.Where(i => Lacks(i.Task)).Min(DueOf);
 
     /// <summary>Repeats the requests for a job's overdue inputs; false if there are none.</summary>
@@ -173,7 +189,9 @@ internal sealed class Supplies(CrewMember member, WorkQueue queue)
         }
     }
 
-    /// <summary>Sends the rest of an output. On a shared link it may use what is left of its earlier turn.</summary>
+    /// <summary>
+    /// Sends the rest of an interrupted output. On a shared link it may reuse the rest of its earlier time slot.
+    /// </summary>
     public void Serve(AgentContext context, AgentId consumer, FetchRest rest)
     {
         (int, int) copy = (rest.Task, consumer.Index);
@@ -223,8 +241,10 @@ internal sealed class Supplies(CrewMember member, WorkQueue queue)
             : (input.Agent, _downloads.MissingOf(input.Task, input.Bytes),
                 DepartureOf(input, terms, earliestFrom(input.Agent)))));
 
-    /// <summary>When an input is expected to leave. An award says so, but a call goes to all bidders, and states only
-    /// the next turn on the sender's link. The worker knows its own link, and which outputs need no further turn.
+    /// <summary>
+    /// When an input is expected to leave its sender. An award states that time, but a call for proposals goes to all
+    /// bidders and states only the next free slot on the sender's link. So a bidder corrects the time for its own link,
+    /// and for outputs that it produces itself or has already requested.
     /// </summary>
     private SimTime DepartureOf(InputSource input, CrewTerms terms, SimTime earliest)
     {
@@ -275,7 +295,7 @@ internal sealed class Supplies(CrewMember member, WorkQueue queue)
         context.Send(consumer, new OutputByTurn(wanted.Task, ready, SimTime.Max(turn.From, ready)));
     }
 
-    /// <summary>The most that a job in the queue needs of an output.</summary>
+    /// <summary>The most bytes of an output that any queued job needs.</summary>
     private double BytesOf(int task) => queue.Jobs.SelectMany(j => j.Terms.Inputs).Where(i => i.Task == task)
         .Select(i => i.Bytes).DefaultIfEmpty(0).Max();
 

@@ -3,19 +3,21 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Crews.Agents;
 
-/// <summary>The tasks of the plan that the dispatcher has not announced yet, and when it learns of them.</summary>
+/// <summary>The tasks of the plan that the dispatcher has not announced yet, and when each becomes known.</summary>
 internal sealed class TaskArrivals(CrewState crew)
 {
     private int _planned = crew.Plan.Whole.Tasks.Count;
     private SimTime _awaited = SimTime.Never;
 
-    /// <summary>By time of arrival. After a restore it passes the tasks that are known already once more.</summary>
+    /// <summary>
+    /// Tasks by arrival time. Rebuilt after a restore, when it again includes the tasks that are already known.
+    /// </summary>
     [Transient]
     private Queue<int>? _order;
 
     public SortedSet<int> Unknown { get; } = [.. Enumerable.Range(0, crew.Plan.Whole.Tasks.Count)];
 
-    /// <summary>Whether a fork has added tasks, or one becomes known earlier than the timer assumes.</summary>
+    /// <summary>Whether a fork has added tasks, or has moved a task's arrival before the pending timer.</summary>
     public bool IsOutdated => _planned != Crew.Plan.Whole.Tasks.Count
         || (_awaited < SimTime.Never && Unknown.Any(t => Crew.Tasks.KnownFrom(t) < _awaited && !WaitsForInputs(t)));
 

@@ -59,8 +59,10 @@ internal sealed class Teamwork(
         }
     }
 
-    /// <summary>When the first promise may be made. A team that has fixed its start keeps its task, so it waits for
-    /// the re-auction, which takes at most nine tenths of the planning. The rest is for agreeing on the start.
+    /// <summary>
+    /// The earliest time at which a member may promise availability. A team that has fixed its start keeps its task, so
+    /// members wait for the re-auction, which takes at most nine tenths of the planning time. The remaining time is for
+    /// agreeing on the start.
     /// </summary>
     public SimTime PromisesFrom
     {
@@ -156,7 +158,7 @@ internal sealed class Teamwork(
         alarms.ArmRetry(context);
     }
 
-    /// <returns>The job if its commit has waited for this part only.</returns>
+    /// <returns>The job, if this was the last part that its commit was waiting for; otherwise null.</returns>
     public Job? OnPartDone(AgentContext context, int sender, PartDone part)
     {
         Job? job = LedJob(context, sender, part.Task, part.Attempt);
@@ -216,7 +218,9 @@ internal sealed class Teamwork(
     public void Tell(AgentContext context, Job job, IMessage message) =>
         context.Broadcast(OthersOf(job), message);
 
-    /// <summary>A member repeats its promise. A leader asks members without one, or aborts after a timeout.</summary>
+    /// <summary>
+    /// A member repeats its promise. A leader asks the members that have not promised, or aborts after a timeout.
+    /// </summary>
     public void AskAgain(AgentContext context, Job job)
     {
         if (!member.Leads(job))
@@ -238,12 +242,14 @@ internal sealed class Teamwork(
         }
     }
 
-    /// <summary>Asks for missing reports after the common end; aborts after a timeout. For members that are only
-    /// unheard it waits as much longer as a new start would take.</summary>
+    /// <summary>
+    /// Asks for missing part reports after the common end, and aborts after a timeout. If no member has crashed, the
+    /// timeout is extended by the task's duration, which is what a restart would cost.
+    /// </summary>
     public void AwaitParts(AgentContext context, Job job)
     {
-        SimDuration patience = SeesUp(context, job.Terms.Team) ? Timeout + (job.End - job.Start) : Timeout;
-        if (context.Now - job.End > patience)
+        SimDuration limit = SeesUp(context, job.Terms.Team) ? Timeout + (job.End - job.Start) : Timeout;
+        if (context.Now - job.End > limit)
         {
             Abort(context, job, PartMissing);
             return;
@@ -265,7 +271,9 @@ internal sealed class Teamwork(
         }
     }
 
-    /// <summary>The members of a coalition work side by side, so they see when one has crashed.</summary>
+    /// <summary>
+    /// Whether no member has crashed or left. Members work side by side, so they can see this without messages.
+    /// </summary>
     private static bool SeesUp(AgentContext context, IReadOnlyList<int> team) => team.Select(AgentOf)
         .All(other => context.World.DownSince(other) == SimTime.Never && !context.World.HasLeft(other));
 
@@ -327,8 +335,10 @@ internal sealed class Teamwork(
         return isDone;
     }
 
-    /// <summary>The job that a member writes about, if this worker leads it. If the task is done, the member is told.
-    /// Otherwise the award may still be in transit, or the dispatcher answers.</summary>
+    /// <summary>
+    /// The job that a member's message refers to, if this worker leads it; otherwise null. If the task is done, tells
+    /// the member so. If not, the award may still be in transit, or the dispatcher will answer the member.
+    /// </summary>
     private Job? LedJob(AgentContext context, int sender, int task, int attempt)
     {
         if (queue.Find(task, attempt) is Job job && member.Leads(job))

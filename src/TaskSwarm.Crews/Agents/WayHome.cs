@@ -5,10 +5,12 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Crews.Agents;
 
-/// <summary>Keeps a run going after its last task, until the workers that have a home should be there.</summary>
+/// <summary>
+/// Keeps a run going after its last task until the workers that have a home are expected to be back there.
+/// </summary>
 internal sealed class WayHome(CrewState crew)
 {
-    /// <summary>Since when no task is open.</summary>
+    /// <summary>When the last open task was closed; <see cref="SimTime.Never"/> while tasks are open.</summary>
     private SimTime _idleSince = SimTime.Never;
 
     private SimTime _awaited;
@@ -27,13 +29,15 @@ internal sealed class WayHome(CrewState crew)
         return last == context.Now;
     }
 
-    /// <summary>Forgets the wait, since there is work again.</summary>
+    /// <summary>Cancels the wait, because there is work again.</summary>
     public void Reset() => _idleSince = SimTime.Never;
 
     private bool IsAway(int agent) => crew.Plan.Whole.Agents[agent].Home is not null && CrewAgents.HasPlaces(crew.Plan)
         && crew.LegOf(agent) != Leg.AtStart(crew.Plan, agent);
 
-    /// <summary>The report that a worker has set out may be on its way, or lost.</summary>
+    /// <summary>
+    /// When a worker is expected home. Its departure is assumed if not reported: the report may be late or lost.
+    /// </summary>
     private SimTime ArrivalOf(int agent)
     {
         Leg leg = crew.LegOf(agent);

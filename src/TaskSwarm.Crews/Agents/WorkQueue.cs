@@ -6,9 +6,11 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.Crews.Agents;
 
 /// <summary>A worker's queued and running jobs in the planned order, and the budget that its work has used.</summary>
-/// <remarks>While the next task in a unit's queue waits for memory, the unit passes it only with tasks that need no
-/// memory. But the default strategy can change the queue: it puts a task that fits into the free memory before the
-/// waiting one, as far as that one's reservation allows.</remarks>
+/// <remarks>
+/// While the next task in the queue waits for memory, only tasks that need no memory may overtake it. But the default
+/// strategy can reorder the queue: it puts a task that fits into the free memory before the waiting task, as far as the
+/// waiting task's reservation allows.
+/// </remarks>
 internal sealed class WorkQueue(CrewMember member)
 {
     private readonly List<Job> _jobs = [];
@@ -31,7 +33,7 @@ internal sealed class WorkQueue(CrewMember member)
         return job;
     }
 
-    /// <summary>Queues a task that is done, for the sake of its lost output.</summary>
+    /// <summary>Queues a finished task again, to recompute its lost output.</summary>
     public Job Add(Remake order)
     {
         Job job = Add(order.Task, attempt: 0, order.Terms);
@@ -60,7 +62,7 @@ internal sealed class WorkQueue(CrewMember member)
         Sort();
     }
 
-    /// <summary>The job of a task that is not committed; there is at most one.</summary>
+    /// <summary>The uncommitted job of a task, or null; a task has at most one.</summary>
     public Job? Find(int task) => _jobs.Find(j => j.Task == task && !j.Committed);
 
     public Job? Find(int task, int attempt) => Find(task) is Job job && job.Attempt == attempt ? job : null;
@@ -87,7 +89,7 @@ internal sealed class WorkQueue(CrewMember member)
         return used;
     }
 
-    /// <summary>The bytes that the running jobs leave of an agent's memory.</summary>
+    /// <summary>The bytes of memory that the running jobs leave free.</summary>
     public long MemoryLeft(AllocationAgent limits, SimTime now)
     {
         long left = limits.Memory;
@@ -131,7 +133,9 @@ internal sealed class WorkQueue(CrewMember member)
         return spent <= member.Self.Limit && _doneCount + Parts.Count + 1 + begun.Count <= member.Self.MaxTasks;
     }
 
-    /// <summary>Whether its done and begun work keeps the limits on budget, tasks, slots and memory.</summary>
+    /// <summary>
+    /// Whether the finished and begun jobs are within the given limits on budget, tasks, slots and memory.
+    /// </summary>
     public bool IsWithin(AllocationAgent limits, SimTime now)
     {
         List<Job> begun = _jobs.FindAll(j => !j.Committed && j.HasStart);
@@ -150,7 +154,7 @@ internal sealed class WorkQueue(CrewMember member)
         {
             if (job is { IsRemake: true, Running: false })
             {
-                // Strategies would take it for a task that they can move.
+                // Left out, because strategies would treat a recomputation as a task that they can move.
                 continue;
             }
 
@@ -212,7 +216,9 @@ internal sealed class Job
     /// <summary>When the worker arrives at the task's location; <see cref="SimTime.Never"/> until it departs.</summary>
     public SimTime There { get; set; } = SimTime.Never;
 
-    /// <summary>Whether it only replaces a lost output. It has no award, so nothing about it is reported.</summary>
+    /// <summary>
+    /// Whether the job only recomputes a lost output. Such a job has no award and is not reported to the dispatcher.
+    /// </summary>
     public bool IsRemake { get; set; }
 
     public bool Running { get; set; }
@@ -233,7 +239,7 @@ internal sealed class Job
 
     public PendingQuery? Query { get; set; }
 
-    /// <summary>The checkpoint from which it starts.</summary>
+    /// <summary>The checkpoint from which the job resumes.</summary>
     public CheckpointDownload? Download { get; set; }
 
     public PartialDownload? Interrupted { get; set; }
@@ -242,14 +248,16 @@ internal sealed class Job
 
     public NextCheckpoint? Checkpoint { get; set; }
 
-    /// <summary>The <see cref="Work"/> that is left when it fails; null if it will not. No decision may read it.
+    /// <summary>
+    /// The <see cref="Work"/> left when the job fails; null if it will not fail. Agents must not base decisions on
+    /// this.
     /// </summary>
     public double? FailsAt { get; set; }
 
     /// <summary>Changes when the end moves, so that outdated timers are ignored.</summary>
     public int Version { get; set; }
 
-    /// <summary>Since when it has been waiting for inputs or members whose arrival time is unknown.</summary>
+    /// <summary>Since when the job has been waiting for inputs or members whose arrival time is unknown.</summary>
     public SimTime WaitingSince { get; set; } = SimTime.Never;
 
     /// <summary>For a leader: when each available member can start, and how long its part takes.</summary>
@@ -274,14 +282,17 @@ internal sealed class Job
 
     public bool HasAllParts => Parts.Count == Terms.Team.Count - 1;
 
-    /// <summary>Whether it is running, or its coalition has fixed the start.</summary>
+    /// <summary>Whether the job is running, or its coalition has fixed the start.</summary>
     public bool HasStart => Start < SimTime.Never;
 
     public bool IsStarting => HasStart && !Running;
 
-    /// <summary>A coalition job can be past its end while its success is not confirmed yet.</summary>
+    /// <summary>
+    /// Whether the job occupies its slots. A coalition job stays <c>Running</c> past its end until success is
+    /// confirmed.
+    /// </summary>
     public bool IsUnderWay(SimTime now) => Running && End > now;
 
-    /// <summary>Whether it has yet to take the output of a task.</summary>
+    /// <summary>Whether the job has not started and needs the output of the given task.</summary>
     public bool Awaits(int task) => !Running && Terms.Inputs.Any(i => i.Task == task);
 }

@@ -16,8 +16,8 @@ using static TaskSwarm.Crews.CrewAgents;
 namespace TaskSwarm.Crews.Agents;
 
 /// <summary>
-/// Bids for tasks and queues those that it wins; its parts do the rest. Keeps a journal of finished work; a crash loses
-/// all unfinished tasks.
+/// Bids for tasks and queues the tasks that it wins; components such as <see cref="JobRunner"/> execute them. Keeps a
+/// journal of finished work; a crash loses all unfinished tasks.
 /// </summary>
 internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker, IStopsAtCrash, IProgressHost
 {
@@ -35,7 +35,7 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker, ISt
     private readonly Attempts _attempts;
     private readonly JobRunner _runner;
 
-    /// <summary>The tasks to give back; null unless a fork has changed what the crew knows.</summary>
+    /// <summary>The tasks to give back; null unless a fork has changed the crew's plan.</summary>
     private int[]? _revised;
 
     public WorkerAgent(CrewMember member)
@@ -71,7 +71,7 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker, ISt
 
     public bool IsIdle => _queue.Jobs.Count + _queue.Parts.Count == 0;
 
-    /// <summary>Whether it has yet to get home.</summary>
+    /// <summary>Whether the worker is travelling home, or will have to after a committed job.</summary>
     public bool IsAwayFromHome => _journey.IsHomeward || (Member.Self.Home is not null && Jobs.Any(j => j.Committed));
 
     public override void OnStart(AgentContext context)
@@ -198,7 +198,7 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker, ISt
         }
     }
 
-    /// <summary>Notes which tasks a fork allocates anew.</summary>
+    /// <summary>Records which of the worker's tasks a fork reallocates.</summary>
     public void Revise(IReadOnlySet<int> tasks) => _revised = [.. Jobs.Select(job => job.Task).Where(tasks.Contains)];
 
     public override void OnScenarioChanged(AgentContext context)
@@ -252,7 +252,10 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker, ISt
 
     public AgentForecast Forecast(AgentContext context) => ForecastQueue(context).Whole;
 
-    /// <summary>Without coalitions, which <see cref="SilentTeams"/> keeps through an outage.</summary>
+    /// <summary>
+    /// The progress of running and queued jobs. Running coalition jobs are left out, because <see cref="SilentTeams"/>
+    /// keeps their awards through an outage.
+    /// </summary>
     public IEnumerable<AwardProgress> ProgressOf(AgentContext context) =>
     [
         .. from job in Jobs
@@ -287,7 +290,9 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker, ISt
         return ForecastQueue(context).Bid(call.Task.Id.Number, terms.Parts, ready);
     }
 
-    /// <summary>Only the dispatcher forms teams. A worker that has driven out of range asks it when it is back.
+    /// <summary>
+    /// A bid for an interim leader; null to decline. Declines coalition tasks, because only the dispatcher forms teams.
+    /// Also declines while out of range: the worker will ask the dispatcher when it is back.
     /// </summary>
     public double? Quote(AgentContext context, CallForProposals call)
     {
@@ -298,7 +303,9 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker, ISt
             : null;
     }
 
-    /// <summary>An interim leader keeps no queues, so the worker finds the task's place in its own.</summary>
+    /// <summary>
+    /// Accepts an interim leader's award. That leader tracks no queues, so the worker chooses the queue position.
+    /// </summary>
     public void Take(AgentContext context, AcceptProposal award)
     {
         int task = award.Task.Id.Number;
@@ -310,8 +317,8 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker, ISt
         }
     }
 
-    /// <summary>Reorders the queue for a further task, as a bid for it has assumed.</summary>
-    /// <returns>The position of that task.</returns>
+    /// <summary>Reorders the queue to insert a task where the bid for it assumed.</summary>
+    /// <returns>The queue position of the inserted task.</returns>
     public QueuePosition MakeRoom(AgentContext context, int task, int parts, SimTime inputsAt)
     {
         (int Task, QueuePosition Order)[] orders =
@@ -347,8 +354,10 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker, ISt
         return true;
     }
 
-    /// <summary>The dispatcher had given up on the earlier award. A single worker continues under the new one; a
-    /// coalition is formed again.</summary>
+    /// <summary>
+    /// Handles a repeated award of a task that the worker still has, after the dispatcher gave up on the earlier award.
+    /// A single worker continues under the new award; a coalition is formed again.
+    /// </summary>
     public void OnAwardedAgain(AgentContext context, HeldTask held)
     {
         Job job = _queue.Find(held.Task.Id.Number)!;
@@ -404,7 +413,9 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker, ISt
     public QueueForecast ForecastQueue(AgentContext context) =>
         _queue.Forecast(context.Now, context.SpeedFactor, _journey, _supplies);
 
-    /// <summary>The terms on which it would do a task alone; one that was never awarded has no inputs.</summary>
+    /// <summary>
+    /// The terms for doing a task alone, adapted from earlier terms. Without earlier terms, the task has no inputs.
+    /// </summary>
     private CrewTerms OwnTerms(IMessage? earlier) => earlier is CrewTerms terms
         ? terms with { Team = [Member.Index] }
         : new CrewTerms(Parts: 1, Inputs: [], Order: default, [Member.Index], Repeat: 0);

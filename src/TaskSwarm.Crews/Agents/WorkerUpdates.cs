@@ -11,7 +11,7 @@ namespace TaskSwarm.Crews.Agents;
 internal sealed class WorkerUpdates(CrewState crew, ContractNetInitiator contractNet)
 {
     /// <summary>Answers a worker that has missed a message, or whose producer or leader has failed.</summary>
-    /// <returns>Null if there is nothing to say, or if the message is no question.</returns>
+    /// <returns>Null if no answer is needed, or if the message is not a question.</returns>
     public IMessage? AnswerTo(IMessage question, int worker) => question switch
     {
         WhereIs input => SourceOf(input.Task),

@@ -29,8 +29,8 @@ internal sealed class CrewForks(CrewPlan plan) : ForkPolicy
 }
 
 /// <summary>
-/// Finds what a fork changes for a crew, and refuses what lies in the past. Queues depend on each other, and most
-/// strategies never reorder them, so after any change all tasks that have not begun are allocated anew.
+/// Finds what a fork changes for a crew, and refuses changes to the past. Queues depend on each other, and most
+/// strategies never reorder them, so after any change all tasks that have not begun are reallocated.
 /// </summary>
 internal sealed class CrewRevision(CrewTasks before, CrewTasks after, ForkPoint fork)
 {
@@ -41,14 +41,17 @@ internal sealed class CrewRevision(CrewTasks before, CrewTasks after, ForkPoint 
 
     private CrewPlan New => after.Plan;
 
-    /// <summary>The tasks of which a start is fixed, which the ledger may not know yet.</summary>
+    /// <summary>The tasks whose start a worker has fixed, which the ledger may not know yet.</summary>
     private HashSet<int> Starting => field ??=
     [
         .. _workers.Where((worker, a) => !worker.IsBroken && fork.Parent.Cells[a + 1].Status == AgentStatus.Up)
             .SelectMany(worker => worker.Jobs).Where(job => job.HasStart).Select(job => job.Task),
     ];
 
-    /// <summary>An agent of each type whose rates stay: if its times or costs differ, the task has changed.</summary>
+    /// <summary>
+    /// One agent of each type whose rates are unchanged. If a task's duration or cost differs on such an agent, then
+    /// the task itself has changed.
+    /// </summary>
     private int[] Witnesses => field ??=
     [
         .. Enumerable.Range(0, _workers.Length).Where(HasSameRates).DistinctBy(a =>
@@ -96,10 +99,12 @@ internal sealed class CrewRevision(CrewTasks before, CrewTasks after, ForkPoint 
 
     private bool HasSameRates(int agent) => Old.RatesOf(agent).Equals(New.RatesOf(agent));
 
-    /// <summary>By their names, since the bits follow the order in which a scenario mentions them.</summary>
+    /// <summary>
+    /// Compares two skill masks by name, since bit numbers follow the order in which a scenario mentions skills.
+    /// </summary>
     private bool AreSame(ulong old, ulong skills) => Old.SkillsOf(old).ToHashSet().SetEquals(New.SkillsOf(skills));
 
-    /// <summary>What is left of running work goes on at the new speed, in the new shifts.</summary>
+    /// <summary>Rescales the remaining work of running jobs to the new speed and shifts.</summary>
     private void Rescale(int agent, WorkerAgent worker)
     {
         foreach (Job job in worker.Jobs.Where(job => job.Running && !job.Committed && !job.IsTeamwork))
@@ -114,7 +119,7 @@ internal sealed class CrewRevision(CrewTasks before, CrewTasks after, ForkPoint 
         }
     }
 
-    /// <summary>What is left of transfers goes on at the new rate.</summary>
+    /// <summary>Continues the transfers in progress at the new rate.</summary>
     private void Retime(int agent, WorkerAgent worker)
     {
         foreach ((int task, InputSource input) in worker.Jobs
@@ -126,7 +131,7 @@ internal sealed class CrewRevision(CrewTasks before, CrewTasks after, ForkPoint 
                 continue;
             }
 
-            // A shop has its transport time in the bytes.
+            // In a factory, the bytes of an input encode its transport time.
             double BytesIn(CrewTasks tasks) => Old.AreInputsData ? input.Bytes : tasks[task].Inputs.Sum(i => i.Bytes);
             long old = Old.Whole.TransferMicros(sent.From, agent, BytesIn(before));
             long now = New.Whole.TransferMicros(sent.From, agent, BytesIn(after));
@@ -200,7 +205,7 @@ internal sealed class CrewRevision(CrewTasks before, CrewTasks after, ForkPoint 
         int whole = before.WholeOf(task);
         bool isLast = !before.SuccessorsOf(whole).Any();
 
-        // The weight and the removal of a job show in all its operations, but concern those that are left.
+        // A job's weight and removal are recorded on all its operations, but affect only those not yet begun.
         bool isOfOpenJob = !isLast && (!Old.AreInputsData || Old.IsDrawn(whole));
         bool isRemoved = New.Cancelled.Contains(whole) && !Old.Cancelled.Contains(whole);
         AllocationTask same = old with { Id = now.Id, Skills = now.Skills, Inputs = now.Inputs };
@@ -208,7 +213,7 @@ internal sealed class CrewRevision(CrewTasks before, CrewTasks after, ForkPoint 
         bool isOther = hasOtherInputs || (Old.Cancelled.Contains(whole) && !New.Cancelled.Contains(whole))
             || (isOfOpenJob ? same with { Weight = now.Weight, Value = now.Value } : same) != now;
         bool isOtherWork = IsOtherWork(task);
-        if (HasBegun(task) && (isOther || (isOtherWork && !IsForOthers(whole)) || (isRemoved && !isOfOpenJob)))
+        if (HasBegun(task) && (isOther || (isOtherWork && !IsTemplateChange(whole)) || (isRemoved && !isOfOpenJob)))
         {
             throw ForkPoint.ChangeOfPast(fork.Find(task)!, isRemoved);
         }
@@ -237,8 +242,10 @@ internal sealed class CrewRevision(CrewTasks before, CrewTasks after, ForkPoint 
         return isOther || isOtherWork || !old.Inputs.SequenceEqual(now.Inputs);
     }
 
-    /// <summary>Whether the change of a task is that of a template, from which tasks are still to come.</summary>
-    private bool IsForOthers(int whole) => Old.IsDrawn(whole)
+    /// <summary>
+    /// Whether a task changed because its template did, and that change also affects tasks that have not begun.
+    /// </summary>
+    private bool IsTemplateChange(int whole) => Old.IsDrawn(whole)
         && (_changesDrawnWork ??= Enumerable.Range(0, Math.Min(before.Count, after.Count))
             .Any(task => Old.IsDrawn(before.WholeOf(task)) && !HasBegun(task) && IsOtherWork(task)));
 

@@ -4,32 +4,42 @@ using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Crews;
 
-/// <content>What forks need to tell a change of the past from one of the future.</content>
+/// <content>The data that forks need to distinguish changes to the past from changes to the future.</content>
 public sealed partial record CrewPlan
 {
-    /// <summary>Null if the kind states none of this; its forks then keep their agents and awards.</summary>
+    /// <summary>
+    /// The keys of the scenario's agent and task lists. Null if the kind does not provide them; its forks then keep
+    /// their agents and awards.
+    /// </summary>
     internal ForkLists? Lists { get; private init; }
 
-    /// <summary>The indices of the tasks that are no longer wanted, ascending. Operations that had begun when a fork
-    /// removed their job are among them, and are finished.</summary>
+    /// <summary>
+    /// The indices of the cancelled tasks, ascending. Includes operations that had already begun when a fork removed
+    /// their job; those operations are still finished.
+    /// </summary>
     internal IReadOnlySet<int> Cancelled { get; private init; } = new SortedSet<int>();
 
     /// <summary>The indices of the agents that only finish what they have begun.</summary>
     internal IReadOnlySet<int> Retired { get; private init; } = new SortedSet<int>();
 
-    /// <summary>The values of an agent that durations and costs follow from, such as its speed.</summary>
+    /// <summary>The properties of an agent, such as its speed, that determine its durations and costs.</summary>
     internal Func<int, object> RatesOf { get; init; } = static _ => 0;
 
     /// <summary>Whether a task comes from a template, whose changes are meant for the tasks still to come.</summary>
     internal Predicate<int> IsDrawn { get; init; } = static _ => false;
 
-    /// <summary>Costs or profits as the scenario states them, if <see cref="Whole"/> has others.</summary>
+    /// <summary>
+    /// Costs or profits as the scenario states them; null if they equal the costs of <see cref="Whole"/>.
+    /// </summary>
     internal PairTable? WrittenCost { get; init; }
 
-    /// <summary>Whether those are profits, which count as negative costs, and only once for a task.</summary>
+    /// <summary>Whether the stated values are profits, which count as negative costs, and only once per task.</summary>
     internal bool IsProfit { get; init; }
 
-    /// <summary>The plan with the fields <c>cancelled</c> and <c>retired</c>, each with the key of its list.</summary>
+    /// <summary>
+    /// Applies the scenario fields <c>cancelled</c> and <c>retired</c> to the plan. Each comes with the key of the list
+    /// that its names refer to.
+    /// </summary>
     internal CrewPlan Without(
         ScenarioReading scenario, (string List, IReadOnlyList<Located<string>> Names) tasks,
         (string List, IReadOnlyList<Located<string>> Names) agents)

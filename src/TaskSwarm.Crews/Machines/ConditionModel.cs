@@ -43,10 +43,10 @@ public sealed record ConditionModel(
     SimDuration Every,
     [Duration("downtime per measurement", Max = "365d", Default = "0s")] SimDuration Inspection)
 {
-    // The rate doubles again and again beyond the end of a life; a bound keeps times positive.
+    // The breakdown rate grows exponentially with degradation; this cap keeps the drawn times above zero.
     private const double MaxDegradation = 10;
 
-    /// <summary>Draws the increase of the degradation by some work.</summary>
+    /// <summary>Draws the degradation that the given amount of work adds.</summary>
     internal double Wear(RandomStream stream, SimDuration work)
     {
         double scale = Spread * Spread;

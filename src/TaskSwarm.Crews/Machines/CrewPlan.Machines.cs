@@ -4,8 +4,10 @@ using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Crews;
 
-/// <content>The rules of machines, all off by default. <see cref="Upkeep"/> applies them, <see cref="CrewTasks"/> the
-/// calendar. Only manufacturing sets them, but they are public API, so they work for any kind.</content>
+/// <content>
+/// The rules of machines, all off by default. <see cref="CrewTasks"/> applies the calendar, and <see cref="Upkeep"/>
+/// the other rules. Only manufacturing sets them, but they are public API, so they work for any kind.
+/// </content>
 public sealed partial record CrewPlan
 {
     /// <summary>When work may begin; null for always.</summary>
@@ -32,16 +34,20 @@ public sealed partial record CrewPlan
     /// <summary>Share of tasks that fail the check at their end, and are awarded and done again.</summary>
     public double ReworkShare { get; init; }
 
-    /// <summary>Share of tasks that fail the check for good; tasks that need their outputs then fail too.</summary>
+    /// <summary>
+    /// Share of tasks that fail the check and are scrapped; tasks that need their outputs then fail too.
+    /// </summary>
     public double ScrapShare { get; init; }
 
-    /// <summary>Whether inputs are data, whose bytes are a metric; not so if they are parts to be carried.</summary>
+    /// <summary>
+    /// Whether inputs are data, whose bytes are reported as a metric; false if they are physical parts.
+    /// </summary>
     public bool AreInputsData { get; init; } = true;
 }
 
 /// <summary>
-/// The section <c>buffers</c>: how many outputs can wait at an agent until the tasks that need them begin. With more,
-/// the agent begins nothing (blocking after service).
+/// The section <c>buffers</c>: how many outputs can wait at an agent until the tasks that need them begin. While more
+/// are waiting, the agent starts no task (blocking after service).
 /// </summary>
 [Section("the buffers")]
 [EditorBrowsable(EditorBrowsableState.Never)]

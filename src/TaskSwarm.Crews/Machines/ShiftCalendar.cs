@@ -17,16 +17,18 @@ public sealed record ShiftCalendar(
     [Field("shifts in which work may start, in order", MinItems = 1, MaxItems = 1000)] IReadOnlyList<Shift> Open)
     : ICheckedSection
 {
-    /// <summary>The shifts of one period. A daily shift that is under way at the opening, such as a night shift at
-    /// midnight, is in two parts: the last and the first.</summary>
+    /// <summary>
+    /// The shifts of one period. A daily shift that spans the end of the period, such as a night shift at midnight, is
+    /// split in two: the last and the first of the list.
+    /// </summary>
     public IReadOnlyList<Shift> Open { get; init; } =
         Every == 24.Hours() && Open.FirstOrDefault(s => s.From < Every && s.From + s.For > Every) is { } cut
             ? [.. Open.Select(s => s == cut ? s with { For = Every - s.From } : s)
                 .Append(new(SimDuration.Zero, cut.From + cut.For - Every)).OrderBy(s => s.From)]
             : Open;
 
-    /// <summary>The first time at or after another that is in a shift.</summary>
-    /// <param name="at">The other time.</param>
+    /// <summary>The earliest time at or after <paramref name="at"/> that is in a shift.</summary>
+    /// <param name="at">The time from which to search.</param>
     /// <param name="opening">Reference time of the calendar; earlier times are returned unchanged.</param>
     public SimTime FirstFrom(SimTime at, SimTime opening)
     {
@@ -47,7 +49,7 @@ public sealed record ShiftCalendar(
         return opening + new SimDuration(Math.Max(since, start + from));
     }
 
-    /// <summary>The time within shifts from the opening to another time.</summary>
+    /// <summary>The total time within shifts from the opening until <paramref name="at"/>.</summary>
     public SimDuration LengthUntil(SimTime at, SimTime opening)
     {
         long since = Math.Max(0, (at - opening).Micros);
@@ -61,8 +63,10 @@ public sealed record ShiftCalendar(
         return new SimDuration(length);
     }
 
-    /// <summary>When so much time within shifts has passed since the opening: the inverse of
-    /// <see cref="LengthUntil"/>. At the end of a shift it is the beginning of the next.</summary>
+    /// <summary>
+    /// The instant at which <paramref name="worked"/> of shift time has passed since the opening: the inverse of
+    /// <see cref="LengthUntil"/>. The end of a shift maps to the beginning of the next shift.
+    /// </summary>
     public SimTime After(SimDuration worked, SimTime opening)
     {
         long each = Open.Sum(s => s.For.Micros);
@@ -108,7 +112,7 @@ public sealed record ShiftCalendar(
     }
 }
 
-/// <summary>A span of time in which an agent does not work. It starts nothing that it could not end before.</summary>
+/// <summary>An interval in which an agent does not work. The agent starts no task that would run into it.</summary>
 /// <param name="Agent">The agent's index in the plan.</param>
 /// <param name="From">The beginning.</param>
 /// <param name="Until">The end.</param>

@@ -10,9 +10,9 @@ using static TaskSwarm.Crews.CrewAgents;
 namespace TaskSwarm.Crews;
 
 /// <summary>
-/// The life of a machine, in its order: it starts an operation unless its buffer is full, takes its inputs out of other
+/// The operating cycle of a machine: it starts an operation unless its buffer is full, takes its inputs out of other
 /// buffers, may break down and be repaired, has its result checked, puts the output into its buffer, wears, and is
-/// maintained. A worker asks at each of these points; nothing happens unless the plan has the rule.
+/// maintained. The worker calls this class at each step; a step does nothing unless the plan enables it.
 /// </summary>
 internal sealed class Upkeep(CrewMember member, WorkQueue queue, Supplies supplies, Journey journey, Alarms alarms)
 {
@@ -26,7 +26,8 @@ internal sealed class Upkeep(CrewMember member, WorkQueue queue, Supplies suppli
     private SimDuration _unmeasured;
     private double _degradation;
 
-    /// <summary>A broken machine neither reacts nor sends heartbeats, so others notice what they would of a crash.
+    /// <summary>
+    /// A broken machine neither reacts nor sends heartbeats, so to other agents it looks like a crash.
     /// </summary>
     public bool IsBroken { get; private set; }
 
@@ -34,7 +35,9 @@ internal sealed class Upkeep(CrewMember member, WorkQueue queue, Supplies suppli
 
     private ConditionModel? Condition => Plan.Conditions.Count == 0 ? null : Plan.Conditions[member.Index];
 
-    /// <summary>Whether more outputs wait here than there is room for. Those for its own jobs need none.</summary>
+    /// <summary>
+    /// Whether more outputs wait at this machine than its buffer holds. Outputs for its own jobs do not count.
+    /// </summary>
     public bool IsBlocked(AgentContext context)
     {
         if (Plan.Buffer is not OutputBuffer buffer)
@@ -95,8 +98,10 @@ internal sealed class Upkeep(CrewMember member, WorkQueue queue, Supplies suppli
         }
     }
 
-    /// <summary>Breaks down if the work is still running. As after a crash, all timers must have fired before the
-    /// machine resumes.</summary>
+    /// <summary>
+    /// Breaks the machine down if the job is still running. The repair lasts long enough for all pending timers to fire
+    /// first, as after a crash.
+    /// </summary>
     public void BreakDown(AgentContext context, WorkerAgent.BreakdownTag during)
     {
         if (queue.Find(during.Task) is not { Running: true } job || job.Start != during.Start)
@@ -149,7 +154,9 @@ internal sealed class Upkeep(CrewMember member, WorkQueue queue, Supplies suppli
 
     public void OnOutputTaken(int task) => _buffered.Remove(task);
 
-    /// <summary>After enough work, or in bad condition, the machine is maintained before it goes on.</summary>
+    /// <summary>
+    /// Adds a job's wear, and schedules maintenance after the job if operating time or condition calls for it.
+    /// </summary>
     public void Wear(AgentContext context, Job job)
     {
         SimDuration work = member.Tasks.WorkedOn(job.Task, job.Start, job.End);
@@ -182,7 +189,9 @@ internal sealed class Upkeep(CrewMember member, WorkQueue queue, Supplies suppli
         }
     }
 
-    /// <summary>Degrades the machine by some work, and measures its condition if it is time to.</summary>
+    /// <summary>
+    /// Adds the degradation from some work. Returns the measured condition, or null if no measurement is due.
+    /// </summary>
     private double? Degrade(RandomStream stream, ConditionModel condition, SimDuration work)
     {
         _degradation += condition.Wear(stream, work);

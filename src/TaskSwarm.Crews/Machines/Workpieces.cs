@@ -8,23 +8,25 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm.Crews.Machines;
 
 /// <summary>
-/// The parts in a machine. The part for an operation is a load with the operation's number, so it is in one place: a
-/// machine takes it when it begins, and puts it back only if it does not finish. Another machine that is awarded the
-/// operation meanwhile finds no part, and waits.
+/// Tracks the physical parts in a machine. The part for an operation is a load in the world with the operation's
+/// number, so it can be in only one place. A machine takes the part when it begins, and puts it back only if it does
+/// not finish. Another machine that is awarded the operation meanwhile finds no part, and waits.
 /// </summary>
 internal sealed class Workpieces(CrewPlan plan, WorkQueue queue, Supplies supplies)
 {
-    /// <summary>Machines have no places, so all parts wait at the same.</summary>
+    /// <summary>Machines have no positions, so all parts wait at this single position.</summary>
     private static readonly Vec3 Shelf = Vec3.Zero;
 
     private readonly List<int> _taken = [];
 
-    /// <summary>The operations whose parts it waits for.</summary>
+    /// <summary>The operations whose parts this machine is waiting for.</summary>
     private readonly SortedSet<int> _missed = [];
 
     public bool IsMissed(int task) => _missed.Contains(task);
 
-    /// <summary>Looks for the part of a job.</summary>
+    /// <summary>
+    /// Whether another machine has the part of a job. Emits <see cref="PartSought"/> when that changes.
+    /// </summary>
     public bool IsElsewhere(AgentContext context, Job job)
     {
         bool isThere = plan.AreInputsData || _taken.Contains(job.Task) || context.FindsLoad(job.Task, Shelf);
@@ -45,7 +47,10 @@ internal sealed class Workpieces(CrewPlan plan, WorkQueue queue, Supplies suppli
         }
     }
 
-    /// <summary>Puts back the unfinished parts on which it no longer works; if it has stopped, all of them.</summary>
+    /// <summary>
+    /// Puts back the unfinished parts that the machine no longer works on; with <paramref name="hasStopped"/>, all
+    /// unfinished parts.
+    /// </summary>
     public void PutBack(AgentContext context, bool hasStopped = false)
     {
         for (int i = _taken.Count - 1; i >= 0; i--)
@@ -65,7 +70,7 @@ internal sealed class Workpieces(CrewPlan plan, WorkQueue queue, Supplies suppli
     }
 }
 
-/// <summary>A machine does not find the part for an operation, or finds it after all.</summary>
+/// <summary>A machine finds the part for an operation missing, or gets a part that was missing.</summary>
 [OfNewScenarios]
 internal sealed record PartSought(TaskId Task, bool IsThere) : DomainEvent, IExplainedEvent
 {

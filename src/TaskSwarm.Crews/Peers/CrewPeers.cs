@@ -8,8 +8,10 @@ using static TaskSwarm.Crews.CrewAgents;
 
 namespace TaskSwarm.Crews.Peers;
 
-/// <summary>The tasks of a crew without a dispatcher. They are called for in the order that a dispatcher would take,
-/// each once its inputs are done.</summary>
+/// <summary>
+/// The tasks of a crew without a dispatcher. Peers call for them in the order that a dispatcher would use, each once
+/// its inputs are done.
+/// </summary>
 internal sealed class CrewPeers(PeerSettings settings, CrewTasks tasks) : SwarmPlan(settings, TasksOf(tasks))
 {
     private readonly Lazy<(int[] Agents, int[] Tasks)> _positions = new(() => PositionsIn(tasks.Plan.Whole));
@@ -18,8 +20,10 @@ internal sealed class CrewPeers(PeerSettings settings, CrewTasks tasks) : SwarmP
 
     public bool HasTeams { get; } = tasks.Plan.Whole.Tasks.Any(static task => task.IsCoalition);
 
-    /// <summary>The tasks whose output is data, which only its maker has. The output of another task is the news that
-    /// it is done, or a part that is carried away even from a broken machine.</summary>
+    /// <summary>
+    /// The tasks whose output is data, which only its producer has. Any other task's output is just the news that it is
+    /// done, or a physical part, which can be collected even from a broken machine.
+    /// </summary>
     public IReadOnlySet<int> WithData { get; } = tasks.Plan.Whole.Tasks.SelectMany(static task => task.Inputs)
         .Where(input => input.Bytes > 0 && !tasks.Plan.MovesParts).Select(static input => input.Task).ToHashSet();
 
@@ -55,9 +59,11 @@ internal sealed class CrewPeers(PeerSettings settings, CrewTasks tasks) : SwarmP
         ? TeamBids.Decide(tasks.Plan.Whole, task.Number, bids)
         : base.Decide(task, bids);
 
-    /// <summary>A cost with its last digits changed, so that equal ones go by the <see cref="NeutralOrder"/>, and not
-    /// by the order of the file.</summary>
-    public double Untied(double cost, int agent, int task)
+    /// <summary>
+    /// Perturbs the last digits of a cost, so that ties are broken by the <see cref="NeutralOrder"/> rather than by the
+    /// order in the scenario file.
+    /// </summary>
+    public double WithTieBreak(double cost, int agent, int task)
     {
         const double PerPosition = 1e-14;
         (int[] agents, int[] wholes) = _positions.Value;

@@ -5,10 +5,12 @@ using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.Crews.Peers;
 
-/// <content>A protocol's path is the worker's queue.</content>
+/// <content>Maps a peer protocol's path (its ordered list of tasks) to the worker's queue.</content>
 internal sealed partial class CrewWork
 {
-    /// <summary>The positions in the path that it is taking; empty between two reactions.</summary>
+    /// <summary>
+    /// The queue positions of the path that <see cref="Follow"/> is applying; empty between reactions.
+    /// </summary>
     [Transient]
     private Dictionary<int, QueuePosition> _path = [];
 
@@ -28,7 +30,7 @@ internal sealed partial class CrewWork
         QueueForecast queue = QueueOf(context, path);
         return task => Board.HasInputs(task.Id) && queue.Whole.HasRoomFor(Tasks.NeedOf(index, task.Id.Number, parts: 1))
             && queue.Cheapest(Queued(context, task.Id)) is { Cost: < double.PositiveInfinity } place
-                ? new PathBid(plan.Untied(place.Cost + PenaltyFor(task.Id), index, task.Id.Number), place.Index)
+                ? new PathBid(plan.WithTieBreak(place.Cost + PenaltyFor(task.Id), index, task.Id.Number), place.Index)
                 : null;
     }
 
@@ -55,7 +57,7 @@ internal sealed partial class CrewWork
         var held = present.Waiting.ToDictionary(static waiting => new TaskId(waiting.Task));
         QueuedTask Of(TaskId task) => held.TryGetValue(task, out QueuedTask waiting) ? waiting : Queued(context, task);
 
-        // What it holds beside those has begun.
+        // Held tasks that are no longer waiting have begun, so they are left out.
         return present.Instead([.. path.Where(task => held.ContainsKey(task) || !Board.IsHeld(task)).Select(Of)]);
     }
 

@@ -12,25 +12,34 @@ using static TaskSwarm.Crews.CrewAgents;
 
 namespace TaskSwarm.Crews.Peers;
 
-/// <summary>A worker of a crew as a peer: it orders its own queue, and finds its inputs by what it has heard.</summary>
+/// <summary>
+/// A crew's worker acting as a peer: it orders its own queue, and locates its inputs from what other peers have
+/// reported.
+/// </summary>
 internal sealed partial class CrewWork(CrewPeers plan, int index) : PeerWork(plan, AgentOf(index))
 {
-    /// <summary>What a failure adds to its next bids for that task, so that any other bidder wins.</summary>
+    /// <summary>
+    /// Added to this peer's bids for a task for each failure at that task, so that any other bidder wins.
+    /// </summary>
     private const double FailurePenalty = 1e9;
 
     private readonly WorkerAgent _worker = new(new CrewMember(plan.Crew, index));
     private readonly Rendezvous _rendezvous = new(plan, index);
 
-    /// <summary>For each task, the teams with which it has failed for lack of contact, or itself alone.</summary>
+    /// <summary>
+    /// For each task, the teams with which this peer has failed for lack of contact. A failure alone is a team of one.
+    /// </summary>
     private readonly SortedDictionary<int, List<IReadOnlyList<int>>> _failed = [];
 
-    /// <summary>The team that it has last led at each task, ascending.</summary>
+    /// <summary>For each task, the members of the last team that this peer led, ascending.</summary>
     private readonly SortedDictionary<int, IReadOnlyList<int>> _led = [];
 
     /// <summary>The <see cref="PeerBoard.Changes"/> when the peer last looked for lost outputs.</summary>
     private int _changesSeen;
 
-    /// <summary>The revision of its status at which it last corrected the ends of its claims.</summary>
+    /// <summary>
+    /// The revision of this peer's status at which the expected ends of its claims were last updated.
+    /// </summary>
     private int _revisionTimed;
 
     public override Agent Worker => _worker;
@@ -49,7 +58,7 @@ internal sealed partial class CrewWork(CrewPeers plan, int index) : PeerWork(pla
 
     private bool IsRetired => Tasks.Plan.Retired.Contains(index);
 
-    /// <summary>Radio range, and the tasks that it learns of, depend on its place.</summary>
+    /// <summary>Publishes the peer's position, which determines its radio range and which tasks it learns of.</summary>
     public override void Locate(AgentContext context)
     {
         Vec3 place = PlaceAt(context.Now);
@@ -89,7 +98,9 @@ internal sealed partial class CrewWork(CrewPeers plan, int index) : PeerWork(pla
         Listen(context);
     }
 
-    /// <summary>A task that is put into the queue delays those behind it.</summary>
+    /// <summary>
+    /// Updates the expected ends of the peer's claims, since an inserted task delays the tasks behind it.
+    /// </summary>
     public override void AfterAllocating(AgentContext context)
     {
         if (MayLeaveRange && _revisionTimed != Contacts.Own.Revision)
@@ -173,8 +184,10 @@ internal sealed partial class CrewWork(CrewPeers plan, int index) : PeerWork(pla
         }
     }
 
-    /// <summary>Data is lost with a silent maker, so its task is done again once another needs it, as in MapReduce.
-    /// The holder of that other task first gives it up, unless it has received the data.</summary>
+    /// <summary>
+    /// Reopens a task whose output data is lost with a silent producer, once another task needs the data, as in
+    /// MapReduce. The holder of the consuming task first gives that task up, unless it has received the data.
+    /// </summary>
     private void ReplaceLostOutputs(AgentContext context)
     {
         if (plan.WithData.Count > 0 && !plan.Settings.Agents.All(Contacts.IsLive))
@@ -194,8 +207,10 @@ internal sealed partial class CrewWork(CrewPeers plan, int index) : PeerWork(pla
         _changesSeen = Board.Changes;
     }
 
-    /// <summary>A maker that is heard of through others may be unable to send to this peer. The peer then makes the
-    /// data itself, or else leaves the tasks that need it to others.</summary>
+    /// <summary>
+    /// Handles a producer that is heard of through other peers but cannot send to this peer. This peer recomputes the
+    /// data itself, or else gives up the tasks that need it.
+    /// </summary>
     private void DoWithoutMaker(AgentContext context, int output)
     {
         if (Tasks.CanDo(index, output)
@@ -216,7 +231,10 @@ internal sealed partial class CrewWork(CrewPeers plan, int index) : PeerWork(pla
 
     private double PenaltyFor(TaskId task) => FailurePenalty * (_failed.GetValueOrDefault(task.Number)?.Count ?? 0);
 
-    /// <summary>The other members of a team that it leads. Only the leader knows with whom it has failed.</summary>
+    /// <summary>
+    /// The other members of a team that this peer leads. Replaces an awarded team that has failed before, which only
+    /// the leader knows.
+    /// </summary>
     private int[] PartnersFor(int task, int[] awarded)
     {
         if (_failed.GetValueOrDefault(task) is not { } failed
@@ -253,8 +271,11 @@ internal sealed partial class CrewWork(CrewPeers plan, int index) : PeerWork(pla
     private SimTime InputsAt(AgentContext context, TaskSpec task) =>
         task.After.Count == 0 ? SimTime.Zero : _worker.ExpectedAt(TermsOf(context, task.Id.Number), context.Now);
 
-    /// <summary>Data comes from its maker, and so does a part while its maker answers. For any other input the peer
-    /// itself stands in for the store, by the news that it has heard.</summary>
+    /// <summary>
+    /// The terms of a task, with the source of each input. Data comes from its producer, and so does a physical part
+    /// while its producer is live. For any other input this peer acts as the store, using the completion report that it
+    /// has heard.
+    /// </summary>
     private CrewTerms TermsOf(AgentContext context, int task)
     {
         InputSource SourceOf(TaskInput input)

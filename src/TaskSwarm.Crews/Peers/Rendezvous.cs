@@ -8,21 +8,25 @@ using static TaskSwarm.Crews.CrewAgents;
 namespace TaskSwarm.Crews.Peers;
 
 /// <summary>
-/// How robots meet again that their tasks have taken out of each other's range. Each has a base, which is its home or
-/// else where it started, and returns there when it is idle and misses another. A silent robot keeps its tasks until
-/// both should be back, unless its last status shows that it is within range.
+/// Reunites robots whose tasks have taken them out of each other's radio range. Each robot has a base, its home or else
+/// its start position, and returns there when it is idle and has lost contact with a peer. A silent robot keeps its
+/// tasks until both robots should be back at base, unless its last status shows that it is within range.
 /// </summary>
 internal sealed class Rendezvous(CrewPeers plan, int index)
 {
-    /// <summary>The peers whose silence distance has explained.</summary>
+    /// <summary>The silent peers that were judged to be out of range.</summary>
     private readonly SortedDictionary<AgentId, Absence> _absent = [];
 
-    /// <summary>It goes on missing a peer until it has waited for that one at its base.</summary>
+    /// <summary>
+    /// When the robot was last at its base. It keeps seeking a peer until it has waited for that peer there.
+    /// </summary>
     private SimTime _lastAtBase;
 
     private SimDuration Lease => plan.Options.Lease;
 
-    /// <summary>Whether distance has explained a peer's silence until a lease before an instant.</summary>
+    /// <summary>
+    /// Whether a silent peer was still judged to be out of range at most one lease before <paramref name="at"/>.
+    /// </summary>
     public bool Awaits(SimTime at, AgentId peer) =>
         _absent.TryGetValue(peer, out Absence absence) && at <= absence.ExplainedAt + Lease;
 
@@ -30,7 +34,9 @@ internal sealed class Rendezvous(CrewPeers plan, int index)
     public Vec3? MeetingPlace(PeerContacts contacts) =>
         _absent.Keys.Any(peer => !contacts.IsLive(peer) && Awaits(_lastAtBase, peer)) ? BaseOf(AgentOf(index)) : null;
 
-    /// <summary>Looks at the peers that have missed a heartbeat; to be called with each own one.</summary>
+    /// <summary>
+    /// Checks the peers that have missed a heartbeat. Call it on each of this robot's own heartbeats.
+    /// </summary>
     public void Review(AgentContext context, PeerContacts contacts, Vec3 here)
     {
         if (here == BaseOf(AgentOf(index)))
@@ -63,7 +69,8 @@ internal sealed class Rendezvous(CrewPeers plan, int index)
             return;
         }
 
-        // Tasks that this robot takes later do not count, or a busy one would never replace a lost one.
+        // Tasks that this robot takes later do not extend the wait; otherwise a busy robot would never take over from a
+        // lost robot.
         SimTime ownReturn = isKnown ? absence.OwnReturn : ReturnOf(own);
         bool isAwayItself = context.Now < ownReturn && !coverage.Spans(here, BaseOf(last.Agent));
         if (isAwayItself || context.Now < ReturnOf(last))
@@ -72,7 +79,9 @@ internal sealed class Rendezvous(CrewPeers plan, int index)
         }
     }
 
-    /// <summary>Whether a peer has had no time to leave the range, or no reason.</summary>
+    /// <summary>
+    /// Whether a peer must still be in range: it has had no time to leave, or all its stops are in range.
+    /// </summary>
     private bool IsInRange(SimTime now, PeerStatus last, Vec3 here, Coverage coverage)
     {
         (Vec3 place, SimTime at) = last.Fix!.Value;
@@ -80,7 +89,9 @@ internal sealed class Rendezvous(CrewPeers plan, int index)
         return farthest <= coverage.Edge || StopsOf(last, now).All(stop => coverage.Spans(here, stop));
     }
 
-    /// <summary>Where a peer was last, and the places for which it has set out until an instant.</summary>
+    /// <summary>
+    /// A peer's last known position, then the places that it has set out for by <paramref name="until"/>.
+    /// </summary>
     private IEnumerable<Vec3> StopsOf(PeerStatus last, SimTime until)
     {
         yield return last.Fix!.Value.Place;
@@ -100,7 +111,9 @@ internal sealed class Rendezvous(CrewPeers plan, int index)
         yield return BaseOf(last.Agent);
     }
 
-    /// <summary>When a peer should be at its base. It needs a lease to notice that it misses somebody.</summary>
+    /// <summary>
+    /// When a peer should be back at its base. Includes one lease for it to notice that it has lost contact.
+    /// </summary>
     private SimTime ReturnOf(PeerStatus last)
     {
         SimTime free = last.Claims.Select(static claim => claim.End).Append(last.Fix!.Value.At).Max();
@@ -112,9 +125,11 @@ internal sealed class Rendezvous(CrewPeers plan, int index)
 
     private AllocationAgent RobotOf(AgentId peer) => plan.Crew.Plan.Whole.Agents[PlaceOf(peer)];
 
-    /// <summary>The silence of a peer.</summary>
-    /// <param name="Beat">Its last heartbeat that was heard.</param>
-    /// <param name="OwnReturn">When this robot then expected to be back at its own base.</param>
-    /// <param name="ExplainedAt">When distance last explained it.</param>
+    /// <summary>A period of silence of a peer.</summary>
+    /// <param name="Beat">The peer's last heartbeat that was heard.</param>
+    /// <param name="OwnReturn">
+    /// When this robot expected, at the start of the silence, to be back at its own base.
+    /// </param>
+    /// <param name="ExplainedAt">When the peer was last judged to be out of range.</param>
     private readonly record struct Absence(SimTime Beat, SimTime OwnReturn, SimTime ExplainedAt);
 }

@@ -133,7 +133,9 @@ internal sealed record BidderState(
             ]);
     }
 
-    /// <summary>The state ahead of the queued tasks that those on offer overtake. These still use their budget.
+    /// <summary>
+    /// The bidder's state ahead of the less urgent queued tasks that the offered tasks will overtake. The overtaken
+    /// tasks still count against the budget.
     /// </summary>
     public BidderState AheadOfLessUrgent(WorkerAgent worker, AgentContext context)
     {

@@ -26,8 +26,10 @@ internal sealed record AuctionCall(
     public int SizeBytes => 64 + Tasks.Sum(t => t.SizeBytes) + Won.Sum(t => t.SizeBytes);
 }
 
-/// <summary>A bid of the marginal cost of a bundle: all of its tasks (in order, each with its planned times) or none.
-/// It is valid while all of them are on offer.</summary>
+/// <summary>
+/// A bid on a bundle of tasks at its marginal cost: all of the tasks (in order, each with its planned times) or none.
+/// It is valid while all of the tasks are on offer.
+/// </summary>
 internal sealed record AuctionBid(
     IReadOnlyList<int> Tasks, double Cost, IReadOnlyList<(SimTime Start, SimTime End)> Times)
 {
@@ -171,7 +173,7 @@ internal sealed class AuctionInitiator(CrewState crew, ContractNetInitiator cont
         AgentId[] bidders = [.. Crew.Up.Where(a => !_standing.ContainsKey(a)).Select(AgentOf)];
         var call = new AuctionCall(_round.Number + 1, from, SimTime.Never, [.. offered.Select(Offered)], Won: []);
 
-        // On a narrow link, only those that are called first could answer in time.
+        // Allow for transmission time; otherwise, on a slow link, only the agents called first could answer in time.
         int bytes = call.SizeBytes + (_rule.BidsEach * AuctionBid.SizeFor(_rule.MaxBundle));
         SimDuration airtime = context.TimeToSend(bidders, bytes) * 2;
         SimDuration wait = Plan.ContractNet.ReplyWithin + (airtime * MaxCalls);
@@ -205,7 +207,8 @@ internal sealed class AuctionInitiator(CrewState crew, ContractNetInitiator cont
             [.. _rule.Decide(bids).Where(w => w.Tasks.All(t => Crew[t.Number].Phase == TaskPhase.Open))];
         if (_recall.HasHappened)
         {
-            // A round with a bundle for every bidder would fill the queue of a slow or busy agent again.
+            // After a recall, award one bundle per round: a bundle for every bidder would refill the queue of a slow or
+            // busy agent.
             winners = [.. winners.OrderBy(static winner => winner.Cost / winner.Tasks.Count).Take(1)];
         }
 
@@ -266,7 +269,10 @@ internal sealed class AuctionParticipant(WorkerAgent worker) : AllocationPartici
         }
     }
 
-    /// <summary>The last award, or the new order around it, may still be on its way.</summary>
+    /// <summary>
+    /// Bids for inserting each offered task into the queue. Tasks just won are inserted first, because their awards or
+    /// the new queue order may still be in transit.
+    /// </summary>
     private AuctionBid[] InsertionsFor(AgentContext context, AuctionCall call)
     {
         QueueInsertion Into(QueueForecast queue) => new(queue, call.From);

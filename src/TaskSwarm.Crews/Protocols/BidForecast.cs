@@ -5,20 +5,24 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Crews.Protocols;
 
-/// <summary>Forecasts bids from the queues as the dispatcher knows them, by the rule by which workers bid.</summary>
+/// <summary>
+/// Forecasts workers' bids from the queues as the dispatcher knows them, using the workers' own bidding rule.
+/// </summary>
 internal sealed class BidForecast(CrewState crew)
 {
-    /// <summary>Covers rounding, and the term by which a bid prefers an early end.</summary>
+    /// <summary>Tolerance for rounding, and for the tie-break term that favours an early end.</summary>
     private const double Precision = 1e-6;
 
-    /// <summary>Each insertion goes through the queue, so more tasks than this are inserted in blocks.</summary>
+    /// <summary>Each insertion scans the whole queue, so beyond this many tasks they are inserted in blocks.</summary>
     private const int MaxInsertions = 6;
 
     private CrewPlan Plan => crew.Plan;
 
     /// <inheritdoc cref="IBidForecast.Revise"/>
-    /// <remarks>A bid holds if the work is delayed by less than the round trip that a new bid would take. So a worker
-    /// with free cores can win several tasks at once.</remarks>
+    /// <remarks>
+    /// A bid stays valid if the work is delayed by less than the round trip that a new bid would take. So a worker with
+    /// free cores can win several tasks at once.
+    /// </remarks>
     public ExpectedBid Revise(SimTime now, int task, ReceivedBid bid, IReadOnlyList<TaskSpec> ahead)
     {
         int agent = CrewAgents.PlaceOf(bid.Bidder);
@@ -53,7 +57,7 @@ internal sealed class BidForecast(CrewState crew)
     }
 
     /// <inheritdoc cref="IBidForecast.Outlasts"/>
-    /// <remarks>It does if they take no longer than the round trip to the bidder.</remarks>
+    /// <remarks>True if the tasks ahead together take no longer than the round trip to the bidder.</remarks>
     public bool Outlasts(SimDuration roundTrip, IReadOnlyList<TaskSpec> ahead)
     {
         double left = roundTrip.Seconds;

@@ -4,22 +4,22 @@ using TaskSwarm.Kernel.Allocation;
 namespace TaskSwarm.Crews.Protocols;
 
 /// <summary>
-/// The order in which a contract net calls for the open tasks whose inputs are placed: the most urgent first, then the
-/// one that is due first, then the longest path to the end of the graph, or the shortest where response times matter.
-/// It follows the crew's state and holds nothing else, so it is built anew after a restore.
+/// The order in which a contract net calls for the open tasks whose inputs are placed: by priority, then by due time,
+/// then by the longest path to the end of the task graph (the shortest, if response times matter most). It is derived
+/// from the crew's state, so it is rebuilt after a restore.
 /// </summary>
 internal sealed class CallOrder
 {
     private readonly CrewState _crew;
 
-    /// <summary>All tasks that can be called for, and some that could be when they last moved.</summary>
+    /// <summary>All tasks that can be called for, plus stale entries, which are removed lazily.</summary>
     private readonly SortedSet<int> _candidates;
 
     /// <summary>The position of each task of the plan in its <see cref="NeutralOrder"/>; null if ties go by number.
     /// </summary>
     private readonly int[]? _positions;
 
-    /// <summary>The candidates by the agents that can do them; null until that is first needed.</summary>
+    /// <summary>The candidates, grouped by the agents that can do them; null until first needed.</summary>
     private Dictionary<(ulong Skills, string? Pool), SortedSet<int>>? _byPool;
     private bool? _hasSeveralPools;
 
@@ -43,11 +43,15 @@ internal sealed class CallOrder
         _hasSeveralPools ??= Enumerable.Range(0, _crew.Plan.Whole.Tasks.Count).Any(task => PoolOf(task) != PoolOf(0));
 
     /// <summary>The task to call for next; null if there is none.</summary>
-    /// <param name="waitsForCall">False for a task that is being called for or put off; it moves before it waits again.
+    /// <param name="waitsForCall">
+    /// False for a task that is being called for or is postponed. Such a task is dropped, and added again when
+    /// <see cref="CrewState.Move"/> reopens it.
     /// </param>
     public int? First(Predicate<int> waitsForCall) => FirstOf(_candidates, waitsForCall);
 
-    /// <summary>The same for each group of tasks that the same agents can do, in this order.</summary>
+    /// <summary>
+    /// Like <see cref="First"/>, for each group of tasks that the same agents can do; the results are in call order.
+    /// </summary>
     public IEnumerable<int> FirstOfEachPool(Predicate<int> waitsForCall)
     {
         _byPool ??= _candidates.GroupBy(PoolOf)
@@ -96,7 +100,7 @@ internal sealed class CallOrder
         return (priority, due, rank, _positions?[_crew.Tasks.WholeOf(task)] ?? 0, task);
     }
 
-    /// <summary>Sorts tasks into this order.</summary>
+    /// <summary>The sort key of a task in the call order.</summary>
     public static (int Priority, double Due, double Rank, int Task) KeyOf(CrewTasks tasks, int task)
     {
         CrewObjective objective = tasks.Objective;

@@ -14,9 +14,11 @@ namespace TaskSwarm.Crews.Protocols;
 /// changes. Planning takes simulated time in proportion to the placements tried; changes during that time cause another
 /// run.
 /// </summary>
-/// <remarks>All strategies but <c>static</c> and <c>priority</c> also plan again when a task takes longer than planned,
-/// or an agent's speed changes. They may move a waiting task to another worker, unless it will start before the
-/// messages for that could arrive.</remarks>
+/// <remarks>
+/// All strategies but <c>static</c> and <c>priority</c> also replan when a task takes longer than planned, or an
+/// agent's speed changes. They may move a waiting task to another worker, unless the task will start before the
+/// messages for the move could arrive.
+/// </remarks>
 internal sealed class CentralPlanner : AllocationInitiator
 {
     private readonly IAllocator _allocator;
@@ -41,7 +43,7 @@ internal sealed class CentralPlanner : AllocationInitiator
     public override bool IsReady(AgentContext context) => !_thinking;
 
     public override IReadOnlyList<Decision> OnChange(AgentContext context, AllocationChange changes) =>
-        (changes & _reasons) != 0 ? Think(context) : [];
+        (changes & _reasons) != 0 ? MakePlan(context) : [];
 
     public override void OnRestart()
     {
@@ -54,7 +56,7 @@ internal sealed class CentralPlanner : AllocationInitiator
 
     public override void OnDone(int task) => _feedback?.Done(task);
 
-    private List<Decision> Think(AgentContext context)
+    private List<Decision> MakePlan(AgentContext context)
     {
         CrewSnapshot snapshot = SnapshotAt(context.Now);
         if (snapshot.Tasks.Count == 0)
@@ -120,7 +122,9 @@ internal sealed class CentralPlanner : AllocationInitiator
         return CrewSnapshot.Of(Crew, now, Plan.Strategy.Replans);
     }
 
-    /// <summary>Held tasks for which a plan has no room wait behind it, so that they take none from urgent ones.
+    /// <summary>
+    /// Moves held tasks that the new plan could not place to after the end of that plan, so that they do not block
+    /// urgent tasks.
     /// </summary>
     private IEnumerable<PlannedAward> Displaced(IReadOnlyList<PlannedAward> awards)
     {
@@ -137,7 +141,7 @@ internal sealed class CentralPlanner : AllocationInitiator
         _thinking = false;
         var decisions = new List<Decision>();
 
-        // The next plan may have a place with an agent that has come back meanwhile.
+        // If an agent has come back meanwhile, unplaced tasks are not postponed: the next plan may place them.
         bool isOutdated = Crew.Up.Except(_plannedFor).Any();
         bool movesHeld = Plan.Strategy.Replans || ReplansForUrgent;
         foreach (PlannedAward award in awards)

@@ -26,7 +26,7 @@ internal sealed record ScoreScale(IReadOnlyList<int> Urgency, double LeastCost, 
 /// <param name="Diameter">D: the diameter of the communication graph, at least 1.</param>
 /// <param name="MostRounds">The round limit; agents that have not converged by then claim their current bundle.</param>
 /// <param name="Members">Indices of the participating agents, in the order in which they win ties.</param>
-/// <param name="Tasks">The tasks on offer, likewise.</param>
+/// <param name="Tasks">The tasks on offer, also in tie-break order.</param>
 /// <param name="Common">The parameters of the scores.</param>
 internal sealed record ConsensusCall(
     int Epoch, SimTime From, SimTime Begins, SimDuration RoundLength, int Diameter, int MostRounds,
@@ -42,7 +42,7 @@ internal sealed record ConsensusCall(
 
     public SimTime StartOf(int round) => Begins + (RoundLength * (round - 1));
 
-    /// <summary>The number by which beliefs name an agent.</summary>
+    /// <summary>The id of a member within the consensus: its position in <c>Members</c>.</summary>
     public AgentId BidderOf(int member) => new(Members.TakeWhile(other => other != member).Count());
 }
 
@@ -85,7 +85,10 @@ internal sealed record ConsensusClaim(
     public int SizeBytes => 48 + (28 * Tasks.Count);
 }
 
-/// <summary>Asks for the call to a consensus of which the sender has heard only from its neighbours.</summary>
+/// <summary>
+/// Asks the dispatcher to resend a <see cref="ConsensusCall"/> that the sender has missed and knows of only from its
+/// neighbours' updates.
+/// </summary>
 internal sealed record CallMissed(int Epoch) : IUnrecordedMessage, IStrategyPart;
 
 /// <summary>Notifies the participants of a consensus that the agent with an index has failed.</summary>
@@ -93,9 +96,9 @@ internal sealed record MemberLost(int Epoch, int Member) : INegotiationMessage, 
 
 /// <summary>
 /// Allocation by consensus: the dispatcher starts a consensus for each wave of tasks, and awards what the agents claim.
-/// A wave takes open tasks in the order of <see cref="TaskOrder"/>, none of which depends on another of the wave. If
-/// message loss leads to conflicting claims, the higher bid wins. Changes during a consensus are left to the next one.
-/// Tasks that are more urgent than awarded ones form a wave of their own, and overtake them (<see cref="Overtaking"/>).
+/// A wave is a run of open tasks, in the order of <see cref="TaskOrder"/>, that do not depend on each other. If message
+/// loss leads to conflicting claims, the higher bid wins. Changes during a consensus are left to the next consensus.
+/// Tasks that are more urgent than awarded tasks form a separate wave, and overtake them (<see cref="Overtaking"/>).
 /// </summary>
 internal sealed class ConsensusInitiator(CrewState crew, ContractNetInitiator contractNet)
     : AllocationInitiator(crew, contractNet)
@@ -144,7 +147,7 @@ internal sealed class ConsensusInitiator(CrewState crew, ContractNetInitiator co
         if (_claims.Answers.Count == 1)
         {
             // Without message loss all claims arrive together; after the timeout, missing ones are presumed lost.
-            SimDuration spread = _call!.RoundLength * ConsensusParticipant.Patience;
+            SimDuration spread = _call!.RoundLength * ConsensusParticipant.GraceRounds;
             _claims.EndWithin(context, Plan.ContractNet.ReplyWithin + spread);
         }
 
@@ -181,7 +184,7 @@ internal sealed class ConsensusInitiator(CrewState crew, ContractNetInitiator co
 
         var basis = PathScoreBasis.Of(problem);
 
-        // Rounds that follow each other faster than their updates leave would jam a narrow link.
+        // A round includes the time to send its updates; shorter rounds would congest a slow link.
         AgentId[] members = [.. agents.Select(AgentOf)];
         SimDuration arrival = Plan.Arrival + new SimDuration(1);
         SimDuration round = arrival + context.TimeToSend(members, ConsensusUpdate.SizeFor(wave.Length, members.Length));
@@ -265,7 +268,7 @@ internal sealed class ConsensusInitiator(CrewState crew, ContractNetInitiator co
             ? PutOff(call.Tasks.Select(t => t.Task).Where(t => !winners.ContainsKey(t)), ReasonCode.NotClaimed)
             : [];
 
-        // Agents have bid ahead of only those tasks that all on offer overtake.
+        // Move only the tasks that are less urgent than every offered task, as the agents' bids assumed.
         int lowest = call.Tasks.Min(t => Crew.Tasks.Objective.PriorityOf(t.Task));
         IEnumerable<Decision> overtaken = Overtaking.MakeWay(Crew, context.Now, awards)
             .Where(moved => Crew.Tasks.Objective.PriorityOf(moved.Task.Number) < lowest);

@@ -10,19 +10,21 @@ namespace TaskSwarm.Crews.Protocols;
 
 /// <summary>
 /// An agent's side of CBBA (Choi, Brunet and How, IEEE T-RO 25(4), 2009): in every round it extends its bundle and
-/// sends its beliefs to its neighbours. It claims its bundle after 2 D rounds without a known change of beliefs: D
-/// rounds for the last change to reach it, and D to confirm convergence. If messages get lost, it goes on until its
-/// neighbours have said that they know of that change.
+/// sends its beliefs to its neighbours. It claims its bundle after 2 D rounds without a known change of beliefs, where
+/// D is the diameter of the communication graph: D rounds for the last change to reach it, and D to confirm
+/// convergence. If messages get lost, it continues until its neighbours have confirmed that change.
 /// </summary>
 internal sealed class ConsensusParticipant(WorkerAgent worker) : AllocationParticipant(worker)
 {
-    /// <summary>The further rounds for which a silent neighbour is awaited.</summary>
-    public const int Patience = 8;
+    /// <summary>The extra rounds to wait for a silent neighbour.</summary>
+    public const int GraceRounds = 8;
 
-    /// <summary>For each neighbour that counts as up, the last change of which it is known to know.</summary>
+    /// <summary>
+    /// For each neighbour that is considered up, the round of the last change that the neighbour has confirmed.
+    /// </summary>
     private readonly SortedDictionary<int, int> _confirmed = [];
 
-    /// <summary>The update for which it has last asked for a call.</summary>
+    /// <summary>The neighbour's update that last made this agent send <see cref="CallMissed"/>.</summary>
     private (int Epoch, int Round) _asked;
 
     private ConsensusCall? _call;
@@ -38,7 +40,7 @@ internal sealed class ConsensusParticipant(WorkerAgent worker) : AllocationParti
     {
         if (_call is not null && !_claimed)
         {
-            GoOn(context);
+            ScheduleNextRound(context);
         }
     }
 
@@ -89,9 +91,9 @@ internal sealed class ConsensusParticipant(WorkerAgent worker) : AllocationParti
         }
 
         _claimed = false;
-        GoOn(context);
+        ScheduleNextRound(context);
 
-        // One that joins late still has its say.
+        // Counts the join as a change, so that an agent that joins late still bids before it claims.
         _lastChange = _next - 1;
     }
 
@@ -99,7 +101,7 @@ internal sealed class ConsensusParticipant(WorkerAgent worker) : AllocationParti
     private int BundleLimit(ConsensusCall call) => Math.Min(_state!.Self.MaxTasks, call.Tasks.Count);
 
     /// <summary>Schedules the next round.</summary>
-    private void GoOn(AgentContext context)
+    private void ScheduleNextRound(AgentContext context)
     {
         ConsensusCall call = _call!;
         long since = (context.Now - call.Begins).Micros;
@@ -109,7 +111,7 @@ internal sealed class ConsensusParticipant(WorkerAgent worker) : AllocationParti
 
     private void Take(AgentContext context, ConsensusCall call, int round)
     {
-        int grace = _confirmed.Values.All(known => known >= _lastChange) ? 0 : Patience;
+        int grace = _confirmed.Values.All(known => known >= _lastChange) ? 0 : GraceRounds;
         if (round > _lastChange + (2 * call.Diameter) + grace || round > call.MostRounds)
         {
             Claim(context, call);
@@ -138,7 +140,7 @@ internal sealed class ConsensusParticipant(WorkerAgent worker) : AllocationParti
         var update = new ConsensusUpdate(call.Epoch, round, _lastChange, _bundle.News(context.Now));
         IReadOnlyList<int> neighbours = CommunicationGraph.NeighboursOf(Plan.Links, call.Members, Index);
         context.Broadcast([.. neighbours.Select(AgentOf)], update);
-        GoOn(context);
+        ScheduleNextRound(context);
     }
 
     private void Hear(AgentContext context, int neighbour, ConsensusUpdate update)
@@ -158,7 +160,7 @@ internal sealed class ConsensusParticipant(WorkerAgent worker) : AllocationParti
             if (_claimed)
             {
                 _claimed = false;
-                GoOn(context);
+                ScheduleNextRound(context);
             }
         }
     }

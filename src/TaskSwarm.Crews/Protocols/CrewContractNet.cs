@@ -24,7 +24,7 @@ internal sealed class CrewContractNet(CrewState crew, ContractNetInitiator contr
     /// <summary>The share of the time until the opening that calls may take; the rest is for the re-auction.</summary>
     private const double PlanningShare = 0.8;
 
-    /// <summary>Bounds the calls for tasks that take next to no time.</summary>
+    /// <summary>Caps <see cref="TasksPerRoundTrip"/> for tasks that take almost no time.</summary>
     private const double MaxTasksPerSlot = 8;
 
     private readonly Reauction _reauction = new(crew);
@@ -50,7 +50,7 @@ internal sealed class CrewContractNet(CrewState crew, ContractNetInitiator contr
         _mayGain |= isUrgent || (changes & AllocationChange.Awarded) != 0;
         _reauction.Note(changes);
 
-        // The awards of a rule outside the run are final.
+        // Awards made by an external rule, such as a Python function, are never recalled.
         if (!_reauction.IsEnabled && !context.HasOutsideAwards)
         {
             _recall.Note(context, changes);
@@ -62,7 +62,7 @@ internal sealed class CrewContractNet(CrewState crew, ContractNetInitiator contr
         }
 
         _reauction.Reset();
-        return GoOn(context);
+        return Advance(context);
     }
 
     public override IReadOnlyList<Decision> OnMessage(AgentContext context, AgentId sender, IMessage message) =>
@@ -80,11 +80,11 @@ internal sealed class CrewContractNet(CrewState crew, ContractNetInitiator contr
 
     public override void OnRestart() => _recall.OnRestart();
 
-    /// <summary>Carries out the result of a re-auction; then the calls go on.</summary>
+    /// <summary>The moves of a re-auction; if there are none, continues with the calls.</summary>
     private IReadOnlyList<Decision> Apply(AgentContext context, IReadOnlyList<PlannedAward> moves) =>
-        moves.Count > 0 ? moves : GoOn(context);
+        moves.Count > 0 ? moves : Advance(context);
 
-    private Decision[] GoOn(AgentContext context)
+    private Decision[] Advance(AgentContext context)
     {
         if (_recall.Collect(context))
         {
@@ -113,10 +113,11 @@ internal sealed class CrewContractNet(CrewState crew, ContractNetInitiator contr
 
     private bool IsWaiting(int task) => ContractNet.IsWaiting(new TaskId(task));
 
-    /// <summary>The task to call for while other calls are pending; null if all wait.</summary>
+    /// <summary>The task to call for while other calls are pending; null if no further call should start now.</summary>
     private int? NextBesideOthers(AgentContext context, int first)
     {
-        // A team needs valid bids of several agents at once, and a rule outside the run is told real bids only.
+        // No concurrent calls for teams, which need valid bids of several agents at once, or with an external award
+        // rule, which must see only real bids and no forecasts.
         if (Crew.Tasks[first].IsCoalition || Crew.Tasks[_lastCalled].IsCoalition || context.HasOutsideAwards)
         {
             return null;
@@ -126,8 +127,10 @@ internal sealed class CrewContractNet(CrewState crew, ContractNetInitiator contr
         return next is not null && WouldFallBehind(context.Now) ? next : null;
     }
 
-    /// <summary>A task for an agent that can do fewer of the pending calls than it has slots. A burst for one pool of
-    /// agents would otherwise keep all other pools idle.</summary>
+    /// <summary>
+    /// A task for an agent that has more slots than pending calls that it can serve. Otherwise a burst of tasks for one
+    /// pool of agents would keep all other pools idle.
+    /// </summary>
     private int? FirstForUnaskedAgent()
     {
         if (!Order.HasSeveralPools || !ContractNet.HasRoomOnLink)
@@ -144,8 +147,10 @@ internal sealed class CrewContractNet(CrewState crew, ContractNetInitiator contr
         return at < 0 ? null : heads[at];
     }
 
-    /// <summary>Whether an open task would be delayed if no more calls went at once than now. Fewer are
-    /// otherwise better: they keep their order, and fewer bids become stale.</summary>
+    /// <summary>
+    /// Whether an open task would be delayed at the current number of concurrent calls. If not, fewer calls are better:
+    /// they keep their order, and fewer bids become stale.
+    /// </summary>
     private bool WouldFallBehind(SimTime now)
     {
         IReadOnlyCollection<int> open = Crew.In(TaskPhase.Open);

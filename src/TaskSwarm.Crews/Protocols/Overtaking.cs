@@ -4,13 +4,15 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.Crews.Protocols;
 
 /// <summary>
-/// Lets an urgent task that arrives late go before awarded tasks, under strategies that otherwise append to queues. It
-/// overtakes only tasks of a lower priority that have not started, and would end after it can start.
+/// Lets an urgent task that arrives late overtake awarded tasks, under strategies that otherwise append to queues. It
+/// overtakes only unstarted tasks of lower priority that would end after it can start.
 /// </summary>
 internal static class Overtaking
 {
-    /// <summary>The earliest release of an open task that would overtake a held one; null if none would. Updates the
-    /// expected times of held tasks.</summary>
+    /// <summary>
+    /// The earliest release of an open task that would overtake a held task; null if there is none. Updates the
+    /// expected times of held tasks.
+    /// </summary>
     public static SimTime? FirstRelease(CrewState crew, SimTime now, IEnumerable<int> open)
     {
         CrewObjective objective = crew.Tasks.Objective;
@@ -34,7 +36,7 @@ internal static class Overtaking
         return null;
     }
 
-    /// <summary>How many tasks of a queue stay ahead of all of some new tasks.</summary>
+    /// <summary>How many tasks of a queue stay ahead of all the added tasks.</summary>
     /// <param name="tasks">The crew's tasks.</param>
     /// <param name="queue">The queue.</param>
     /// <param name="added">At least one task, each with the time at which its inputs are expected.</param>
@@ -73,7 +75,7 @@ internal static class Overtaking
         return moved;
     }
 
-    /// <summary>Positions after an instant for held tasks, which keep their holders and their order.</summary>
+    /// <summary>Moves held tasks to positions after the given time, keeping their holders and their order.</summary>
     public static IEnumerable<PlannedAward> Behind(CrewState crew, SimTime instant, IEnumerable<int> held)
     {
         SimTime free = instant;

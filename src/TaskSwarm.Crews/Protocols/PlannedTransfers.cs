@@ -3,10 +3,10 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.Crews.Protocols;
 
 /// <summary>
-/// The transfers that a plan of a re-auction causes on shared links, behind those that are under way. As soon as an
-/// output is made, one copy goes to each agent that needs it, in the order of their tasks.
+/// The transfers that a re-auction's plan causes on shared links, queued behind the transfers already in progress. As
+/// soon as an output is produced, one copy goes to each agent that needs it, in the order of the consuming tasks.
 /// </summary>
-/// <remarks>Its methods take tasks and agents by their numbers in the snapshot; it keeps those of the crew.</remarks>
+/// <remarks>The methods take the snapshot's indices of tasks and agents; the fields hold the crew's indices.</remarks>
 internal sealed class PlannedTransfers
 {
     private readonly CrewState _crew;
@@ -38,13 +38,17 @@ internal sealed class PlannedTransfers
 
     private CrewPlan Plan => _crew.Plan;
 
-    /// <summary>Null if no data of these tasks crosses a shared link.</summary>
+    /// <summary>
+    /// Creates the transfers of a snapshot; null if no input data of its tasks crosses a shared link.
+    /// </summary>
     public static PlannedTransfers? For(CrewState crew, CrewSnapshot snapshot, SimTime handedOver) =>
         crew.Plan.SharesLinks && snapshot.Tasks.SelectMany(crew.InputsOf).Any(static input => input.Bytes > 0)
             ? new PlannedTransfers(crew, snapshot, handedOver)
             : null;
 
-    /// <summary>Forgets the last plan, and sends the outputs of the tasks that cannot move.</summary>
+    /// <summary>
+    /// Resets for a new plan, and schedules the transfers from tasks that are outside the re-auction.
+    /// </summary>
     public void Begin(QueuePlan plan)
     {
         Clear();
@@ -69,7 +73,9 @@ internal sealed class PlannedTransfers
 
     public void OnPlaced(int task, int agent, SimTime end) => Send(_outputs[task], _agents[agent], end, end);
 
-    /// <summary>When all inputs of a task are at its agent; never if one has no place.</summary>
+    /// <summary>
+    /// When all inputs of a task reach an agent; <see cref="SimTime.Never"/> if the producer of an input is not placed.
+    /// </summary>
     public SimTime InputsAt(int task, int agent)
     {
         SimTime ready = SimTime.Zero;

@@ -4,11 +4,15 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Crews.Protocols;
 
-/// <summary>Prices tasks anywhere in an agent's queue, alike for its bids in an auction and for the dispatcher that
-/// places the award.</summary>
+/// <summary>
+/// Evaluates inserting tasks anywhere in an agent's queue. Used both for the agent's bids in an auction and by the
+/// dispatcher to place the award.
+/// </summary>
 internal sealed class QueueInsertion(QueueForecast queue, SimTime earliest)
 {
-    /// <summary>The queue with a task at its best place, or at the end if it has none any more.</summary>
+    /// <summary>
+    /// The queue with a task at its best position, or at the end if no position is feasible any more.
+    /// </summary>
     public QueueForecast With(QueuedTask added) =>
         queue.With([added], PathFor([added]).Cheapest(0)?.Position ?? queue.Waiting.Count);
 
@@ -20,7 +24,9 @@ internal sealed class QueueInsertion(QueueForecast queue, SimTime earliest)
         let end = start + new SimDuration(queue.Whole.WorkOf(task.Task, task.Parts))
         select new AuctionBid([task.Task], bid.Place.Cost, [(start, end)]);
 
-    /// <summary>The queue as the path in a problem that has some other tasks first.</summary>
+    /// <summary>
+    /// The queue as a path in a one-agent problem that lists the offered tasks first, then the queued tasks.
+    /// </summary>
     private PathInsertion PathFor(IReadOnlyList<QueuedTask> offered)
     {
         AgentForecast begun = queue.First(0).Whole;

@@ -2,13 +2,15 @@ using TaskSwarm.Kernel.Allocation;
 
 namespace TaskSwarm.Crews.Protocols;
 
-/// <summary>The queues of a re-auction: its tasks in one order, inputs first, and who does each. Tasks and agents are
-/// indices into the re-auction's problem.</summary>
+/// <summary>
+/// A candidate solution of a re-auction: all its tasks in one topological order, and the agents of each task. Tasks and
+/// agents are indices into the re-auction's problem.
+/// </summary>
 /// <param name="Order">Every task once.</param>
 /// <param name="Teams">For each task its agents, ascending; empty for none. Never changed in place.</param>
 internal sealed record QueuePlan(int[] Order, IReadOnlyList<int>[] Teams)
 {
-    /// <summary>The plan with some teams that keeps an order as far as inputs allow.</summary>
+    /// <summary>The plan with the given teams that follows the given order as far as precedence allows.</summary>
     public static QueuePlan Of(AllocationProblem problem, IEnumerable<int> order, IEnumerable<IReadOnlyList<int>> teams)
     {
         int[] wanted = CrewSnapshot.Inverse([.. order], problem.Tasks.Count);

@@ -10,13 +10,17 @@ namespace TaskSwarm.Crews.Protocols;
 /// their members (<see cref="TeamMoves"/>). Slightly worse plans are accepted at first (threshold accepting; Dueck and
 /// Scheuer, J. Comput. Phys. 90(1), 1990).
 /// </summary>
-internal sealed class QueueSearch(QueueBoard board, RandomStream random)
+internal sealed class QueueSearch(QueuePlanEvaluator board, RandomStream random)
 {
-    /// <summary>The share of worse plans that is accepted at the beginning. The threshold adapts to it, so that no
-    /// scale of prices is assumed.</summary>
+    /// <summary>
+    /// The target share of worse plans accepted at the start. The threshold adapts to reach this share, so the search
+    /// does not depend on the scale of prices.
+    /// </summary>
     private const double Tolerance = 0.05;
 
-    /// <summary>The share of the search after which it returns to the best plan and accepts no worse one.</summary>
+    /// <summary>
+    /// After this share of its budget, the search returns to the best plan and accepts no worse plans.
+    /// </summary>
     private const double Cooling = 0.75;
 
     private const int LongestRun = 3;
@@ -42,7 +46,9 @@ internal sealed class QueueSearch(QueueBoard board, RandomStream random)
     public static long PlansFor(AllocationProblem problem) =>
         15L * problem.Tasks.Count * (problem.Tasks.Count + problem.Agents.Count);
 
-    /// <summary>The best plan that is found from another, with about so many placements tried at most.</summary>
+    /// <summary>
+    /// The best plan found from <paramref name="start"/>, trying at most about <paramref name="tries"/> placements.
+    /// </summary>
     public (QueuePlan Plan, double Price) Improve(QueuePlan start, long tries)
     {
         long until = board.Tried + tries;
@@ -135,7 +141,9 @@ internal sealed class QueueSearch(QueueBoard board, RandomStream random)
     }
 
     /// <summary>Changes a plan at random.</summary>
-    /// <returns>The agents whose queues have changed, -1 for any; null if none has.</returns>
+    /// <returns>
+    /// The two agents whose queues have changed, with -1 meaning any agent; null if nothing has changed.
+    /// </returns>
     private (int, int)? Change(QueuePlan plan)
     {
         int at = random.NextInt(_count);
@@ -158,7 +166,10 @@ internal sealed class QueueSearch(QueueBoard board, RandomStream random)
         };
     }
 
-    /// <summary>Changes the team of a task, in its position or in another, or the teams of all that follow.</summary>
+    /// <summary>
+    /// At random: changes a task's team, changes its team and position, or swaps two agents in all teams from this task
+    /// on.
+    /// </summary>
     private bool ChangeTeams(TeamMoves teams, QueuePlan plan, int at, int to)
     {
         int choice = random.NextInt(3);
@@ -177,7 +188,7 @@ internal sealed class QueueSearch(QueueBoard board, RandomStream random)
         return true;
     }
 
-    /// <summary>Moves a task to a position and an agent, now and then with the next ones of its queue.</summary>
+    /// <summary>Moves a task to a position and an agent, sometimes together with the next tasks of its queue.</summary>
     private (int, int)? Move(QueuePlan plan, int at, int to, int agent)
     {
         int task = plan.Order[at];
@@ -207,7 +218,9 @@ internal sealed class QueueSearch(QueueBoard board, RandomStream random)
         return (from, agent);
     }
 
-    /// <summary>Moves a task behind the one of three others from which the way or set-up is shortest.</summary>
+    /// <summary>
+    /// Samples three other tasks, and moves a task behind the sampled task with the shortest travel or set-up to it.
+    /// </summary>
     private (int, int)? MoveBehindNeighbour(QueuePlan plan, int at)
     {
         int task = plan.Order[at];
@@ -245,7 +258,9 @@ internal sealed class QueueSearch(QueueBoard board, RandomStream random)
         return (first, second);
     }
 
-    /// <summary>Reverses what lies between two positions of the first one's queue.</summary>
+    /// <summary>
+    /// Reverses, between two positions, the queue of the agent that has the task at the first position (2-opt).
+    /// </summary>
     private static (int, int)? Reverse(QueuePlan plan, int first, int last)
     {
         int agent = plan.LeaderOf(plan.Order[first]);
@@ -314,7 +329,9 @@ internal sealed class QueueSearch(QueueBoard board, RandomStream random)
         Shift(order, at, to < at ? to + 1 : to);
     }
 
-    /// <summary>Moves a task to another position, with those in between that it waits for or that wait for it.
+    /// <summary>
+    /// Moves a task to another position. Its predecessors or successors in between move with it, to keep the order
+    /// topological.
     /// </summary>
     private void Shift(int[] order, int at, int to)
     {

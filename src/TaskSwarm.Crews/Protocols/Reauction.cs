@@ -47,7 +47,7 @@ internal sealed record MarkedUpCosts(CostAnswer Answer, IReadOnlyList<double> Ma
 }
 
 /// <summary>
-/// Re-auction of unawarded tasks, and of held ones that are not about to start: agents report their costs, the
+/// Re-auction of unawarded tasks, and of held tasks that are not about to start: agents report their costs, the
 /// dispatcher searches for a better assignment, and moves tasks only if the joint objective falls. Agents that do not
 /// reply keep their tasks. A result that later events have made invalid is discarded.
 /// </summary>
@@ -56,29 +56,37 @@ internal sealed class Reauction(CrewState crew)
     /// <summary>Limit on placements tried before the opening, at effort 1.</summary>
     public const long Tries = 1_000_000;
 
-    /// <summary>The same limit during execution, for each award since the last re-auction; so the time of a run grows
-    /// with its tasks.</summary>
+    /// <summary>
+    /// Limit on placements tried during execution, per award since the last re-auction. This keeps a run's time
+    /// proportional to its number of tasks.
+    /// </summary>
     private const long TriesPerAward = 30_000;
 
-    /// <summary>A failure or a change of speed counts as so many awards, and no re-auction counts more.</summary>
+    /// <summary>
+    /// A failure or a change of speed counts as this many awards, which is also the cap on the count.
+    /// </summary>
     private const int MaxAwards = 4;
 
-    /// <summary>From so many awards on, plans are also made from scratch.</summary>
+    /// <summary>From this many awards on, the re-auction also makes plans from scratch.</summary>
     private const int ManyAwards = 3;
 
     /// <summary>The share of the mean duration of a task that a re-auction may take during execution.</summary>
-    private const double Haste = 0.01;
+    private const double TimeShare = 0.01;
 
-    /// <summary>A crew of fewer agents holds a re-auction after every award.</summary>
+    /// <summary>A crew with fewer agents than this holds a re-auction after every award.</summary>
     private const int ManyAgents = 24;
 
-    /// <summary>A larger one waits for at most one award for each so many agents.</summary>
+    /// <summary>A larger crew waits between re-auctions for at most one award per this many agents.</summary>
     private const int AgentsPerAward = 6;
 
-    /// <summary>Before the opening, an agent takes part if so many round trips to it fit in.</summary>
+    /// <summary>
+    /// Before the opening, a distant agent takes part if this many round trips to it fit into the remaining time.
+    /// </summary>
     private const int RoundTripsToOpening = 10;
 
-    /// <summary>At a loss of 40 %, all of so many calls to an agent are in vain in 3 % of the re-auctions.</summary>
+    /// <summary>
+    /// The most calls to a silent agent. At 40 % message loss, all of them fail in 3 % of the re-auctions.
+    /// </summary>
     private const int MaxCalls = 8;
 
     private readonly List<int> _tasks = [];
@@ -92,13 +100,17 @@ internal sealed class Reauction(CrewState crew)
 
     public bool IsOpen { get; private set; }
 
-    /// <summary>With a directory the messages for a task must not grow with the crew.</summary>
+    /// <summary>
+    /// False with the rule <c>plain</c>, and with a directory, where the messages per task must not grow with the crew.
+    /// </summary>
     public bool IsEnabled => Plan.HasReauctions;
 
     private CrewPlan Plan => crew.Plan;
 
-    /// <summary>How many awards count as one. A re-auction asks all agents, while an award changes one queue; and the
-    /// shorter the queues are, the less it can gain.</summary>
+    /// <summary>
+    /// The number of awards between re-auctions. It grows with the crew, because a re-auction asks all agents while an
+    /// award changes one queue. It also grows as queues get shorter, because there is less to gain.
+    /// </summary>
     private int Interval
     {
         get
@@ -108,7 +120,7 @@ internal sealed class Reauction(CrewState crew)
         }
     }
 
-    /// <summary>Takes note of changes, which the next re-auction may spend time on.</summary>
+    /// <summary>Counts changes since the last re-auction; they determine the search budget of the next.</summary>
     public void Note(AllocationChange changes)
     {
         if ((changes & (AllocationChange.Lost | AllocationChange.Back)) != 0 || _speedChanges != crew.SpeedChanges)
@@ -181,7 +193,7 @@ internal sealed class Reauction(CrewState crew)
     {
         MarkedUpCosts? costs = message is CostAnswer plain ? new(plain, Markups: []) : message as MarkedUpCosts;
         return costs is not null && _costs.Take(sender, costs.Answer.Round, costs) && _costs.TryEnd()
-            ? Think(context)
+            ? Optimize(context)
             : null;
     }
 
@@ -194,13 +206,15 @@ internal sealed class Reauction(CrewState crew)
         }
 
         _costs.RepeatIfDue(context, tag, _ => CallNumbered(_costs.Number));
-        return _costs.OnTimer(tag) ? Think(context) : null;
+        return _costs.OnTimer(tag) ? Optimize(context) : null;
     }
 
     private CostCall CallNumbered(int round) => new(round, [.. _tasks.Select(task => (task, crew.PartCountOf(task)))]);
 
-    /// <summary>How often an agent is asked that does not answer. If its answer is only lost, it may be the one that
-    /// has too much work, or too little.</summary>
+    /// <summary>
+    /// How often to call an agent that does not answer. Retries matter on a lossy network: the agent whose answer is
+    /// lost may be the overloaded or idle one.
+    /// </summary>
     private int CallsFor(AgentContext context, SimDuration wait) =>
         context.IsNetworkLossy && Plan.ContractNet.StatedReplyWithin is null
             ? (int)Math.Clamp(SpareSeconds(context.Now) / wait.Seconds, 1, MaxCalls)
@@ -208,18 +222,22 @@ internal sealed class Reauction(CrewState crew)
 
     /// <summary>The time that a re-auction can spend on waiting for answers.</summary>
     private double SpareSeconds(SimTime now) =>
-        Math.Max(Haste * crew.Tasks.Objective.MeanSeconds, (Plan.Opening - now).Seconds / RoundTripsToOpening);
+        Math.Max(TimeShare * crew.Tasks.Objective.MeanSeconds, (Plan.Opening - now).Seconds / RoundTripsToOpening);
 
-    /// <summary>The agents that are up, without those that are so far away that waiting for them would cost more than
-    /// the re-auction gains. They keep their tasks.</summary>
+    /// <summary>
+    /// The agents that are up, except those so distant that waiting for them would cost more than the re-auction gains.
+    /// Distant agents keep their tasks.
+    /// </summary>
     private int[] NearAgents(SimTime now)
     {
         double spare = SpareSeconds(now);
         return [.. crew.Up.Where(agent => crew.Tasks.Links.IsNear(agent) || Plan.RoundTripTo(agent).Seconds <= spare)];
     }
 
-    /// <summary>The messages of a re-auction grow with the waiting tasks, and so are largest when a narrow network is
-    /// behind with its work already.</summary>
+    /// <summary>
+    /// Whether sending the calls and answers would take longer than <c>replyWithin</c>. These messages grow with the
+    /// waiting tasks, so they are largest when a slow network is already congested.
+    /// </summary>
     private bool WouldJamNetwork(AgentContext context, int[] agents, int tasks)
     {
         int bytes = CostCall.BytesFor(tasks) + CostAnswer.BytesFor(tasks);
@@ -235,26 +253,28 @@ internal sealed class Reauction(CrewState crew)
             : progress.Phase == TaskPhase.Open;
     }
 
-    /// <summary>When tasks that move have reached their new holders at the latest.</summary>
+    /// <summary>The latest time at which moved tasks reach their new holders.</summary>
     private SimTime HandedOver(AgentContext context) => context.Now + (Plan.ThinkingStep * _tries) + (_arrival * 4);
 
-    /// <summary>Limit on placements tried; also limited by the time until the opening, or by the length of the tasks.
+    /// <summary>
+    /// The limit on placements tried, bounded by the time until the opening or by the mean task duration.
     /// </summary>
     private long TriesFor(AgentContext context)
     {
         double TriesIn(double micros) => micros / Math.Max(1e-9, Plan.ThinkingStep.Micros);
         double effort = Plan.Options.Effort;
         long most = TriesPerAward * Math.Max(1, _awards / Interval);
-        double hurried = effort * Math.Clamp(TriesIn(Haste * crew.Tasks.Objective.MeanSeconds * 1e6), 20_000, most);
+        double hurried =
+            effort * Math.Clamp(TriesIn(TimeShare * crew.Tasks.Objective.MeanSeconds * 1e6), 20_000, most);
 
-        // Costs are asked for before, and a plan may exceed its limit a little.
+        // Leave time to collect the costs first, and a margin because a search may slightly exceed its limit.
         double left = TriesIn(0.9 * ((Plan.Opening - context.Now).Micros - (_arrival * 8).Micros));
         return (long)(left > hurried ? Math.Min(Tries * effort, left) : hurried);
     }
 
     /// <summary>Computes new queues from the reported costs.</summary>
     /// <returns>The resulting awards; null if the computation takes simulated time.</returns>
-    private PlannedAward[]? Think(AgentContext context)
+    private PlannedAward[]? Optimize(AgentContext context)
     {
         int silent = _costs.Awaited.Count;
         CrewForecast.UpdateExpectedTimes(crew, context.Now);
@@ -266,9 +286,9 @@ internal sealed class Reauction(CrewState crew)
             return [];
         }
 
-        var board = new QueueBoard(
+        var board = new QueuePlanEvaluator(
             crew, snapshot with { Problem = AsAnswered(snapshot) }, context.Now, HandedOver(context), _arrival);
-        var found = new QueueImprovement(Plan, board, context.Stream(StreamPurposes.Reauction), _tries);
+        var found = new ReauctionOptimizer(Plan, board, context.Stream(StreamPurposes.Reauction), _tries);
         found.Run(isThorough: _awards >= ManyAwards * Interval || context.Now < Plan.Opening);
         _awards = 0;
         double present = board.PresentPrice;
@@ -298,7 +318,7 @@ internal sealed class Reauction(CrewState crew)
         TaskCost CostOf(int agent, int task) => answers[agent] is { } costs && MayTake(costs, snapshot.Tasks[task])
             ? costs.Answer.Costs[asked[task]]
             : new(double.PositiveInfinity, 0, 0);
-        bool MayTake(MarkedUpCosts costs, int task) => !hasOwnBids || IsNoDearerThanHolders(costs, task);
+        bool MayTake(MarkedUpCosts costs, int task) => !hasOwnBids || IsMarkupWithinHolders(costs, task);
         PairTable TableOf(Func<TaskCost, double, double> value) =>
             PairTable.Of(answers.Length, asked.Length, (a, t) => value(CostOf(a, t), discounts[a]));
 
@@ -318,9 +338,11 @@ internal sealed class Reauction(CrewState crew)
         };
     }
 
-    /// <summary>The search compares built-in costs, so it must not move a task to an agent whose own bid would lose.
+    /// <summary>
+    /// Whether an agent's markup on a task is no higher than that of the holders. The search compares built-in costs,
+    /// so it must not move a task to an agent whose custom bid would lose.
     /// </summary>
-    private bool IsNoDearerThanHolders(MarkedUpCosts costs, int task)
+    private bool IsMarkupWithinHolders(MarkedUpCosts costs, int task)
     {
         const double Rounding = 1e-9;
         int at = _tasks.BinarySearch(task);
@@ -332,7 +354,7 @@ internal sealed class Reauction(CrewState crew)
     }
 
     /// <summary>Ends the re-auction.</summary>
-    /// <returns>The awards of all moves, or none if one has become invalid.</returns>
+    /// <returns>The awards of all moves; empty if any move has become invalid.</returns>
     private PlannedAward[] Close(AgentContext context, IReadOnlyList<Move> moves)
     {
         Reset();
@@ -374,8 +396,11 @@ internal sealed class ReauctionParticipant(WorkerAgent worker) : AllocationParti
         context.Send(sender, isChanged ? new MarkedUpCosts(answer, markups) : (IMessage)answer);
     }
 
-    /// <summary>The rule is asked about the bid that the agent would make if it did not hold the task, or else had an
-    /// empty queue. A task that it cannot take even then has no markup, since it has no cost.</summary>
+    /// <summary>
+    /// The markup of the agent's <see cref="BidRule"/> on each task. The rule is given the bid that the agent would
+    /// make if it did not hold the task or, if that is a refusal, with an empty queue. A task that the agent refuses
+    /// even then has no markup.
+    /// </summary>
     private double[] MarkupsOf(AgentContext context, CostCall call)
     {
         QueueForecast queue = Worker.ForecastQueue(context);

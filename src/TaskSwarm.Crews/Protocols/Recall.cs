@@ -8,24 +8,26 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.Crews.Protocols;
 
 /// <summary>
-/// Asks all unstarted tasks back when an agent has returned or changed its speed, for protocols that never move an
-/// award. They then allocate those tasks by their own rules.
+/// Recalls unstarted tasks when an agent has returned or changed its speed, for protocols that never move an award. The
+/// protocol then reallocates those tasks by its own rules.
 /// </summary>
 internal sealed class Recall(CrewState crew, ContractNetInitiator contractNet)
 {
-    /// <summary>The messages in a row that settle what a returning agent still holds.</summary>
+    /// <summary>
+    /// The number of consecutive messages needed to establish which tasks a returning agent still holds.
+    /// </summary>
     private const int MessagesToReconcile = 4;
 
     private SimTime _dueAt = SimTime.Never;
     private SimTime _replyBy;
     private int _speedChanges = crew.SpeedChanges;
 
-    /// <summary>Whether it has ever asked tasks back.</summary>
+    /// <summary>Whether tasks have ever been recalled.</summary>
     public bool HasHappened { get; private set; }
 
     private bool HasSpeedChanged => _speedChanges != crew.SpeedChanges;
 
-    /// <summary>The unstarted tasks of single agents that are heard.</summary>
+    /// <summary>The unstarted tasks that are held by a single agent that is up.</summary>
     private IEnumerable<int> Movable =>
         crew.In(TaskPhase.Held).Where(task => crew[task].Team is [int holder] && crew.IsUp(holder));
 
@@ -37,8 +39,8 @@ internal sealed class Recall(CrewState crew, ContractNetInitiator contractNet)
         }
     }
 
-    /// <summary>Asks the tasks back if that is due; to be called between two negotiations.</summary>
-    /// <returns>Whether the next negotiation should wait, so that it has all of them on offer.</returns>
+    /// <summary>Recalls the tasks if a recall is due. Call it between two negotiations.</summary>
+    /// <returns>Whether the next negotiation should wait until all recalled tasks are back.</returns>
     public bool Collect(AgentContext context)
     {
         if (_dueAt <= context.Now)
@@ -59,7 +61,7 @@ internal sealed class Recall(CrewState crew, ContractNetInitiator contractNet)
         return context.Now < _replyBy && Movable.Any(task => contractNet.IsAskedBack(new TaskId(task)));
     }
 
-    /// <summary>Timers are lost in a crash, so it waits for none.</summary>
+    /// <summary>Stops waiting for timers, which a crash loses; a pending recall becomes due at once.</summary>
     public void OnRestart()
     {
         _replyBy = SimTime.Zero;
@@ -75,8 +77,10 @@ internal sealed class Recall(CrewState crew, ContractNetInitiator contractNet)
         return context.Now + delay;
     }
 
-    /// <summary>If only time counts, the plan stays unless some agent would finish a task before its holder. That
-    /// spares an auction after each short gap in a bad link.</summary>
+    /// <summary>
+    /// Whether a recall could help. If only time counts, it can help only if some agent would finish a task before its
+    /// holder. This avoids an auction after every short outage of a bad link.
+    /// </summary>
     private bool MayGain(SimTime now)
     {
         if (crew.Plan.Whole.Objective is not { IsTimed: true, Cost: 0, Distance: 0 })
@@ -90,8 +94,11 @@ internal sealed class Recall(CrewState crew, ContractNetInitiator contractNet)
         return Movable.Any(task => crew.Up.Any(agent => IsSooner(agent, task)));
     }
 
-    /// <summary>The queues of slowed agents, and of the latest tasks an even share for each agent that has no queue. In
-    /// a large crew some agent returns all the time, so the calls that follow must not grow with the crew.</summary>
+    /// <summary>
+    /// The tasks to recall in a large crew: the queues of slowed agents, plus an even share of the latest tasks for
+    /// each agent without a queue. In a large crew agents return all the time, so the number of recalled tasks must not
+    /// grow with the crew.
+    /// </summary>
     private IEnumerable<int> Surplus()
     {
         int[] latest = [.. Movable.OrderByDescending(task => crew[task].Order)];
@@ -101,7 +108,10 @@ internal sealed class Recall(CrewState crew, ContractNetInitiator contractNet)
             .Union(latest.Where(task => HasSpeedChanged && crew.SpeedFactorOf(crew[task].Team[0]) < 1));
     }
 
-    /// <summary>From the end of each queue, or a worker would set out for each next task in turn.</summary>
+    /// <summary>
+    /// Recalls tasks starting from the end of each queue; otherwise a worker would set out for each next task just
+    /// before it is recalled.
+    /// </summary>
     private void AskBack(AgentContext context, IEnumerable<int> tasks)
     {
         foreach (TaskId task in tasks.OrderByDescending(task => crew[task].Order).Select(task => new TaskId(task)))

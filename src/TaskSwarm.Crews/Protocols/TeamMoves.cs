@@ -3,13 +3,17 @@ using TaskSwarm.Kernel.Random;
 
 namespace TaskSwarm.Crews.Protocols;
 
-/// <summary>The moves of a <see cref="QueueSearch"/> that change the members of coalitions. Every team that they form
-/// has all skills of its task, and no member that it could do without.</summary>
+/// <summary>
+/// The moves of a <see cref="QueueSearch"/> that change the members of coalitions. Every team that they form covers all
+/// skills of its task and has no redundant member.
+/// </summary>
 internal sealed class TeamMoves(AllocationProblem problem, RandomStream random)
 {
     private readonly int[]?[] _able = new int[problem.Tasks.Count][];
 
-    /// <summary>Lets a random agent join the team of a task, in place of those whom it makes redundant.</summary>
+    /// <summary>
+    /// Adds a random agent to a task's team, removes a random member, and covers any missing skills with other agents.
+    /// </summary>
     /// <returns>Whether the team has changed.</returns>
     public bool Recruit(QueuePlan plan, int task)
     {
@@ -34,8 +38,7 @@ internal sealed class TeamMoves(AllocationProblem problem, RandomStream random)
         return Form(plan, task, candidates.Prepend(newcomer).Append(leaver).Where(agent => agent >= 0));
     }
 
-    /// <summary>Lets two agents trade places in all teams from a position of the order on, where skills allow.
-    /// </summary>
+    /// <summary>Swaps two agents in all teams from a position in the order onwards, where skills allow.</summary>
     /// <returns>Whether a team has changed.</returns>
     public bool ExchangeRest(QueuePlan plan, int at)
     {
@@ -63,7 +66,9 @@ internal sealed class TeamMoves(AllocationProblem problem, RandomStream random)
         return hasChanged;
     }
 
-    /// <summary>Gives a task to the first candidates that have its skills together, if there are such.</summary>
+    /// <summary>
+    /// Forms a task's team from the first candidates that together cover its skills; false if they cannot.
+    /// </summary>
     private bool Form(QueuePlan plan, int task, IEnumerable<int> candidates)
     {
         ulong needed = problem.Tasks[task].Skills;

@@ -8,7 +8,9 @@ using static System.FormattableString;
 
 namespace TaskSwarm.Crews.Recovery;
 
-/// <summary>Lets a worker's running jobs write their checkpoints, and fail by their chance.</summary>
+/// <summary>
+/// Makes a worker's running jobs write their checkpoints, and fail at random according to their failure model.
+/// </summary>
 internal sealed class Attempts(CrewMember member, WorkQueue queue, Teamwork teamwork)
 {
     public CheckpointTransfers Transfers { get; } = new(member, queue);
@@ -37,7 +39,7 @@ internal sealed class Attempts(CrewMember member, WorkQueue queue, Teamwork team
 
         if (failure is not null)
         {
-            // By the task's name, so that it fails alike under every strategy.
+            // Seeded by the task's name, so that the task fails in the same way under every strategy.
             string attempt = Invariant($"failure {queue.RestorePoints[job.Task].Failures}");
             var stream = new RandomStream(member.Plan.Seed, member.Tasks.NameOf(job.Task), attempt);
             job.FailsAt = stream.NextDouble() < failure.Chance ? work * stream.NextDouble() : null;
@@ -73,7 +75,9 @@ internal sealed class Attempts(CrewMember member, WorkQueue queue, Teamwork team
         ScheduleNext(context, job);
     }
 
-    /// <summary>A job that had to start without the store is given back if the store turns out to be further.</summary>
+    /// <summary>
+    /// Handles the store's answer. A job that started without it is given back if the store has a later checkpoint.
+    /// </summary>
     public void OnAnswer(AgentContext context, RestorePoint point)
     {
         Transfers.OnAnswer(context.Now, point);
@@ -107,10 +111,10 @@ internal sealed class Attempts(CrewMember member, WorkQueue queue, Teamwork team
 /// <param name="Share">The share of the task's work that it saves.</param>
 /// <param name="WorkLeft">The <see cref="Job.Work"/> that is left when it is written.</param>
 /// <param name="ShareStep">The share from one checkpoint to the next.</param>
-/// <param name="WorkStep">The microseconds of work from one to the next.</param>
+/// <param name="WorkStep">The microseconds of work between two checkpoints.</param>
 internal sealed record NextCheckpoint(double Share, double WorkLeft, double ShareStep, double WorkStep)
 {
-    /// <summary>Null if the job ends first.</summary>
+    /// <summary>The checkpoint after this one; null if the job ends first.</summary>
     public NextCheckpoint? Following() =>
         WorkLeft - WorkStep >= 1 ? this with { Share = Share + ShareStep, WorkLeft = WorkLeft - WorkStep } : null;
 

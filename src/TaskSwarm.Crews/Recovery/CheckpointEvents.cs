@@ -6,11 +6,15 @@ using static System.FormattableString;
 
 namespace TaskSwarm.Crews.Recovery;
 
-/// <summary>A checkpoint with a share of a task's work is written. It has yet to reach the store.</summary>
+/// <summary>
+/// A checkpoint that saves <c>Share</c> of a task's work has been written, but has not reached the store yet.
+/// </summary>
 [OfNewScenarios]
 internal sealed record CheckpointWritten(TaskId Task, double Share, SimDuration Took) : DomainEvent;
 
-/// <summary>The work that has just begun goes on from a checkpoint with a share of the task's work.</summary>
+/// <summary>
+/// The work that has just begun resumes from a checkpoint that saved <c>Share</c> of the task's work.
+/// </summary>
 [OfNewScenarios]
 internal sealed record CheckpointRestored(TaskId Task, double Share) : DomainEvent, IExplainedEvent
 {

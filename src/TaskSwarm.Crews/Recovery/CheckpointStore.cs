@@ -4,13 +4,15 @@ using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.Crews.Recovery;
 
-/// <summary>The dispatcher's side of checkpoints and retries. Checkpoints lie beside the <see cref="OutputStore"/>.
+/// <summary>
+/// The dispatcher's side of checkpoints and retries. Checkpoints are stored at the same network location as the
+/// <see cref="OutputStore"/>.
 /// </summary>
 internal sealed class CheckpointStore(CrewState crew)
 {
     public void Save(AgentContext context, AgentId worker, CheckpointUploaded upload)
     {
-        if (crew[upload.Task].Phase < TaskPhase.Done && OutputStore.IsOnTheWay(context, worker))
+        if (crew[upload.Task].Phase < TaskPhase.Done && OutputStore.BothReachStore(context, worker))
         {
             crew.RestorePoints.Merge(new RestorePoint(upload.Task, upload.Share, Failures: 0));
             Answer(context, worker, upload.Task);
@@ -19,7 +21,7 @@ internal sealed class CheckpointStore(CrewState crew)
 
     public void Answer(AgentContext context, AgentId worker, int task)
     {
-        if (crew.RestorePoints[task].Share == 0 || OutputStore.IsOnTheWay(context, worker))
+        if (crew.RestorePoints[task].Share == 0 || OutputStore.BothReachStore(context, worker))
         {
             context.Send(worker, crew.RestorePoints[task]);
         }

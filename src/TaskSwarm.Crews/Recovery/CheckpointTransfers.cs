@@ -7,12 +7,12 @@ using static TaskSwarm.Crews.CrewAgents;
 namespace TaskSwarm.Crews.Recovery;
 
 /// <summary>
-/// Moves a worker's checkpoints to and from the <see cref="CheckpointStore"/>. A transfer that a cut interrupts goes on
-/// where it stopped, and a crash ends it. Peers have no store, so each keeps its own checkpoints.
+/// Moves a worker's checkpoints to and from the <see cref="CheckpointStore"/>. A transfer interrupted by a network
+/// outage resumes where it stopped; a crash aborts it. Peers have no store, so each keeps its own checkpoints.
 /// </summary>
-/// <remarks>Packets are not simulated, so the engine says how long a transfer stood still. A worker could tell that
-/// from its own connection: it asks only about the time that a transfer has run so far, and learns neither the cause
-/// nor the end of a cut. That the store has a checkpoint, it learns only by a message.
+/// <remarks>Packets are not simulated, so the engine reports how long a transfer was stalled. A real worker could
+/// measure that on its own connection: it asks only about the elapsed time of a transfer, and learns neither the cause
+/// nor the end of an outage. It learns that the store has a checkpoint only by a message.
 /// <para>If a unit asks the store for a checkpoint and gets no answer within about a lease, it starts the task from the
 /// beginning. It gives that work up if it later learns of a checkpoint that has saved more.</para>
 /// </remarks>
@@ -40,9 +40,11 @@ internal sealed class CheckpointTransfers(CrewMember member, WorkQueue queue)
         }
     }
 
-    /// <summary>Fetches the restore point of a job that is next. If the store stays silent, the job starts over.
+    /// <summary>
+    /// Fetches the restore point of the job that is about to start. If the store does not answer, the job starts from
+    /// the beginning.
     /// </summary>
-    /// <returns>When to call again; the present if the job can start.</returns>
+    /// <returns>When to call again; the current time if the job can start.</returns>
     public SimTime Restore(AgentContext context, Job job)
     {
         SimTime now = context.Now;
@@ -142,8 +144,8 @@ internal sealed class CheckpointTransfers(CrewMember member, WorkQueue queue)
 /// <summary>A <see cref="RestoreQuery"/> without an answer.</summary>
 internal sealed record PendingQuery(SimTime RepeatAt, SimTime Timeout);
 
-/// <summary>A <see cref="CheckpointDownload"/> that was cut, with the time that its missing bytes take.</summary>
+/// <summary>An interrupted <see cref="CheckpointDownload"/>, with the time needed for its remaining bytes.</summary>
 internal sealed record PartialDownload(double Share, SimDuration Left);
 
-/// <summary>The transfer of a checkpoint that has a share of its task's work.</summary>
+/// <summary>The download of a checkpoint that saves <c>Share</c> of its task's work.</summary>
 internal sealed record CheckpointDownload(double Share, SimTime Since, SimTime Until);

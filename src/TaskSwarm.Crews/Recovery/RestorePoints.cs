@@ -2,7 +2,9 @@ using TaskSwarm.Kernel.Events;
 
 namespace TaskSwarm.Crews.Recovery;
 
-/// <summary>Where the next attempt at a task begins. It is the store's answer to each message about the task.</summary>
+/// <summary>
+/// Where the next attempt at a task resumes. The store sends it in answer to every message about the task.
+/// </summary>
 /// <param name="Task">The task or part.</param>
 /// <param name="Share">The share of its work in the latest stored checkpoint, from 0 to below 1.</param>
 /// <param name="Failures">The number of attempts that have failed by the task's <see cref="FailureModel"/>.</param>
@@ -24,7 +26,7 @@ internal sealed class RestorePoints
     public RestorePoint this[int task] =>
         _points.GetValueOrDefault(task) ?? new RestorePoint(task, Share: 0, Failures: 0);
 
-    /// <summary>Keeps the greater values, since messages may overtake each other.</summary>
+    /// <summary>Keeps the greater values, since messages may arrive out of order.</summary>
     public void Merge(RestorePoint point)
     {
         (int task, double share, int failures) = this[point.Task];
@@ -35,7 +37,9 @@ internal sealed class RestorePoints
 
     public void Remove(int task) => _points.Remove(task);
 
-    /// <summary>The speed factor by which to plan a task: with half of it saved, an agent is as good as twice as fast.
+    /// <summary>
+    /// The effective speed factor for planning a task: if a checkpoint has saved half of the work, the agent counts as
+    /// twice as fast.
     /// </summary>
     public double SpeedFor(int task, double speedFactor) =>
         !IsEmpty && _points.TryGetValue(task, out RestorePoint? point) ? speedFactor / (1 - point.Share) : speedFactor;

@@ -4,17 +4,20 @@ using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Crews.Recovery;
 
-/// <summary>How a task saves its progress, and how it fails; null for what it does not do.</summary>
+/// <summary>A task's checkpoint model and failure model; each is null if the task has none.</summary>
 internal readonly record struct TaskRecovery(CheckpointModel? Checkpoint, FailureModel? Failure);
 
-/// <summary>The section <c>checkpoint</c>. A task computes and writes by turns, and writes none at its end.</summary>
+/// <summary>
+/// The section <c>checkpoint</c>. A task alternates between computing and writing a checkpoint, and writes no
+/// checkpoint at its end.
+/// </summary>
 [Section("the checkpoints")]
 internal sealed record CheckpointModel(
     [Duration("time of computing between two checkpoints", Above = "0s", Max = "3650d")] SimDuration Every,
     [Duration("time for which a checkpoint stops the task", Max = "365d", Default = "0s")] SimDuration Takes,
     [Field("size, which goes to and from the store at the unit's bandwidth", Default = "0B")] long Bytes)
 {
-    /// <summary>The microseconds that some of computing take with their checkpoints.</summary>
+    /// <summary>Adds the time for writing checkpoints to a computing time, in microseconds.</summary>
     public long AddTo(long computing) => AllocationProblem.PlannedMicros(
         computing + ((double)Takes.Micros * (Math.Max(0, computing - 1) / Every.Micros)));
 

@@ -5,10 +5,11 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.Crews.Protocols;
 
 /// <summary>
-/// Prices the plans of a re-auction as workers would carry them out: from where they are, with the inputs and set-ups
-/// that they have, within their shifts, and with the time that it takes to hand a task over.
+/// Evaluates the objective ("price") of a re-auction's candidate plans as workers would execute them: from their
+/// current positions, with the inputs and set-ups that they have, within their shifts, and including the time to hand a
+/// task over.
 /// </summary>
-internal sealed class QueueBoard
+internal sealed class QueuePlanEvaluator
 {
     private readonly CrewState _crew;
     private readonly CrewTasks _tasks;
@@ -22,25 +23,29 @@ internal sealed class QueueBoard
     private readonly bool _areSeparate;
     private readonly PlannedTransfers? _transfers;
 
-    /// <summary>The part of each agent in the last plan that was priced, and in the last that was kept.</summary>
+    /// <summary>
+    /// Each agent's part of the price in the last plan evaluated, and in the plan saved by <see cref="Keep"/>.
+    /// </summary>
     private readonly Share[] _shares;
     private readonly Share[] _kept;
 
-    /// <summary>The part of each agent if it gets no task, and the totals of those parts.</summary>
+    /// <summary>Each agent's part of the price if it gets no task, and the totals of those parts.</summary>
     private readonly Share[] _idle;
     private readonly Totals _allIdle;
 
-    /// <summary>The agents with tasks in the last plan. Only they are looked at, so a large crew takes no longer.
+    /// <summary>
+    /// The agents with tasks in the last plan. Only these are evaluated, so the time does not grow with the crew.
     /// </summary>
     private readonly List<int> _used = [];
     private readonly bool[] _isUsed;
 
     /// <param name="crew">What the dispatcher knows.</param>
     /// <param name="snapshot">The tasks that may move, with the costs that agents have reported.</param>
-    /// <param name="now">The time.</param>
+    /// <param name="now">The current time.</param>
     /// <param name="handedOver">When a task that moves reaches its new holder.</param>
     /// <param name="arrival">The longest time that a message of the re-auction takes.</param>
-    public QueueBoard(CrewState crew, CrewSnapshot snapshot, SimTime now, SimTime handedOver, SimDuration arrival)
+    public QueuePlanEvaluator(
+        CrewState crew, CrewSnapshot snapshot, SimTime now, SimTime handedOver, SimDuration arrival)
     {
         _arrival = arrival;
         _crew = crew;
@@ -85,7 +90,7 @@ internal sealed class QueueBoard
 
     public AllocationProblem Problem { get; }
 
-    /// <summary>The awards as they are.</summary>
+    /// <summary>The plan of the current awards.</summary>
     public QueuePlan Present { get; }
 
     public double PresentPrice { get; }
@@ -93,9 +98,11 @@ internal sealed class QueueBoard
     /// <summary>Placements tried so far.</summary>
     public long Tried { get; private set; }
 
-    /// <summary>The price of a plan, lower is better; infinite if it has no place for a task that has one now.
-    /// <paramref name="changed"/> names the only two agents whose queues differ from the plan that was kept; null for
-    /// any.</summary>
+    /// <summary>
+    /// The price of a plan; lower is better. Infinite if the plan cannot place a task that is placed now.
+    /// <paramref name="changed"/> names the only two agents whose queues differ from the plan saved by
+    /// <see cref="Keep"/>; null if any queue may differ.
+    /// </summary>
     public double Price(QueuePlan plan, (int One, int Other)? changed = null)
     {
         (int one, int other) = _areSeparate && changed is { One: >= 0, Other: >= 0 } two ? two : (-1, -1);
@@ -126,10 +133,12 @@ internal sealed class QueueBoard
         return sum + Total();
     }
 
-    /// <summary>Makes the plan that was priced last the one that later ones differ from.</summary>
+    /// <summary>Saves the last evaluated plan as the baseline for incremental evaluation.</summary>
     public void Keep() => _shares.CopyTo(_kept, 0);
 
-    /// <summary>The awards of a plan. A held task without a place waits behind all others with its holders.</summary>
+    /// <summary>
+    /// The awards of a plan. A held task that the plan does not place stays with its holders, behind all other tasks.
+    /// </summary>
     public IEnumerable<PlannedAward> AwardsOf(QueuePlan plan)
     {
         Price(plan);
@@ -144,8 +153,10 @@ internal sealed class QueueBoard
         }).Where(award => award.Team.Count > 0).OrderBy(award => award.Order).ThenBy(award => award.Task.Number);
     }
 
-    /// <summary>The plan in which tasks that are alike for their agent have swapped their places, so that the oldest
-    /// comes first; null if it does already, or if it does not matter which task waits.</summary>
+    /// <summary>
+    /// Reorders interchangeable tasks of each agent so that the oldest comes first. Null if they already are in that
+    /// order, or if the objective does not depend on which task waits.
+    /// </summary>
     public QueuePlan? InOrderOfArrival(QueuePlan plan)
     {
         Reservations reservations = _tasks.Reservations;
@@ -172,7 +183,9 @@ internal sealed class QueueBoard
     private (int Agent, double Micros, int Slots, long Memory) SortOf(int task, int agent) =>
         (agent, Problem.Duration[agent, task], Problem.Tasks[task].Slots, Problem.Tasks[task].Memory);
 
-    /// <summary>Limits the delay of each task after which others have arrived, from its end in the present plan.
+    /// <summary>
+    /// Sets a latest end for each task after which other tasks have arrived: its end in the current plan plus the slack
+    /// of its reservation.
     /// </summary>
     private void Reserve()
     {
@@ -205,7 +218,7 @@ internal sealed class QueueBoard
         }
     }
 
-    /// <summary>Begins an agent's part of the plan that is being priced, unless it is begun.</summary>
+    /// <summary>Initialises an agent's part of the plan being evaluated, on the agent's first use.</summary>
     private void Use(int agent, bool isAsKept)
     {
         if (_isUsed[agent])
@@ -235,7 +248,7 @@ internal sealed class QueueBoard
             totals = totals.With(_shares[agent], instead: _idle[agent]);
         }
 
-        return totals.Cost + (_weights.Makespan * totals.Latest) + (_tasks.Objective.Tidiness * totals.Finishes)
+        return totals.Cost + (_weights.Makespan * totals.Latest) + (_tasks.Objective.FinishWeight * totals.Finishes)
             + (_weights.Imbalance * (totals.Busiest - (totals.Loads / _shares.Length)));
     }
 
@@ -293,7 +306,10 @@ internal sealed class QueueBoard
         return entry.MustStay ? double.PositiveInfinity : _weights.Unplaced;
     }
 
-    /// <summary>When the inputs that the re-auction places are at an agent; never if one has no place.</summary>
+    /// <summary>
+    /// When the inputs produced by tasks of the re-auction reach an agent; <see cref="SimTime.Never"/> if a producer is
+    /// not placed.
+    /// </summary>
     private SimTime InputsAt(QueuePlan plan, int t, int agent, SimTime ready)
     {
         if (_transfers is not null)
@@ -324,12 +340,13 @@ internal sealed class QueueBoard
             _transfers is null && !Array.Exists(entry.Inputs, input => _entries[input.Task].Task == maker);
         SimTime ready = _crew.InputsAt(entry.Task, _begun[agent].Agent, moves ? _handedOver : _now, IsOutside);
 
-        // Handing a task over takes messages, so it must gain more than their time.
+        // Handing a task over takes messages, so a move must gain more than the message delay costs.
         double effort = moves && entry.Holders.Length > 0 && _handedOver > _tasks.Plan.Opening
             ? _tasks.Objective.Pace * _arrival.Seconds
             : 0;
 
-        // The makespan counts one agent's end, so the tie-breaks of all together must stay as small as one.
+        // The makespan counts only one agent's end, so its weight is divided by the number of agents to keep the sum of
+        // all tie-breaks small.
         double tie = (_weights.Response + (_weights.Makespan / _begun.Length))
             * _tasks.TieBreaks.SecondsOf(_begun[agent].Agent, entry.Task);
         double delay = Problem.CanDo(agent, t) ? _crew.Load.DelayBy(_begun[agent].Agent, entry.Task, _now) : 0;
@@ -349,23 +366,24 @@ internal sealed class QueueBoard
     {
         public bool MustStay { get; set; }
 
-        /// <summary>The second by which its reservation lets it end.</summary>
+        /// <summary>The latest end that the task's reservation allows, in seconds.</summary>
         public double LatestEnd { get; set; } = double.PositiveInfinity;
 
         public SimTime Start { get; set; }
 
-        /// <summary><see cref="SimTime.Never"/> without a place.</summary>
+        /// <summary><see cref="SimTime.Never"/> if the task is not placed.</summary>
         public SimTime End { get; set; }
     }
 
-    /// <summary>An agent's part of the price: the cost of its tasks, and seconds until it is free and of its work.
+    /// <summary>
+    /// An agent's part of the price: the cost of its tasks, the seconds until it finishes, and its seconds of work.
     /// </summary>
     private record struct Share(double Cost, double Finish, double Load, bool IsKnown);
 
     /// <summary>The sums and maxima of the agents' parts.</summary>
     private readonly record struct Totals(double Cost, double Finishes, double Latest, double Loads, double Busiest)
     {
-        /// <summary>Replaces an agent's part by one with more work.</summary>
+        /// <summary>Replaces an agent's part with a part that has at least as much work.</summary>
         public Totals With(in Share share, in Share instead) => new(
             Cost + (share.Cost - instead.Cost), Finishes + (share.Finish - instead.Finish),
             Math.Max(Latest, share.Finish), Loads + (share.Load - instead.Load), Math.Max(Busiest, share.Load));

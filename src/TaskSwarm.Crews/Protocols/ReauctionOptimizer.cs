@@ -4,10 +4,11 @@ using TaskSwarm.Kernel.Random;
 namespace TaskSwarm.Crews.Protocols;
 
 /// <summary>
-/// The computation of a re-auction. It starts from the best of the present awards, the plan of the strategy's central
-/// form, and those of the simple rules, so that it expects to do no worse than any of them; then it searches.
+/// The optimisation step of a re-auction. It takes the best of the current awards, the plan of the strategy's central
+/// allocator, and the plans of simple dispatching rules, so that it expects to do no worse than any of them. It then
+/// improves that plan by local search.
 /// </summary>
-internal sealed class QueueImprovement(CrewPlan plan, QueueBoard board, RandomStream random, long tries)
+internal sealed class ReauctionOptimizer(CrewPlan plan, QueuePlanEvaluator board, RandomStream random, long tries)
 {
     /// <summary>Prices that differ by less than this share are equal.</summary>
     private const double Rounding = 1e-9;
@@ -43,7 +44,8 @@ internal sealed class QueueImprovement(CrewPlan plan, QueueBoard board, RandomSt
             Consider(plan.Strategies.CreateAllocator(rule, new StrategyOptions()), planned);
         }
 
-        // The search changes one team at a time, while the central form composes them all for each order.
+        // The local search changes one team at a time, whereas the central allocator forms all teams for each task
+        // order.
         if (!searches || isThorough || Problem.Tasks.Any(static task => task.IsCoalition))
         {
             long share = searches ? Math.Min(tries * 2 / 5, QueueSearch.PlansFor(Problem) * Pairs / 4) : tries;
@@ -59,7 +61,9 @@ internal sealed class QueueImprovement(CrewPlan plan, QueueBoard board, RandomSt
         RestoreOrderOfArrival();
     }
 
-    /// <summary>Equal tasks cost the same in any order, so one of them could be passed again and again for no gain.
+    /// <summary>
+    /// Restores arrival order among equal tasks. They cost the same in any order, so the search could otherwise
+    /// overtake the same task repeatedly for no gain.
     /// </summary>
     private void RestoreOrderOfArrival()
     {
@@ -74,7 +78,8 @@ internal sealed class QueueImprovement(CrewPlan plan, QueueBoard board, RandomSt
     /// <summary>The rules to start from, as long as the effort so far leaves time for them.</summary>
     private IEnumerable<string> AffordableRules()
     {
-        // Some rules compare all waiting tasks for each one that they place, and in a shop all do.
+        // Some rules compare all waiting tasks for each task that they place; with precedence, as in a job shop, all
+        // rules do.
         bool isSmall = (long)Problem.Tasks.Count * Problem.Tasks.Count <= 4 * tries;
         string likeliest = LikeliestRule();
         return Rules.OrderBy(rule => rule != likeliest)
@@ -84,7 +89,7 @@ internal sealed class QueueImprovement(CrewPlan plan, QueueBoard board, RandomSt
         bool IsQuick(string rule) => rule == likeliest && !Problem.HasPrecedence;
     }
 
-    /// <summary>The rule that aims at the objective.</summary>
+    /// <summary>The dispatching rule that best matches the objective.</summary>
     private string LikeliestRule()
     {
         AllocationObjective weights = Problem.Objective;
