@@ -10,8 +10,8 @@ using TaskSwarm.Cluster.Messages;
 
 namespace TaskSwarm.Cluster;
 
-/// <summary>Submits runs to a cluster, and asks for its status. With seed nodes it stays outside the membership, so
-/// neither its settings nor its connections can have a node removed.</summary>
+/// <summary>Submits runs to a cluster, and asks for the cluster's status. A client with seed nodes does not join the
+/// cluster, so neither its settings nor its connections can cause the removal of a node.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ClusterClient : IAsyncDisposable
 {
@@ -20,7 +20,7 @@ public sealed class ClusterClient : IAsyncDisposable
     private static readonly TimeSpan PollTime = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan LongSilence = TimeSpan.FromSeconds(10);
 
-    /// <summary>Nodes that a command has started for itself need time to come up.</summary>
+    /// <summary>The longer limit for local nodes that a command has started, which need time to come up.</summary>
     private static readonly TimeSpan LongLocalSilence = TimeSpan.FromSeconds(20);
 
     private readonly ClusterSettings _settings;
@@ -67,19 +67,20 @@ public sealed class ClusterClient : IAsyncDisposable
 
     /// <summary>Starts a client.</summary>
     /// <param name="settings">Cluster settings; without seed nodes the process starts a new cluster.</param>
-    /// <exception cref="ClusterSetupException">The process cannot join or start a cluster with them.</exception>
+    /// <exception cref="ClusterSetupException">The process cannot join or start a cluster with these settings.
+    /// </exception>
     public static ClusterClient Start(ClusterSettings settings) => Start(settings, static _ => { });
 
     /// <summary>Starts a client that reports refused and replaced connections, on any thread.</summary>
     internal static ClusterClient Start(ClusterSettings settings, Action<string> warn) => ClusterSystem.Start(
         settings, isNode: false, warn, system => new ClusterClient(settings, system), Serilog.Core.Logger.None);
 
-    /// <summary>Sentences for users on why the cluster does not answer.</summary>
+    /// <summary>Explains to the user why the cluster does not answer.</summary>
     internal string ExplainSilence()
     {
         if (IsInContact)
         {
-            // The answer of another version can be read only if it has the same fields.
+            // A coordinator of another version may seem silent: its answers can be read only if their fields match.
             return VersionObjection()
                 ?? $"A node answers, but the coordinator on {_contact.Last!.Oldest()?.Shown.Address} does not.";
         }
@@ -96,7 +97,8 @@ public sealed class ClusterClient : IAsyncDisposable
     /// answer.</summary>
     /// <param name="order">The run.</param>
     /// <param name="progress">Receives the run's progress, on any thread.</param>
-    /// <param name="silence">Receives the time since the last answer, if that is long.</param>
+    /// <param name="silence">Called with the length of the silence when the cluster has not answered for a long time.
+    /// </param>
     /// <param name="stop">Ends the run after its current window, or at once while it waits for nodes.</param>
     /// <returns>The run's ending, or the reason why it failed.</returns>
     public async Task<ClusterRunOutcome> RunAsync(
@@ -124,11 +126,11 @@ public sealed class ClusterClient : IAsyncDisposable
         return OutcomeOf(await ended.Task, changes.DivisionsBefore);
     }
 
-    /// <summary>Repeats a request to the queue of jobs, also while nodes are restarted. <paramref name="waits"/>
-    /// receives the time for which no node has answered, and then that for which the queue has not, on any thread.
+    /// <summary>Repeats a request to the job queue until it is answered, also across node restarts. Meanwhile
+    /// <paramref name="waits"/> is called, on any thread, with the time waited: first for any node, then for the queue.
     /// </summary>
-    /// <returns>Null if stopped, or after a silence of the timeout, which is longer once the queue has answered.
-    /// </returns>
+    /// <returns>Null if stopped or timed out. Once the queue has answered this client, the timeout is at least
+    /// <see cref="RunOrder.RecoveryTime"/>.</returns>
     /// <exception cref="ClusterSetupException">The cluster runs another version.</exception>
     internal async Task<JobNews?> AskQueueAsync(
         ClusterMessage request, TimeSpan timeout, Action<TimeSpan> waits, CancellationToken stop)
@@ -138,10 +140,10 @@ public sealed class ClusterClient : IAsyncDisposable
             timeout = RunOrder.RecoveryTime;
         }
 
-        // Who has edited a program can still list, fetch and cancel the jobs of its former build.
+        // A user who has edited a program can still list, fetch and cancel the jobs of its former build.
         ProgramVersion own = request is SubmitJob ? _settings.Version : _settings.Version with { Program = null };
         var clock = Stopwatch.StartNew();
-        await UntilContactAsync(() =>
+        await WaitForContactAsync(() =>
         {
             waits(clock.Elapsed);
             return stop.IsCancellationRequested || clock.Elapsed > timeout;
@@ -165,13 +167,14 @@ public sealed class ClusterClient : IAsyncDisposable
         return VersionObjection(own) is string objection ? throw new ClusterSetupException(objection) : news;
     }
 
-    /// <summary>The nodes of this version that are up and reachable: <c>HOST:PORT</c>, by their addresses.</summary>
+    /// <summary>The nodes that are up, reachable and of a compatible version, as a map from Akka address to
+    /// <c>HOST:PORT</c>.</summary>
     public IReadOnlyDictionary<string, string> Nodes() => (_contact.Current?.Nodes() ?? [])
         .Where(node => node.Shown.State == "up" && _settings.Version.Suits(ProgramVersion.Read(node.Version)))
         .ToDictionary(static node => node.Address, static node => node.Shown.Address);
 
-    /// <summary>Why the cluster makes no run for this program, naming both versions; null if it does, or if no node is
-    /// up yet.</summary>
+    /// <summary>The error message if the cluster's version is incompatible with this program's; null if it is
+    /// compatible, or if no node is up yet.</summary>
     internal string? VersionObjection() => VersionObjection(_settings.Version);
 
     private string? VersionObjection(ProgramVersion own)
@@ -192,7 +195,7 @@ public sealed class ClusterClient : IAsyncDisposable
     /// <summary>Whether this client is disposed, or the cluster that it has started has ended.</summary>
     public bool HasEnded => _system.WhenTerminated.IsCompleted;
 
-    /// <summary>Has one node make a run alone, and waits for its answer.</summary>
+    /// <summary>Executes a run on a single node, and waits for that node's answer.</summary>
     /// <param name="node">The node, a key of <see cref="Nodes"/>.</param>
     /// <param name="run">The run.</param>
     /// <param name="stop">Stops waiting; the node then stops the run.</param>
@@ -212,7 +215,7 @@ public sealed class ClusterClient : IAsyncDisposable
     public async Task<ClusterStatus> StatusAsync()
     {
         RunStatus? status = null;
-        await UntilContactAsync(static () => false);
+        await WaitForContactAsync(static () => false);
         if (_contact.Last is null && VersionObjection() is string objection)
         {
             throw new ClusterSetupException(objection);
@@ -224,7 +227,8 @@ public sealed class ClusterClient : IAsyncDisposable
         _ = status ?? throw new TimeoutException("This client has ended.");
         MemberList list = _contact.Last!;
         IEnumerable<KnownMember> reachable = list.Nodes().Where(static n => n.Shown.State != KnownMember.Unreachable);
-        IReadOnlyDictionary<string, NodeReport> reports = await HearAsync([.. reachable.Select(static n => n.Address)]);
+        IReadOnlyDictionary<string, NodeReport> reports =
+            await CollectReportsAsync([.. reachable.Select(static n => n.Address)]);
         NodeReport? first = reports.Values.FirstOrDefault(r => r.Status.Coordinates);
         NodeStatus StatusOf(KnownMember node) => reports.TryGetValue(node.Address, out NodeReport? report)
             ? report.Status with
@@ -244,7 +248,7 @@ public sealed class ClusterClient : IAsyncDisposable
         };
     }
 
-    /// <summary>The store of the cluster's jobs, as the node with their queue has last found it.</summary>
+    /// <summary>The status of the job store, as last checked by the node that hosts the job queue.</summary>
     internal async Task<StoreStatus> StoreStatusAsync()
     {
         if (LostStore is string lost)
@@ -265,7 +269,7 @@ public sealed class ClusterClient : IAsyncDisposable
     }
 
     /// <summary>The status reports of the nodes that answer before the timeout.</summary>
-    private async Task<IReadOnlyDictionary<string, NodeReport>> HearAsync(IReadOnlyList<string> nodes)
+    private async Task<IReadOnlyDictionary<string, NodeReport>> CollectReportsAsync(IReadOnlyList<string> nodes)
     {
         var reports = new ConcurrentDictionary<string, NodeReport>();
         var clock = Stopwatch.StartNew();
@@ -284,7 +288,7 @@ public sealed class ClusterClient : IAsyncDisposable
         return reports;
     }
 
-    private async Task UntilContactAsync(Func<bool> givesUp)
+    private async Task WaitForContactAsync(Func<bool> givesUp)
     {
         while (_contact is { Last: null, OlderNode: null } && !HasEnded && !givesUp())
         {
@@ -292,8 +296,8 @@ public sealed class ClusterClient : IAsyncDisposable
         }
     }
 
-    /// <summary>Repeats a query until the answers are complete, this client has ended, or the query is given up for the
-    /// time in which nothing has come.</summary>
+    /// <summary>Repeats a query until <paramref name="completes"/> accepts an answer, this client has ended, or
+    /// <paramref name="givesUp"/> returns true for the time since the last answer.</summary>
     private async Task AskAsync(
         Action<IActorRef> ask, Func<ClusterMessage, bool> completes, Func<TimeSpan, bool> givesUp)
     {

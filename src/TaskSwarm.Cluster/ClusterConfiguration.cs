@@ -17,12 +17,12 @@ internal static class ClusterConfiguration
     /// <summary>Path of Akka's settings for the remoting port.</summary>
     public const string Transport = "akka.remote.dot-netty.tcp";
 
-    /// <summary>How long a node leaves its port closed if a predecessor may just have had it: longer than
-    /// <c>retry-gate-closed-for</c> and a heartbeat, so that the other members are refused once and forget that one.
-    /// </summary>
-    /// <remarks>A member that still remembers it, and connects while the new node does, writes to the connection that
-    /// the new node has stopped reading (https://github.com/akka/akka-core/issues/24393). Each then finds the other
-    /// unreachable, and both are downed.</remarks>
+    /// <summary>How long a node waits before it opens a port that a previous process may just have used. It exceeds
+    /// <c>retry-gate-closed-for</c> plus a heartbeat, so that the other members fail to connect once and forget the
+    /// previous process.</summary>
+    /// <remarks>A member that still remembers the previous process, and connects at the same time as the new node,
+    /// writes to a connection that the new node has stopped reading (https://github.com/akka/akka-core/issues/24393).
+    /// Each then finds the other unreachable, and both are downed.</remarks>
     public static readonly TimeSpan RestartPause = TimeSpan.FromSeconds(2.5);
 
     public const string SeedNodes = "akka.cluster.seed-nodes";
@@ -104,7 +104,7 @@ internal static class ClusterConfiguration
 
         if (!isNode)
         {
-            // A client's end need not wait until it has left: it is no member, or its cluster ends with it.
+            // A client need not leave gracefully: either it is not a member, or its cluster ends with it.
             own = ConfigurationFactory.ParseString(OfClients).WithFallback(own);
         }
 
@@ -126,7 +126,7 @@ internal static class ClusterConfiguration
             .WithFallback(ClusterSingleton.DefaultConfig());
     }
 
-    /// <summary>The settings with which remoting and the exchange listen on the same address.</summary>
+    /// <summary>The settings that make Akka's remoting and the direct connections listen on the same address.</summary>
     public static Config Of(HostBinding binding) =>
         Under(Transport, new() { ["hostname"] = binding.Address, ["public-hostname"] = binding.Name });
 
@@ -152,11 +152,11 @@ internal static class ClusterConfiguration
     public static IEnumerable<string> OwnSeeds(ClusterSettings settings) =>
         ListOf(settings, SeedNodes).Select(SeedOf).OfType<string>();
 
-    /// <summary>An Akka address as <c>HOST:PORT</c>; null if it is none, or has no port.</summary>
+    /// <summary>An Akka address as <c>HOST:PORT</c>; null if the text is not an address with a port.</summary>
     public static string? SeedOf(string text) =>
         Address.TryParse(text, out Address address) && address.Port > 0 ? MemberAddress.Of(address).ToString() : null;
 
-    /// <summary>A node's settings with the seed nodes of its Akka settings, which take precedence.</summary>
+    /// <summary>Replaces a node's seed nodes by those in the user's Akka settings, which take precedence.</summary>
     public static ClusterSettings WithOwnSeeds(ClusterSettings settings) =>
         !settings.EndsWithClients && !settings.IsMoving && OwnSeeds(settings).ToArray() is [_, ..] seeds
             ? settings with { SeedNodes = seeds }
@@ -190,7 +190,7 @@ internal static class ClusterConfiguration
     public static bool IsFreeRole(string role) => role is not ("" or ClusterNode.Role or ClusterNode.ClientRole)
         && !role.Any(static c => char.IsWhiteSpace(c) || char.IsControl(c) || c == ',');
 
-    /// <summary>Every setting as it is without the user's.</summary>
+    /// <summary>The complete default configuration, without the user's settings.</summary>
     public static Config Usual() => Of(new ClusterSettings(), isNode: true)
         .WithFallback(ConfigurationFactory.FromResource<Akka.Cluster.Cluster>(
             "Akka.Cluster.Configuration.Cluster.conf"))
@@ -207,7 +207,7 @@ internal static class ClusterConfiguration
         ["public-hostname"] = "",
         ["public-port"] = 0,
     })
-        // The client began the cluster: it goes on as long as the client does, however many nodes fail.
+        // The client is the oldest member, so the cluster lasts as long as the client, however many nodes fail.
         .WithFallback(Under("akka.cluster.split-brain-resolver", new()
         {
             ["active-strategy"] = "keep-oldest",

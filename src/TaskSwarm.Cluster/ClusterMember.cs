@@ -84,7 +84,8 @@ internal readonly record struct MemberAddress(string Host, int Port)
         throw first ?? new SocketException((int)SocketError.NoData);
     }
 
-    /// <summary>For blocking reads: after one asynchronous call, .NET would pass each through another thread.</summary>
+    /// <summary>Connects synchronously, for blocking reads. After one asynchronous call on a socket, .NET would pass
+    /// every read through another thread.</summary>
     public NetworkStream Connect(CancellationToken stop) => OpenAsync((socket, host, port) =>
     {
         using CancellationTokenRegistration limit = stop.Register(socket.Dispose);

@@ -13,37 +13,37 @@ using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Cluster;
 
-/// <summary>A cluster node: carries regions of runs, and may be the coordinator.</summary>
+/// <summary>A cluster node: executes regions of runs, and may be the coordinator.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ClusterNode : IAsyncDisposable
 {
-    /// <summary>The role of members that carry regions.</summary>
+    /// <summary>The role of members that execute regions.</summary>
     public const string Role = "node";
 
-    /// <summary>The role of a client that has started its cluster; other clients are no members.</summary>
+    /// <summary>The role of a client that has started its own cluster. Other clients do not join a cluster.</summary>
     public const string ClientRole = "client";
 
     internal const string CoordinatorName = "coordinator";
 
-    /// <summary>How long the actors of a former member have to stop, if they may be waiting for a store.</summary>
+    /// <summary>How long a removed node waits for its actors to stop, since they may be blocked on a store.</summary>
     private static readonly TimeSpan StopTime = TimeSpan.FromSeconds(2);
 
     private readonly ActorSystem _system;
     private readonly Akka.Cluster.Cluster _cluster;
     private readonly IActorRef _node;
-    private readonly NodeFate _fate;
+    private readonly NodeExitReason _exit;
     private readonly QueueHealth _queue;
     private readonly NodeMeter _meter;
     private readonly TaskCompletionSource _up = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     private ClusterNode(
-        ActorSystem system, IActorRef node, NodeFate fate, NodeObservation observation, RunStoreUser runs,
+        ActorSystem system, IActorRef node, NodeExitReason exit, NodeObservation observation, RunStoreUser runs,
         QueueHealth queue)
     {
         _system = system;
         _cluster = Akka.Cluster.Cluster.Get(system);
         _node = node;
-        _fate = fate;
+        _exit = exit;
         _queue = queue;
         _meter = new NodeMeter(system, observation, queue);
         _cluster.RegisterOnMemberUp(() => _up.TrySetResult());
@@ -66,21 +66,24 @@ public sealed class ClusterNode : IAsyncDisposable
     public Task Ended { get; }
 
     /// <summary>Whether the node was asked to leave, by <see cref="Leave"/> or by a client.</summary>
-    public bool IsAskedToLeave => _fate.IsAskedToLeave;
+    public bool IsAskedToLeave => _exit.IsAskedToLeave;
 
     /// <summary>Why the cluster has removed the node, as a clause for users; null if it has not.</summary>
-    public string? Removal => _fate.Removal;
+    public string? Removal => _exit.Removal;
 
-    /// <summary>Why the node has left a cluster that it does not suit, for users; null if it has not.</summary>
-    internal string? Refusal => _fate.Refusal;
+    /// <summary>The error message if the node has left because its version or store differs from the cluster's; else
+    /// null.</summary>
+    internal string? Refusal => _exit.Refusal;
 
-    /// <summary>The nodes, <c>HOST:PORT</c>, of a second cluster that was found by seed nodes and takes precedence: the
-    /// node leaves its own, and should be started again with these as its seed nodes. Empty if there is none.</summary>
-    /// <remarks>A node that leaves so that one which reaches the store takes over names the rest of its own cluster.
+    /// <summary>The nodes (<c>HOST:PORT</c>) of a second cluster that this node has found through its seed nodes, and
+    /// should join instead. The node leaves, and should be restarted with these as seed nodes. Empty if there is no
+    /// such cluster.</summary>
+    /// <remarks>If the node steps down because it cannot reach the store, these are the other nodes of its own cluster.
     /// </remarks>
-    public IReadOnlyList<string> OtherCluster => _fate.OtherCluster;
+    public IReadOnlyList<string> OtherCluster => _exit.OtherCluster;
 
-    /// <summary>Why the node should be restarted, in a few words; null if it is at work, or only waits.</summary>
+    /// <summary>Why the node should be restarted, in a few words; null if it is healthy, even if it waits for the
+    /// store.</summary>
     internal string? Failure
     {
         get
@@ -94,18 +97,19 @@ public sealed class ClusterNode : IAsyncDisposable
         }
     }
 
-    /// <inheritdoc cref="NodeFate.StepsDown"/>
-    internal bool StepsDown => _fate.StepsDown;
+    /// <inheritdoc cref="NodeExitReason.StepsDown"/>
+    internal bool StepsDown => _exit.StepsDown;
 
     /// <summary>Starts a node.</summary>
     /// <param name="settings">Cluster settings.</param>
     /// <param name="loader">Loads scenarios.</param>
     /// <param name="log">Receives the progress of runs and refused connections.</param>
-    /// <exception cref="ClusterSetupException">The process cannot join or start a cluster with them.</exception>
+    /// <exception cref="ClusterSetupException">The process cannot join or start a cluster with these settings.
+    /// </exception>
     public static ClusterNode Start(ClusterSettings settings, ScenarioLoader loader, ILogger log) =>
         Start(settings, order => order.Load(loader).Simulation!, loader, log);
 
-    /// <summary>Starts a node with a custom source of runs.</summary>
+    /// <summary>Starts a node that creates its simulations with <paramref name="load"/>.</summary>
     internal static ClusterNode Start(
         ClusterSettings settings, Func<RunOrder, Simulation> load, ScenarioLoader loader, ILogger log)
     {
@@ -158,50 +162,50 @@ public sealed class ClusterNode : IAsyncDisposable
             system, CoordinatorName, Role,
             Props.Create(() => new CoordinatorActor(drive, nodes, placement, settings.Version)));
         IActorRef proxy = ProxyOf(system, CoordinatorName, Role);
-        var fate = new NodeFate();
+        var exit = new NodeExitReason();
         var health = new QueueHealth(TimeProvider.System);
-        Func<IActorRef> queue = StartQueue(system, settings, nodes, proxy, fate, health, loader, log);
+        Func<IActorRef> queue = StartQueue(system, settings, nodes, proxy, exit, health, loader, log);
         system.ActorOf(Props.Create(() => new Reception(proxy, queue, nodes)), Reception.Name);
-        Action leave = () => LeaveNow(system, settings, fate);
+        Action leave = () => LeaveNow(system, settings, exit);
         Func<IActorRef, NodeTrials> trials = owner => new NodeTrials(loader, settings, log, owner);
         node = system.ActorOf(
             Props.Create(() => new NodeActor(current, trials, nodes, proxy, leave, settings)), "node");
         Action<string> warn = problem => log.Warning("{Problem:l}", problem);
-        system.ActorOf(Props.Create(() => new FateActor(settings.Version, settings.StoreName, fate, warn)));
+        system.ActorOf(Props.Create(() => new MembershipActor(settings.Version, settings.StoreName, exit, warn)));
         // A command reports the loss of its local nodes itself, on the same console.
         if (!settings.EndsWithClients)
         {
             system.ActorOf(Props.Create(() => new PeerLog(log)));
-            WatchStores(system, settings, runs, nodes, node, fate, warn);
+            WatchStores(system, settings, runs, nodes, node, exit, warn);
         }
 
         // Before the node counts as ended, so that the exporter still receives its last spans.
         system.RegisterOnTermination(current.Observation.Dispose);
         Join(system, settings, other =>
         {
-            if (current.Part is null && fate.OtherCluster.Count == 0 && !fate.IsAskedToLeave)
+            if (current.Part is null && exit.OtherCluster.Count == 0 && !exit.IsAskedToLeave)
             {
-                fate.OtherCluster = other;
+                exit.OtherCluster = other;
                 MessageFragment.Send(node, new LeaveCluster(), null);
             }
         });
-        return new ClusterNode(system, node, fate, current.Observation, runs, health);
+        return new ClusterNode(system, node, exit, current.Observation, runs, health);
     }
 
-    /// <summary>The queue is on the oldest node with a store. Nodes without one have a queue only while no node has a
-    /// store, so that such a node cannot hide the stored jobs by growing old.</summary>
-    /// <returns>The way to the queue that is in use.</returns>
+    /// <summary>Starts the job queue as a singleton on the oldest node that has a store. Nodes without a store host the
+    /// queue only while no node has one, so the stored jobs stay visible when such a node becomes the oldest.</summary>
+    /// <returns>A function that returns the proxy of the active queue.</returns>
     private static Func<IActorRef> StartQueue(
-        ActorSystem system, ClusterSettings settings, AvailableNodes nodes, IActorRef coordinator, NodeFate fate,
+        ActorSystem system, ClusterSettings settings, AvailableNodes nodes, IActorRef coordinator, NodeExitReason exit,
         QueueHealth health, ScenarioLoader loader, ILogger log)
     {
         var cluster = Akka.Cluster.Cluster.Get(system);
-        long life = cluster.SelfUniqueAddress.Uid;
+        long nodeUid = cluster.SelfUniqueAddress.Uid;
         settings.Store?.MigrateAsync().GetAwaiter().GetResult();
-        var queue = Props.Create(() => new JobQueue(settings.Store, health, nodes, coordinator, loader, life, log));
+        var queue = Props.Create(() => new JobQueue(settings.Store, health, nodes, coordinator, loader, nodeUid, log));
         StoreLease? lease = settings.Store is null
             ? null
-            : new(settings.Store, nodes.HasKnown, ClusterMember.At(cluster.SelfAddress), life);
+            : new(settings.Store, nodes.HasKnown, ClusterMember.At(cluster.SelfAddress), nodeUid);
         Func<Task<LeaseState>> check = async () => lease is null
             ? new LeaseState(IsHeld: !nodes.HaveStore, null)
             : await lease.RenewAsync() with { StoreBytes = await settings.Store!.SizeAsync() };
@@ -209,7 +213,7 @@ public sealed class ClusterNode : IAsyncDisposable
         Action ended = () => lease?.Release();
         Action<string> refuse = objection =>
         {
-            fate.Refusal ??= objection;
+            exit.Refusal ??= objection;
             cluster.Leave(cluster.SelfAddress);
         };
         StartSingleton(
@@ -220,11 +224,11 @@ public sealed class ClusterNode : IAsyncDisposable
         return () => nodes.HaveStore ? stored : unstored;
     }
 
-    /// <summary>Akka keeps singletons on the oldest node. So one that alone has lost their store leaves, and joins
-    /// again as the youngest.</summary>
+    /// <summary>Makes this node step down if it is the only one that cannot reach the store of its singletons. Akka
+    /// keeps singletons on the oldest node, so the node leaves and rejoins as the youngest.</summary>
     private static void WatchStores(
         ActorSystem system, ClusterSettings settings, RunStoreUser runs, AvailableNodes nodes, IActorRef node,
-        NodeFate fate, Action<string> warn)
+        NodeExitReason exit, Action<string> warn)
     {
         var cluster = Akka.Cluster.Cluster.Get(system);
         void Watch(string work, IStoreUser user, Action leave)
@@ -233,8 +237,8 @@ public sealed class ClusterNode : IAsyncDisposable
             {
                 warn($"This node cannot reach the store, but another can. It hands over the {work}, and joins the "
                     + "cluster again.");
-                fate.StepsDown = true;
-                fate.OtherCluster =
+                exit.StepsDown = true;
+                exit.OtherCluster =
                 [
                     .. cluster.State.Members.Where(member => member.Address != cluster.SelfAddress)
                         .Select(static member => ClusterMember.At(member.Address)),
@@ -267,12 +271,12 @@ public sealed class ClusterNode : IAsyncDisposable
         }
     }
 
-    private static void LeaveNow(ActorSystem system, ClusterSettings settings, NodeFate fate)
+    private static void LeaveNow(ActorSystem system, ClusterSettings settings, NodeExitReason exit)
     {
         var cluster = Akka.Cluster.Cluster.Get(system);
-        if (fate.OtherCluster.Count == 0)
+        if (exit.OtherCluster.Count == 0)
         {
-            fate.IsAskedToLeave = true;
+            exit.IsAskedToLeave = true;
         }
 
         // A node started for one run, or one that never joined, has no regions to hand over.
@@ -289,7 +293,7 @@ public sealed class ClusterNode : IAsyncDisposable
     /// <summary>Hands the regions over to other nodes and leaves; then <see cref="Ended"/> completes.</summary>
     public void Leave()
     {
-        _fate.IsAskedToLeave = true;
+        _exit.IsAskedToLeave = true;
         MessageFragment.Send(_node, new LeaveCluster(), null);
     }
 
@@ -301,8 +305,9 @@ public sealed class ClusterNode : IAsyncDisposable
         _meter.Dispose();
     }
 
-    /// <summary>The actors of a run stop only between two windows, and so not while its writer retries. Only a node
-    /// that joins again has to wait for that, since it needs its ports.</summary>
+    /// <summary>Completes when the actor system has terminated. A run's actors stop only between two windows, so a
+    /// writer that retries an unreachable store delays that. Only a node that will rejoin waits so long, since it needs
+    /// its ports again.</summary>
     private async Task EndAsync(RunStoreUser runs)
     {
         Task terminated = _system.WhenTerminated;

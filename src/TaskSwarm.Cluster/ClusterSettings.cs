@@ -22,7 +22,7 @@ public sealed record ClusterSettings
     /// resolve; by default not at all.</summary>
     public TimeSpan NameTimeout { get; init; }
 
-    /// <summary>Roles in addition to that of a node.</summary>
+    /// <summary>Cluster roles in addition to <see cref="ClusterNode.Role"/>.</summary>
     public IReadOnlyList<string> Roles { get; init; } = [];
 
     /// <summary>Whether the node ends when the last client has left.</summary>
@@ -34,8 +34,8 @@ public sealed record ClusterSettings
     /// <summary>The file of <see cref="Configuration"/>, for messages; null if it was not read from a file.</summary>
     public string? ConfigurationFile { get; init; }
 
-    /// <summary>Whether <see cref="SeedNodes"/> is a cluster that the node has found, and not the user's list.
-    /// </summary>
+    /// <summary>Whether <see cref="SeedNodes"/> lists a cluster that the node has found and is rejoining, instead of
+    /// the user's seed nodes.</summary>
     internal bool IsMoving { get; init; }
 
     /// <summary>A node's level of Akka's log unless <see cref="Configuration"/> sets one; null for no log.</summary>
@@ -47,22 +47,23 @@ public sealed record ClusterSettings
     /// <summary>How the node announces its <see cref="Store"/>; set when it starts.</summary>
     internal NamedStore? StoreName { get; init; }
 
-    /// <summary>The build that makes the trials of a kind, as their results name it.</summary>
+    /// <summary>Returns the build that executes the trials of a scenario kind, as recorded in their results.</summary>
     internal Func<string, string> BuildOf { get; init; } = static _ => ProgramVersion.Own.Name;
 
-    /// <summary>Starts this program again, for a node's trials; null to make them on threads.</summary>
+    /// <summary>Describes how to start this program as a worker process for trials; null to run trials on threads.
+    /// </summary>
     internal Func<ProcessStartInfo>? Worker { get; init; }
 
-    /// <summary>How long this program has taken to reach the point at which a worker is ready.</summary>
+    /// <summary>This process's own startup time, as an estimate of how long a worker process needs to start.</summary>
     internal TimeSpan StartupTime { get; init; }
 
     /// <summary>The port of a node's direct connections; 0 for any free port.</summary>
     internal int ExchangePort { get; init; }
 
-    /// <summary>Receives what the process learns of other members, for a caller that reports it.</summary>
+    /// <summary>Collects the names and connection errors of other members, for a caller that reports them.</summary>
     internal PeerDirectory? Peers { get; init; }
 
-    /// <summary>The version that the process announces; tests pretend to be others.</summary>
+    /// <summary>The version that the process announces. Tests override it.</summary>
     internal ProgramVersion Version { get; init; } = ProgramVersion.Own;
 }
 

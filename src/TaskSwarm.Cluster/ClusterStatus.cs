@@ -7,7 +7,7 @@ namespace TaskSwarm.Cluster;
 /// <param name="Members">Its members, by address.</param>
 /// <param name="RunId">The current run; null if there is none.</param>
 /// <param name="Progress">That run's progress, and the regions of each node.</param>
-/// <param name="Nodes">The members that carry regions, by address.</param>
+/// <param name="Nodes">The members that execute regions, by address.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClusterStatus(
     IReadOnlyList<ClusterMember> Members, string? RunId, ClusterProgress Progress,
@@ -24,7 +24,7 @@ public sealed record ClusterStatus(
 /// <param name="Tasks">Tasks known so far.</param>
 /// <param name="TasksDone">Tasks done so far.</param>
 /// <param name="Failures">Crashes so far.</param>
-/// <param name="Divisions">Number of divisions among nodes; more than one if nodes joined or left.</param>
+/// <param name="Divisions">How often the run was divided among nodes; more than once if nodes joined or left.</param>
 /// <param name="Nodes">The regions of each node, one line per node.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClusterProgress(
@@ -34,19 +34,19 @@ public sealed record ClusterProgress(
     /// <summary>The value of <see cref="WaitsFor"/> during an outage of the store.</summary>
     internal const string TheStore = "the store";
 
-    /// <summary>What the run waits for, such as further nodes; null while it goes on.</summary>
+    /// <summary>What the run waits for, such as more nodes; null while it is running.</summary>
     public string? WaitsFor { get; init; }
 
     /// <summary>The coordinator's node, <c>HOST:PORT</c>; known only to the client of the run, else null.</summary>
     public string? Coordinator { get; init; }
 
-    /// <summary>How often the client of the run has seen another coordinator take it over.</summary>
+    /// <summary>How often the run's client has seen a new coordinator take over the run.</summary>
     public int Takeovers { get; init; }
 
-    /// <summary>The number of nodes that carry nothing, because the run is faster on one.</summary>
+    /// <summary>The number of nodes that have no regions, because the run is faster on a single node.</summary>
     internal int Standby { get; init; }
 
-    /// <summary>What the nodes have said of their connections in this division.</summary>
+    /// <summary>The nodes' warnings about their direct connections, since the run was last divided.</summary>
     internal IReadOnlyList<string> Warnings { get; init; } = [];
 
     internal static ClusterProgress None { get; } = new(SimTime.Zero, 0, 0, 0, 0, 0, 0, []);
@@ -59,28 +59,28 @@ public sealed record ClusterProgress(
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NodeStatus(ClusterMember Member, string? Doing)
 {
-    /// <summary>The run of which it carries a part; null for none.</summary>
+    /// <summary>The run of which the node executes a part; null for none.</summary>
     public string? RunId { get; init; }
 
     /// <summary>Whether it is the coordinator's node, which commits events and writes the store.</summary>
     public bool Coordinates { get; init; }
 
-    /// <summary>The numbers of the regions that it carries.</summary>
+    /// <summary>The numbers of the node's regions.</summary>
     public IReadOnlyList<int> Regions { get; init; } = [];
 
     /// <summary>Number of regions in the whole run.</summary>
     public int RegionsInAll { get; init; }
 
-    /// <summary>The number of its current window.</summary>
+    /// <summary>The number of the node's current window.</summary>
     public long Window { get; init; }
 
-    /// <summary>Simulated time up to which it has committed.</summary>
+    /// <summary>Simulated time up to which the node has committed.</summary>
     public SimTime Now { get; init; }
 
-    /// <summary>Time since it committed its last window.</summary>
+    /// <summary>Time since the node committed its last window.</summary>
     public double SinceCommit { get; init; }
 
-    /// <summary>How long it has been waiting at the current barrier; 0 if it is not waiting.</summary>
+    /// <summary>How long the node has been waiting at the current barrier; 0 if it is not waiting.</summary>
     public double Waiting { get; init; }
 
     /// <summary>Share of the time spent waiting for other nodes, from 0 to 1.</summary>
@@ -107,15 +107,15 @@ public sealed record NodeStatus(ClusterMember Member, string? Doing)
     /// <summary>Message fragments resent on request since the node was started.</summary>
     public long FragmentsResent { get; init; }
 
-    /// <summary>Why it gets no trials; null if it does.</summary>
+    /// <summary>Why the job queue gives the node no trials; null if the node gets trials.</summary>
     internal string? LeftOut { get; init; }
 
-    /// <summary>The run that it would continue if the coordinator were lost; null for none.</summary>
+    /// <summary>The run that the node would resume if the coordinator were lost; null for none.</summary>
     internal string? StandbyFor { get; init; }
 }
 
 /// <summary>The outcome of a run on a cluster.</summary>
-/// <param name="Ending">Its ending; see <see cref="Hosting.Runs.StoredEnding"/>; empty if it has none.</param>
+/// <param name="Ending">The serialized <see cref="Hosting.Runs.StoredEnding"/>; empty if the run has failed.</param>
 /// <param name="Reason">Why the run could not be completed; null if it was.</param>
 /// <param name="Failure">The kind of failure; null if the run was completed.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -147,8 +147,8 @@ public enum RunFailureKind
 
 /// <summary>The cost of synchronising the nodes of a run. It varies between repetitions and is not part of the
 /// result.</summary>
-/// <param name="Nodes">The largest number of nodes that carried the run at the same time.</param>
-/// <param name="Divisions">Number of divisions among nodes; more than one if nodes joined or left.</param>
+/// <param name="Nodes">The largest number of nodes that executed the run at the same time.</param>
+/// <param name="Divisions">How often the run was divided among nodes; more than once if nodes joined or left.</param>
 /// <param name="Windows">Windows closed by several nodes, including those repeated after a node loss.</param>
 /// <param name="BytesSent">Size of the reports of all nodes, without message envelopes.</param>
 /// <param name="WaitedSeconds">Real time from sending a node's reports to receiving those of all others: summed over

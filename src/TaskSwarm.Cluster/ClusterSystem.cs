@@ -15,13 +15,16 @@ namespace TaskSwarm.Cluster;
 /// <summary>Starts the actor system of a cluster member.</summary>
 internal static class ClusterSystem
 {
-    /// <summary>Starts the actor system and a member in it, which is in no cluster until <see cref="Join"/>.</summary>
+    /// <summary>Starts the actor system and the node or client in it. The process is in no cluster until
+    /// <see cref="Join"/> is called.</summary>
     /// <param name="settings">Cluster settings.</param>
-    /// <param name="isNode">Whether it carries regions.</param>
-    /// <param name="warn">Receives refused and replaced connections, and names that are waited for.</param>
+    /// <param name="isNode">True for a node, false for a client.</param>
+    /// <param name="warn">Receives warnings about refused or replaced connections, and host names that do not resolve
+    /// yet.</param>
     /// <param name="member">Starts the member.</param>
     /// <param name="log">Receives Akka's log, if the settings turn it on.</param>
-    /// <exception cref="ClusterSetupException">The process cannot join or start a cluster with them.</exception>
+    /// <exception cref="ClusterSetupException">The process cannot join or start a cluster with these settings.
+    /// </exception>
     public static T Start<T>(
         ClusterSettings settings, bool isNode, Action<string> warn, Func<ActorSystem, T> member, ILogger log)
     {
@@ -44,14 +47,14 @@ internal static class ClusterSystem
                 new LogBridgeSetup(entry => WriteAkkaEntry(log, entry)), transportSetup);
             CheckResolver(configuration.WithFallback(ClusterConfiguration.Usual()));
             pause.GetAwaiter().GetResult();
-            system = Create(isCommand ? CommandName.New() : ClusterConfiguration.SystemName, setup, transport);
+            system = Create(isCommand ? CommandSystemName.New() : ClusterConfiguration.SystemName, setup, transport);
             transportSetup.SystemEnding = SystemEnd.Of(system).Token;
             ReadSettings(system, ofNodes: isNode || seeds.Length == 0);
             return member(system);
         }
         catch (Exception e)
         {
-            // Otherwise it would go on to join the cluster, as a member that does nothing.
+            // Otherwise the actor system would still join the cluster, as a member that does nothing.
             _ = system?.Terminate();
             throw e is ClusterSetupException or Store.StoreException ? e : Unusable(settings, e);
         }
@@ -59,7 +62,7 @@ internal static class ClusterSystem
 
     /// <summary>Keeps asking the other seed nodes to let this process in; without seed nodes, forms a
     /// cluster.</summary>
-    /// <returns>The addresses of the seed nodes, each once, perhaps with this process.</returns>
+    /// <returns>The distinct addresses of the seed nodes, which may include this process.</returns>
     public static IReadOnlyList<Address> Join(ActorSystem system, ClusterSettings settings)
     {
         var cluster = Akka.Cluster.Cluster.Get(system);
@@ -88,8 +91,8 @@ internal static class ClusterSystem
         ];
     }
 
-    /// <summary>Akka is given its seed nodes only by <see cref="Join"/>, so at its start it always misses them.
-    /// </summary>
+    /// <summary>Logs an entry of Akka, except its notice about missing seed nodes: Akka always reports that at startup,
+    /// since it gets its seed nodes later, from <see cref="Join"/>.</summary>
     private static void WriteAkkaEntry(ILogger log, in HostLogEntry entry)
     {
         if (entry.Level != HostLogLevel.Info
@@ -99,17 +102,18 @@ internal static class ClusterSystem
         }
     }
 
-    /// <summary>The error for an exception from the start of Akka or one of its modules, each of which parses its
-    /// settings then and throws exceptions of its own types.</summary>
+    /// <summary>Translates an exception from Akka's startup into an error that names the wrong setting. Each Akka
+    /// module parses its own settings, and throws its own exception types.</summary>
     private static ClusterSetupException Unusable(ClusterSettings settings, Exception e)
     {
         string complaint = Innermost(e).Message;
-        string wrong = WrongSetting.Describe(settings.Configuration, ClusterConfiguration.Usual(), complaint)
+        string wrong = SettingDiagnosis.Describe(settings.Configuration, ClusterConfiguration.Usual(), complaint)
             ?? $"cannot be used ({complaint})";
         return new($"{settings.ConfigurationFile ?? "the Akka settings"}: {wrong}", e);
     }
 
-    /// <summary>A system with a wrong resolver ends itself soon after its start, which would hide the cause.</summary>
+    /// <summary>Validates the split brain resolver's settings early. With invalid ones the actor system terminates soon
+    /// after its start, which hides the cause.</summary>
     private static void CheckResolver(Config all)
     {
         Config resolver = all.GetConfig("akka.cluster.split-brain-resolver");
@@ -126,9 +130,9 @@ internal static class ClusterSystem
         }
     }
 
-    /// <summary>Reads the settings that Akka would read later and inside its actors, where a wrong value ends the
-    /// process without a word, or only its failure detection.</summary>
-    /// <remarks>Those of nodes count if this process is one, or passes its settings to nodes.</remarks>
+    /// <summary>Validates the settings that Akka would only read later, inside its actors. There a wrong value silently
+    /// ends the process, or disables its failure detection.</summary>
+    /// <remarks>The nodes' settings are included if this process is a node, or passes its settings to nodes.</remarks>
     private static void ReadSettings(ActorSystem system, bool ofNodes)
     {
         var cluster = Akka.Cluster.Cluster.Get(system);

@@ -1,10 +1,10 @@
 namespace TaskSwarm.Cluster;
 
-/// <summary>One value that a HOCON text gives to a key. A section is an empty section, followed by the assignments of
-/// its fields.</summary>
+/// <summary>One assignment of a value to a key in a HOCON text. A section is represented as the assignment of an empty
+/// section, followed by the assignments of its fields.</summary>
 /// <param name="Path">The names of the key, from the root.</param>
-/// <param name="Parts">What is concatenated to the value.</param>
-/// <param name="Line">From 1.</param>
+/// <param name="Parts">The parts that are concatenated to form the value.</param>
+/// <param name="Line">The line number, from 1.</param>
 internal sealed record HoconAssignment(string[] Path, HoconPart[] Parts, int Line);
 
 /// <summary>A part of a value, as it is written.</summary>
@@ -12,7 +12,7 @@ internal abstract record HoconPart
 {
     public sealed record Text(string Value) : HoconPart;
 
-    /// <summary>Blanks after a part, which count only between texts.</summary>
+    /// <summary>Whitespace after a part. It is kept only after text.</summary>
     public sealed record Space(string Value) : HoconPart;
 
     public sealed record EmptySection : HoconPart;

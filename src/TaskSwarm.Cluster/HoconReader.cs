@@ -28,7 +28,7 @@ internal sealed class HoconReader(string text) : HoconTokenizer(text)
     /// <exception cref="FormatException">The text is not HOCON.</exception>
     public static int LineOf(string text, string key) => new HoconReader(text).ReadAll().LineOf(key);
 
-    /// <summary>The texts and lists in a value, by their full keys.</summary>
+    /// <summary>The strings and lists in a value, with their full keys.</summary>
     public static IEnumerable<(string Key, HoconValue Value)> ValuesOf(HoconValue value, string key = "")
     {
         if (value.IsObject())
@@ -243,7 +243,8 @@ internal sealed class HoconReader(string text) : HoconTokenizer(text)
 
     private FormatException Wrong(string what) => new($"line {Line()}: {what}");
 
-    /// <summary>The tokenizer does not tell its position, so the characters after it are counted.</summary>
+    /// <summary>The current line number. The tokenizer does not expose its position, so this counts the remaining
+    /// characters.</summary>
     private int Line()
     {
         int left = 0;

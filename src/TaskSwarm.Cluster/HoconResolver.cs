@@ -2,8 +2,8 @@ using Akka.Configuration.Hocon;
 
 namespace TaskSwarm.Cluster;
 
-/// <summary>Merges the assignments of a HOCON text, and resolves their substitutions as the specification does: by the
-/// text's own keys, and else by environment variables.</summary>
+/// <summary>Merges the assignments of a HOCON text, and resolves substitutions as the specification says: first from
+/// the text's own keys, then from environment variables.</summary>
 internal sealed class HoconResolver(List<HoconAssignment> assignments)
 {
     private const int MaxDepth = 100;
@@ -11,7 +11,7 @@ internal sealed class HoconResolver(List<HoconAssignment> assignments)
     private readonly Dictionary<int, HoconValue?> _values = [];
     private readonly HashSet<int> _underWay = [];
 
-    /// <summary>The section with all keys.</summary>
+    /// <summary>The root section.</summary>
     /// <exception cref="FormatException">A substitution has no value; the message names it and its line.</exception>
     public HoconValue Root() => Find([], assignments.Count)!;
 
@@ -40,7 +40,8 @@ internal sealed class HoconResolver(List<HoconAssignment> assignments)
 
     private static HoconValue NewText(string text) => NewValue(new HoconLiteral { Value = text });
 
-    /// <summary>The fields of a section are merged with those that are there; any other value replaces them.</summary>
+    /// <summary>Assigns a value at a path. A section is merged into an existing section; any other value replaces the
+    /// old one.</summary>
     private static void Put(HoconValue target, IEnumerable<string> path, HoconValue? value)
     {
         if (value is null)
@@ -67,7 +68,7 @@ internal sealed class HoconResolver(List<HoconAssignment> assignments)
         }
     }
 
-    /// <summary>Makes a value a section if it is none.</summary>
+    /// <summary>Returns a value's section, after replacing any other kind of value by an empty section.</summary>
     private static HoconObject SectionOf(HoconValue value)
     {
         if (!value.IsObject())
@@ -83,7 +84,7 @@ internal sealed class HoconResolver(List<HoconAssignment> assignments)
 
     private static bool StartsWith(string[] path, string[] start) => path.AsSpan().StartsWith(start);
 
-    /// <summary>The value of a key after the first assignments; null if it has none.</summary>
+    /// <summary>The value of a key after the first <paramref name="count"/> assignments; null if it has none.</summary>
     private HoconValue? Find(string[] path, int count)
     {
         HoconValue root = NewValue(new HoconObject());
@@ -121,9 +122,10 @@ internal sealed class HoconResolver(List<HoconAssignment> assignments)
         return _values[index];
     }
 
-    /// <summary>Null if all parts are optional and missing, so that the key keeps its earlier value.</summary>
-    /// <param name="assignment">That at the index, or one within its lists.</param>
-    /// <param name="index">Its place among the assignments of the text.</param>
+    /// <summary>Joins the parts of an assignment. Null if all are optional and missing, so that the key keeps its
+    /// earlier value.</summary>
+    /// <param name="assignment">The assignment at <paramref name="index"/>, or one nested in its lists.</param>
+    /// <param name="index">The index of the enclosing assignment in the text.</param>
     private HoconValue? Concatenate(HoconAssignment assignment, int index)
     {
         HoconValue? whole = null;
@@ -184,7 +186,8 @@ internal sealed class HoconResolver(List<HoconAssignment> assignments)
 
     private HoconValue? Substitute(HoconPart.Substitution substitution, int line, int index)
     {
-        // A key that refers to itself means its earlier value. Any other reference means the last one.
+        // A substitution of the key that is being assigned gets that key's earlier value; any other gets the final
+        // value.
         bool isOwn = StartsWith(substitution.Path, assignments[index].Path);
         if (Find(substitution.Path, isOwn ? index : assignments.Count) is HoconValue value)
         {

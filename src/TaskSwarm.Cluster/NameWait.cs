@@ -19,7 +19,7 @@ internal sealed class NameWait(Func<string, IPAddress[]> resolve, TimeSpan pause
     /// <param name="host">The name or address to listen on.</param>
     /// <param name="seeds">The names or addresses of the seed nodes; may be empty.</param>
     /// <param name="timeout">How long to wait; zero for not at all.</param>
-    /// <param name="tell">Receives what is waited for, whenever that changes.</param>
+    /// <param name="tell">Receives a message about the name that is awaited, whenever the message changes.</param>
     public void Wait(string host, IReadOnlyList<string> seeds, TimeSpan timeout, Action<string> tell)
     {
         long begun = clock.GetTimestamp();
@@ -40,7 +40,7 @@ internal sealed class NameWait(Func<string, IPAddress[]> resolve, TimeSpan pause
 
     private string? Obstacle(string host, IReadOnlyList<string> seeds)
     {
-        // A wrong address, unlike a wrong name, does not come right by waiting.
+        // Wait only for a host name: a wrong IP address cannot become right.
         if (!IPAddress.TryParse(host, out _) && AddressesOf(host) is var own && !Array.Exists(own, IsOfThisMachine))
         {
             return own.Length == 0
@@ -65,7 +65,8 @@ internal sealed class NameWait(Func<string, IPAddress[]> resolve, TimeSpan pause
         }
     }
 
-    /// <summary>The list of interfaces would lack addresses that work, such as 127.0.1.1.</summary>
+    /// <summary>Tests an address by binding to it, since the list of interfaces omits some that work, such as
+    /// 127.0.1.1.</summary>
     private static bool IsOfThisMachine(IPAddress address)
     {
         try

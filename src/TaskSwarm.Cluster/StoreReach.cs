@@ -7,7 +7,8 @@ namespace TaskSwarm.Cluster;
 /// <summary>Whether nodes can reach a run's store. Any of them may become the coordinator, which writes it.</summary>
 internal static class StoreReach
 {
-    /// <summary>Why the run would not be stored where its client looks for it; null if it would.</summary>
+    /// <summary>The error message if the run's store is a local file that a node on another machine cannot use; else
+    /// null.</summary>
     /// <remarks>Nodes are named <c>HOST:PORT</c>.</remarks>
     /// <exception cref="ClusterSetupException">The settings are invalid.</exception>
     public static string? Objection(RunOrder order, ClusterSettings client, IEnumerable<string> nodes) =>
@@ -21,8 +22,7 @@ internal static class StoreReach
                 + "as containers with a shared volume do, set taskswarm.nodes-share-files = on in --config."
             : null;
 
-    /// <summary>What follows the error of a node that has not reached a store, which its client may well reach.
-    /// </summary>
+    /// <summary>The advice to append when a node cannot reach a store, which the client itself may reach.</summary>
     public static string Advice(string store, string node)
     {
         string advice = $"This happened on node {node}; all nodes must reach the store at that address.";
@@ -39,7 +39,7 @@ internal static class StoreReach
         }
         catch (StoreException)
         {
-            // The coordinator reports it.
+            // The coordinator reports the invalid address.
             return null;
         }
     }

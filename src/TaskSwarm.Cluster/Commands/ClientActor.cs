@@ -12,8 +12,8 @@ namespace TaskSwarm.Cluster.Commands;
 /// <param name="Explain">Gives the cause, in sentences.</param>
 internal sealed record SilenceNotice(TimeSpan After, Action<TimeSpan> Tell, Func<string> Explain);
 
-/// <summary>Requests one run from the coordinator until the run has ended, even if the coordinator changes. It
-/// orders only once the nodes are known, and <c>objection</c> has nothing against them.</summary>
+/// <summary>Requests one run from the coordinator until the run has ended, even if the coordinator changes. It submits
+/// the run only once the nodes are known and <c>objection</c> returns null.</summary>
 internal sealed class ClientActor(
     ContactNode contact, RunOrder order, Func<string?> objection, Action<RunStatus> progress,
     TaskCompletionSource<ClusterMessage> ended, SilenceNotice notice, CancellationToken stop) : ClusterActor
@@ -22,7 +22,8 @@ internal sealed class ClientActor(
     private static readonly TimeSpan StopTime = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(5);
 
-    /// <summary>One object, so that its files are sent once however often it is repeated.</summary>
+    /// <summary>Kept as one object, so that the scenario's files are transferred once however often it is resent.
+    /// </summary>
     private SubmitRun _submit = new(order);
     private Stopwatch? _stopping;
     private bool _told;
@@ -60,7 +61,8 @@ internal sealed class ClientActor(
                 _isKnown = false;
                 break;
             case RunEnded { Ending.IsEmpty: true } brief when brief.RunId == Order.RunId:
-                // The coordinator did not know that this command waits too. An order makes it read the store.
+                // The coordinator has dropped the result, not knowing that this command waits for it too. Submitting
+                // the run again makes the coordinator read the result from the store.
                 _isKnown = false;
                 break;
             case RunEnded how when how.RunId == Order.RunId:
@@ -95,8 +97,8 @@ internal sealed class ClientActor(
             Tell(new StopRun(Order.RunId));
             if (_waits && !Order.HasBegun)
             {
-                // The cluster may never form, or be busy with another run for hours. If it knows the run, the request
-                // to stop must have left this process before that ends.
+                // Do not wait: the cluster may never form, or be busy with another run for hours. But if the
+                // coordinator knows the run, the stop request needs time to be sent before this process exits.
                 if (!_isKnown || _stopping.Elapsed > AskTime)
                 {
                     Fail("The run was stopped before it had started.", RunFailureKind.Stopped);

@@ -5,16 +5,17 @@ using TaskSwarm.Cluster.Messages;
 
 namespace TaskSwarm.Cluster.Commands;
 
-/// <summary>The node through which a command speaks to a cluster, and what it has told of the members. Thread-safe.
+/// <summary>The node through which a command talks to a cluster, and that node's last list of members. Thread-safe.
 /// </summary>
 internal sealed class ContactNode(ActorSystem system)
 {
-    private static readonly TimeSpan ListLife = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan ListLifetime = TimeSpan.FromSeconds(10);
 
     private volatile MemberList? _last;
     private long _heard;
 
-    /// <summary>A seed node whose version has no <see cref="Reception"/>: <c>HOST:PORT</c>; null for none.</summary>
+    /// <summary>A seed node (<c>HOST:PORT</c>) whose version is too old to have a <see cref="Reception"/>; null for
+    /// none.</summary>
     public string? OlderNode { get; set; }
 
     /// <summary>The last list of members, however old; null before the first.</summary>
@@ -31,9 +32,10 @@ internal sealed class ContactNode(ActorSystem system)
     public TimeSpan Age => Stopwatch.GetElapsedTime(Volatile.Read(ref _heard));
 
     /// <summary>The members; null if no node has answered lately.</summary>
-    public MemberList? Current => Age < ListLife ? _last : null;
+    public MemberList? Current => Age < ListLifetime ? _last : null;
 
-    /// <summary>Sends a message to the singleton with a name; without a contact, the message is lost.</summary>
+    /// <summary>Sends a message to the named cluster singleton. Without a contact node, the message is dropped.
+    /// </summary>
     public void Send(string singleton, ClusterMessage message, IActorRef from)
     {
         if (_last is MemberList list)
@@ -43,24 +45,26 @@ internal sealed class ContactNode(ActorSystem system)
     }
 }
 
-/// <summary>Stays with one node for as long as it answers and reaches the coordinator; otherwise asks all.</summary>
+/// <summary>Polls for the list of members. It keeps one contact node while that node answers and reaches the
+/// coordinator, and otherwise asks all known nodes.</summary>
 /// <param name="contact">Receives the answers.</param>
-/// <param name="seeds">The addresses of nodes that are known without an answer.</param>
+/// <param name="seeds">Returns the addresses of the seed nodes.</param>
 internal sealed class ContactActor(ContactNode contact, Func<IEnumerable<string>> seeds) : ClusterActor
 {
     private static readonly TimeSpan SearchTime = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan AskTime = TimeSpan.FromMilliseconds(500);
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan ContactTimeout = TimeSpan.FromSeconds(2);
 
     private long _asked;
 
-    private bool IsServed => contact.Last is MemberList list && contact.Age < Patience && ReachesCoordinator(list);
+    private bool HasGoodContact =>
+        contact.Last is MemberList list && contact.Age < ContactTimeout && ReachesCoordinator(list);
 
     protected override void PreStart()
     {
         Ask();
         Every(SearchTime, new AskNodes());
-        Every(Patience, new CheckVersions());
+        Every(ContactTimeout, new CheckVersions());
     }
 
     protected override void OnMessage(ClusterMessage message)
@@ -70,8 +74,8 @@ internal sealed class ContactActor(ContactNode contact, Func<IEnumerable<string>
             return;
         }
 
-        bool isBetter = !IsServed && ReachesCoordinator(list);
-        if (contact.Last is null || list.Node == contact.Last.Node || contact.Age > Patience || isBetter)
+        bool isBetter = !HasGoodContact && ReachesCoordinator(list);
+        if (contact.Last is null || list.Node == contact.Last.Node || contact.Age > ContactTimeout || isBetter)
         {
             contact.Last = list;
         }
@@ -88,7 +92,8 @@ internal sealed class ContactActor(ContactNode contact, Func<IEnumerable<string>
                 LookForOlderVersions();
                 break;
             case ActorIdentity { Subject: not null, MessageId: string path } when !IsOfReception(path):
-                // A node starts its reception before its own actor, so one that has only the latter is older.
+                // A node starts its Reception before its NodeActor, so a node with only a NodeActor is of an older
+                // version.
                 Context.ActorSelection(Reception.PathOf(path)).Tell(new Identify(Reception.PathOf(path)), Self);
                 break;
             case ActorIdentity { Subject: null, MessageId: string path } when IsOfReception(path):
@@ -110,7 +115,7 @@ internal sealed class ContactActor(ContactNode contact, Func<IEnumerable<string>
 
         _asked = Stopwatch.GetTimestamp();
         IEnumerable<string> known = contact.Last?.Nodes().Select(static node => node.Address) ?? [];
-        foreach (string node in IsServed ? [contact.Last!.Node] : seeds().Union(known))
+        foreach (string node in HasGoodContact ? [contact.Last!.Node] : seeds().Union(known))
         {
             Send(Context.ActorSelection(Reception.PathOf(node)), new AskMembers());
         }

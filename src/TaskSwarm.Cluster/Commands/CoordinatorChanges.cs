@@ -1,6 +1,7 @@
 namespace TaskSwarm.Cluster.Commands;
 
-/// <summary>Joins the progress that the coordinators of one run report: each counts its divisions from 0.</summary>
+/// <summary>Combines the progress reports of a run's successive coordinators, each of which counts its divisions from
+/// 0.</summary>
 internal sealed class CoordinatorChanges
 {
     private string? _coordinator;
@@ -12,7 +13,7 @@ internal sealed class CoordinatorChanges
     /// <summary>The progress of the whole run.</summary>
     /// <param name="progress">A coordinator's report.</param>
     /// <param name="node">The coordinator's node: <c>HOST:PORT</c>.</param>
-    /// <param name="incarnation">Tells it from a former coordinator at the same address.</param>
+    /// <param name="incarnation">Distinguishes the coordinator from a former one at the same address.</param>
     public ClusterProgress Add(ClusterProgress progress, string node, long incarnation)
     {
         string coordinator = FormattableString.Invariant($"{node}#{incarnation}");

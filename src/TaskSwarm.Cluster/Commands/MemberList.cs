@@ -2,10 +2,11 @@ using TaskSwarm.Cluster.Messages;
 
 namespace TaskSwarm.Cluster.Commands;
 
-/// <summary>A command to a node, repeatedly: who are the members?</summary>
+/// <summary>From a command to a node, repeatedly: requests the <see cref="MemberList"/>.</summary>
 internal sealed record AskMembers : ClusterMessage;
 
-/// <summary>A command to a node, and from there to all: nodes that end with their clients may end.</summary>
+/// <summary>From an exiting command to a node, which forwards it to all nodes. Nodes with
+/// <see cref="ClusterSettings.EndsWithClients"/> then leave.</summary>
 internal sealed record CommandLeaves : ClusterMessage;
 
 /// <summary>The members as one node sees them. Commands learn the cluster's version from it, so its name and fields
@@ -13,7 +14,7 @@ internal sealed record CommandLeaves : ClusterMessage;
 /// <param name="Node">The address of the node that answers.</param>
 /// <param name="Members">All members, by address.</param>
 /// <param name="Coordinator">The address of the oldest node; null while the node is in no cluster.</param>
-/// <param name="LostStore">The store of the cluster's jobs, if no node has it any more; else null.</param>
+/// <param name="LostStore">The address of the job store, if no node with that store is left; else null.</param>
 internal sealed record MemberList(
     string Node, IReadOnlyList<KnownMember> Members, string? Coordinator, string? LostStore) : ClusterMessage
 {

@@ -6,8 +6,8 @@ using TaskSwarm.Cluster.Messages;
 
 namespace TaskSwarm.Cluster.Commands;
 
-/// <summary>A node's actor for commands, which are no members: tells them who the members are, and relays what they
-/// exchange with the coordinator and the queue. So a command needs to reach only one node.</summary>
+/// <summary>A node's gateway for commands, which do not join the cluster. It lists the members, and relays messages to
+/// and from the coordinator and the job queue, so a command needs to reach only one node.</summary>
 internal sealed class Reception(IActorRef coordinator, Func<IActorRef> queue, AvailableNodes nodes) : ClusterActor
 {
     public const string Name = "reception";
@@ -55,7 +55,7 @@ internal sealed class Reception(IActorRef coordinator, Func<IActorRef> queue, Av
             ProgramVersion.OldestNode(state)?.Address.ToString(), nodes.LostStore);
     }
 
-    /// <summary>Gives each actor of a command a tunnel to one singleton.</summary>
+    /// <summary>Creates a <see cref="Tunnel"/> to one singleton for each actor of a command that sends to it.</summary>
     private sealed class Relay(Func<IActorRef> target) : UntypedActor
     {
         private readonly Dictionary<IActorRef, IActorRef> _tunnels = [];
@@ -81,10 +81,10 @@ internal sealed class Reception(IActorRef coordinator, Func<IActorRef> queue, Av
         }
     }
 
-    /// <summary>Passes fragments on in its own name, so that answers take the same way.</summary>
+    /// <summary>Forwards fragments with itself as the sender, so that answers return through it.</summary>
     private sealed class Tunnel(IActorRef command, Func<IActorRef> target) : UntypedActor
     {
-        /// <summary>Each question has a tunnel, and is repeated twice a second until it is answered.</summary>
+        /// <summary>An idle tunnel stops after this time. A command repeats an open request twice a second.</summary>
         private static readonly TimeSpan IdleLimit = TimeSpan.FromSeconds(5);
 
         protected override void PreStart() => SetReceiveTimeout(IdleLimit);

@@ -5,10 +5,10 @@ using Google.Protobuf;
 
 namespace TaskSwarm.Cluster.Connections;
 
-/// <summary>Akka's link to another process. Subclasses move it to a new connection if the old one falls silent.
+/// <summary>Akka's link to another process. Subclasses switch to a new TCP connection if the current one falls silent.
 /// </summary>
-/// <remarks>Akka does not see the move, since two members that both associate again can stop hearing each other; see
-/// <see cref="ClusterConfiguration.RestartPause"/>. Frames in transit are lost, and their senders repeat them.
+/// <remarks>The switch is hidden from Akka, since two members that both associate again can stop hearing each other;
+/// see <see cref="ClusterConfiguration.RestartPause"/>. Frames in transit are lost, and their senders repeat them.
 /// </remarks>
 internal class Association(Address local, Address remote) : AssociationHandle(local, remote)
 {
@@ -25,13 +25,14 @@ internal class Association(Address local, Address remote) : AssociationHandle(lo
     private readonly Channel<ByteString> _waiting = Channel.CreateBounded<ByteString>(
         new BoundedChannelOptions(MaxWaiting) { SingleReader = true });
 
-    /// <summary>A frame for Akka that has been read already; empty for none.</summary>
+    /// <summary>An Akka frame that was already read during the handshake; empty for none.</summary>
     public byte[] FirstFrame { get; init; } = [];
 
     /// <summary>Whether the actor system of this process is terminating.</summary>
     public Func<bool> IsShuttingDown { get; set; } = static () => false;
 
-    /// <summary>Time between the empty frames by which the called side shows that a connection works.</summary>
+    /// <summary>Time between heartbeats: empty frames that the accepting side sends to show that the connection works.
+    /// </summary>
     protected static TimeSpan HeartbeatInterval { get; } = TimeSpan.FromMilliseconds(500);
 
     public override bool Write(ByteString payload) => _waiting.Writer.TryWrite(payload);
@@ -42,7 +43,7 @@ internal class Association(Address local, Address remote) : AssociationHandle(lo
     /// <summary>Flushes the send queue, and closes.</summary>
     public void End()
     {
-        // Akka means to say so too, but may stop the actor that would first. The peer would then log an error, as it
+        // Akka sends this notice too, but may stop the sending actor first. The peer would then log an error, as it
         // does for a process that was killed.
         if (IsShuttingDown())
         {
@@ -83,7 +84,7 @@ internal class Association(Address local, Address remote) : AssociationHandle(lo
 
     /// <summary>Waits for the connection that replaces the current one; null ends the association.</summary>
     /// <param name="current">The connection in use.</param>
-    /// <param name="closed">Completes with the exception that ends its reading.</param>
+    /// <param name="closed">Completes with the exception that ends the reading from the current connection.</param>
     /// <param name="stop">Cancelled when the association ends.</param>
     protected virtual async Task<FrameConnection?> ReplacementAsync(
         FrameConnection current, Task<Exception> closed, CancellationToken stop)
@@ -152,7 +153,7 @@ internal class Association(Address local, Address remote) : AssociationHandle(lo
         }
         catch (Exception e) when (FrameConnection.IsClosed(e))
         {
-            // The reader fails too, and decides what follows.
+            // Reading fails too, and that failure decides whether to reconnect.
         }
     }
 }

@@ -5,7 +5,8 @@ using TaskSwarm.Cluster.Tls;
 
 namespace TaskSwarm.Cluster.Connections;
 
-/// <summary>Opens connections to members, and notes in a directory who has answered, or why nobody has.</summary>
+/// <summary>Opens connections to members, and records in the <see cref="PeerDirectory"/> each member's name or
+/// connection error.</summary>
 internal sealed class Connector
 {
     private const int MinFrameBytes = 32_000;
@@ -51,7 +52,8 @@ internal sealed class Connector
         }
     }
 
-    /// <summary>Connects to the member with a name, which then expects a <see cref="Handshake.Request"/>.</summary>
+    /// <summary>Connects to the member that calls itself <paramref name="member"/>. The caller must then send a
+    /// <see cref="Handshake.Request"/>.</summary>
     /// <returns>Null if the member's version has no handshake.</returns>
     /// <exception cref="ConnectException">With the fault at the first address that was tried.</exception>
     public async Task<FrameConnection?> ConnectAsync(MemberAddress member, CancellationToken stop)
@@ -133,8 +135,8 @@ internal sealed class Connector
     private async Task<FrameConnection> SecureAsync(NetworkStream stream, MemberAddress peer, CancellationToken stop) =>
         new(Credentials is null ? stream : await Credentials.ConnectAsync(stream, peer.Host, stop), MaxFrameBytes);
 
-    /// <summary>Only chooses the error message: the connection carries nothing else, and its name is not trusted.
-    /// </summary>
+    /// <summary>Tests whether the peer answers without TLS. This only selects the error message: nothing else is sent
+    /// on the connection, and the peer's name is not trusted.</summary>
     private async Task<bool> AnswersWithoutTlsAsync(MemberAddress address, CancellationToken stop)
     {
         try

@@ -18,7 +18,7 @@ internal sealed class FrameConnection(Stream stream, int maxBytes) : IDisposable
     private readonly byte[] _outputHead = new byte[HeadBytes];
     private long _heard = Stopwatch.GetTimestamp();
 
-    /// <summary>Time since the last byte was read. A frame that arrives slowly is no silence.</summary>
+    /// <summary>Time since the last byte was read, so a frame that arrives slowly does not count as silence.</summary>
     public TimeSpan Silence => Stopwatch.GetElapsedTime(Volatile.Read(ref _heard));
 
     /// <summary>Whether an exception means that a connection is over. After a local close, BufferedStream throws that

@@ -21,7 +21,7 @@ internal static class Handshake
 
     public static byte[] Name(MemberAddress own) => [.. NamePrefix, .. Encoding.UTF8.GetBytes(own.ToString())];
 
-    /// <summary>Null if the frame is no <see cref="Name"/>.</summary>
+    /// <summary>Parses a <see cref="Name"/> frame; null for any other frame.</summary>
     public static MemberAddress? ReadName(ReadOnlySpan<byte> frame) => frame.StartsWith(NamePrefix)
         ? MemberAddress.ParseOrNull(Encoding.UTF8.GetString(frame[NamePrefix.Length..]))
         : null;

@@ -3,23 +3,24 @@ using System.Net.Sockets;
 
 namespace TaskSwarm.Cluster.Connections;
 
-/// <summary>Where a process listens, and what it calls itself.</summary>
-/// <param name="Address">The address to listen on; a name only if that does not resolve.</param>
+/// <summary>The address on which a process listens, and the name that it announces.</summary>
+/// <param name="Address">The IP address to listen on, or the host name if that does not resolve.</param>
 /// <param name="Name">The name or address by which other members reach the process.</param>
 internal sealed record HostBinding(string Address, string Name)
 {
-    /// <summary>A second address to listen on, at which processes of this machine look for the name.</summary>
+    /// <summary>The loopback address to which <see cref="Name"/> resolves on this machine, if the process listens there
+    /// too; else null.</summary>
     public IPAddress? Loopback { get; init; }
 
-    /// <summary>What the user may not expect; null for nothing.</summary>
+    /// <summary>A warning for the user about this binding; null for none.</summary>
     public string? Warning { get; init; }
 }
 
-/// <summary>Chooses a <see cref="HostBinding"/>. An address is listened on as it is given, and a name on at most one
+/// <summary>Chooses a <see cref="HostBinding"/>. An IP address is used as given; a host name is bound to at most one
 /// network address.</summary>
-/// <param name="network">This machine's view.</param>
+/// <param name="network">This machine's name, resolver and routes.</param>
 /// <param name="seeds">The hosts of the seed nodes that have to reach this process.</param>
-/// <param name="family">The preferred kind of address.</param>
+/// <param name="family">The preferred address family.</param>
 internal sealed class HostBinder(LocalNetwork network, IReadOnlyList<string> seeds, AddressFamily family)
 {
     public HostBinding Choose(string host, string name)
@@ -31,7 +32,7 @@ internal sealed class HostBinder(LocalNetwork network, IReadOnlyList<string> see
 
         if (IPAddress.TryParse(host, out _))
         {
-            return new(host, name) { Warning = ForgottenHost(name) };
+            return new(host, name) { Warning = MissingHostWarning(name) };
         }
 
         IPAddress[] addresses = AddressesOf(host);
@@ -49,8 +50,9 @@ internal sealed class HostBinder(LocalNetwork network, IReadOnlyList<string> see
         return new(own.ToString(), name);
     }
 
-    /// <summary>Debian and Ubuntu give a machine's own name the address 127.0.1.1, whereas other machines resolve it to
-    /// a network address. Only a seed node on the network shows that the user means that address.</summary>
+    /// <summary>Binds a host name that resolves to a loopback address. Debian and Ubuntu map a machine's own name to
+    /// 127.0.1.1, while other machines resolve it to a network address. That address is bound too if a seed node is on
+    /// the network.</summary>
     private HostBinding OfLoopbackName(string host, string name, IPAddress loopback)
     {
         string found = $"The name {host} resolves to the loopback address {loopback} here";
@@ -70,7 +72,7 @@ internal sealed class HostBinder(LocalNetwork network, IReadOnlyList<string> see
         };
     }
 
-    private string? ForgottenHost(string name) =>
+    private string? MissingHostWarning(string name) =>
         IPAddress.TryParse(name, out IPAddress? address) && IPAddress.IsLoopback(address)
         && Routes().FirstOrDefault(static route => route.IsRemote) is SeedRoute far
             ? $"Seed node {far.Seed} is on another machine, and cannot connect to this node at the loopback address "

@@ -4,10 +4,11 @@ using System.Net.Sockets;
 
 namespace TaskSwarm.Cluster.Connections;
 
-/// <summary>The network as a machine sees it.</summary>
+/// <summary>A machine's host name, name resolution and routes.</summary>
 /// <param name="HostName">The machine's own name.</param>
 /// <param name="Resolve">The addresses of a name or address; empty if it has none.</param>
-/// <param name="SourceFor">The machine's address from which it reaches another; null without a route.</param>
+/// <param name="SourceFor">The local address from which the machine reaches a target address; null without a route.
+/// </param>
 internal sealed record LocalNetwork(
     string HostName, Func<string, IPAddress[]> Resolve, Func<IPAddress, IPAddress?> SourceFor)
 {
@@ -49,7 +50,8 @@ internal sealed record LocalNetwork(
         }
     }
 
-    /// <summary>Connecting a UDP socket looks up the route, and sends nothing.</summary>
+    /// <summary>The local address of the route to a target. Connecting a UDP socket looks that up, and sends nothing.
+    /// </summary>
     private static IPAddress? RouteTo(IPAddress target)
     {
         try

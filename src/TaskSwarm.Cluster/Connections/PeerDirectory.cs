@@ -3,8 +3,8 @@ using Akka.Actor;
 
 namespace TaskSwarm.Cluster.Connections;
 
-/// <summary>What the last attempt to connect to each address has shown: the name of the member there, or a fault.
-/// Akka delivers only messages that spell a member's address as the member does. Thread-safe.</summary>
+/// <summary>The result of the last connection attempt to each address: the member's own name, or the error. The name is
+/// needed because Akka delivers only messages that spell an address exactly as the member does. Thread-safe.</summary>
 internal sealed class PeerDirectory
 {
     private readonly ConcurrentDictionary<MemberAddress, MemberAddress> _names = new();
@@ -30,7 +30,7 @@ internal sealed class PeerDirectory
     public IEnumerable<MemberAddress> AliasesOf(MemberAddress name) =>
         _names.Where(entry => entry.Value == name && entry.Key != name).Select(static entry => entry.Key);
 
-    /// <summary>Sentences for users on why seed nodes, each <c>HOST:PORT</c>, lead to no cluster.</summary>
+    /// <summary>Explains to the user why each seed node (<c>HOST:PORT</c>) cannot be joined.</summary>
     /// <param name="seeds">The seed nodes as the user gave them.</param>
     /// <param name="own">This node, which is left out; null for a command.</param>
     public string Explain(IEnumerable<string> seeds, string? own = null) => string.Join(

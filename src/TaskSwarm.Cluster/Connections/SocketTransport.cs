@@ -14,14 +14,15 @@ internal sealed class TransportSetup(Connector connector, Action<string> warn) :
 {
     public Connector Connector => connector;
 
-    /// <summary>Receives each replaced connection, and each kind of refused connection once.</summary>
+    /// <summary>Receives a warning for each replaced connection, and one for each peer and cause of a refused
+    /// connection.</summary>
     public Action<string> Warn => warn;
 
     /// <inheritdoc cref="HostBinding.Loopback"/>
     public IPAddress? Loopback { get; init; }
 
-    /// <summary>Cancelled when the actor system terminates, before its remoting does. Set once it has started.
-    /// </summary>
+    /// <summary>Cancelled when the actor system begins to terminate, before remoting stops. Set after the system has
+    /// started.</summary>
     public CancellationToken SystemEnding { get; set; }
 }
 
@@ -64,9 +65,9 @@ internal sealed class SocketTransport : Transport, IDisposable
 
     public override async Task<AssociationHandle> Associate(Address remoteAddress)
     {
-        // Akka calls back a peer that has connected a second time, but a command may be out of reach. Once that call
-        // has failed, Akka answers on the command's next connection.
-        if (CommandName.IdOf(remoteAddress.System) is Guid command)
+        // Akka calls back a peer that has connected a second time, but nodes may be unable to connect to a command.
+        // Failing this call makes Akka answer on the command's next connection.
+        if (CommandSystemName.IdOf(remoteAddress.System) is Guid command)
         {
             EndIncoming(command);
             throw new InvalidAssociationException($"{remoteAddress}: a command opens its connections itself");
@@ -83,7 +84,7 @@ internal sealed class SocketTransport : Transport, IDisposable
                 return Run(new Association(Me, remoteAddress), await _connector.ConnectToOlderAsync(peer, limit.Token));
             }
 
-            Guid id = CommandName.IdOf(System.Name) ?? Guid.NewGuid();
+            Guid id = CommandSystemName.IdOf(System.Name) ?? Guid.NewGuid();
             await connection.SendAsync(Handshake.Request(id, resumes: false), limit.Token);
             return Run(new OutgoingAssociation(id, Me, remoteAddress, _setup), connection);
         }
@@ -226,7 +227,7 @@ internal sealed class SocketTransport : Transport, IDisposable
         byte[] first = await connection.ReadAsync(stop);
         if (!Handshake.Hello.Span.SequenceEqual(first))
         {
-            // An older version gets far enough to learn that the versions differ.
+            // Accept a peer of a version without the handshake, so that it can report the version mismatch.
             receiver.Notify(new InboundAssociation(Run(new Association(Me, from) { FirstFrame = first }, connection)));
             return true;
         }

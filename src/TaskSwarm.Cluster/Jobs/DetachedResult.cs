@@ -5,8 +5,9 @@ using TaskSwarm.Store;
 
 namespace TaskSwarm.Cluster.Jobs;
 
-/// <summary>What a command needs of a <see cref="RunRecord"/> to show its summary, with the packed layout of its
-/// ending. The command may neither reach the store nor know its password.</summary>
+/// <summary>The fields of a <see cref="RunRecord"/> that a command needs to show a detached run's summary, with the
+/// packed layout of its ending. The queue sends them because the command may not reach the store or know its password.
+/// </summary>
 internal sealed record DetachedResult(
     string Id, string Scenario, string Kind, string Strategy, ulong Seed, string Version, RunKeep Keep, RunState State,
     long SimulatedMicros, ReadOnlyMemory<byte> Description, ReadOnlyMemory<byte> Ending, ReadOnlyMemory<byte> Layout)

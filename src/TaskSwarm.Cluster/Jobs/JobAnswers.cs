@@ -6,20 +6,22 @@ using TaskSwarm.Store.Jobs;
 
 namespace TaskSwarm.Cluster.Jobs;
 
-/// <summary>Completes the queue's answers from its store, while the queue goes on. It keeps nothing once an answer is
-/// sent.</summary>
-/// <remarks>A command repeats its question until it has the answer. So a repetition is ignored while the answer is
-/// being read, and a store that fails gives none.</remarks>
-internal sealed class JobAnswers(IJobStore kept, RunStore? store, IActorRef queue)
+/// <summary>Answers the queries to the job queue that need the store, without blocking the queue. Nothing is cached.
+/// </summary>
+/// <remarks>A command repeats its query until it is answered. So a duplicate is ignored while the answer is being read,
+/// and no answer is sent if the store fails.</remarks>
+internal sealed class JobAnswers(IJobStore jobStore, RunStore? store, IActorRef queue)
 {
-    /// <summary>PostgreSQL may take long to vacuum a large store, which then goes on after the answer.</summary>
+    /// <summary>How long an answer waits for space to be reclaimed. Vacuuming a large PostgreSQL store takes longer,
+    /// and continues in the background.</summary>
     private static readonly TimeSpan ReclaimWait = TimeSpan.FromSeconds(5);
 
     private readonly ConcurrentDictionary<(IActorRef Asker, ClusterMessage Question), bool> _underWay = [];
     private Task _reclaiming = Task.CompletedTask;
 
     /// <param name="ask">The question.</param>
-    /// <param name="live">What the queue knows in memory. It has a change if the question is about an open job.</param>
+    /// <param name="live">The queue's in-memory state. Its <see cref="JobNews.Change"/> is set if the query is about an
+    /// open job.</param>
     /// <param name="asker">Receives the answer.</param>
     public void Send(AskJobs ask, JobNews live, IActorRef asker) =>
         _ = SendAsync(ask, asker, () => ask.Job is null ? OfAllAsync(live) : OfOneAsync(ask, ask.Job, live));
@@ -27,7 +29,7 @@ internal sealed class JobAnswers(IJobStore kept, RunStore? store, IActorRef queu
     public void Send(AskResult ask, IActorRef asker) =>
         _ = SendAsync(ask, asker, () => Task.Run(() => ResultOfAsync(ask.Job)));
 
-    /// <summary>Sends what was deleted, after reclaiming its space if that is asked for.</summary>
+    /// <summary>Answers a deletion, after reclaiming the freed space if the request asks for that.</summary>
     public void Send(DeleteJobs delete, JobNews deleted, IActorRef asker)
     {
         if (delete.Reclaims && store is not null && _reclaiming.IsCompleted)
@@ -75,7 +77,7 @@ internal sealed class JobAnswers(IJobStore kept, RunStore? store, IActorRef queu
     {
         var unlisted = live.Rows.ToDictionary(static row => row.Job);
         var rows = new List<JobRow>();
-        foreach (JobRecord record in await kept.ListAsync().ConfigureAwait(false))
+        foreach (JobRecord record in await jobStore.ListAsync().ConfigureAwait(false))
         {
             JobRow stored = JobSummary.Of(record).Row;
             rows.Add(unlisted.Remove(record.Id, out JobRow? now) && stored.IsOpen ? now : stored);
@@ -88,7 +90,7 @@ internal sealed class JobAnswers(IJobStore kept, RunStore? store, IActorRef queu
     {
         if (news.Change.IsEmpty)
         {
-            if (await kept.FindAsync(job).ConfigureAwait(false) is not JobRecord record)
+            if (await jobStore.FindAsync(job).ConfigureAwait(false) is not JobRecord record)
             {
                 return news;
             }
@@ -99,7 +101,7 @@ internal sealed class JobAnswers(IJobStore kept, RunStore? store, IActorRef queu
 
         JobRow row = news.Rows[0];
         List<KeyValuePair<int, byte[]>> results = ask.Skip < row.Ended
-            ? await kept.ResultsAsync(job, ask.Skip, JobQueue.PageSize).ConfigureAwait(false)
+            ? await jobStore.ResultsAsync(job, ask.Skip, JobQueue.PageSize).ConfigureAwait(false)
             : [];
         if (results.Count == 0 && ask.Skip < row.Ended && await IsUnchangedAsync(row).ConfigureAwait(false))
         {
@@ -109,13 +111,13 @@ internal sealed class JobAnswers(IJobStore kept, RunStore? store, IActorRef queu
         return news with
         {
             Change = new JobChange(row, JobChange.ResultsOf(results)).ToBytes(),
-            Input = ask.WantsInput ? await kept.InputAsync(job).ConfigureAwait(false) : default,
+            Input = ask.WantsInput ? await jobStore.InputAsync(job).ConfigureAwait(false) : default,
         };
     }
 
     /// <summary>Whether a job has neither been deleted nor retried since its row was read.</summary>
     private async Task<bool> IsUnchangedAsync(JobRow row) =>
-        await kept.FindAsync(row.Job).ConfigureAwait(false) is JobRecord now
+        await jobStore.FindAsync(row.Job).ConfigureAwait(false) is JobRecord now
         && JobSummary.Of(now).Row.Retries == row.Retries;
 
     private async Task<JobNews> ResultOfAsync(string job)

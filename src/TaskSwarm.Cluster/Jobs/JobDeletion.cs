@@ -3,28 +3,28 @@ using TaskSwarm.Store.Jobs;
 
 namespace TaskSwarm.Cluster.Jobs;
 
-/// <summary>Deletes ended jobs. A detached run is the result of its job, and goes with it unless it has forks.
+/// <summary>Deletes ended jobs. The stored run of a detached job is deleted with the job, unless the run has forks.
 /// </summary>
-internal sealed class JobDeletion(IJobStore kept, RunStore? store, QueueHealth health)
+internal sealed class JobDeletion(IJobStore jobStore, RunStore? store, QueueHealth health)
 {
     private readonly List<JobRow> _jobs = [];
     private RunDeletion _runs = new([], []);
 
-    /// <summary>Finds out which of some jobs can go. Unknown ones are left out.</summary>
-    /// <param name="jobs">Their ids.</param>
-    /// <param name="divided">The coordinator's run; null for none.</param>
+    /// <summary>Determines which of the given jobs can be deleted. Unknown jobs are ignored.</summary>
+    /// <param name="jobs">The ids of the jobs.</param>
+    /// <param name="currentRun">The id of the run that the coordinator is executing; null for none.</param>
     /// <returns>The answer to <see cref="DeleteJobs"/>.</returns>
-    public async Task<JobNews> PlanAsync(IReadOnlyList<string> jobs, string? divided)
+    public async Task<JobNews> PlanAsync(IReadOnlyList<string> jobs, string? currentRun)
     {
         var refusals = new Dictionary<string, string>();
         foreach (string job in jobs)
         {
-            JobRow? row = await kept.FindAsync(job) is JobRecord record ? JobSummary.Of(record).Row : null;
-            if (job == divided && row is { IsOpen: false })
+            JobRow? row = await jobStore.FindAsync(job) is JobRecord record ? JobSummary.Of(record).Row : null;
+            if (job == currentRun && row is { IsOpen: false })
             {
                 refusals[job] = $"The run of job {job} is still stopping; try again in a moment.";
             }
-            else if (job == divided || row is { IsOpen: true })
+            else if (job == currentRun || row is { IsOpen: true })
             {
                 refusals[job] = $"Job {job} has not ended; wait for it, or cancel it first.";
             }
@@ -60,7 +60,8 @@ internal sealed class JobDeletion(IJobStore kept, RunStore? store, QueueHealth h
         };
     }
 
-    /// <summary>A run goes before its job, so that an interruption leaves a job by which it can be found.</summary>
+    /// <summary>Deletes the runs before their jobs, so that after an interruption every remaining run still has its
+    /// job.</summary>
     public async Task CarryOutAsync()
     {
         foreach (string run in _runs.Going)
@@ -71,7 +72,7 @@ internal sealed class JobDeletion(IJobStore kept, RunStore? store, QueueHealth h
 
         foreach (JobRow job in _jobs)
         {
-            await kept.DeleteAsync(job.Job);
+            await jobStore.DeleteAsync(job.Job);
             health.Beat();
         }
     }

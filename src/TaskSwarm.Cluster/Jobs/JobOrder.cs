@@ -8,24 +8,26 @@ using TaskSwarm.Hosting.Runs;
 
 namespace TaskSwarm.Cluster.Jobs;
 
-/// <summary>What a job is to do, with all its input: either the trials of a plan, or one divided run.</summary>
+/// <summary>A job's specification with all its input: either a plan of trials, or one run that is divided among nodes.
+/// </summary>
 /// <param name="Plan">The trials.</param>
 /// <param name="Run">The run, without the store's address, which may have a password.</param>
 /// <param name="Version">The <see cref="SingleRun.Version"/> of the trials.</param>
-/// <param name="Workers">Most trials at a time; null for no limit.</param>
+/// <param name="Workers">Maximum number of concurrent trials; null for no limit.</param>
 internal sealed record JobOrder(ComparisonPlan? Plan, RunOrder? Run, string Version = "", int? Workers = null)
 {
-    /// <summary>For a job of <c>robustness</c>; null for others, and for those that older versions have stored.
+    /// <summary>The parameters of a <c>robustness</c> job; null for other jobs, and for jobs stored by older versions.
     /// </summary>
     public RobustnessOrder? Robustness { get; init; }
 }
 
-/// <summary>A job as it is listed. That of a run has the run's id, and no trials.</summary>
+/// <summary>A job's entry in the list of jobs. A job that executes a single run has that run's id, and no trials.
+/// </summary>
 internal sealed record JobRow(
     string Job, string Command, string Scenario, string State = "queued", int Trials = 0, int Ended = 0, int Failed = 0,
     string Detail = "")
 {
-    /// <summary>Null for jobs that older versions have stored.</summary>
+    /// <summary>Who submitted the job, and when; null for jobs stored by older versions.</summary>
     public Submission? Submission { get; init; }
 
     /// <summary>The real time after which a trial is stopped; null for no limit.</summary>
@@ -34,11 +36,11 @@ internal sealed record JobRow(
     /// <summary>How often the job was opened again to repeat trials.</summary>
     public int Retries { get; init; }
 
-    /// <summary>An estimate from the trials so far; null if there is none. It is not stored.</summary>
+    /// <summary>The remaining time, estimated from the trials so far; null if unknown. Not stored.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public double? SecondsLeft { get; init; }
 
-    /// <summary>When it has ended, in ISO 8601; null while it is open, and if it is damaged.</summary>
+    /// <summary>When the job ended, in ISO 8601; null if it is open or damaged.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? EndTime { get; init; }
 
@@ -51,9 +53,9 @@ internal sealed record JobRow(
         EndTime is not null && DateTimeOffset.Parse(EndTime, CultureInfo.InvariantCulture) < time;
 }
 
-/// <summary>A job's new row, with the results that it adds by the numbers of their trials; the first change has the
-/// job. The store keeps that one as JSON, and format 4 kept all, so the names of all properties below them are part of
-/// the store's format.</summary>
+/// <summary>An update of a job: its new row, and new results by trial number. A job's first change also has its
+/// <see cref="JobOrder"/>. The store keeps the first change as JSON (format 4 kept all changes), so the property names
+/// of this record and of its nested types are part of the store's format.</summary>
 internal sealed record JobChange(JobRow Row, KeyValuePair<int, ResultsLine>[] Results, JobOrder? Job = null)
 {
     private static readonly JsonSerializerOptions Reading =
@@ -61,21 +63,21 @@ internal sealed record JobChange(JobRow Row, KeyValuePair<int, ResultsLine>[] Re
 
     public RunStart? Start { get; init; }
 
-    /// <summary>The trials whose results it removes, so that they are made again; null for none.</summary>
+    /// <summary>The trials whose results are removed, so that they run again; null for none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int[]? Repeats { get; init; }
 
     public static JobChange Read(ReadOnlyMemory<byte> json) =>
         JsonSerializer.Deserialize<JobChange>(json.Span, Reading)!;
 
-    /// <summary>Skips the order, which may be large.</summary>
+    /// <summary>Deserializes a change without its <see cref="JobOrder"/>, which may be large.</summary>
     public static JobChange ReadWithoutOrder(ReadOnlyMemory<byte> json)
     {
         Head head = JsonSerializer.Deserialize<Head>(json.Span, ResultsFile.Json)!;
         return new JobChange(head.Row, head.Results) { Start = head.Start, Repeats = head.Repeats };
     }
 
-    /// <summary>Reads results as the store has them.</summary>
+    /// <summary>Deserializes stored results.</summary>
     public static KeyValuePair<int, ResultsLine>[] ResultsOf(IEnumerable<KeyValuePair<int, byte[]>> stored) =>
     [
         .. stored.Select(static result => KeyValuePair.Create(
@@ -87,9 +89,9 @@ internal sealed record JobChange(JobRow Row, KeyValuePair<int, ResultsLine>[] Re
     private sealed record Head(JobRow Row, KeyValuePair<int, ResultsLine>[] Results, RunStart? Start, int[]? Repeats);
 }
 
-/// <summary>A start of a run or of a large job by a new coordinator. It is stored first, since the job may kill the
-/// process.</summary>
-/// <param name="Life">Identifies the coordinator's node until it ends.</param>
+/// <summary>Records that a new coordinator starts a run or a large job. It is stored before the start, to detect a job
+/// that keeps killing its coordinator.</summary>
+/// <param name="Life">The unique id (Akka's UID) of the coordinator's node.</param>
 /// <param name="Events">How many events of the run were stored, or how many trials had ended.</param>
-/// <param name="Lost">How many coordinators before it have started from the same event.</param>
+/// <param name="Lost">How many earlier coordinators started from the same point and were lost.</param>
 internal sealed record RunStart(long Life, long Events, int Lost);

@@ -10,16 +10,16 @@ using TaskSwarm.Store.Jobs;
 
 namespace TaskSwarm.Cluster.Jobs;
 
-/// <summary>The jobs of a cluster: gives trials to free cores, and runs to the coordinator. Its
+/// <summary>The cluster's job queue: assigns trials to free cores, and passes runs to the coordinator. The
 /// <see cref="QueueKeeper"/> starts it on one node.</summary>
-/// <remarks>A trial may be made twice, but counts when its result is in the store, whose sequence numbers fence a
-/// former singleton. No other message is handled until a change is stored. At any failure of the store the actor stops,
-/// and its supervisor has it take over again; the nodes keep their trials and results meanwhile. If only its own node
-/// has lost the store, that node leaves the cluster and joins it again, so that the queue moves; it first finishes a
-/// run without a store, which no other could continue.</remarks>
+/// <remarks>A trial may run twice, but counts only when its result is stored. The store's sequence numbers fence off a
+/// former singleton. No other message is handled until a change is stored. If the store fails, this actor stops, and
+/// its supervisor restarts it; the nodes keep their trials and results meanwhile. If only this node cannot reach the
+/// store, it leaves and rejoins the cluster, so that the queue moves. Before that it finishes any run without a store,
+/// which no other node could resume.</remarks>
 internal sealed class JobQueue(
-    RunStore? store, QueueHealth health, AvailableNodes nodes, IActorRef coordinator, ScenarioLoader loader, long life,
-    ILogger log) : UntypedActor, IWithTimers
+    RunStore? store, QueueHealth health, AvailableNodes nodes, IActorRef coordinator, ScenarioLoader loader,
+    long nodeUid, ILogger log) : UntypedActor, IWithTimers
 {
     public const string Name = "jobs";
     public const int PageSize = 200;
@@ -27,25 +27,25 @@ internal sealed class JobQueue(
     private const string Tick = "tick";
 
     private readonly MessageReceiver _receiver = new();
-    private readonly IJobStore _kept = store is null ? new MemoryJobs() : new StoredJobs(store.Database);
+    private readonly IJobStore _jobStore = store is null ? new MemoryJobs() : new StoredJobs(store.Database);
     private JobAnswers _answers = null!;
     private TrialDispatch _trials = null!;
     private OpenJobs _open = null!;
     private bool _hasTakenOver;
     private long _request = RunOrder.UniqueNumber();
 
-    /// <summary>The coordinator's run; it is no job if its client has not detached.</summary>
-    private JobRow? _divided;
-    private bool _isDividedCancelled;
+    /// <summary>The run that the coordinator is executing. It is a job only if it was submitted detached.</summary>
+    private JobRow? _currentRun;
+    private bool _isCurrentRunCancelled;
 
     public ITimerScheduler Timers { get; set; } = null!;
 
     protected override void PreStart()
     {
-        _answers = new JobAnswers(_kept, store, Self);
+        _answers = new JobAnswers(_jobStore, store, Self);
         _trials = new TrialDispatch(
             nodes, () => _open.WithTrials, (node, message) => NodeActor.Send(Context.System, node, message, Self));
-        _open = new OpenJobs(_kept, health, life, _trials.Withdraw);
+        _open = new OpenJobs(_jobStore, health, nodeUid, _trials.Withdraw);
         Timers.StartPeriodicTimer(Tick, Tick, TimeSpan.Zero, TimeSpan.FromSeconds(1));
     }
 
@@ -73,7 +73,7 @@ internal sealed class JobQueue(
         }
         catch (StoreException e)
         {
-            // Restarting this node would not mend the store.
+            // Counts as healthy: restarting this node would not fix the store.
             health.Beat();
             log.Warning("Jobs wait for the store {Store:l}: {Reason:l}", store?.Address, DatabaseError.CauseOf(e));
             Context.Stop(Self);
@@ -87,7 +87,7 @@ internal sealed class JobQueue(
 
     private async Task TakeOverAsync()
     {
-        if (_kept is StoredJobs stored && await JournalImport.RunAsync(stored, health, log))
+        if (_jobStore is StoredJobs stored && await JournalImport.RunAsync(stored, health, log))
         {
             _ = Task.Run(store!.ReclaimAsync);
         }
@@ -102,7 +102,7 @@ internal sealed class JobQueue(
         switch (message)
         {
             case Tick:
-                await LookAsync();
+                await TickAsync();
                 break;
             case SubmitJob submit:
                 string submitted = await _open.SubmitAsync(submit.Change);
@@ -114,7 +114,7 @@ internal sealed class JobQueue(
                 break;
             case CancelJob cancel:
                 MessageFragment.Send(coordinator, new StopRun(cancel.Job), Self);
-                _isDividedCancelled |= await ChangeAsync(cancel.Job, "cancelled") && cancel.Job == _divided?.Job;
+                _isCurrentRunCancelled |= await ChangeAsync(cancel.Job, "cancelled") && cancel.Job == _currentRun?.Job;
                 await AnswerChangeAsync(cancel.Job, sender);
                 break;
             case DeleteJobs delete:
@@ -156,7 +156,7 @@ internal sealed class JobQueue(
         }
     }
 
-    /// <returns>False if the job is in that state, or has ended: that is final.</returns>
+    /// <returns>False if the job is already in that state, or has ended.</returns>
     private async Task<bool> ChangeAsync(string job, string state, string detail = "")
     {
         if (_open.Find(job) is not QueuedJob open || open.Row.State == state)
@@ -176,8 +176,8 @@ internal sealed class JobQueue(
 
     private async Task DeleteAsync(DeleteJobs delete, IActorRef asker)
     {
-        var deletion = new JobDeletion(_kept, store, health);
-        JobNews plan = await deletion.PlanAsync(delete.Jobs, _divided?.Job);
+        var deletion = new JobDeletion(_jobStore, store, health);
+        JobNews plan = await deletion.PlanAsync(delete.Jobs, _currentRun?.Job);
         if (!delete.IsDryRun)
         {
             await deletion.CarryOutAsync();
@@ -186,15 +186,16 @@ internal sealed class JobQueue(
         _answers.Send(delete, plan, asker);
     }
 
-    /// <summary>What the queue knows without its store, of one job or of all.</summary>
+    /// <summary>The in-memory state of one job, or of all open jobs if <paramref name="job"/> is null.</summary>
     private JobNews NewsOf(string? job)
     {
         TrialUnderWay[] underWay = [.. _trials.UnderWay.Where(trial => trial.Job == (job ?? trial.Job))];
         IEnumerable<JobRow> rows = _open.All.Where(open => open.Row.Job == (job ?? open.Row.Job))
             .Select(open => RowOf(open, underWay));
-        if (_divided is not null && _open.Find(_divided.Job) is null && _divided.Job == (job ?? _divided.Job))
+        if (_currentRun is not null && _open.Find(_currentRun.Job) is null
+            && _currentRun.Job == (job ?? _currentRun.Job))
         {
-            rows = rows.Append(_divided);
+            rows = rows.Append(_currentRun);
         }
 
         QueuedJob? one = _open.Find(job ?? "");
@@ -207,14 +208,14 @@ internal sealed class JobQueue(
     private JobRow RowOf(QueuedJob job, TrialUnderWay[] underWay)
     {
         JobRow row = job.Row;
-        if (row.Job == _divided?.Job)
+        if (row.Job == _currentRun?.Job)
         {
-            return row with { Detail = _divided.Detail };
+            return row with { Detail = _currentRun.Detail };
         }
 
-        if (job.IsRun && _divided is not null)
+        if (job.IsRun && _currentRun is not null)
         {
-            return row with { State = "queued", Detail = $"behind run {_divided.Job} ({_divided.Detail})" };
+            return row with { State = "queued", Detail = $"behind run {_currentRun.Job} ({_currentRun.Detail})" };
         }
 
         if (!job.IsRun && job.Order is null)
@@ -228,10 +229,9 @@ internal sealed class JobQueue(
             : row with { State = "running", SecondsLeft = job.SecondsLeft(ages) };
     }
 
-    /// <summary>Stores one change for each job that has new results, since a commit for each would be the limit of a
-    /// large cluster. Any message may be lost, so the queue keeps asking what nodes and coordinator are doing.
-    /// </summary>
-    private async Task LookAsync()
+    /// <summary>Runs every second. Stores new results with one commit per job, since a commit per result would limit a
+    /// large cluster. Also polls the nodes and the coordinator, since any message may be lost.</summary>
+    private async Task TickAsync()
     {
         QueuedJob[] changed = [.. _open.All.Where(static job => job.Unsaved.Count > 0)];
         foreach (QueuedJob job in changed)
@@ -246,7 +246,7 @@ internal sealed class JobQueue(
             await AdvanceAsync();
         }
 
-        (_kept as MemoryJobs)?.DropUnused();
+        (_jobStore as MemoryJobs)?.DropUnused();
         health.Figures = Figures();
         health.Beat();
     }
@@ -261,7 +261,8 @@ internal sealed class JobQueue(
             open.Length - running, running, Math.Max(0, left - news.UnderWay.Count), news.UnderWay.Count);
     }
 
-    /// <summary>Gives out trials. A job that has none left needs its results stored, to get more or to end.</summary>
+    /// <summary>Assigns trials to nodes. For a job that has run out of trials, it first stores the results, so that the
+    /// job can plan more trials or end.</summary>
     private async Task AdvanceAsync()
     {
         while (true)
@@ -301,20 +302,20 @@ internal sealed class JobQueue(
         (string? id, ClusterProgress far) = status;
         if (id is null)
         {
-            _divided = null;
+            _currentRun = null;
             await OrderNextRunAsync();
             return;
         }
 
-        if (id != _divided?.Job)
+        if (id != _currentRun?.Job)
         {
-            _isDividedCancelled = _open.Find(id) is null && await _kept.FindAsync(id) is JobRecord ended
+            _isCurrentRunCancelled = _open.Find(id) is null && await _jobStore.FindAsync(id) is JobRecord ended
                 && JobSummary.Of(ended).Row.State == "cancelled";
         }
 
         string detail = far.WaitsFor is null ? $"at {far.Now}" : $"waits for {far.WaitsFor}";
-        _divided = new JobRow(id, "run", "-", "running", Detail: detail) { Submission = status.Submission };
-        if (_isDividedCancelled)
+        _currentRun = new JobRow(id, "run", "-", "running", Detail: detail) { Submission = status.Submission };
+        if (_isCurrentRunCancelled)
         {
             MessageFragment.Send(coordinator, new StopQueuedRun(id), Self);
         }
@@ -324,13 +325,13 @@ internal sealed class JobQueue(
         }
     }
 
-    /// <summary>An idle coordinator gets the oldest open run, and answers with its end if it has just made it.
-    /// </summary>
+    /// <summary>Sends the oldest open run to the idle coordinator. If the coordinator has just finished that run, it
+    /// answers with the outcome.</summary>
     private async Task OrderNextRunAsync()
     {
         while (_open.All.FirstOrDefault(static job => job.IsRun) is QueuedJob next)
         {
-            bool hasStarted = next.Start?.Life == life || await _open.StartAsync(next, await EventsOfAsync(next));
+            bool hasStarted = next.Start?.Life == nodeUid || await _open.StartAsync(next, await EventsOfAsync(next));
             if (hasStarted && await _open.LoadAsync(next))
             {
                 RunOrder order = next.Order!.Run! with
@@ -345,7 +346,8 @@ internal sealed class JobQueue(
         }
     }
 
-    /// <returns>0 for a run that is not stored, or is damaged, which its coordinator will report.</returns>
+    /// <returns>The number of stored events; 0 if the run is not stored, or is damaged (its coordinator reports that).
+    /// </returns>
     private async Task<long> EventsOfAsync(QueuedJob job)
     {
         try

@@ -3,13 +3,14 @@ using TaskSwarm.Cluster.Messages;
 
 namespace TaskSwarm.Cluster.Jobs;
 
-/// <summary>Explains a job that was stored before the cluster's program was replaced.</summary>
+/// <summary>Detects stored jobs that were submitted by another version or build than the cluster now runs.</summary>
 internal static class JobVersion
 {
-    /// <summary>Why a job with trials cannot go on, and what to do; null if it is of the cluster's program.</summary>
+    /// <summary>The error message, with a remedy, if the job's version or build differs from the cluster's; else null.
+    /// </summary>
     public static string? Objection(JobRow row, JobOrder order, ProgramVersion cluster)
     {
-        // The layout of the kind follows the comma.
+        // The version has the form "PROGRAM, KIND LAYOUT".
         string program = order.Version.Split(',')[0];
         if (program == cluster.WithoutCommit)
         {

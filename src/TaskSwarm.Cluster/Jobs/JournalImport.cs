@@ -5,8 +5,8 @@ using TaskSwarm.Store.Jobs;
 namespace TaskSwarm.Cluster.Jobs;
 
 /// <summary>Moves the jobs of format 4 from the journal into their tables, one change in each commit.</summary>
-/// <remarks>The queue does this, and not the migration of the schema: any command may migrate a store while a cluster
-/// of the older version still writes its journal, but only one cluster has the <see cref="StoreLease"/>.</remarks>
+/// <remarks>The queue does this, instead of the schema migration: any command may migrate a store while a cluster of
+/// the older version still writes the journal, whereas only one cluster holds the <see cref="StoreLease"/>.</remarks>
 internal static class JournalImport
 {
     /// <returns>Whether anything was moved.</returns>

@@ -3,17 +3,16 @@ using TaskSwarm.Store.Jobs;
 
 namespace TaskSwarm.Cluster.Jobs;
 
-/// <summary>The jobs of a cluster without a store. Here alone an ended job stays in memory, since nothing else has its
-/// results: for some minutes, and less if ended jobs exceed their share of the heap. All tasks are completed at once.
-/// </summary>
+/// <summary>The in-memory job store of a cluster without a database. An ended job is kept until it has been unused for
+/// some minutes, or less if ended jobs exceed <see cref="Budget"/>. All methods complete synchronously.</summary>
 internal sealed class MemoryJobs : IJobStore
 {
     private static readonly TimeSpan IdleLimit = TimeSpan.FromMinutes(10);
 
     private readonly OrderedDictionary<string, Job> _jobs = [];
 
-    /// <summary>The bytes of ended jobs above which those go that were not used for longest. The last always stays.
-    /// </summary>
+    /// <summary>The bytes that ended jobs may use. Above that the least recently used are evicted, but never the most
+    /// recently used.</summary>
     public long Budget { get; init; } = WorkerPool.HeapLimit / 32;
 
     /// <summary>A job that was used within this time stays, since its command may be fetching the results.</summary>

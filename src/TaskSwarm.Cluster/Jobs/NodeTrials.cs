@@ -8,18 +8,19 @@ using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Cluster.Jobs;
 
-/// <summary>The trials that a node holds: it makes one on each core, and keeps each result until the queue has stored
-/// it. So neither a new queue nor a store that is down costs a trial. Only the node's actor calls it.</summary>
+/// <summary>A node's trials. The node runs one trial per core, and keeps each result until the queue has stored it, so
+/// no trial is lost when the queue moves or the store is down. Only the node's actor calls this class.</summary>
 /// <param name="loader">Loads scenarios.</param>
 /// <param name="settings">The node's settings.</param>
-/// <param name="log">Receives the trials.</param>
+/// <param name="log">Receives an entry for each trial.</param>
 /// <param name="owner">The node's actor, which is told when work on another thread has ended.</param>
 internal sealed class NodeTrials(ScenarioLoader loader, ClusterSettings settings, ILogger log, IActorRef owner)
 {
-    // Clients ask twice a second.
+    // A client's run is dropped if the client has not asked for so long. Clients ask twice a second.
     private static readonly TimeSpan AbandonAfter = TimeSpan.FromSeconds(10);
 
-    /// <summary>A trial that has waited so long for a core is better off on another node.</summary>
+    /// <summary>A trial that has waited so long for a core is dropped, so that the queue can give it to another node.
+    /// </summary>
     private static readonly TimeSpan LongestWait = TimeSpan.FromSeconds(5);
 
     private readonly WorkerPool? _workers = settings.Worker is null
@@ -28,13 +29,13 @@ internal sealed class NodeTrials(ScenarioLoader loader, ClusterSettings settings
 
     private readonly WorkerRecovery _recovery = new(TimeProvider.System);
     private readonly Dictionary<string, JobInput> _inputs = [];
-    private readonly OrderedDictionary<long, Held> _held = [];
+    private readonly OrderedDictionary<long, LocalTrial> _held = [];
 
-    /// <summary>One token for each busy core. After a restart, the actor also hears of attempts that are not here.
-    /// </summary>
+    /// <summary>One token for each busy core. A set, not a count: a restarted actor is also told of attempts that
+    /// started before its restart.</summary>
     private readonly HashSet<CancellationToken> _busy = [];
 
-    /// <summary>Null unless a worker is being started only to see whether it can be.</summary>
+    /// <summary>Cancels the running probe, which tests whether a worker can start; null if there is no probe.</summary>
     private Action? _stopProbe;
 
     public int Cores { get; } = CoresOf(settings);
@@ -47,7 +48,7 @@ internal sealed class NodeTrials(ScenarioLoader loader, ClusterSettings settings
     /// <inheritdoc cref="WorkerPool.Fault"/>
     public string? Fault => _workers?.Fault;
 
-    /// <summary>Sends a message to the queue that has spoken last.</summary>
+    /// <summary>Sends a message to the queue from which this node heard last.</summary>
     public Action<ClusterMessage> ToQueue { get; set; } = static _ => { };
 
     public IReadOnlyList<string> Jobs => [.. _inputs.Keys];
@@ -62,16 +63,18 @@ internal sealed class NodeTrials(ScenarioLoader loader, ClusterSettings settings
 
     public void Make(MakeTrial order)
     {
-        if (_inputs.TryGetValue(order.Job, out JobInput? input) && _held.TryAdd(order.Number, new Held(input, order)))
+        if (_inputs.TryGetValue(order.Job, out JobInput? input)
+            && _held.TryAdd(order.Number, new LocalTrial(input, order)))
         {
             StartWaiting();
         }
     }
 
-    /// <summary>Makes the run of a client, which repeats its order for as long as it waits.</summary>
+    /// <summary>Executes a client's run, or resends its result. The client repeats the request for as long as it waits.
+    /// </summary>
     public void Make(MakeRun order, Action<RunMade> answer)
     {
-        if (!_held.TryGetValue(order.Number, out Held? held))
+        if (!_held.TryGetValue(order.Number, out LocalTrial? held))
         {
             SingleRun run = order.Run;
             var scenario = new TrialScenario(run.File, run.Text, run.Companions);
@@ -84,7 +87,7 @@ internal sealed class NodeTrials(ScenarioLoader loader, ClusterSettings settings
                 Strategy = run.Strategy,
             };
             var trial = new PlannedTrial(0, "", overrides, run.HasAwards, HasFacts: false);
-            _held[order.Number] = held = new Held(input, new MakeTrial(order.Number, input.Job, trial));
+            _held[order.Number] = held = new LocalTrial(input, new MakeTrial(order.Number, input.Job, trial));
         }
 
         held.ToClient = answer;
@@ -93,8 +96,9 @@ internal sealed class NodeTrials(ScenarioLoader loader, ClusterSettings settings
         StartWaiting();
     }
 
-    /// <summary>Stops the queue's other trials, and repeats the results of these.</summary>
-    /// <returns>Those of these that the node does not hold.</returns>
+    /// <summary>Drops the queue's trials that <paramref name="keep"/> does not list, and resends the results of the
+    /// listed ones.</summary>
+    /// <returns>The numbers of the listed attempts that this node does not have.</returns>
     public long[] Keep(KeepTrials keep)
     {
         if (keep.LeftOut is not null && LeftOut is null)
@@ -115,7 +119,7 @@ internal sealed class NodeTrials(ScenarioLoader loader, ClusterSettings settings
         }
 
         _workers?.KeepInputs(keep.Jobs);
-        foreach (Held held in _held.Values.Where(static held => held.ToClient is null))
+        foreach (LocalTrial held in _held.Values.Where(static held => held.ToClient is null))
         {
             Report(held);
         }
@@ -131,7 +135,8 @@ internal sealed class NodeTrials(ScenarioLoader loader, ClusterSettings settings
         _stopProbe?.Invoke();
     }
 
-    /// <summary>Finds out now and then whether a <see cref="Fault"/> is over, so that no trial has to.</summary>
+    /// <summary>After a <see cref="Fault"/>, periodically tests whether a worker can start again, so that no trial is
+    /// spent on finding out.</summary>
     public void ProbeIfDue()
     {
         if (_stopProbe is not null || !_recovery.IsDue(Fault is not null))
@@ -155,10 +160,10 @@ internal sealed class NodeTrials(ScenarioLoader loader, ClusterSettings settings
         _busy.Remove(attempt.Dropped);
         StartWaiting();
 
-        // A trial that was dropped may have been ordered again, with the same number.
+        // Ignore a dropped trial: it may have been assigned again, with the same number.
         if (!attempt.Dropped.IsCancellationRequested)
         {
-            Held held = _held[attempt.End.Number];
+            LocalTrial held = _held[attempt.End.Number];
             held.End = attempt.End;
             Report(held);
         }
@@ -167,12 +172,12 @@ internal sealed class NodeTrials(ScenarioLoader loader, ClusterSettings settings
     /// <inheritdoc cref="WorkerPool.Release"/>
     public void Release() => _workers?.Release();
 
-    /// <summary>Nodes that a command has started share one machine.</summary>
+    /// <summary>A command's local nodes use one core each, since they share a machine.</summary>
     private static int CoresOf(ClusterSettings settings) => settings.EndsWithClients ? 1 : Environment.ProcessorCount;
 
-    private void Drop(Func<Held, bool> isUnwanted)
+    private void Drop(Func<LocalTrial, bool> isUnwanted)
     {
-        foreach (Held held in _held.Values.Where(isUnwanted).ToArray())
+        foreach (LocalTrial held in _held.Values.Where(isUnwanted).ToArray())
         {
             _held.Remove(held.Order.Number);
             held.Stop?.Cancel();
@@ -181,7 +186,7 @@ internal sealed class NodeTrials(ScenarioLoader loader, ClusterSettings settings
 
     private void StartWaiting()
     {
-        while (_busy.Count < Cores && _held.Values.FirstOrDefault(static held => held.Stop is null) is Held next)
+        while (_busy.Count < Cores && _held.Values.FirstOrDefault(static held => held.Stop is null) is LocalTrial next)
         {
             next.Stop = new CancellationTokenSource();
             next.Age.Restart();
@@ -201,7 +206,7 @@ internal sealed class NodeTrials(ScenarioLoader loader, ClusterSettings settings
         }
     }
 
-    private void Report(Held held)
+    private void Report(LocalTrial held)
     {
         if (held.End is not TrialEnded ended)
         {
@@ -248,30 +253,31 @@ internal sealed class NodeTrials(ScenarioLoader loader, ClusterSettings settings
         return ended with { Seconds = clock.Elapsed.TotalSeconds, Build = settings.BuildOf(input.Kind) };
     }
 
-    private sealed class Held(JobInput input, MakeTrial order)
+    private sealed class LocalTrial(JobInput input, MakeTrial order)
     {
         public JobInput Input => input;
 
         public MakeTrial Order => order;
 
-        /// <summary>Since it was ordered, and then since it began.</summary>
+        /// <summary>Time since the trial was assigned, or since it started once it has a core.</summary>
         public Stopwatch Age { get; } = Stopwatch.StartNew();
 
-        /// <summary>Since its client has asked for it.</summary>
+        /// <summary>Time since the client last asked for the run.</summary>
         public Stopwatch Asked { get; } = new();
 
-        /// <summary>Null for a trial of the queue.</summary>
+        /// <summary>Sends the result to the client; null for a trial of the queue.</summary>
         public Action<RunMade>? ToClient { get; set; }
 
-        /// <summary>Null while it waits for a core.</summary>
+        /// <summary>Cancels the trial; null while the trial waits for a core.</summary>
         public CancellationTokenSource? Stop { get; set; }
 
         public TrialEnded? End { get; set; }
     }
 }
 
-/// <summary>A core has ended a trial. The token is cancelled once the node has dropped that trial.</summary>
+/// <summary>An attempt at a trial has ended. <paramref name="Dropped"/> is cancelled if the node has dropped the trial.
+/// </summary>
 internal sealed record AttemptEnded(TrialEnded End, CancellationToken Dropped) : LocalMessage;
 
-/// <summary>The worker that was started only to see whether it can be has ended.</summary>
+/// <summary>The test of whether a worker can start has ended.</summary>
 internal sealed record WorkerProbed : LocalMessage;

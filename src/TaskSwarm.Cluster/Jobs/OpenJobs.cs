@@ -4,13 +4,13 @@ using TaskSwarm.Store.Jobs;
 
 namespace TaskSwarm.Cluster.Jobs;
 
-/// <summary>The jobs in the queue's memory. Each change is stored before it counts, and a job that ends is forgotten.
-/// </summary>
-/// <param name="kept">The store of all jobs.</param>
-/// <param name="health">Counts what ends.</param>
-/// <param name="life">Identifies this node until it ends.</param>
+/// <summary>The queue's in-memory list of open jobs. Each change is stored before it takes effect, and an ended job is
+/// removed.</summary>
+/// <param name="jobStore">The store of all jobs.</param>
+/// <param name="health">Counts ended jobs and trials.</param>
+/// <param name="life">The unique id (Akka's UID) of this node.</param>
 /// <param name="ended">Receives each job that has ended.</param>
-internal sealed class OpenJobs(IJobStore kept, QueueHealth health, long life, Action<QueuedJob> ended)
+internal sealed class OpenJobs(IJobStore jobStore, QueueHealth health, long life, Action<QueuedJob> ended)
 {
     private const int MaxStarts = 5;
 
@@ -19,21 +19,21 @@ internal sealed class OpenJobs(IJobStore kept, QueueHealth health, long life, Ac
 
     private readonly OrderedDictionary<string, QueuedJob> _jobs = [];
 
-    /// <summary>The bytes of input from which further jobs wait. A node holds an input up to six times: as text in the
-    /// queue, as text for its trials, and as a message between them.</summary>
+    /// <summary>Once the loaded inputs reach this size in bytes, further jobs wait. A node holds an input up to six
+    /// times: as text in the queue, as text for its trials, and as a message between them.</summary>
     public long InputBudget { get; init; } = WorkerPool.HeapLimit / 32;
 
-    /// <summary>Oldest first.</summary>
+    /// <summary>The open jobs, oldest first.</summary>
     public IEnumerable<QueuedJob> All => _jobs.Values;
 
-    /// <summary>Those whose trials can be given out.</summary>
+    /// <summary>The jobs with trials whose input is loaded.</summary>
     public IEnumerable<QueuedJob> WithTrials => All.Where(static job => job.Order?.Plan is not null);
 
     public QueuedJob? Find(string job) => _jobs.GetValueOrDefault(job);
 
     public async Task TakeOverAsync()
     {
-        foreach (JobRecord record in await kept.TakeOverAsync())
+        foreach (JobRecord record in await jobStore.TakeOverAsync())
         {
             var summary = JobSummary.Of(record);
             _jobs[record.Id] = new QueuedJob(summary.Row, record.InputBytes) { Start = summary.Start };
@@ -44,13 +44,14 @@ internal sealed class OpenJobs(IJobStore kept, QueueHealth health, long life, Ac
         }
     }
 
-    /// <summary>Adds the job of a first change, unless its id is known. The bytes are kept as its input.</summary>
-    /// <returns>Its id.</returns>
+    /// <summary>Adds a job from its serialized first <see cref="JobChange"/>, which is stored as its input. A known job
+    /// id is ignored.</summary>
+    /// <returns>The job's id.</returns>
     public async Task<string> SubmitAsync(ReadOnlyMemory<byte> first)
     {
         var change = JobChange.ReadWithoutOrder(first);
         string id = change.Row.Job;
-        if (Find(id) is null && await kept.FindAsync(id) is null)
+        if (Find(id) is null && await jobStore.FindAsync(id) is null)
         {
             await SaveAsync(new QueuedJob(change.Row, first.Length), change, first);
         }
@@ -58,10 +59,10 @@ internal sealed class OpenJobs(IJobStore kept, QueueHealth health, long life, Ac
         return id;
     }
 
-    /// <summary>Opens an ended job again, unless that has been done, or it is damaged.</summary>
+    /// <summary>Reopens an ended job, unless the request is a duplicate or the job is damaged.</summary>
     public async Task RetryAsync(RetryJob retry)
     {
-        if (Find(retry.Job) is not null || await kept.FindAsync(retry.Job) is not JobRecord record)
+        if (Find(retry.Job) is not null || await jobStore.FindAsync(retry.Job) is not JobRecord record)
         {
             return;
         }
@@ -69,7 +70,7 @@ internal sealed class OpenJobs(IJobStore kept, QueueHealth health, long life, Ac
         var job = new QueuedJob(JobSummary.Of(record).Row, record.InputBytes);
         if (job.Row.Retries == retry.Retries && !job.IsRun && await TryReadAsync(job) is null)
         {
-            // It waits for memory like a new job.
+            // The reopened job is not loaded yet, so it waits for memory like a new job.
             await SaveAsync(new QueuedJob(job.Row, job.InputBytes), job.Retry(retry.TrialSeconds), input: default);
         }
     }
@@ -77,8 +78,8 @@ internal sealed class OpenJobs(IJobStore kept, QueueHealth health, long life, Ac
     /// <summary>Stores a change of an open job.</summary>
     public Task SaveAsync(JobChange change) => SaveAsync(_jobs[change.Row.Job], change, input: default);
 
-    /// <summary>Loads the jobs with trials for whose input there is room, oldest first.</summary>
-    /// <returns>Whether there were any.</returns>
+    /// <summary>Loads waiting jobs with trials, oldest first, as far as <see cref="InputBudget"/> allows.</summary>
+    /// <returns>Whether any job was loaded.</returns>
     public async Task<bool> LoadWaitingAsync()
     {
         long used = WithTrials.Sum(static job => (long)job.InputBytes);
@@ -90,7 +91,7 @@ internal sealed class OpenJobs(IJobStore kept, QueueHealth health, long life, Ac
                 continue;
             }
 
-            // An input that alone exceeds the budget may be more than the node can hold.
+            // An input that alone exceeds the budget may exhaust the node's memory, so its start is recorded first.
             bool mayLoad = job.InputBytes <= InputBudget || job.Start?.Life == life
                 || await StartAsync(job, job.Row.Ended);
             if (mayLoad && await LoadAsync(job))
@@ -103,8 +104,8 @@ internal sealed class OpenJobs(IJobStore kept, QueueHealth health, long life, Ac
         return hasLoaded;
     }
 
-    /// <summary>Reads the order and the results of a job, unless it has them.</summary>
-    /// <returns>False if it is damaged, and has therefore failed.</returns>
+    /// <summary>Loads a job's order and results from the store, unless they are loaded.</summary>
+    /// <returns>False if the job is damaged; it is then marked as failed.</returns>
     public async Task<bool> LoadAsync(QueuedJob job)
     {
         if (job.Order is not null || await TryReadAsync(job) is not string damage)
@@ -116,9 +117,9 @@ internal sealed class OpenJobs(IJobStore kept, QueueHealth health, long life, Ac
         return false;
     }
 
-    /// <summary>Stores that this node starts a job, which may kill it.</summary>
+    /// <summary>Records that this node starts a job, in case the job kills the node.</summary>
     /// <param name="job">The job.</param>
-    /// <param name="progress">The events of its run that are stored, or its trials that have ended.</param>
+    /// <param name="progress">The number of the run's stored events, or of the job's ended trials.</param>
     /// <returns>False if the job has failed instead, since too many nodes were lost at the same point.</returns>
     public async Task<bool> StartAsync(QueuedJob job, long progress)
     {
@@ -142,7 +143,7 @@ internal sealed class OpenJobs(IJobStore kept, QueueHealth health, long life, Ac
         JobSummary summary = row.IsOpen
             ? new JobSummary(row, change.Start ?? job.Start, [])
             : new JobSummary(row.EndedAt(DateTimeOffset.UtcNow), null, job.Notes);
-        await kept.SaveAsync(summary.UpdateOf(change, input));
+        await jobStore.SaveAsync(summary.UpdateOf(change, input));
         health.CountEnded(row, input.IsEmpty ? change.Results : []);
         job.Row = row;
         job.Start = summary.Start;
@@ -161,19 +162,20 @@ internal sealed class OpenJobs(IJobStore kept, QueueHealth health, long life, Ac
         ended(job);
     }
 
-    /// <returns>The damage, for users; null if there is none.</returns>
+    /// <returns>The error message if the job is damaged; else null.</returns>
     private async Task<string?> TryReadAsync(QueuedJob job)
     {
         string id = job.Row.Job;
         try
         {
-            JobOrder? order = JobChange.Read(await kept.InputAsync(id)).Job;
+            JobOrder? order = JobChange.Read(await jobStore.InputAsync(id)).Job;
             if (job.IsRun ? order?.Run is null : order?.Plan is null)
             {
                 return $"Job {id} has no input.";
             }
 
-            job.Add(new JobChange(job.Row, JobChange.ResultsOf(await kept.ResultsAsync(id, 0, int.MaxValue)), order));
+            List<KeyValuePair<int, byte[]>> results = await jobStore.ResultsAsync(id, 0, int.MaxValue);
+            job.Add(new JobChange(job.Row, JobChange.ResultsOf(results), order));
             health.Beat();
             return null;
         }

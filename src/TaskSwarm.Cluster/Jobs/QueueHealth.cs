@@ -3,12 +3,12 @@ using TaskSwarm.Experiments.Comparison;
 
 namespace TaskSwarm.Cluster.Jobs;
 
-/// <summary>How the queue of jobs on this node is doing, for probes and metrics. Thread-safe.</summary>
-/// <remarks>The queue looks at its jobs every second, however long their trials take. It is expected to only while this
-/// node holds it and the store answers, since restarting the node would not mend a database.</remarks>
+/// <summary>The health of this node's job queue, for probes and metrics. Thread-safe.</summary>
+/// <remarks>The queue calls <see cref="Beat"/> every second, however long its trials take. Missing beats count only
+/// while this node hosts the queue and the store answers, since restarting the node would not fix a database.</remarks>
 internal sealed class QueueHealth(TimeProvider clock)
 {
-    /// <summary>Longer than a statement may take before the store counts as failed.</summary>
+    /// <summary>Without a beat for so long, the queue is stuck. It exceeds the timeout of an SQL statement.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
 
     private readonly Lock _lock = new();
@@ -28,13 +28,14 @@ internal sealed class QueueHealth(TimeProvider clock)
         }
     }
 
-    /// <summary>Null unless the queue works on this node.</summary>
+    /// <summary>The queue's counts; null unless the queue runs on this node.</summary>
     public QueueFigures? Figures { get; set; }
 
-    /// <summary>Null unless this node is the one to keep the jobs, and has a store.</summary>
+    /// <summary>The store's status; null unless this node hosts the <see cref="QueueKeeper"/> and has a store.
+    /// </summary>
     public StoreFigures? Store { get; set; }
 
-    /// <summary>Says whether the queue should be at work on this node.</summary>
+    /// <summary>Sets whether the queue should be running on this node.</summary>
     public void Expect(bool isAtWork)
     {
         lock (_lock)
@@ -43,7 +44,7 @@ internal sealed class QueueHealth(TimeProvider clock)
         }
     }
 
-    /// <summary>Notes that the queue has made a step.</summary>
+    /// <summary>Records that the queue has made progress.</summary>
     public void Beat()
     {
         lock (_lock)
@@ -52,7 +53,7 @@ internal sealed class QueueHealth(TimeProvider clock)
         }
     }
 
-    /// <summary>Counts results that were stored, and their job if it has ended with them.</summary>
+    /// <summary>Counts newly stored trial results, and the job itself if it has ended.</summary>
     public void CountEnded(JobRow job, KeyValuePair<int, ResultsLine>[] results)
     {
         int completed = results.Count(static result => result.Value.IsComplete);
@@ -67,7 +68,7 @@ internal sealed class QueueHealth(TimeProvider clock)
         }
     }
 
-    /// <summary>Adds its instruments to a meter. Only the node with the queue has values for those of states.</summary>
+    /// <summary>Registers the queue's metrics. The gauges have values only on the node that hosts the queue.</summary>
     public void Publish(Meter meter)
     {
         meter.CreateObservableGauge<long>(
@@ -113,5 +114,5 @@ internal sealed class QueueHealth(TimeProvider clock)
 /// <summary>The numbers of open jobs, and of their trials that have not ended.</summary>
 internal sealed record QueueFigures(int Queued, int Running, long QueuedTrials, int RunningTrials);
 
-/// <summary>Whether the store answers, and its last known size in bytes; null if there is none.</summary>
+/// <summary>Whether the store answers, and its last known size in bytes (null if unknown).</summary>
 internal sealed record StoreFigures(bool IsUp, long? Bytes);

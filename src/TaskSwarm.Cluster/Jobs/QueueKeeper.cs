@@ -6,15 +6,16 @@ using TaskSwarm.Store.Databases;
 
 namespace TaskSwarm.Cluster.Jobs;
 
-/// <summary>The singleton that runs the <see cref="JobQueue"/> for as long as this node may, and restarts it when its
-/// store has failed.</summary>
+/// <summary>The cluster singleton that runs the <see cref="JobQueue"/> while this node holds the store's lease, and
+/// restarts the queue after a store failure.</summary>
 /// <param name="queue">Creates the queue.</param>
 /// <param name="store">The address of its store, without a password; null for none.</param>
-/// <param name="check">Finds out whether this node may have the queue.</param>
-/// <param name="ended">Called at the end of the singleton.</param>
-/// <param name="refuse">Receives the objection of a cluster that has never had the queue.</param>
-/// <param name="health">Receives the state of the store, and whether the queue should be at work.</param>
-/// <param name="log">Receives why there is no queue.</param>
+/// <param name="check">Acquires or renews the lease.</param>
+/// <param name="ended">Called when the singleton stops.</param>
+/// <param name="refuse">Called with the error message if another cluster holds the lease and this node has never held
+/// it.</param>
+/// <param name="health">Receives the store's status, and whether the queue should be running.</param>
+/// <param name="log">Receives the reasons why the queue is not running.</param>
 internal sealed class QueueKeeper(
     Props queue, string? store, Func<Task<LeaseState>> check, Action ended, Action<string> refuse,
     QueueHealth health, ILogger log) : UntypedActor, IWithTimers
@@ -25,7 +26,8 @@ internal sealed class QueueKeeper(
     private static readonly TimeSpan CheckTime = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan AnswerTime = TimeSpan.FromSeconds(10);
 
-    /// <summary>Recognised by its bytes, so that the queue's messages are not read twice.</summary>
+    /// <summary><see cref="AskStore"/> is recognised by its bytes, so that messages for the queue are not deserialized
+    /// twice.</summary>
     private static readonly byte[] StoreQuestion = new AskStore().ToBytes();
 
     private IActorRef? _queue;
@@ -51,7 +53,8 @@ internal sealed class QueueKeeper(
         switch (message)
         {
             case Check:
-                // The timer of the next check replaces this one.
+                // When the check ends, the timer for the next check replaces this timeout, since both have the same
+                // key.
                 Timers.StartSingleTimer(Check, Overdue, AnswerTime);
                 _ = Task.Run(check).PipeTo(Self);
                 break;

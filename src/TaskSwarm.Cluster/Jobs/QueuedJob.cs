@@ -6,8 +6,8 @@ namespace TaskSwarm.Cluster.Jobs;
 /// <summary>An open job in the queue's memory, with the size of its stored input in bytes.</summary>
 internal sealed class QueuedJob(JobRow row, int inputBytes)
 {
-    /// <summary>A trial is late after so many times the mean, plus the seconds that a worker's start may take.
-    /// </summary>
+    /// <summary>A trial is late after <c>LateFactor</c> times the mean trial time, plus <c>LateSeconds</c> for the
+    /// start of a worker.</summary>
     private const double LateFactor = 3, LateSeconds = 5;
 
     private JobInput? _input;
@@ -20,43 +20,44 @@ internal sealed class QueuedJob(JobRow row, int inputBytes)
 
     public bool IsRun => Row.Command == "run";
 
-    /// <summary>Null until the job is loaded; it then has no results in memory either.</summary>
+    /// <summary>The job's specification; null until the job is loaded, and <see cref="Results"/> is empty until then.
+    /// </summary>
     public JobOrder? Order { get; private set; }
 
     public RunStart? Start { get; set; }
 
-    /// <summary>The results that the store has.</summary>
+    /// <summary>The stored results, by trial number.</summary>
     public OrderedDictionary<int, ResultsLine> Results { get; } = [];
 
-    /// <summary>The results for its next change. Their nodes keep them until then.</summary>
+    /// <summary>The results that are not stored yet. The nodes keep their copies until they are.</summary>
     public List<KeyValuePair<int, ResultsLine>> Unsaved { get; } = [];
 
-    /// <summary>The trials that have had no attempt, the next one last.</summary>
+    /// <summary>The trials that have not been attempted, in reverse order: the last runs next.</summary>
     public List<PlannedTrial> Waiting { get; } = [];
 
-    /// <summary>The trials that wait for another attempt.</summary>
-    public List<TriedTrial> Troubled { get; } = [];
+    /// <summary>The trials that have failed and wait for another attempt.</summary>
+    public List<TrialHistory> Retrying { get; } = [];
 
-    /// <summary>How many of its trials are with nodes.</summary>
-    public int GivenOut { get; set; }
+    /// <summary>The number of the job's trials that are assigned to nodes.</summary>
+    public int Assigned { get; set; }
 
-    /// <summary>The nodes that cannot make its trials, by their lives.</summary>
-    public HashSet<long> Objectors { get; } = [];
+    /// <summary>The UIDs of the nodes that cannot run this job's trials.</summary>
+    public HashSet<long> RefusedBy { get; } = [];
 
     public List<string> Notes { get; } = [];
 
-    /// <summary>Whether no trial waits or is with a node.</summary>
-    public bool IsIdle => Waiting.Count + Troubled.Count + GivenOut == 0;
+    /// <summary>Whether no trial is waiting or assigned to a node.</summary>
+    public bool IsIdle => Waiting.Count + Retrying.Count + Assigned == 0;
 
     /// <summary>The mean real time of its trials; null before the first has ended.</summary>
     public double? MeanSeconds => _timed == 0 ? null : _seconds / _timed;
 
-    /// <summary>One object, so that a node fetches it once however often it is offered.</summary>
+    /// <summary>Cached, so that a node downloads the input once however often it is offered.</summary>
     public JobInput Input => _input ??= new JobInput(Row.Job, Order!.Plan!.Scenarios, Order.Plan.Kind, Order.Version);
 
-    /// <summary>The real time that its trials will take at the present pace. Null before the first has ended, and
-    /// if those under way have outlasted what the others let expect.</summary>
-    /// <param name="ages">For how many seconds each of its trials under way has been made.</param>
+    /// <summary>Estimates the job's remaining real time. Null before the first trial has ended, and if the running
+    /// trials have already taken longer than expected.</summary>
+    /// <param name="ages">The seconds for which each running trial has run.</param>
     public double? SecondsLeft(double[] ages)
     {
         if (MeanSeconds is not double mean || ages.Min() > (LateFactor * mean) + LateSeconds)
@@ -78,17 +79,18 @@ internal sealed class QueuedJob(JobRow row, int inputBytes)
         },
         [.. Unsaved]);
 
-    /// <summary>The change that also gives it another state.</summary>
+    /// <summary>The change that stores the unsaved results and sets the job's state.</summary>
     public JobChange Change(string state, string detail)
     {
         JobChange change = Change();
         return change with { Row = change.Row with { State = state, Detail = detail } };
     }
 
-    /// <summary>The change that ends it, once its plan has no more trials.</summary>
+    /// <summary>The change that ends the job, once its plan has no more trials.</summary>
     public JobChange End()
     {
-        // For stress a failed trial is a finding; it fails itself if it gets no further than the calm run.
+        // In a stress job a failed trial is a finding. The job fails only if it gets no further than the run without
+        // faults.
         bool lacksStorms = Order!.Plan!.Storms is int storms && new StormTrials(storms, Results).Error is not null;
         bool hasFailed = Order.Plan.StressRuns is null ? Row.Failed > 0 : Row.Ended == 1 || lacksStorms;
         string reason = Results.Where(static r => !r.Value.IsComplete).OrderBy(static r => r.Key)
@@ -97,7 +99,7 @@ internal sealed class QueuedJob(JobRow row, int inputBytes)
         return new JobChange(hasFailed ? ended with { State = "failed", Detail = reason } : ended, []);
     }
 
-    /// <summary>The change that opens it again; see <see cref="ComparisonPlan.ToRetry"/>.</summary>
+    /// <summary>The change that reopens the job; see <see cref="ComparisonPlan.ToRetry"/>.</summary>
     public JobChange Retry(double? trialSeconds)
     {
         ComparisonPlan plan = Order!.Plan!;
@@ -116,7 +118,7 @@ internal sealed class QueuedJob(JobRow row, int inputBytes)
         return new JobChange(open, []) { Repeats = repeats };
     }
 
-    /// <summary>Lets the trials wait that its plan asks for next, if it is idle.</summary>
+    /// <summary>If the job is idle and all results are stored, queues the next trials of its plan.</summary>
     public void Refill()
     {
         if (IsIdle && Unsaved.Count == 0)
@@ -133,7 +135,7 @@ internal sealed class QueuedJob(JobRow row, int inputBytes)
         }
     }
 
-    /// <summary>Takes over the order and the results of a stored change.</summary>
+    /// <summary>Applies the order and the results of a stored change.</summary>
     public void Add(JobChange change)
     {
         Order ??= change.Job;

@@ -5,16 +5,16 @@ using TaskSwarm.Store.Writing;
 
 namespace TaskSwarm.Cluster.Jobs;
 
-/// <summary>Keeps a second cluster from the jobs of a store. The node with the queue rewrites a value in the store, and
-/// a node of another cluster takes over only after it has seen that value unchanged for a while. No clocks are
-/// compared.</summary>
-/// <remarks>Within one cluster the queue moves without a wait: the store fences a former queue. A cluster that has
-/// lost the node with its queue needs some seconds to notice that, in which another may take the lease. So the value
-/// names the holder from which it was taken, and that holder's cluster takes it back.</remarks>
+/// <summary>A lease that lets only one cluster use a store's jobs. The node with the queue keeps rewriting a value in
+/// the store. A node of another cluster takes over only after it has seen that value unchanged for a while, so no
+/// clocks are compared.</summary>
+/// <remarks>Within a cluster the queue moves without waiting, since the store fences off the former queue. But a
+/// cluster needs some seconds to notice that it has lost the queue's node, and another cluster may take the lease
+/// meanwhile. So the value also names the previous holder, whose cluster takes the lease back.</remarks>
 /// <param name="store">The store.</param>
-/// <param name="hasKnown">Whether a node with this number is or was in this cluster.</param>
+/// <param name="hasKnown">Whether the node with a given UID is or was in this cluster.</param>
 /// <param name="node">This node: <c>HOST:PORT</c>.</param>
-/// <param name="life">Its unique number in the cluster.</param>
+/// <param name="life">This node's unique id (Akka's UID).</param>
 internal sealed class StoreLease(RunStore store, Func<long, bool> hasKnown, string node, long life)
 {
     private const string Name = "lease";
@@ -24,17 +24,18 @@ internal sealed class StoreLease(RunStore store, Func<long, bool> hasKnown, stri
     private long _seenSince;
     private bool _isRenewed;
 
-    /// <summary>How long the lease of another cluster must stay unchanged before it counts as given up.</summary>
+    /// <summary>How long another cluster's lease must stay unchanged before it counts as expired.</summary>
     public TimeSpan Patience { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>Lets other clusters of this process see that the holder is gone.</summary>
     public void Release() => _process.Leave();
 
-    /// <summary>Takes or renews the lease, if it is free or this cluster's. Not to be called twice at once.</summary>
+    /// <summary>Acquires or renews the lease, if it is free or belongs to this cluster. Not to be called concurrently.
+    /// </summary>
     /// <exception cref="StoreException">The store has failed.</exception>
     public async Task<LeaseState> RenewAsync()
     {
-        // The time in which the store was down does not count, since the holder could not renew it either.
+        // A failed read restarts the expiry time: while the store is down, the holder cannot renew the lease either.
         Holder? before = _seen;
         _seen = null;
         byte[]? found = await store.FindClusterValueAsync(Name);
@@ -62,7 +63,7 @@ internal sealed class StoreLease(RunStore store, Func<long, bool> hasKnown, stri
 
     private bool IsOurs(long? other) => other is long known && (known == life || hasKnown(known));
 
-    /// <summary>The last holder of another cluster, which may still want the lease back; null if there is none.
+    /// <summary>The UID of the last holder from another cluster, which may still take the lease back; null for none.
     /// </summary>
     private long? TakenFrom(Holder? holder)
     {
@@ -81,10 +82,10 @@ internal sealed class StoreLease(RunStore store, Func<long, bool> hasKnown, stri
     private sealed record Holder(string Node, long Life, Owner Process, long Beat, long? TakenFrom);
 }
 
-/// <summary>Whether this node holds the lease, and for users why not, once another cluster is known to be alive.
+/// <summary>Whether this node holds the lease, and the error message if another cluster is known to be renewing it.
 /// </summary>
 internal sealed record LeaseState(bool IsHeld, string? Objection)
 {
-    /// <summary>The size of the store; null if it was not read.</summary>
+    /// <summary>The size of the store in bytes; null if it was not read.</summary>
     public long? StoreBytes { get; init; }
 }

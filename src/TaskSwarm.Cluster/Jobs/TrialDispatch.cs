@@ -5,56 +5,59 @@ using TaskSwarm.Experiments.Comparison;
 
 namespace TaskSwarm.Cluster.Jobs;
 
-/// <summary>Decides which node makes which trial, and what follows from the end of an attempt. It stores nothing: after
-/// a restart it learns from the nodes what they hold.</summary>
+/// <summary>Assigns trials to nodes, and handles the outcome of each attempt. It stores nothing: after a restart it
+/// asks the nodes which trials they have.</summary>
 /// <param name="members">The nodes of the cluster.</param>
 /// <param name="open">The open jobs that have trials.</param>
 /// <param name="send">Sends a message to the node with an address.</param>
 internal sealed class TrialDispatch(
     AvailableNodes members, Func<IEnumerable<QueuedJob>> open, Action<string, ClusterMessage> send)
 {
-    /// <summary>Trials of up to so many seconds wait on their nodes, so that no core waits for the queue. Longer ones
-    /// gain nothing by it, and would keep other jobs waiting.</summary>
+    /// <summary>Trials with a mean time below this are assigned ahead of time, so that no core waits for the queue.
+    /// Longer trials gain nothing by that, and would delay other jobs.</summary>
     private const double ShortSeconds = 2;
 
-    /// <summary>How long a new queue waits for all nodes to say what they hold, lest it gives that to others.</summary>
-    private static readonly TimeSpan RollCall = TimeSpan.FromSeconds(3);
+    /// <summary>How long a new queue waits for all nodes to report their trials, so that it does not assign those
+    /// again.</summary>
+    private static readonly TimeSpan ReportTimeout = TimeSpan.FromSeconds(3);
 
     private readonly Dictionary<string, TrialNode> _nodes = [];
     private readonly Dictionary<long, TrialNode> _holders = [];
     private Stopwatch? _asked;
 
-    /// <summary>The trials under way. The others that a node holds wait for a core.</summary>
+    /// <summary>The running trials, without the assigned trials that still wait for a core.</summary>
     public IEnumerable<TrialUnderWay> UnderWay =>
         from node in _nodes.Values
-        from attempt in node.Attempts.Take(Math.Max(1, node.Said.Cores))
+        from attempt in node.Attempts.Take(Math.Max(1, node.Report.Cores))
         let trial = attempt.Trial.Planned
         select new TrialUnderWay(
             attempt.Job.Row.Job, trial.Number, trial.Name, trial.Seed, node.Name,
             Stopwatch.GetElapsedTime(attempt.Given).TotalSeconds, attempt.Trial.Failures.Count + 1);
 
-    /// <summary>A sentence for each node that is left out.</summary>
-    public IEnumerable<string> LeftOut => _nodes.Values.Where(static node => node.LeftOut is not null).Select(Sentence);
+    /// <summary>A message for each node that is excluded from trials.</summary>
+    public IEnumerable<string> LeftOut =>
+        _nodes.Values.Where(static node => node.LeftOut is not null).Select(ExclusionMessage);
 
     private IEnumerable<TrialNode> Present => members.With(null).Select(_nodes.GetValueOrDefault).OfType<TrialNode>();
 
-    /// <summary>Tells each node what to keep. Any message may be lost, so this is repeated. All results that were taken
-    /// must be stored by now, since the nodes forget them.</summary>
+    /// <summary>Tells each node which attempts and jobs to keep; called periodically, since messages may be lost. All
+    /// received results must be stored before the call, since the nodes then discard them.</summary>
     public void Remind()
     {
         _asked ??= Stopwatch.StartNew();
         foreach (TrialNode node in _nodes.Values.ToArray())
         {
-            if (!members.IsMember(node.Said.Node))
+            if (!members.IsMember(node.Report.Node))
             {
-                Lose(node);
+                RemoveNode(node);
             }
         }
 
-        // The last node that could make a job's trials is gone. The others try again, so that it goes on or fails.
-        foreach (QueuedJob job in open().Where(IsHopeless))
+        // If the last node that could run a job is gone, the nodes that refused it try again, so that the job continues
+        // or fails.
+        foreach (QueuedJob job in open().Where(HasNoNodeLeft))
         {
-            job.Objectors.Clear();
+            job.RefusedBy.Clear();
         }
 
         string[] jobs = [.. open().Select(static job => job.Row.Job)];
@@ -68,7 +71,7 @@ internal sealed class TrialDispatch(
         OfferInput();
     }
 
-    /// <summary>Offers each node the input of the jobs that it lacks.</summary>
+    /// <summary>Offers each node the job inputs that it lacks.</summary>
     public void OfferInput()
     {
         foreach (TrialNode node in Present)
@@ -77,7 +80,7 @@ internal sealed class TrialDispatch(
         }
     }
 
-    /// <summary>Takes back the trials of a job that has ended; its nodes stop them when they are next reminded.
+    /// <summary>Unassigns the trials of an ended job. The nodes stop them after the next <see cref="Remind"/>.
     /// </summary>
     public void Withdraw(QueuedJob job)
     {
@@ -87,27 +90,27 @@ internal sealed class TrialDispatch(
         }
     }
 
-    public void Hear(TrialsKept said)
+    public void Hear(TrialsKept report)
     {
-        if (_nodes.TryGetValue(said.Node, out TrialNode? node) && node.Said.Life == said.Life)
+        if (_nodes.TryGetValue(report.Node, out TrialNode? node) && node.Report.Life == report.Life)
         {
-            if (node.Said.Fault is not null && said.Fault is null)
+            if (node.Report.Fault is not null && report.Fault is null)
             {
                 Readmit(node);
             }
 
-            node.Said = said;
-            TakeBack(node, attempt => said.Missing.Contains(attempt.Number));
+            node.Report = report;
+            TakeBack(node, attempt => report.Missing.Contains(attempt.Number));
             return;
         }
 
         if (node is not null)
         {
-            Lose(node);
+            RemoveNode(node);
         }
 
-        _nodes[said.Node] = node = new TrialNode(said);
-        foreach (HeldTrial held in said.Held)
+        _nodes[report.Node] = node = new TrialNode(report);
+        foreach (HeldTrial held in report.Held)
         {
             Adopt(node, held);
         }
@@ -115,8 +118,8 @@ internal sealed class TrialDispatch(
         OfferInput(node);
     }
 
-    /// <summary>Adds the result of an attempt to its job, or lets the trial wait again.</summary>
-    /// <returns>The change that fails the job, if no node can make its trials; else null.</returns>
+    /// <summary>Adds the result of an attempt to its job, or queues the trial for another attempt.</summary>
+    /// <returns>The change that fails the job, if no node can run its trials; else null.</returns>
     public JobChange? Hear(TrialEnded ended)
     {
         if (!_holders.TryGetValue(ended.Number, out TrialNode? node))
@@ -127,17 +130,18 @@ internal sealed class TrialDispatch(
         Attempt attempt = Remove(node, node.Attempts.Find(a => a.Number == ended.Number)!);
         if (ended.Objection is string why)
         {
-            return ended.IsNodeSick ? LeaveOut(node, attempt, why) : Object(node, attempt, why);
+            return ended.IsNodeSick ? LeaveOut(node, attempt, why) : HandleRefusal(node, attempt, why);
         }
 
-        (_, QueuedJob job, TriedTrial trial, _) = attempt;
+        (_, QueuedJob job, TrialHistory trial, _) = attempt;
         var origin = new TrialOrigin(node.Name, ended.Build, Math.Round(ended.Seconds, 3), trial.Failures.Count + 1);
         if (ended.Trouble is null)
         {
             job.Unsaved.Add(new(trial.Planned.Number, ResultsLine.Read(ended.Result!) with { Origin = origin }));
             node.Succeed();
 
-            // A trial that needs all the memory of a node says nothing against one that had only a share for it.
+            // If the trial needed a node's whole memory, its earlier failures with less memory are not those nodes'
+            // fault.
             if (ended.WasAlone)
             {
                 return null;
@@ -159,9 +163,9 @@ internal sealed class TrialDispatch(
 
         node.HasJustFailed = true;
         trial = trial with { Failures = [.. trial.Failures, (node, ended.Trouble)] };
-        if (trial.Promises(NodesFor(job)))
+        if (trial.IsWorthRetrying(NodesFor(job)))
         {
-            job.Troubled.Add(trial);
+            job.Retrying.Add(trial);
         }
         else
         {
@@ -171,35 +175,37 @@ internal sealed class TrialDispatch(
         return null;
     }
 
-    /// <summary>Gives each free core a trial of the job that has the fewest with nodes, and then one to wait.</summary>
+    /// <summary>Gives each free core a trial, from the job with the fewest assigned trials. Then queues one more trial
+    /// per core, if trials are short.</summary>
     public void GiveOut()
     {
-        if (_asked is null || (_asked.Elapsed < RollCall && !members.With(null).All(_nodes.ContainsKey)))
+        if (_asked is null || (_asked.Elapsed < ReportTimeout && !members.With(null).All(_nodes.ContainsKey)))
         {
             return;
         }
 
-        var nodesFor = open().Where(static job => job.Waiting.Count + job.Troubled.Count > 0)
+        var nodesFor = open().Where(static job => job.Waiting.Count + job.Retrying.Count > 0)
             .ToDictionary(static job => job, NodesFor);
         (TrialNode Node, bool IsSpare)[] places =
         [
             .. from node in Present
-               from place in Enumerable.Range(0, 2 * node.Said.Cores).Skip(node.Attempts.Count)
-               orderby place >= node.Said.Cores, place
-               select (node, place >= node.Said.Cores),
+               from place in Enumerable.Range(0, 2 * node.Report.Cores).Skip(node.Attempts.Count)
+               orderby place >= node.Report.Cores, place
+               select (node, place >= node.Report.Cores),
         ];
         foreach ((TrialNode node, bool isSpare) in places)
         {
-            foreach ((QueuedJob job, TrialNode[] nodes) in nodesFor.OrderBy(static entry => entry.Key.GivenOut))
+            foreach ((QueuedJob job, TrialNode[] nodes) in nodesFor.OrderBy(static entry => entry.Key.Assigned))
             {
                 bool isAllowed = isSpare
                     ? job is { Order.Workers: null, MeanSeconds: < ShortSeconds }
-                    : !(job.GivenOut >= job.Order!.Workers);
-                if (isAllowed && node.Said.Jobs.Contains(job.Row.Job) && TakeNext(job, node, nodes) is TriedTrial trial)
+                    : !(job.Assigned >= job.Order!.Workers);
+                if (isAllowed && node.Report.Jobs.Contains(job.Row.Job)
+                    && TakeNext(job, node, nodes) is TrialHistory trial)
                 {
                     var attempt = new Attempt(RunOrder.UniqueNumber(), job, trial, Stopwatch.GetTimestamp());
-                    Add(node, attempt with { IsLastResort = node.Said.Fault is not null });
-                    send(node.Said.Node, new MakeTrial(
+                    Add(node, attempt with { IsLastResort = node.Report.Fault is not null });
+                    send(node.Report.Node, new MakeTrial(
                         attempt.Number, job.Row.Job, trial.Planned, job.Row.TrialSeconds, trial.StarvedAt));
                     break;
                 }
@@ -207,27 +213,28 @@ internal sealed class TrialDispatch(
         }
     }
 
-    private static string Sentence(TrialNode node) => $"Node {node.Name} is left out: {node.LeftOut}.";
+    private static string ExclusionMessage(TrialNode node) => $"Node {node.Name} is left out: {node.LeftOut}.";
 
     private static void NoteIfLeftOut(QueuedJob job, TrialNode node)
     {
         if (node.LeftOut is not null)
         {
-            job.Note(Sentence(node));
+            job.Note(ExclusionMessage(node));
         }
     }
 
-    /// <summary>A trial that has failed goes first, to one of the nodes that suit it best.</summary>
-    private static TriedTrial? TakeNext(QueuedJob job, TrialNode node, TrialNode[] nodes)
+    /// <summary>Takes the job's next trial for a node. A failed trial comes first, if no other node suits it better.
+    /// </summary>
+    private static TrialHistory? TakeNext(QueuedJob job, TrialNode node, TrialNode[] nodes)
     {
         if (!nodes.Contains(node))
         {
             return null;
         }
 
-        if (job.Troubled.Find(trial => trial.RankOf(node) == nodes.Min(trial.RankOf)) is TriedTrial troubled)
+        if (job.Retrying.Find(trial => trial.RankOf(node) == nodes.Min(trial.RankOf)) is TrialHistory troubled)
         {
-            job.Troubled.Remove(troubled);
+            job.Retrying.Remove(troubled);
             return troubled;
         }
 
@@ -237,14 +244,14 @@ internal sealed class TrialDispatch(
         }
 
         job.Waiting.RemoveAt(job.Waiting.Count - 1);
-        return new TriedTrial(next, []);
+        return new TrialHistory(next, []);
     }
 
-    private static void PutBack(QueuedJob job, TriedTrial trial)
+    private static void PutBack(QueuedJob job, TrialHistory trial)
     {
         if (trial.Failures.Count > 0)
         {
-            job.Troubled.Add(trial);
+            job.Retrying.Add(trial);
         }
         else
         {
@@ -252,26 +259,26 @@ internal sealed class TrialDispatch(
         }
     }
 
-    /// <summary>The nodes that may make the trials of a job: those that are left out only if there is no other.
-    /// </summary>
+    /// <summary>The nodes that may run a job's trials. Excluded nodes are used only if there are no others.</summary>
     private TrialNode[] NodesFor(QueuedJob job)
     {
-        TrialNode[] able = [.. Present.Where(node => node.Said.Cores > 0 && !job.Objectors.Contains(node.Said.Life))];
+        TrialNode[] able =
+            [.. Present.Where(node => node.Report.Cores > 0 && !job.RefusedBy.Contains(node.Report.Life))];
         return Array.FindAll(able, static node => node.LeftOut is null) is [_, ..] sound ? sound : able;
     }
 
     private void OfferInput(TrialNode node)
     {
-        foreach (QueuedJob job in open().Where(job => !node.Said.Jobs.Contains(job.Row.Job)))
+        foreach (QueuedJob job in open().Where(job => !node.Report.Jobs.Contains(job.Row.Job)))
         {
-            send(node.Said.Node, job.Input);
+            send(node.Report.Node, job.Input);
         }
     }
 
-    private bool IsHopeless(QueuedJob job) => members.With(null).All(
-        address => _nodes.TryGetValue(address, out TrialNode? node) && job.Objectors.Contains(node.Said.Life));
+    private bool HasNoNodeLeft(QueuedJob job) => members.With(null).All(
+        address => _nodes.TryGetValue(address, out TrialNode? node) && job.RefusedBy.Contains(node.Report.Life));
 
-    private JobChange? Object(TrialNode node, Attempt attempt, string why)
+    private JobChange? HandleRefusal(TrialNode node, Attempt attempt, string why)
     {
         QueuedJob job = attempt.Job;
         PutBack(job, attempt.Trial);
@@ -284,35 +291,37 @@ internal sealed class TrialDispatch(
         return Exclude(node, job, $"No node can make the runs: {why}. {ProgramVersion.Remedy}");
     }
 
-    /// <summary>One failed start leaves a node out. It may be an accident, so only a second can fail a job.</summary>
+    /// <summary>Excludes a node that could not start a worker. One such failure may be an accident, so only a second
+    /// one can fail the job.</summary>
     private JobChange? LeaveOut(TrialNode node, Attempt attempt, string fault)
     {
         QueuedJob job = attempt.Job;
         PutBack(job, attempt.Trial);
-        node.Said = node.Said with { Fault = fault };
-        job.Note(Sentence(node));
+        node.Report = node.Report with { Fault = fault };
+        job.Note(ExclusionMessage(node));
         string reason = $"No node can start workers. Mend the nodes, and retry the job. Node {node.Name}: {fault}.";
         return attempt.IsLastResort ? Exclude(node, job, reason) : null;
     }
 
-    /// <returns>The change that fails the job for a reason, if this was its last node; else null.</returns>
+    /// <returns>The change that fails the job with <paramref name="reason"/>, if no other node can run it; else null.
+    /// </returns>
     private JobChange? Exclude(TrialNode node, QueuedJob job, string reason)
     {
-        job.Objectors.Add(node.Said.Life);
-        return IsHopeless(job) ? job.Change("failed", reason) : null;
+        job.RefusedBy.Add(node.Report.Life);
+        return HasNoNodeLeft(job) ? job.Change("failed", reason) : null;
     }
 
     private void Readmit(TrialNode node)
     {
         foreach (QueuedJob job in open())
         {
-            job.Objectors.Remove(node.Said.Life);
+            job.RefusedBy.Remove(node.Report.Life);
             job.Note($"Node {node.Name} has started a worker again.");
         }
     }
 
-    /// <summary>Goes on with a trial that a former queue has given out, unless it has a result or another node.
-    /// </summary>
+    /// <summary>Takes over a trial that a former queue has assigned, unless the trial has a result or is assigned to
+    /// another node.</summary>
     private void Adopt(TrialNode node, HeldTrial held)
     {
         if (open().FirstOrDefault(job => job.Row.Job == held.Job) is not QueuedJob job)
@@ -324,12 +333,12 @@ internal sealed class TrialDispatch(
         if (job.Waiting.FindLastIndex(trial => trial.Number == held.Trial) is >= 0 and int at)
         {
             long given = Stopwatch.GetTimestamp() - (long)(held.Seconds * Stopwatch.Frequency);
-            Add(node, new Attempt(held.Number, job, new TriedTrial(job.Waiting[at], []), given));
+            Add(node, new Attempt(held.Number, job, new TrialHistory(job.Waiting[at], []), given));
             job.Waiting.RemoveAt(at);
         }
     }
 
-    private void Lose(TrialNode node)
+    private void RemoveNode(TrialNode node)
     {
         foreach (Attempt attempt in node.Attempts)
         {
@@ -337,7 +346,7 @@ internal sealed class TrialDispatch(
         }
 
         TakeBack(node, static _ => true);
-        _nodes.Remove(node.Said.Node);
+        _nodes.Remove(node.Report.Node);
     }
 
     private void TakeBack(TrialNode node, Predicate<Attempt> isLost)
@@ -352,14 +361,14 @@ internal sealed class TrialDispatch(
     {
         node.Attempts.Add(attempt);
         _holders[attempt.Number] = node;
-        attempt.Job.GivenOut++;
+        attempt.Job.Assigned++;
     }
 
     private Attempt Remove(TrialNode node, Attempt attempt)
     {
         node.Attempts.Remove(attempt);
         _holders.Remove(attempt.Number);
-        attempt.Job.GivenOut--;
+        attempt.Job.Assigned--;
         return attempt;
     }
 }

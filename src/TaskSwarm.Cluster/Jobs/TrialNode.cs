@@ -3,35 +3,35 @@ using TaskSwarm.Experiments.Comparison;
 
 namespace TaskSwarm.Cluster.Jobs;
 
-/// <summary>A node as the queue knows it: what it has said of itself, and how its attempts have ended.</summary>
-internal sealed class TrialNode(TrialsKept said)
+/// <summary>The queue's view of a node: its last report, its attempts and its recent failures.</summary>
+internal sealed class TrialNode(TrialsKept report)
 {
     /// <summary>So many trials in a row must fail on a node, and succeed on others, before it is left out.</summary>
     private const int MaxBlames = 3;
 
-    /// <summary>After this time a node that was left out gets another chance, since a full disk or a hungry neighbour
-    /// may be gone.</summary>
-    private static readonly TimeSpan Rest = TimeSpan.FromMinutes(10);
+    /// <summary>After this time an excluded node gets trials again, since the cause, such as a full disk, may be gone.
+    /// </summary>
+    private static readonly TimeSpan ExclusionTime = TimeSpan.FromMinutes(10);
 
     private int _blames;
     private string? _fault;
     private long _since;
 
-    public TrialsKept Said { get; set; } = said;
+    public TrialsKept Report { get; set; } = report;
 
     /// <summary><c>HOST:PORT</c>.</summary>
-    public string Name => Said.Node.Split('@')[^1];
+    public string Name => Report.Node.Split('@')[^1];
 
-    /// <summary>Its attempts, in the order in which it has got them.</summary>
+    /// <summary>The node's attempts, in the order of their assignment.</summary>
     public List<Attempt> Attempts { get; } = [];
 
-    /// <summary>Whether its last attempt has given no result.</summary>
+    /// <summary>Whether the node's last attempt returned no result.</summary>
     public bool HasJustFailed { get; set; }
 
-    /// <summary>Why it gets no trials while other nodes can take them; null if it does.</summary>
-    public string? LeftOut => Said.Fault ?? (Stopwatch.GetElapsedTime(_since) < Rest ? _fault : null);
+    /// <summary>Why the node is excluded from trials while other nodes are available; null if it is not.</summary>
+    public string? LeftOut => Report.Fault ?? (Stopwatch.GetElapsedTime(_since) < ExclusionTime ? _fault : null);
 
-    /// <summary>Notes that another node has made a trial that has failed on this one.</summary>
+    /// <summary>Records that a trial which failed on this node has succeeded on another.</summary>
     public void Blame(TrialTrouble trouble)
     {
         if (++_blames >= MaxBlames && LeftOut is null)
@@ -49,22 +49,25 @@ internal sealed class TrialNode(TrialsKept said)
     }
 }
 
-/// <summary>A trial that a node has got at a timestamp of the <see cref="Stopwatch"/>.</summary>
-internal sealed record Attempt(long Number, QueuedJob Job, TriedTrial Trial, long Given)
+/// <summary>The assignment of a trial to a node. <paramref name="Given"/> is its <see cref="Stopwatch"/> timestamp.
+/// </summary>
+internal sealed record Attempt(long Number, QueuedJob Job, TrialHistory Trial, long Given)
 {
-    /// <summary>Whether the node had already failed to start a worker, and got the trial for lack of others.</summary>
+    /// <summary>Whether the node had already failed to start a worker, and got the trial only because no other node
+    /// could.</summary>
     public bool IsLastResort { get; init; }
 }
 
-/// <summary>A trial with the attempts that have given no result.</summary>
-internal sealed record TriedTrial(PlannedTrial Planned, IReadOnlyList<(TrialNode Node, TrialTrouble Trouble)> Failures)
+/// <summary>A trial with its failed attempts.</summary>
+internal sealed record TrialHistory(
+    PlannedTrial Planned, IReadOnlyList<(TrialNode Node, TrialTrouble Trouble)> Failures)
 {
     public const int MaxAttempts = 3;
 
     /// <inheritdoc cref="MakeTrial.StarvedAt"/>
     public long StarvedAt => Failures.Select(static failure => failure.Trouble.StarvedAt).DefaultIfEmpty().Max();
 
-    /// <summary>Why the trial has failed for good, for users.</summary>
+    /// <summary>The error message for a trial that is not attempted again.</summary>
     public string Reason
     {
         get
@@ -75,8 +78,8 @@ internal sealed record TriedTrial(PlannedTrial Planned, IReadOnlyList<(TrialNode
         }
     }
 
-    /// <summary>Whether another attempt on one of some nodes may end otherwise.</summary>
-    public bool Promises(IEnumerable<TrialNode> nodes)
+    /// <summary>Whether another attempt, on one of the given nodes, might succeed.</summary>
+    public bool IsWorthRetrying(IEnumerable<TrialNode> nodes)
     {
         TrialTrouble last = Failures[^1].Trouble;
         if (last.IsOverdue)
@@ -88,10 +91,10 @@ internal sealed record TriedTrial(PlannedTrial Planned, IReadOnlyList<(TrialNode
             || (Failures.Count < MaxAttempts && nodes.Any(node => last.StarvedAt > 0 ? HasRoom(node) : !WasOn(node)));
     }
 
-    /// <summary>How well a node suits the next attempt; the least is the best.</summary>
+    /// <summary>A sort key for choosing the node of the next attempt; the lowest is the best.</summary>
     public (bool, bool, bool) RankOf(TrialNode node) => (!HasRoom(node), WasOn(node), node.HasJustFailed);
 
-    private bool HasRoom(TrialNode node) => WorkerPool.Exceeds(node.Said.Heap, StarvedAt);
+    private bool HasRoom(TrialNode node) => WorkerPool.Exceeds(node.Report.Heap, StarvedAt);
 
     private bool WasOn(TrialNode node) => Failures.Any(failure => failure.Node == node);
 }

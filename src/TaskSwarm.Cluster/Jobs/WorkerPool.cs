@@ -4,21 +4,22 @@ using TaskSwarm.Experiments.Comparison;
 
 namespace TaskSwarm.Cluster.Jobs;
 
-/// <summary>The worker processes of a node. Trials need processes, since any thread of a process may be the one that
-/// finds no memory. Thread-safe.</summary>
+/// <summary>A node's worker processes. Trials run in processes of their own because running out of memory can hit any
+/// thread of a process. Thread-safe.</summary>
 /// <param name="program">Starts this program as a worker.</param>
 /// <param name="cores">How many workers share the memory.</param>
 internal sealed class WorkerPool(Func<ProcessStartInfo> program, int cores)
 {
-    private const long LeastHeap = 512 << 20;
+    private const long MinHeap = 512 << 20;
 
-    /// <summary>Attempts share the machine's memory, unless one needs it alone.</summary>
+    /// <summary>Attempts that share the machine's memory take the read lock; one that needs all of it takes the write
+    /// lock.</summary>
     private static readonly ReaderWriterLockSlim Memory = new();
 
     private readonly List<WorkerProcess> _idle = [];
     private volatile string? _fault;
 
-    /// <summary>Why the last start of a worker has failed, as a clause about the node; null if it has not.</summary>
+    /// <summary>Why the last start of a worker failed, as a clause about the node; null if it succeeded.</summary>
     public string? Fault => _fault;
 
     /// <inheritdoc cref="ClusterSettings.StartupTime"/>
@@ -27,19 +28,21 @@ internal sealed class WorkerPool(Func<ProcessStartInfo> program, int cores)
     /// <summary>The time between two checks of a worker.</summary>
     public TimeSpan CheckTime { get; init; } = WorkerWatch.Interval;
 
-    /// <summary>In bytes.</summary>
+    /// <summary>The memory available to this process, in bytes.</summary>
     public static long HeapLimit => GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
 
-    /// <summary>A container whose processes together exceed its memory is killed as a whole.</summary>
-    private long Share => Math.Min(HeapLimit, Math.Max(LeastHeap, HeapLimit / cores));
+    /// <summary>One worker's heap limit in bytes. A container whose processes together exceed its memory is killed as a
+    /// whole.</summary>
+    private long HeapPerWorker => Math.Min(HeapLimit, Math.Max(MinHeap, HeapLimit / cores));
 
-    /// <summary>Whether a heap is clearly larger than another: equal machines differ a little.</summary>
+    /// <summary>Whether a heap is more than 20% larger than another. The margin is needed because equal machines differ
+    /// a little.</summary>
     public static bool Exceeds(long heap, long other) => heap > 1.2 * other;
 
     /// <summary>Makes one attempt, and blocks until it has ended.</summary>
     public TrialEnded Attempt(JobInput input, MakeTrial order, CancellationToken stop)
     {
-        bool isAlone = !Exceeds(Share, order.StarvedAt);
+        bool isAlone = !Exceeds(HeapPerWorker, order.StarvedAt);
         (isAlone ? Memory.EnterWriteLock : (Action)Memory.EnterReadLock)();
         try
         {
@@ -51,10 +54,11 @@ internal sealed class WorkerPool(Func<ProcessStartInfo> program, int cores)
         }
     }
 
-    /// <summary>Starts and ends a worker to update <see cref="Fault"/>, without repeating its errors. Blocks.</summary>
-    public void Probe(CancellationToken stop) => Start(Share, TextWriter.Null, out _, stop)?.End();
+    /// <summary>Starts and ends a worker to update <see cref="Fault"/>, and discards the worker's error output. Blocks.
+    /// </summary>
+    public void Probe(CancellationToken stop) => Start(HeapPerWorker, TextWriter.Null, out _, stop)?.End();
 
-    /// <summary>Has idle workers forget the input of all jobs but these.</summary>
+    /// <summary>Makes idle workers discard their input, unless it belongs to one of the given jobs.</summary>
     public void KeepInputs(IReadOnlyList<string> jobs)
     {
         lock (_idle)
@@ -66,7 +70,7 @@ internal sealed class WorkerPool(Func<ProcessStartInfo> program, int cores)
         }
     }
 
-    /// <summary>Ends idle workers, for their memory.</summary>
+    /// <summary>Ends idle workers, to free their memory.</summary>
     public void Release()
     {
         while (TakeIdle(job: null) is WorkerProcess worker)
@@ -82,7 +86,7 @@ internal sealed class WorkerPool(Func<ProcessStartInfo> program, int cores)
             Release();
         }
 
-        long heap = isAlone ? HeapLimit : Share;
+        long heap = isAlone ? HeapLimit : HeapPerWorker;
         string? fault = null;
         if ((TakeIdle(input.Job) ?? Start(heap, Console.Error, out fault, stop)) is not WorkerProcess worker)
         {
@@ -94,9 +98,9 @@ internal sealed class WorkerPool(Func<ProcessStartInfo> program, int cores)
         over.CancelAfter(limit);
         string? result = worker.Make(input, order, over.Token);
 
-        // The kernel reports the exception as a failure of the agent that has met it.
-        bool isStarved = result?.Contains(nameof(OutOfMemoryException), StringComparison.Ordinal) == true;
-        if (result is not null && !isStarved && !isAlone && !over.IsCancellationRequested)
+        // The simulation kernel catches an OutOfMemoryException, and reports it in the result as an agent's failure.
+        bool isOutOfMemory = result?.Contains(nameof(OutOfMemoryException), StringComparison.Ordinal) == true;
+        if (result is not null && !isOutOfMemory && !isAlone && !over.IsCancellationRequested)
         {
             lock (_idle)
             {
@@ -107,7 +111,7 @@ internal sealed class WorkerPool(Func<ProcessStartInfo> program, int cores)
         }
 
         int code = worker.End();
-        if (result is not null && !isStarved)
+        if (result is not null && !isOutOfMemory)
         {
             return new TrialEnded(order.Number, result);
         }
@@ -119,7 +123,7 @@ internal sealed class WorkerPool(Func<ProcessStartInfo> program, int cores)
 
         return new TrialEnded(order.Number, null, over.IsCancellationRequested
             ? new TrialTrouble(ComparisonService.Overdue(limit), IsOverdue: true)
-            : TroubleOf(isStarved ? WorkerProcess.NoMemory : code, heap));
+            : TroubleOf(isOutOfMemory ? WorkerProcess.NoMemory : code, heap));
     }
 
     private static TrialTrouble TroubleOf(int code, long heap) => code switch
@@ -132,7 +136,7 @@ internal sealed class WorkerPool(Func<ProcessStartInfo> program, int cores)
         _ => new($"crashed with exit code {code}", "; see the logs of the nodes"),
     };
 
-    /// <summary>Ends a worker that has not started, and says why it has not.</summary>
+    /// <summary>Ends a worker that failed to start, and returns the reason.</summary>
     private static string EndUnstarted(WorkerProcess worker)
     {
         int code = worker.End();
@@ -146,8 +150,9 @@ internal sealed class WorkerPool(Func<ProcessStartInfo> program, int cores)
         return $"its workers {how} at their start{said}";
     }
 
-    /// <summary>A worker gets no input before it has started, so a failure until then is not that of a trial.</summary>
-    /// <returns>Null if there is a fault.</returns>
+    /// <summary>Starts a worker. It gets no input before it has started, so a failure here is not a trial's fault.
+    /// </summary>
+    /// <returns>Null if the start has failed.</returns>
     private WorkerProcess? Start(long heap, TextWriter errors, out string? fault, CancellationToken stop)
     {
         WorkerProcess? worker = null;
@@ -169,7 +174,7 @@ internal sealed class WorkerPool(Func<ProcessStartInfo> program, int cores)
         return fault is null ? worker : null;
     }
 
-    /// <summary>Prefers a worker that has the input of a job.</summary>
+    /// <summary>Takes an idle worker, preferably one that already has the job's input; null if none is idle.</summary>
     private WorkerProcess? TakeIdle(string? job)
     {
         lock (_idle)

@@ -7,22 +7,22 @@ using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Cluster.Jobs;
 
-/// <summary>A process that makes one trial at a time for its node, and keeps the input of its job. It reads
-/// messages from standard input, one to a line, and prints results as JSON. An empty answer is a heartbeat, and the
-/// first says that it has started.</summary>
+/// <summary>A child process that runs one trial at a time for its node, and caches the job's input. It reads one
+/// message per line from standard input, and prints results as JSON. An empty answer is a heartbeat; the first
+/// heartbeat means that the process has started.</summary>
 internal sealed class WorkerProcess
 {
     /// <summary>Exit codes: ENOMEM, EX_CONFIG of sysexits.h, and SIGKILL.</summary>
     public const int NoMemory = 12, OtherBuild = 78, Killed = 137;
 
-    /// <summary>Marks a worker, and has the build of its node.</summary>
+    /// <summary>The environment variable that marks a process as a worker. Its value is the node's build.</summary>
     public const string Variable = "TASKSWARM_WORKER";
 
     /// <summary>Precedes a worker's answer, since agents may print too.</summary>
     private const char Mark = '\u001e';
 
-    /// <summary>A process that is stuck in the system outlasts a kill, and a child of it may keep its pipes open.
-    /// </summary>
+    /// <summary>Limits the wait for a killed worker, which may be stuck in a system call, or have a child process that
+    /// keeps its pipes open.</summary>
     private static readonly TimeSpan ExitTimeout = TimeSpan.FromSeconds(10);
 
     private readonly Process _process;
@@ -30,14 +30,16 @@ internal sealed class WorkerProcess
     private readonly Task _errors;
     private long _lines;
 
-    /// <summary>How many threads pass its output on. While the node's console blocks, so does the worker.</summary>
+    /// <summary>The number of threads that are forwarding the worker's output. Freeze checks pause meanwhile, since a
+    /// blocked console of the node blocks the worker too.</summary>
     private int _relaying;
 
-    /// <summary>Whether the runtime has given up with no more than a line of text, and the code of any crash.</summary>
-    private volatile bool _isStarved;
+    /// <summary>Whether the .NET runtime has aborted with "Out of memory.". Its exit code is then the same as for any
+    /// crash.</summary>
+    private volatile bool _isOutOfMemory;
 
     /// <param name="start">The program.</param>
-    /// <param name="heap">Its memory in bytes.</param>
+    /// <param name="heap">The heap limit in bytes.</param>
     /// <param name="checkTime">The time between two checks of a <see cref="WorkerWatch"/>.</param>
     /// <param name="errors">Receives its standard error.</param>
     /// <exception cref="Win32Exception">The process cannot be started.</exception>
@@ -45,7 +47,7 @@ internal sealed class WorkerProcess
     {
         start.Environment["DOTNET_GCHeapHardLimit"] = $"{heap:x}";
 
-        // With the address space that it reserves for a small heap, .NET 10 may crash where it should throw.
+        // With the default address range for a small heap, .NET 10 may crash instead of throwing OutOfMemoryException.
         start.Environment["DOTNET_GCRegionRange"] = $"{Math.Max(5 * heap, 4L << 30):x}";
         start.RedirectStandardError = true;
         start.StandardErrorEncoding = Encoding.UTF8;
@@ -55,21 +57,21 @@ internal sealed class WorkerProcess
         _errors = OnOwnThread(() => ReadErrors(reader, errors));
     }
 
-    /// <summary>The build of the node that has started this process; null if it is no worker.</summary>
+    /// <summary>The build of the parent node; null if this process is not a worker.</summary>
     public static string? BuildOfNode => Environment.GetEnvironmentVariable(Variable);
 
-    /// <summary>The job whose input it has; null for none.</summary>
+    /// <summary>The job whose input the worker has; null for none.</summary>
     public string? Job { get; private set; }
 
     public bool HasEnded => _process.HasExited;
 
-    /// <summary>Whether its watch has given it up.</summary>
+    /// <summary>Whether a <see cref="WorkerWatch"/> has found the worker frozen.</summary>
     public bool IsFrozen { get; private set; }
 
     /// <summary>The first line of its standard error, for use after <see cref="End"/>; null for none.</summary>
     public string? FirstError { get; private set; }
 
-    /// <summary>Makes the trials that a node writes to this process, until the node is gone.</summary>
+    /// <summary>The worker's main loop: runs the trials from standard input, until the node closes it.</summary>
     public static void Serve(ScenarioLoader loader)
     {
         ComparisonService? service = null;
@@ -116,7 +118,7 @@ internal sealed class WorkerProcess
     public string? Make(JobInput input, MakeTrial order, CancellationToken stop) =>
         Await(() => Exchange(input, order), WorkerWatch.OfTrial(), stop);
 
-    /// <summary>Has an idle worker forget its job.</summary>
+    /// <summary>Makes an idle worker discard its job's input.</summary>
     public void ForgetJob()
     {
         Job = null;
@@ -126,7 +128,7 @@ internal sealed class WorkerProcess
         }
         catch (IOException)
         {
-            // It has ended, and is replaced when it is needed.
+            // The worker has ended, and is replaced when one is needed.
         }
     }
 
@@ -142,11 +144,12 @@ internal sealed class WorkerProcess
             }
 
             Task.WaitAny([_errors], ExitTimeout);
-            return _isStarved ? NoMemory : _process.ExitCode;
+            return _isOutOfMemory ? NoMemory : _process.ExitCode;
         }
     }
 
-    /// <summary>An idle process allocates nothing, and so would never collect a large input.</summary>
+    /// <summary>Forces a garbage collection after a large input is dropped, since an idle process would never trigger
+    /// one.</summary>
     private static void ReturnMemory(int inputLength)
     {
         const int Large = 1 << 20;
@@ -164,8 +167,8 @@ internal sealed class WorkerProcess
         }
     }
 
-    /// <summary>Pipes block, on Windows even if they are read asynchronously, so they stay off the thread pool.
-    /// </summary>
+    /// <summary>Runs an action on a dedicated thread. Pipe reads block, on Windows even asynchronous ones, so they must
+    /// stay off the thread pool.</summary>
     private static Task OnOwnThread(Action action) =>
         Task.Factory.StartNew(action, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
 
@@ -186,7 +189,7 @@ internal sealed class WorkerProcess
         return answer;
     }
 
-    /// <returns>Zero if the system does not tell, as for a process that has just ended.</returns>
+    /// <returns>Zero if unavailable, as for a process that has just ended.</returns>
     private TimeSpan ProcessorTime()
     {
         try
@@ -250,7 +253,7 @@ internal sealed class WorkerProcess
             while (reader.ReadLine() is string line)
             {
                 FirstError ??= string.IsNullOrWhiteSpace(line) ? null : line.Trim();
-                _isStarved |= line == "Out of memory.";
+                _isOutOfMemory |= line == "Out of memory.";
                 Relay(errors, line + Environment.NewLine);
             }
         }

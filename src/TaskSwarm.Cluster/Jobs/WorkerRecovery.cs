@@ -1,6 +1,7 @@
 namespace TaskSwarm.Cluster.Jobs;
 
-/// <summary>When a node that cannot start workers tries again: soon at first, and then once a minute.</summary>
+/// <summary>Exponential backoff for a node that cannot start workers: it retries after 4 s at first, and at least once
+/// a minute.</summary>
 internal sealed class WorkerRecovery(TimeProvider clock)
 {
     private const int FirstSeconds = 4;
@@ -9,7 +10,7 @@ internal sealed class WorkerRecovery(TimeProvider clock)
     private long? _since;
     private int _seconds = FirstSeconds;
 
-    /// <summary>Whether to try now. To be asked repeatedly, but not during a try.</summary>
+    /// <summary>Whether to retry now. Call it periodically, but not while a retry is running.</summary>
     public bool IsDue(bool hasFault)
     {
         if (!hasFault)

@@ -1,18 +1,20 @@
 namespace TaskSwarm.Cluster.Jobs;
 
-/// <summary>Decides whether a worker is frozen: it neither prints a heartbeat nor uses processor time. A garbage
-/// collection stops only the first, and a trial that waits only the second.</summary>
-/// <remarks>It counts checks and reads no clock, so the time in which the node itself did not run, as on a machine that
-/// sleeps or is overloaded, is not held against the worker.</remarks>
-/// <param name="maxSilent">The checks in a row without a sign of life at which it gives up.</param>
-/// <param name="maxChecks">The checks at which it gives up in any case.</param>
+/// <summary>Decides whether a worker is frozen, which means that it neither prints heartbeats nor uses processor time.
+/// Both are checked: a garbage collection stops the heartbeats, and a waiting trial uses no processor time.</summary>
+/// <remarks>It counts checks instead of reading a clock, so time in which the node itself did not run, as on a sleeping
+/// or overloaded machine, does not count against the worker.</remarks>
+/// <param name="maxSilent">The number of consecutive checks without activity after which the worker counts as frozen.
+/// </param>
+/// <param name="maxChecks">The number of checks after which the worker counts as frozen in any case.</param>
 internal sealed class WorkerWatch(int maxSilent, long maxChecks = long.MaxValue)
 {
     public const int SilentChecksOfTrial = 30;
 
     private const int SilentChecksOfStart = 10;
 
-    /// <summary>A start in an endless loop uses processor time, and is given up so many times later.</summary>
+    /// <summary>Multiplies the startup limit for a worker that uses processor time but never starts, as in an endless
+    /// loop.</summary>
     private const int BusyStartFactor = 20;
 
     private (long Lines, TimeSpan ProcessorTime) _last;
@@ -24,14 +26,16 @@ internal sealed class WorkerWatch(int maxSilent, long maxChecks = long.MaxValue)
 
     public static WorkerWatch OfTrial() => new(SilentChecksOfTrial);
 
-    /// <param name="usual">How long the node has taken to start: a user's program may wait for something first.</param>
+    /// <param name="usual">The node's own startup time, which is long if a user's program waits for something first.
+    /// </param>
     public static WorkerWatch OfStart(TimeSpan usual)
     {
         int silent = SilentChecksOfStart + (int)Math.Max(0, 2 * usual / Interval);
         return new WorkerWatch(silent, (long)BusyStartFactor * silent);
     }
 
-    /// <summary>Makes one check, with the worker's totals so far.</summary>
+    /// <summary>Checks the worker once, given its output lines and processor time so far; true if it counts as frozen.
+    /// </summary>
     public bool GivesUp(long lines, TimeSpan processorTime)
     {
         _silent = (lines, processorTime) == _last ? _silent + 1 : 0;

@@ -1,6 +1,6 @@
 namespace TaskSwarm.Cluster.Members;
 
-/// <summary>The nodes that can carry regions now: the cluster's members that run this version.</summary>
+/// <summary>The nodes that can execute regions now: the cluster's members that run this version.</summary>
 internal sealed class AvailableNodes
 {
     private readonly Lock _lock = new();
@@ -12,7 +12,7 @@ internal sealed class AvailableNodes
     /// <summary>Raised after each change, on any thread.</summary>
     public event Action? Changed;
 
-    /// <summary>Whether a node has a store, so that the queue of jobs is on such a node.</summary>
+    /// <summary>Whether any node has a store. The job queue then runs on such a node.</summary>
     public bool HaveStore
     {
         get
@@ -24,10 +24,10 @@ internal sealed class AvailableNodes
         }
     }
 
-    /// <summary>The address of the store that nodes have had, if none of them is left; else null.</summary>
+    /// <summary>The address of the cluster's store, if no node with that store is left; else null.</summary>
     public string? LostStore => HaveStore ? null : Volatile.Read(ref _store);
 
-    /// <summary>The addresses of the nodes with a role, or with null of all, in order.</summary>
+    /// <summary>The sorted addresses of the nodes with a role (null: any), except those that are leaving.</summary>
     public IReadOnlyList<string> With(string? role)
     {
         lock (_lock)
@@ -49,7 +49,7 @@ internal sealed class AvailableNodes
         }
     }
 
-    /// <summary>Whether the process with Akka's unique number is a node of this cluster, or has been.</summary>
+    /// <summary>Whether the process with this Akka UID is or was a node of this cluster.</summary>
     public bool HasKnown(long life)
     {
         lock (_lock)

@@ -12,7 +12,7 @@ internal abstract class ClusterActor : UntypedActor, IWithTimers
 
     public ITimerScheduler Timers { get; set; } = null!;
 
-    /// <summary>Time since anything came from another member, if only a part of a large message.</summary>
+    /// <summary>Time since the last fragment arrived from another member.</summary>
     protected TimeSpan Silence => Stopwatch.GetElapsedTime(_heard);
 
     protected sealed override void OnReceive(object message)
@@ -39,17 +39,16 @@ internal abstract class ClusterActor : UntypedActor, IWithTimers
 
     protected void Answer(ClusterMessage message) => Send(Sender, message);
 
-    /// <summary>Repeats a message to this actor; the first time after one interval.</summary>
+    /// <summary>Sends a message to this actor periodically, starting after one interval.</summary>
     protected void Every(TimeSpan interval, LocalMessage message) =>
         Timers.StartPeriodicTimer(message, message, interval);
 }
 
-/// <summary>To a <see cref="ClusterActor"/> from one of its timers, or from work that it has begun on another thread.
-/// </summary>
+/// <summary>A message to a <see cref="ClusterActor"/> from its own timers or background work.</summary>
 internal abstract record LocalMessage : INoSerializationVerificationNeeded;
 
-/// <summary>Repeats a query to other members until it is stopped. It passes on the answers, and at each interval its
-/// <see cref="ClusterActor.Silence"/>.</summary>
+/// <summary>Repeats a query to other members until it is stopped. It passes each answer to <c>answered</c>, and at each
+/// interval its <see cref="ClusterActor.Silence"/> to <c>waits</c>.</summary>
 internal sealed class QueryActor(
     TimeSpan interval, Action<IActorRef> ask, Action<ClusterMessage> answered, Action<TimeSpan> waits) : ClusterActor
 {
@@ -71,7 +70,7 @@ internal sealed class QueryActor(
 
         waits(Silence);
 
-        // Otherwise a large question or answer is under way.
+        // Do not repeat the query while fragments of a large message are being transferred.
         if (Silence > interval / 2)
         {
             ask(Self);

@@ -18,7 +18,7 @@ internal sealed class CoordinatorActor(
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
     private readonly EndedRuns _ended = new(TimeProvider.System);
 
-    /// <summary>The requests of the commands that wait for the current run.</summary>
+    /// <summary>The <see cref="RunOrder.Request"/> ids of the commands that wait for the current run.</summary>
     private readonly HashSet<long> _commands = [];
     private RunDriver? _driver;
     private string? _run;
@@ -109,7 +109,7 @@ internal sealed class CoordinatorActor(
         Address from = Sender.Path.Address.HasLocalScope ? _cluster.SelfAddress : Sender.Path.Address;
         if (_cluster.State.Members.FirstOrDefault(m => m.Address == from) is not Member sender)
         {
-            // It asks again, and is known by then.
+            // The sender is not yet known as a member here. It will repeat its request.
             return;
         }
 
@@ -138,7 +138,7 @@ internal sealed class CoordinatorActor(
             driver.Start(how => self.Tell(new Ended(driver, order.RunId, order.Request, how)));
         }
 
-        // After a takeover, the order of a command may come from a node.
+        // After a takeover, a node may forward the order that a command had submitted.
         if (_run == order.RunId && order.Submission is not null)
         {
             _commands.Add(order.Request);
@@ -183,7 +183,8 @@ internal sealed class CoordinatorActor(
         _run = null;
     }
 
-    /// <summary>The driver tells the current run from one that this actor began before a restart.</summary>
+    /// <summary>A run has ended. <paramref name="Driver"/> distinguishes the current run from one that began before
+    /// this actor restarted.</summary>
     private sealed record Ended(RunDriver Driver, string RunId, long Request, ClusterMessage How) : LocalMessage;
 
     private sealed record CheckPlacement : LocalMessage;

@@ -16,10 +16,11 @@ internal interface IStoreUser
     void NoteReachedByPeer();
 }
 
-/// <summary>The coordinator, whose store is that of its run. Nodes without a part do not know it otherwise.</summary>
+/// <summary>The coordinator as a store user. Its store is that of its current run, so other nodes get the address with
+/// the probe.</summary>
 internal sealed class RunStoreUser : IStoreUser
 {
-    /// <summary>That of the run which this node has coordinated last.</summary>
+    /// <summary>The store access of the last run that this node coordinated.</summary>
     internal volatile StoreAccess? Access;
 
     public string? AwaitedStore => Access is { IsAwaited: true } access ? access.Address : null;
@@ -29,7 +30,7 @@ internal sealed class RunStoreUser : IStoreUser
     public void NoteReachedByPeer() => Access?.NoteReachedByPeer();
 }
 
-/// <summary>The queue of jobs, for whose store each node has its own address and password.</summary>
+/// <summary>The job queue as a store user. Each node probes the job store with its own address and password.</summary>
 internal sealed class JobStoreUser(RunStore own, Akka.Cluster.Cluster cluster) : IStoreUser
 {
     public string? AwaitedStore => own.Database.IsAwaited && HasQueue ? own.Address.ToString() : null;
@@ -41,6 +42,6 @@ internal sealed class JobStoreUser(RunStore own, Akka.Cluster.Cluster cluster) :
 
     public void NoteReachedByPeer()
     {
-        // The queue waits for its store in any case.
+        // Nothing to do: the queue waits for its store without a time limit.
     }
 }

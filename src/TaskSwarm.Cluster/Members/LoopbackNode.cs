@@ -2,11 +2,12 @@ using System.Net;
 
 namespace TaskSwarm.Cluster.Members;
 
-/// <summary>A node without <c>--host</c> can join nodes on other machines, over connections that it opens itself. They
-/// cannot open any to it, and take a second such node for its restart.</summary>
+/// <summary>Diagnoses nodes that were started without <c>--host</c>, and so have a loopback address. Such a node can
+/// connect to nodes on other machines, but they cannot connect to it, and mistake a second such node for a restart of
+/// the first.</summary>
 internal static class LoopbackNode
 {
-    /// <summary>Those with a loopback address, unless all have one. Nodes are named <c>HOST:PORT</c>.</summary>
+    /// <summary>The nodes (<c>HOST:PORT</c>) with a loopback address; empty if all have one.</summary>
     public static string[] Among(IReadOnlyList<string> nodes) =>
         nodes.All(IsLoopback) ? [] : [.. nodes.Where(IsLoopback)];
 

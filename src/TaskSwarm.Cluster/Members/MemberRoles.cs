@@ -2,7 +2,8 @@ using Akka.Cluster;
 
 namespace TaskSwarm.Cluster.Members;
 
-/// <summary>The roles by which a node announces its store. They have spaces, which no user's role may have.</summary>
+/// <summary>The cluster roles by which a node announces its store. They contain spaces, which users' roles may not.
+/// </summary>
 internal static class MemberRoles
 {
     public const string WithStore = "with store";
@@ -18,7 +19,7 @@ internal static class MemberRoles
         .Where(static words => words is [Store, _, _]).Select(static words => new NamedStore(words[1], words[2]))
         .FirstOrDefault();
 
-    /// <summary>The roles that users know, separated by commas.</summary>
+    /// <summary>The roles to show to users, separated by commas: all but the store's roles.</summary>
     public static string Shown(IEnumerable<string> roles) => string.Join(
         ',', roles.Where(static role => !role.Contains(' ', StringComparison.Ordinal)).Order(StringComparer.Ordinal));
 
@@ -28,6 +29,6 @@ internal static class MemberRoles
         .Min(Member.AgeOrdering);
 }
 
-/// <summary>A store by the id that it holds, since one database has many addresses. The address has no password.
-/// </summary>
+/// <summary>A store's id and its address without a password. Stores are compared by id, since one database can have
+/// many addresses.</summary>
 internal sealed record NamedStore(string Id, string Address);

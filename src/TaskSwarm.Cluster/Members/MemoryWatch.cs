@@ -2,11 +2,11 @@ using System.Runtime.ExceptionServices;
 
 namespace TaskSwarm.Cluster.Members;
 
-/// <summary>Notices that this process has run out of memory, on any thread. Akka and the database's driver catch the
-/// exception like any other, and the node would go on without the messages or actors that it has cost.</summary>
+/// <summary>Detects an <see cref="OutOfMemoryException"/> on any thread of this process. Akka and the database driver
+/// catch it like any other exception, so the node would continue with lost messages or actors.</summary>
 internal sealed class MemoryWatch : IDisposable
 {
-    /// <summary>Bytes that are set free for the last words.</summary>
+    /// <summary>Bytes that are held in reserve, and freed so that the failure can still be reported.</summary>
     private const int Reserve = 1 << 20;
 
     private static readonly AsyncLocal<bool> IsInRun = new();
@@ -14,7 +14,8 @@ internal sealed class MemoryWatch : IDisposable
     private readonly TaskCompletionSource<bool> _ranOut = new();
     private readonly List<byte[]> _reserve = [new byte[Reserve]];
 
-    /// <param name="ranOut">Called once, on a thread that is started now, since that may not be possible later.</param>
+    /// <param name="ranOut">Called once, on a thread that is started now, since there may be no memory for a thread
+    /// later.</param>
     public MemoryWatch(Action ranOut)
     {
         void Wait()
@@ -27,21 +28,21 @@ internal sealed class MemoryWatch : IDisposable
         }
 
         new Thread(Wait) { IsBackground = true, Name = "taskswarm-memory" }.Start();
-        AppDomain.CurrentDomain.FirstChanceException += Look;
+        AppDomain.CurrentDomain.FirstChanceException += OnException;
     }
 
     /// <summary>Exempts this thread, and the threads and tasks that it starts, because they execute a run. A run that
-    /// lacks memory skips a snapshot, or fails and frees it; ending its node would only pass it on to the next.
-    /// </summary>
+    /// lacks memory skips a snapshot, or fails and frees its memory. Ending the node would only move the run to the
+    /// next node.</summary>
     public static void ExemptRun() => IsInRun.Value = true;
 
     public void Dispose()
     {
-        AppDomain.CurrentDomain.FirstChanceException -= Look;
+        AppDomain.CurrentDomain.FirstChanceException -= OnException;
         _ranOut.TrySetResult(false);
     }
 
-    private void Look(object? sender, FirstChanceExceptionEventArgs thrown)
+    private void OnException(object? sender, FirstChanceExceptionEventArgs thrown)
     {
         if (thrown.Exception is OutOfMemoryException && !IsInRun.Value)
         {

@@ -10,10 +10,9 @@ namespace TaskSwarm.Cluster.Members;
 /// <summary>
 /// A node's actor, <c>/user/node</c>: receives its part of a run, and passes other nodes' reports to the exchange.
 /// </summary>
-/// <remarks>
-/// While the node carries a part, it repeatedly asks the coordinator about the run, so that a new coordinator learns
-/// which run to resume. A node on standby has no part, and a coordinator that leaves ends all parts. The node then asks
-/// until the run has ended. An idle node offers to stand by, since it may have joined late or missed the order.
+/// <remarks>While the node executes a part, it repeatedly asks the coordinator about the run, so that a new coordinator
+/// learns which run to resume. A node on standby, or one whose part was ended by a leaving coordinator, also keeps
+/// asking until the run has ended. An idle node offers to stand by, since it may have joined late or missed the order.
 /// </remarks>
 internal sealed class NodeActor : ClusterActor
 {
@@ -45,7 +44,7 @@ internal sealed class NodeActor : ClusterActor
 
     private string Address => _cluster.SelfAddress.ToString();
 
-    /// <summary>The run that a new coordinator must hear of; null for none.</summary>
+    /// <summary>The run that a new coordinator must be told to resume; null for none.</summary>
     private RunOrder? Unfinished => _current.Part is { Me: > 0 } part ? part.Order : _handedOver;
 
     private bool IsHandingOver => _departing && !_settings.EndsWithClients;
@@ -108,7 +107,8 @@ internal sealed class NodeActor : ClusterActor
                 DropBrokenPart();
                 break;
             case RunStatus { Progress.WaitsFor: ClusterProgress.TheStore } when IsHandingOver:
-                // No region can move during the outage. The others resume from the last snapshot after it.
+                // No region can move during the store's outage, so leave now. The other nodes resume from the last
+                // snapshot afterwards.
                 _leave();
                 break;
             case RunStatus when _departing:
@@ -228,7 +228,7 @@ internal sealed class NodeActor : ClusterActor
         }
         else if (_current.Part?.Division != missing.Division)
         {
-            // Otherwise the part's agents are still being created.
+            // This node lacks the part. (With a part but no exchange, its agents are still being created.)
             Send(_coordinator, new PartLost(missing.Division, Address));
         }
     }
@@ -237,7 +237,8 @@ internal sealed class NodeActor : ClusterActor
     {
         if (!_nodes.IsMember(part.Nodes[0].Node))
         {
-            // A coordinator of another version. This node is leaving it, and an objection would end the others' run.
+            // The coordinator has another version. This node is leaving its cluster, and refusing the part would fail
+            // the run for the other nodes.
             return;
         }
 
@@ -297,7 +298,8 @@ internal sealed class NodeActor : ClusterActor
         }
     }
 
-    /// <summary>A lost coordinator cannot say that its division is over.</summary>
+    /// <summary>Drops a part that the loss of a node has aborted, since a lost coordinator sends no
+    /// <see cref="DropPart"/>.</summary>
     private void DropBrokenPart()
     {
         if (_brokenDivision is long division && _current.Part?.Division == division)
@@ -310,7 +312,8 @@ internal sealed class NodeActor : ClusterActor
     {
         _current.Exchange?.Remind();
         _current.Links.Offer();
-        // The coordinator's node keeps a part without regions. Its successor needs a store to go on from.
+        // The coordinator's node always has a part, even without regions. It may leave only if the run has a store from
+        // which its successor can resume.
         if (_departing && _current.Part is null or { Me: 0, MyRegions: [], Order.Store: not null })
         {
             _leave();

@@ -10,7 +10,7 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Cluster.Members;
 
-/// <summary>Observes the run of which a node carries a part, for status reports and telemetry.</summary>
+/// <summary>Observes the run of which a node executes a part, for status reports and telemetry.</summary>
 internal sealed class NodeObservation : IDisposable
 {
     private readonly Lock _lock = new();
@@ -18,7 +18,7 @@ internal sealed class NodeObservation : IDisposable
     private string? _run;
     private long _division;
     private Activity? _span;
-    private PartWatch? _watch;
+    private PartObserver? _watch;
 
     public int Regions => Volatile.Read(ref _watch)?.Part.MyRegions.Length ?? 0;
 
@@ -56,7 +56,7 @@ internal sealed class NodeObservation : IDisposable
             _span?.SetTag("taskswarm.division.nodes", part.Nodes.Count);
             _span?.SetTag("taskswarm.division.place", part.Me);
             _span?.SetTag("taskswarm.division.regions", part.MyRegions.Length);
-            _watch = new PartWatch(
+            _watch = new PartObserver(
                 part, exchange,
                 RunTelemetry.IsWanted
                     ? new RunTelemetry(_span?.Context ?? default, _negotiations, () => exchange.Waited)
@@ -90,8 +90,8 @@ internal sealed class NodeObservation : IDisposable
     }
 }
 
-/// <summary>Observes the part of a run that this node carries, and passes its events on to telemetry.</summary>
-internal sealed class PartWatch(TakePart part, NodeExchange exchange, RunTelemetry? telemetry) : IRunObserver
+/// <summary>Observes this node's part of a run, and passes its events on to telemetry.</summary>
+internal sealed class PartObserver(TakePart part, NodeExchange exchange, RunTelemetry? telemetry) : IRunObserver
 {
     private readonly long _begun = Stopwatch.GetTimestamp();
     private long _committed = Stopwatch.GetTimestamp();

@@ -4,8 +4,8 @@ using TaskSwarm.Hosting.Runs;
 
 namespace TaskSwarm.Cluster.Members;
 
-/// <summary>The code that a member runs, announced as Akka's <c>app-version</c>. Nodes with different code would
-/// compute a run that neither gives.</summary>
+/// <summary>The version of the code that a member runs, announced as Akka's <c>app-version</c>. Nodes with different
+/// code would together compute a run that neither version gives alone.</summary>
 /// <param name="Name">The version of TaskSwarm with its commit, if the build knew one: <c>0.3.0+COMMIT</c>.</param>
 /// <param name="Source">Its <see cref="BuildId.Source"/>; null for versions that announce nothing.</param>
 /// <param name="Program">Its <see cref="BuildId.Program"/>.</param>
@@ -13,7 +13,7 @@ internal sealed record ProgramVersion(string Name, string? Source, string? Progr
 {
     public const string Remedy = "All members of a cluster must run the same version and build.";
 
-    // Akka takes any text that begins with a letter and has no dot.
+    // The announcement's prefix. Akka accepts any version that begins with a letter and has no dot.
     private const string Mark = "taskswarm";
 
     public static ProgramVersion Own { get; } = new(
@@ -36,18 +36,18 @@ internal sealed record ProgramVersion(string Name, string? Source, string? Progr
             ? new ProgramVersion(name.Replace('_', '.'), build.Source, build.Program)
             : new ProgramVersion("0.2.0", null);
 
-    /// <summary>The node whose version is that of a cluster: the oldest, which is the coordinator's. Null while none
-    /// is up.</summary>
+    /// <summary>The oldest node, which is the coordinator's and defines the cluster's version; null while no node is
+    /// up.</summary>
     public static Member? OldestNode(ClusterEvent.CurrentClusterState cluster) =>
         MemberRoles.OldestWith(ClusterNode.Role, cluster);
 
-    /// <summary>Whether two members may work on one run. A build without git, as in a container, names no commit.
-    /// </summary>
+    /// <summary>Whether two members may work on one run. A missing commit matches any, since a build without git, as in
+    /// a container, has none.</summary>
     public bool Suits(ProgramVersion other) => Source == other.Source && SuitsProgram(other.Program)
         && (Name == other.Name || Name.Split('+')[0] == other.Name || Name == other.Name.Split('+')[0]);
 
-    /// <summary>A member without a user's code suits every program, since it refuses to load a scenario that needs one.
-    /// </summary>
+    /// <summary>Whether two builds of a user's program are compatible. A member without user code matches every
+    /// program, since it refuses to load a scenario that needs one.</summary>
     public bool SuitsProgram(string? other) => Program is null || other is null || Program == other;
 
     /// <summary>Why this process cannot work with a member, naming both versions; null if it can.</summary>

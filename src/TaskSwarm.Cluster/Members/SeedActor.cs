@@ -6,15 +6,11 @@ using TaskSwarm.Cluster.Messages;
 
 namespace TaskSwarm.Cluster.Members;
 
-/// <summary>
-/// Asks the seed nodes outside this node's cluster which cluster they are in. By their answers it forms a cluster if
-/// there is none, and finds a second one; see <see cref="SeedRules"/>.
-/// </summary>
-/// <remarks>
-/// Akka would let only the first seed node form a cluster, also beside a running one that is slow to answer or cut off,
-/// and never looks for the other cluster again.
-/// </remarks>
-/// <param name="seeds">The seed nodes in the user's order, perhaps with this node.</param>
+/// <summary>Asks the seed nodes outside this node's cluster which cluster they are in. From their answers it forms a
+/// cluster if there is none, or detects a second cluster; see <see cref="SeedRules"/>.</summary>
+/// <remarks>Akka lets only the first seed node form a cluster, even if a running cluster is just slow or cut off, and
+/// never looks for that cluster again.</remarks>
+/// <param name="seeds">The seed nodes in the user's order, which may include this node.</param>
 /// <param name="giveWay">Receives the nodes of a cluster that this node should join instead of its own.</param>
 internal sealed class SeedActor(IReadOnlyList<Address> seeds, Action<IReadOnlyList<string>> giveWay) : ClusterActor
 {
@@ -22,8 +18,8 @@ internal sealed class SeedActor(IReadOnlyList<Address> seeds, Action<IReadOnlyLi
 
     private static readonly TimeSpan AskTime = TimeSpan.FromSeconds(1);
 
-    /// <summary>How long the answer of a seed node counts.</summary>
-    private static readonly TimeSpan AnswerLife = TimeSpan.FromSeconds(5);
+    /// <summary>How long a seed node's answer stays valid.</summary>
+    private static readonly TimeSpan AnswerLifetime = TimeSpan.FromSeconds(5);
 
     /// <summary>How long seed nodes must be silent before a cluster is formed without them.</summary>
     private static readonly TimeSpan SeedSilence = TimeSpan.FromSeconds(10);
@@ -61,7 +57,7 @@ internal sealed class SeedActor(IReadOnlyList<Address> seeds, Action<IReadOnlyLi
             Note(report);
         }
 
-        // The command that has started a cluster for itself would be left behind.
+        // Never leave a cluster that a command has started for itself: the command would be left without nodes.
         if (SeedRules.GivesWay(nodes, report.Nodes) && _cluster.State.Members.All(IsNode))
         {
             giveWay(report.Nodes);
@@ -107,8 +103,8 @@ internal sealed class SeedActor(IReadOnlyList<Address> seeds, Action<IReadOnlyLi
         FormIfDue();
     }
 
-    /// <summary>Replaces the user's spellings by the names with which the seed nodes answer. One of them may turn
-    /// out to be this node.</summary>
+    /// <summary>Replaces the seed addresses as the user spelled them by the names that the seed nodes report. One of
+    /// them may turn out to be this node.</summary>
     private void LearnNames()
     {
         Address[] named = [.. seeds.Select(_peers.NameOf).Distinct()];
@@ -124,7 +120,7 @@ internal sealed class SeedActor(IReadOnlyList<Address> seeds, Action<IReadOnlyLi
     {
         _hasJoined |= _cluster.State.Members.Count > 0;
         bool IsWaiting(string seed) =>
-            _waiting.TryGetValue(seed, out long heard) && Stopwatch.GetElapsedTime(heard) < AnswerLife;
+            _waiting.TryGetValue(seed, out long heard) && Stopwatch.GetElapsedTime(heard) < AnswerLifetime;
         TimeSpan quiet = Stopwatch.GetElapsedTime(_heardOfCluster);
         bool isOverdue = quiet > SeedSilence && quiet > _cluster.Settings.SeedNodeTimeout;
         if (!_hasJoined && SeedRules.Forms(Me, [.. _seeds.Select(ClusterMember.At)], IsWaiting, isOverdue))
@@ -144,12 +140,13 @@ internal sealed class SeedActor(IReadOnlyList<Address> seeds, Action<IReadOnlyLi
 /// <summary>Which node forms a cluster, and which of two clusters stays. Nodes are named <c>HOST:PORT</c>.</summary>
 internal static class SeedRules
 {
-    /// <summary>Whether a node that is in no cluster forms one. The first of the waiting seed nodes does: at once if
-    /// all are waiting; else, when overdue, if it is the first of all or most are waiting.</summary>
+    /// <summary>Whether a node that is in no cluster should form one. Only the first waiting seed node does. It does so
+    /// at once if all seed nodes are waiting. After the timeout, it also does if it is first in the list or a majority
+    /// is waiting.</summary>
     /// <param name="me">The node.</param>
-    /// <param name="seeds">Its seed nodes, each once.</param>
+    /// <param name="seeds">The node's distinct seed nodes.</param>
     /// <param name="isWaiting">Whether another seed node has just said that it is in no cluster.</param>
-    /// <param name="isOverdue">Whether no seed node has told of a cluster for a long time.</param>
+    /// <param name="isOverdue">Whether no seed node has reported a cluster within the timeout.</param>
     public static bool Forms(string me, IReadOnlyList<string> seeds, Func<string, bool> isWaiting, bool isOverdue)
     {
         string[] waiting = [.. seeds.Where(seed => seed == me || isWaiting(seed))];
@@ -157,8 +154,8 @@ internal static class SeedRules
             && (waiting.Length == seeds.Count || (isOverdue && (seeds[0] == me || 2 * waiting.Length > seeds.Count)));
     }
 
-    /// <summary>Whether the nodes of one cluster should join another: a larger one, or one as large with the lowest
-    /// address. Lists with a common node are two views of one cluster.</summary>
+    /// <summary>Whether the nodes of one cluster should join the other. The larger cluster wins, and on a tie the one
+    /// with the lowest address. Lists with a common node are two views of the same cluster.</summary>
     public static bool GivesWay(IReadOnlyList<string> own, IReadOnlyList<string> other) =>
         own.Count > 0 && !own.Intersect(other).Any()
         && (other.Count == own.Count

@@ -1,16 +1,16 @@
 namespace TaskSwarm.Cluster.Members;
 
-/// <summary>Decides whether a store for which this node waits is lost only to this node.</summary>
-/// <remarks>A probe counts only if it began after another node had reached the store. Otherwise a database that comes
-/// back for all would depose a node whose last attempt was still timing out.</remarks>
+/// <summary>Decides whether a store outage affects only this node.</summary>
+/// <remarks>A failed probe counts only if it began after another node had reached the store. Otherwise, when the
+/// database recovers for all nodes, a node whose last attempt was still timing out would step down.</remarks>
 internal sealed class StoreOutage(string store, Func<string, Task<bool>> probe)
 {
     public static readonly TimeSpan TickTime = TimeSpan.FromSeconds(1);
 
-    /// <summary>For how many ticks the answer of another node counts.</summary>
+    /// <summary>For how many ticks another node's report that it reaches the store stays valid.</summary>
     private const int AnswerTicks = 3;
 
-    /// <summary>For how many ticks in a row others must reach the store while this node does not.</summary>
+    /// <summary>For how many consecutive ticks other nodes must reach the store while this node does not.</summary>
     private const int LocalTicks = 5;
 
     private Task<bool>? _probe;
@@ -19,7 +19,7 @@ internal sealed class StoreOutage(string store, Func<string, Task<bool>> probe)
 
     public string Store => store;
 
-    /// <summary>Whether another node should take over.</summary>
+    /// <summary>Whether only this node cannot reach the store, so that another node should take over.</summary>
     public bool IsLocal { get; private set; }
 
     public void NoteReachedByPeer() => _answerTicksLeft = AnswerTicks;

@@ -3,8 +3,8 @@ using TaskSwarm.Cluster.Messages;
 
 namespace TaskSwarm.Cluster.Members;
 
-/// <summary>While a singleton of this node waits for its store, asks the other nodes whether they reach it, and
-/// answers the same question of their actors of this name.</summary>
+/// <summary>While a singleton on this node waits for its store, asks the other nodes whether they reach that store, and
+/// steps down if they do. Also answers this question for the other nodes.</summary>
 internal sealed class StoreWatch(IStoreUser user, AvailableNodes nodes, Action stepDown) : ClusterActor
 {
     private readonly string _me = Akka.Cluster.Cluster.Get(Context.System).SelfAddress.ToString();

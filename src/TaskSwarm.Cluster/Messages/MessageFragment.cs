@@ -7,7 +7,7 @@ using TaskSwarm.Kernel.Codec;
 namespace TaskSwarm.Cluster.Messages;
 
 /// <summary>A message between members or a fragment of one: the only type sent over the network.</summary>
-/// <remarks>The id is the message's, unique per sender; the index counts its fragments from 0.</remarks>
+/// <remarks>The id identifies the message, and is unique per sender; the index counts its fragments from 0.</remarks>
 internal sealed record MessageFragment(long Id, int Index, int Count, ReadOnlyMemory<byte> Bytes)
 {
     /// <summary>Maximum size of a fragment: far below Akka's frame size and .NET's threshold for large
@@ -17,20 +17,20 @@ internal sealed record MessageFragment(long Id, int Index, int Count, ReadOnlyMe
     /// <summary>Maximum number of fragments per message: 2 GB in all.</summary>
     public const int MaxPieces = 33_000;
 
-    // A random start: a restarted process must not reuse the numbers of the former one.
+    // The last message id. It starts at random, so that a restarted process does not reuse its predecessor's ids.
     private static long _last = RunOrder.UniqueNumber() >> 8;
 
     public static int CountOf(int bytes) => Math.Max(1, (bytes + MaxBytes - 1) / MaxBytes);
 
-    /// <summary>The fragment of a message's bytes with an index.</summary>
+    /// <summary>Cuts the fragment with the given index from a serialized message.</summary>
     public static MessageFragment Of(long id, byte[] bytes, int index)
     {
         int at = index * MaxBytes;
         return new(id, index, CountOf(bytes.Length), bytes.AsMemory(at, Math.Min(MaxBytes, bytes.Length - at)));
     }
 
-    /// <summary>Sends a message. One that needs several fragments is only offered, and must come from an actor with a
-    /// <see cref="MessageReceiver"/>. Thread-safe.</summary>
+    /// <summary>Sends a message. For a message of several fragments only a <see cref="MessageOffer"/> is sent, so the
+    /// sending actor needs a <see cref="MessageReceiver"/> to serve the fragments. Thread-safe.</summary>
     public static void Send(ICanTell to, ClusterMessage message, IActorRef? from)
     {
         if (OfferedMessages.Find(message) is MessageOffer repeated)
@@ -43,7 +43,8 @@ internal sealed record MessageFragment(long Id, int Index, int Count, ReadOnlyMe
         long id = Interlocked.Increment(ref _last);
         int count = CountOf(bytes.Length);
 
-        // The barrier asks for its reports piece by piece itself, and cannot afford another round trip.
+        // Window reports are never offered: the barrier requests their pieces itself, and cannot afford another round
+        // trip.
         if (count > 1 && message is not WindowReports)
         {
             Send(to, OfferedMessages.Add(message, id, bytes), from);

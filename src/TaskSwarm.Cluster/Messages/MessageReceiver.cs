@@ -4,10 +4,10 @@ using TaskSwarm.Cluster.Members;
 
 namespace TaskSwarm.Cluster.Messages;
 
-/// <summary>Makes messages of the fragments that one actor receives, fetches the large messages that are offered to it,
-/// and serves those that it has offered.</summary>
-/// <remarks>Few fragments of one sender are under way at a time, so that heartbeats on the same connection never wait
-/// behind a file. What is lost is asked for again when the sender repeats its offer.</remarks>
+/// <summary>Reassembles the fragments that one actor receives, downloads the large messages that are offered to the
+/// actor, and serves the fragments of the actor's own offers.</summary>
+/// <remarks>Only a few fragments per sender are in flight at a time, so that heartbeats on the same connection never
+/// wait behind a large file. Lost fragments are requested again when the sender repeats its offer.</remarks>
 internal sealed class MessageReceiver
 {
     private const int FragmentsUnderWay = 4;
@@ -17,7 +17,7 @@ internal sealed class MessageReceiver
     private readonly FragmentAssembler _fragments = new();
     private readonly List<Download> _downloads = [];
 
-    /// <returns>The message that the fragment completes or repeats; null if there is none.</returns>
+    /// <returns>The message, if the fragment completes it or repeats its offer; else null.</returns>
     /// <exception cref="InvalidOperationException">The bytes are not a valid message.</exception>
     public ClusterMessage? Take(MessageFragment fragment, IActorRef sender, IActorRef self)
     {
@@ -109,13 +109,13 @@ internal sealed class MessageReceiver
 
         public Stopwatch Unused { get; } = Stopwatch.StartNew();
 
-        /// <summary>The whole message, for an offer that is repeated; null until it has arrived.</summary>
+        /// <summary>The complete message, kept in case the offer is repeated; null until it has arrived.</summary>
         public ClusterMessage? Message { get; set; }
 
         public bool IsActive => Message is null && _silent?.Elapsed < Overdue;
 
         public bool IsExpired =>
-            Unused.Elapsed > (Message is null ? OfferedMessages.Life : OfferedMessages.LifeOnceFetched);
+            Unused.Elapsed > (Message is null ? OfferedMessages.Lifetime : OfferedMessages.LifetimeOnceFetched);
 
         public void Begin(IActorRef self)
         {

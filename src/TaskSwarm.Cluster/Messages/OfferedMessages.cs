@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 
 namespace TaskSwarm.Cluster.Messages;
 
-/// <summary>Stands for a large message, whose fragments the receiver asks for one by one.</summary>
+/// <summary>Announces a large message, whose fragments the receiver then requests one by one.</summary>
 internal sealed record MessageOffer(long Id, int Count) : ClusterMessage;
 
 /// <summary>To the sender of a <see cref="MessageOffer"/>: send this fragment.</summary>
@@ -13,11 +13,12 @@ internal sealed record AskFragment(long Id, int Index) : ClusterMessage;
 /// so repeating it costs neither time nor traffic. Only the bytes are kept, not the object. Thread-safe.</summary>
 internal static class OfferedMessages
 {
-    /// <summary>How long sender and receiver keep a message that is under way, after its last use.</summary>
-    public static readonly TimeSpan Life = TimeSpan.FromSeconds(20);
+    /// <summary>How long sender and receiver keep a partly transferred message after its last use.</summary>
+    public static readonly TimeSpan Lifetime = TimeSpan.FromSeconds(20);
 
-    /// <summary>The same once it has arrived: longer than the interval at which any message is repeated.</summary>
-    public static readonly TimeSpan LifeOnceFetched = TimeSpan.FromSeconds(3);
+    /// <summary>How long they keep a fully transferred message: longer than the interval at which any message is
+    /// repeated.</summary>
+    public static readonly TimeSpan LifetimeOnceFetched = TimeSpan.FromSeconds(3);
 
     private static readonly ConcurrentDictionary<long, Offered> ById = [];
     private static readonly ConditionalWeakTable<ClusterMessage, MessageOffer> ByMessage = [];
@@ -52,7 +53,7 @@ internal static class OfferedMessages
             return null;
         }
 
-        // Another receiver may have begun since one has fetched it.
+        // This can become false again: a second receiver may start to download after the first has finished.
         offered.IsFetched = ask.Index == offered.Count - 1;
         offered.Renew();
         return MessageFragment.Of(ask.Id, offered.Bytes, ask.Index);
@@ -66,6 +67,6 @@ internal static class OfferedMessages
 
         public bool IsFetched { get; set; }
 
-        public void Renew() => Expiry.Change(IsFetched ? LifeOnceFetched : Life, Timeout.InfiniteTimeSpan);
+        public void Renew() => Expiry.Change(IsFetched ? LifetimeOnceFetched : Lifetime, Timeout.InfiniteTimeSpan);
     }
 }

@@ -23,7 +23,7 @@ namespace TaskSwarm.Cluster.Messages;
 /// <param name="Version">The program's version.</param>
 /// <param name="Reproduce">The command that repeats the run.</param>
 /// <param name="Restarts">Whether a run without a store restarts when a node is lost.</param>
-/// <param name="Role">Only nodes of this role carry regions; null: all do.</param>
+/// <param name="Role">Only nodes with this role execute regions; null for all nodes.</param>
 /// <param name="HasBegun">Whether a coordinator has already started the run.</param>
 /// <param name="Trace">The parent span of the run's spans, as a W3C traceparent; null for none.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -61,14 +61,14 @@ public sealed record RunOrder(
     /// <inheritdoc cref="OutsideAccess.MaxUsd"/>
     internal double MaxUsd { get; init; } = OutsideAccess.UsualMaxUsd;
 
-    /// <summary>Whether the result is enough for the client, as a store keeps it. Otherwise it is sent the run's
-    /// readers too, for a plot or a plan; those of a large flight hold every track.</summary>
+    /// <summary>Whether the client needs only the result as it is stored. Otherwise it is also sent the run's readers,
+    /// for a plot or a plan; in a large flight these hold every track.</summary>
     internal bool OmitsReaders { get; init; }
 
-    /// <summary>Whether the run may move to one node while dividing it does not pay.</summary>
+    /// <summary>Whether the run may move to a single node while that is faster than dividing it.</summary>
     internal bool MayGather { get; init; }
 
-    /// <summary>Who has submitted the run; null for a detached one, whose job says so.</summary>
+    /// <summary>Who submitted the run; null for a detached run, whose job records that instead.</summary>
     internal Submission? Submission { get; init; }
 
     /// <summary>The run as its coordinator executes it.</summary>
@@ -80,7 +80,7 @@ public sealed record RunOrder(
     /// <summary><see cref="JoinTimeout"/>, or more if the run has begun.</summary>
     internal TimeSpan WaitLimit => HasBegun && JoinTimeout < RecoveryTime ? RecoveryTime : JoinTimeout;
 
-    /// <summary>The kind of failure if no node carries the run any more.</summary>
+    /// <summary>The kind of failure if all nodes of the run are lost.</summary>
     internal RunFailureKind FailureOnceLost =>
         HasBegun && Store is not null ? RunFailureKind.Resumable : RunFailureKind.Failed;
 

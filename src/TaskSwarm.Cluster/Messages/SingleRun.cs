@@ -4,7 +4,7 @@ using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Cluster.Messages;
 
-/// <summary>One of the many runs of a comparison, which a node makes alone.</summary>
+/// <summary>One of the many runs of a comparison, executed by a single node.</summary>
 /// <param name="File">The scenario's file, for messages.</param>
 /// <param name="Text">The scenario.</param>
 /// <param name="Companions">The texts of the files that the scenario references.</param>
@@ -14,7 +14,7 @@ namespace TaskSwarm.Cluster.Messages;
 /// <param name="Strategy">The strategy, if not the scenario's.</param>
 /// <param name="HasAwards">Whether the first award of each task is part of the result.</param>
 /// <param name="Kind">The scenario's kind.</param>
-/// <param name="Version">The client's <see cref="VersionOf"/>; nodes of other versions make no run for it.</param>
+/// <param name="Version">The client's <see cref="VersionOf"/>. Nodes of other versions refuse the run.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record SingleRun(
     string File, string Text, IReadOnlyDictionary<string, string> Companions, IReadOnlyList<string> Set, string Seed,
@@ -30,8 +30,7 @@ public sealed record SingleRun(
         return ProgramVersion.Own.Program is string program ? version + ProgramMark + program : version;
     }
 
-    /// <summary>Whether this process, whose <see cref="VersionOf"/> is <paramref name="own"/>, may make runs for a
-    /// client.</summary>
+    /// <summary>Whether this process may execute a client's runs, given the <see cref="VersionOf"/> of both.</summary>
     internal static bool Suits(string own, string client) =>
         own.Split(ProgramMark)[0] == client.Split(ProgramMark)[0] && ProgramVersion.Own.SuitsProgram(ProgramIn(client));
 
@@ -41,12 +40,12 @@ public sealed record SingleRun(
 
 /// <summary>A node's answer to a <see cref="SingleRun"/>.</summary>
 /// <param name="Result">The run's result as JSON; null if there is none.</param>
-/// <param name="Objection">Why the node makes no run for this client; null if it does.</param>
+/// <param name="Objection">Why the node refuses this client's runs; null if it accepts them.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record SingleRunAnswer(string? Result, string? Objection);
 
-/// <summary>A client to a node, repeated until the node has answered: make this run.</summary>
+/// <summary>From a client to a node: execute this run. Repeated until the node has answered.</summary>
 internal sealed record MakeRun(long Number, SingleRun Run) : ClusterMessage;
 
-/// <summary>A node to a client: the run's result.</summary>
+/// <summary>From a node to a client: the run's result.</summary>
 internal sealed record RunMade(long Number, SingleRunAnswer Answer) : ClusterMessage;

@@ -2,7 +2,8 @@ using System.Globalization;
 
 namespace TaskSwarm.Cluster.Messages;
 
-/// <summary>Who has submitted a job or a run, and when. The command says so itself, so it proves nothing.</summary>
+/// <summary>Who submitted a job or a run, and when. The command reports this itself, so it is not authenticated.
+/// </summary>
 /// <param name="User">The name of the user's account.</param>
 /// <param name="Machine">The name of the user's machine.</param>
 /// <param name="Time">The instant in UTC, as in <c>2026-03-01T09:30:00Z</c>.</param>

@@ -9,9 +9,10 @@ using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Cluster.Runs;
 
-/// <summary>The part of a run that this process carries, and its exchange for messages from other nodes.</summary>
+/// <summary>The part of a run that this node executes, and the <see cref="NodeExchange"/> that receives other nodes'
+/// messages.</summary>
 /// <param name="load">Creates the simulation for an order: the same on every node.</param>
-/// <param name="log">Receives what the agents of the part write.</param>
+/// <param name="log">Receives the log entries of the part's agents.</param>
 internal sealed class CurrentPart(Func<RunOrder, Simulation> load, ILogger log)
 {
     private readonly Lock _lock = new();
@@ -44,7 +45,7 @@ internal sealed class CurrentPart(Func<RunOrder, Simulation> load, ILogger log)
         }
     }
 
-    /// <summary>Opens the part for messages; false if it has been dropped meanwhile.</summary>
+    /// <summary>Starts to accept messages for the part; false if the part has been dropped meanwhile.</summary>
     public bool Open(TakePart part, NodeExchange exchange, Action<int, ClusterMessage> send)
     {
         lock (_lock)
@@ -61,7 +62,8 @@ internal sealed class CurrentPart(Func<RunOrder, Simulation> load, ILogger log)
         return true;
     }
 
-    /// <summary>Passes on reports, or a piece of the first state, if this process carries their division.</summary>
+    /// <summary>Delivers reports, or a piece of the initial state, if they belong to this node's current division.
+    /// </summary>
     public void Deliver(WindowReports reports, bool isDirect)
     {
         if (reports.Window == WindowReports.Start)
@@ -108,14 +110,14 @@ internal sealed class CurrentPart(Func<RunOrder, Simulation> load, ILogger log)
         }
     }
 
-    /// <summary>The exchange of a division; null if this process does not carry it.</summary>
+    /// <summary>The exchange of a division; null unless that is this node's current division.</summary>
     public NodeExchange? Find(long division) =>
         Exchange is NodeExchange exchange && exchange.Division == division ? exchange : null;
 
     /// <summary>Creates the run's agents, and executes the part on its own thread.</summary>
     /// <param name="part">The part.</param>
     /// <param name="send">Sends a message to the node with an index in the division.</param>
-    /// <param name="taken">Receives null once the part is carried, or the reason for a failure.</param>
+    /// <param name="taken">Called with null once the part is running, or with the reason for a failure.</param>
     public void Start(TakePart part, Action<int, ClusterMessage> send, Action<string?> taken)
     {
         Take(part);
@@ -124,7 +126,8 @@ internal sealed class CurrentPart(Func<RunOrder, Simulation> load, ILogger log)
         new Thread(() => Carry(part, state, send, taken)) { IsBackground = true, Name = "taskswarm-part" }.Start();
     }
 
-    /// <summary>A method of its own, so that the state's bytes are released when the agents have read them.</summary>
+    /// <summary>Creates this node's share of the run. A separate method, so that the state's bytes can be collected
+    /// once the agents have read them.</summary>
     private RunCore ShareOf(TakePart part, StateDownload? state) => RunCore.ShareOf(
         load(part.Order), part.Regions, part.MyRegions, state is null ? null : StateReader.Of(state.Fetch()));
 

@@ -7,10 +7,9 @@ using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Cluster.Runs;
 
-/// <summary>
-/// Executes one run on all nodes: carries the coordinator's own regions, and divides the run again between two windows
-/// when nodes join or leave. The loss of a node ends it with a <see cref="WindowExchangeException"/>.
-/// </summary>
+/// <summary>Executes one run across the nodes. It executes the coordinator's own regions, and divides the run again
+/// between two windows when nodes join or leave. The loss of a node ends it with a
+/// <see cref="WindowExchangeException"/>.</summary>
 internal sealed class DividedRun : IDisposable
 {
     private const int MaxWarnings = 20;
@@ -60,18 +59,18 @@ internal sealed class DividedRun : IDisposable
     /// <summary>The regions of each node, one line per node.</summary>
     public IReadOnlyList<string> Lines => [.. _division.Select(s => $"{s.Node} carries {s.Regions.Length} regions")];
 
-    /// <summary>The number of nodes that carry nothing, because the run is faster on one.</summary>
+    /// <summary>The number of nodes that have no regions, because the run is faster on a single node.</summary>
     public int Standby => _standby;
 
     public IReadOnlyList<string> Warnings =>
         Volatile.Read(ref _exchange)?.Warnings.TakeLast(MaxWarnings).ToArray() ?? [];
 
-    /// <summary>Whether the regions are being collected on one node, only because that is faster.</summary>
+    /// <summary>Whether the regions are being moved to a single node because that is faster.</summary>
     public bool IsGathering => _choice?.IsAlone == true && _division.Count > 1;
 
     /// <summary>Executes a run to its end.</summary>
     /// <param name="run">The complete run, at its start or restored.</param>
-    /// <param name="mayGather">Whether it may move to one node.</param>
+    /// <param name="mayGather">Whether the run may move to a single node if that is faster.</param>
     /// <param name="cancellation">Stops the run after a window, or drops one that takes long.</param>
     /// <exception cref="ActorRuntimeException">The runtime failed; an inner <see cref="WindowExchangeException"/> means
     /// that a node was lost.</exception>
@@ -82,7 +81,7 @@ internal sealed class DividedRun : IDisposable
         _choice = mayGather ? new DivisionChoice(run.Simulation.Agents.Count, HasMemoryFor) : null;
         for (bool hasState = run.Window.Number > 0 || _order.IsForked; ; hasState = true)
         {
-            TakePart part = Divide(run, Confirmed(cancellation), hasState);
+            TakePart part = Divide(run, WaitForDivision(cancellation), hasState);
             try
             {
                 if (ActorHost.CarryPart(run, _order.HostOptions(_current.System)) is RunResult result)
@@ -137,8 +136,8 @@ internal sealed class DividedRun : IDisposable
         exchange?.Break($"node {lost.Node} has given up its part");
     }
 
-    /// <summary>Puts a node on standby if no other carries a part, from which a successor would learn of the run.
-    /// </summary>
+    /// <summary>Puts the offering node on standby if the coordinator runs alone. Otherwise no node could tell a new
+    /// coordinator to resume the run.</summary>
     public void OnOffer(StandbyOffer offer)
     {
         if (_current.Part is { Me: 0, Nodes: [NodeRegions own], Order.Store: not null } part
@@ -156,9 +155,9 @@ internal sealed class DividedRun : IDisposable
         _stopping.Dispose();
     }
 
-    /// <summary>The division, once all its nodes have answered.</summary>
+    /// <summary>Waits until all nodes of the planned division have answered, and returns that division.</summary>
     /// <exception cref="NodesMissingException">All nodes have left, and none has joined.</exception>
-    private IReadOnlyList<NodeRegions> Confirmed(CancellationToken cancellation)
+    private IReadOnlyList<NodeRegions> WaitForDivision(CancellationToken cancellation)
     {
         var wait = new NodeWait(_order with { HasBegun = true });
         while (true)
@@ -177,7 +176,7 @@ internal sealed class DividedRun : IDisposable
 
     private TakePart Divide(RunCore run, IReadOnlyList<NodeRegions> placed, bool hasState)
     {
-        IReadOnlyList<NodeRegions> division = Chosen(placed);
+        IReadOnlyList<NodeRegions> division = ChooseDivision(placed);
         long number = RunOrder.UniqueNumber();
         RunOrder order = _order with
         {
@@ -193,7 +192,7 @@ internal sealed class DividedRun : IDisposable
             Borders = new Borders(part, new LoadBalance(division).Plan),
             WantsState = () => run.Recorder?.WantsState == true,
             Measured = _choice is { } choice && IsCoordinatorCarrier(division)
-                ? (nodes, seconds) => Weigh(choice, run, nodes, seconds)
+                ? (nodes, seconds) => RecordTimes(choice, run, nodes, seconds)
                 : null,
         };
         if (hasState)
@@ -231,24 +230,26 @@ internal sealed class DividedRun : IDisposable
         return part;
     }
 
-    /// <summary>A coordinator that is leaving, or lacks the run's role, needs the exchange in any case.</summary>
+    /// <summary>Whether the coordinator's node has regions. If it is leaving or lacks the run's role, it has none, and
+    /// the run cannot move there.</summary>
     private static bool IsCoordinatorCarrier(IReadOnlyList<NodeRegions> division) => division[0].Regions.Length > 0;
 
-    /// <summary>Whether this process has room for the shares of so many nodes, and for a copy while they move.
-    /// </summary>
+    /// <summary>Whether this process has memory for the shares of all <paramref name="nodes"/>, and for a copy of them
+    /// during the move.</summary>
     private static bool HasMemoryFor(int nodes)
     {
         GCMemoryInfo memory = GC.GetGCMemoryInfo();
         return 2 * nodes * (memory.HeapSizeBytes - memory.FragmentedBytes) < memory.TotalAvailableMemoryBytes;
     }
 
-    /// <summary>The division to use, given that over all nodes.</summary>
-    private IReadOnlyList<NodeRegions> Chosen(IReadOnlyList<NodeRegions> placed) =>
+    /// <summary>The division to use: <paramref name="placed"/>, or all regions on the coordinator's node if that is
+    /// faster.</summary>
+    private IReadOnlyList<NodeRegions> ChooseDivision(IReadOnlyList<NodeRegions> placed) =>
         _choice?.IsAlone == true && IsCoordinatorCarrier(placed)
             ? [placed[0] with { Regions = [.. placed.SelectMany(static node => node.Regions)] }]
             : placed;
 
-    private void Weigh(DivisionChoice choice, RunCore run, TurnTime[] nodes, double exchangeSeconds)
+    private void RecordTimes(DivisionChoice choice, RunCore run, TurnTime[] nodes, double exchangeSeconds)
     {
         bool wasAlone = choice.IsAlone;
         bool isChanging = wasAlone != (nodes.Length == 1);
@@ -330,7 +331,8 @@ internal sealed class DividedRun : IDisposable
         }
 
         IReadOnlyList<NodeRegions> placed = _placement.Division;
-        if (RegionPlacement.NodesByRegion(Chosen(placed)).SequenceEqual(RegionPlacement.NodesByRegion(division)))
+        if (RegionPlacement.NodesByRegion(ChooseDivision(placed))
+            .SequenceEqual(RegionPlacement.NodesByRegion(division)))
         {
             _standby = placed.Count - division.Count;
         }
@@ -340,7 +342,7 @@ internal sealed class DividedRun : IDisposable
         }
     }
 
-    /// <summary>The state with which a node begins its part of a whole run.</summary>
+    /// <summary>Serializes the initial state of a node's part from the complete run.</summary>
     internal static ReadOnlySequence<byte> ShareOf(RunCore run, NodeRegions node)
     {
         var state = new StateWriter { PieceBytes = StateWriter.UsualPieceBytes };

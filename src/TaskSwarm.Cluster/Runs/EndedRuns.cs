@@ -2,16 +2,19 @@ using TaskSwarm.Cluster.Messages;
 
 namespace TaskSwarm.Cluster.Runs;
 
-/// <summary>How a coordinator's runs have ended, for as long as somebody may still ask. Orders are repeated, so one for
-/// a run that is forgotten too early would execute it again. Only the coordinator's actor calls it.</summary>
-/// <remarks>Nodes and the queue ask every few seconds, and need no result. A command needs it, and may ask days later,
-/// as from a laptop that was asleep. So a result waits, in a file, until its commands have confirmed it.</remarks>
+/// <summary>The outcomes of a coordinator's ended runs, kept while anyone may still ask for them. Orders are resent, so
+/// a run that is forgotten too early would be executed again. Only the coordinator's actor calls this class.</summary>
+/// <remarks>Nodes and the queue ask every few seconds, and do not need the result. A command needs it, and may ask days
+/// later, as from a laptop that was asleep. So a result is kept in a file until all its commands have confirmed it.
+/// </remarks>
 internal sealed class EndedRuns(TimeProvider time)
 {
-    /// <summary>A command that is awake asks three times a second.</summary>
+    /// <summary>A result that is not asked for within this time moves to a file. A running command asks three times a
+    /// second.</summary>
     private static readonly TimeSpan TimeInMemory = TimeSpan.FromSeconds(5);
 
-    /// <summary>A command that was killed never confirms its result.</summary>
+    /// <summary>An unconfirmed result is dropped after this time, since a command that was killed never confirms it.
+    /// </summary>
     private static readonly TimeSpan TimeInFile = TimeSpan.FromDays(7);
 
     private readonly Dictionary<string, End> _ends = [];
@@ -34,7 +37,7 @@ internal sealed class EndedRuns(TimeProvider time)
 
     public bool Contains(string run) => _ends.ContainsKey(run);
 
-    /// <summary>Forgets the end of a run unless it is the answer to this request.</summary>
+    /// <summary>Forgets a run's outcome if <paramref name="request"/> is a new request for that run.</summary>
     public void KeepOnlyFor(string run, long request)
     {
         if (_ends.TryGetValue(run, out End? end) && end.Request != request && !end.Commands.Contains(request))
@@ -44,8 +47,8 @@ internal sealed class EndedRuns(TimeProvider time)
         }
     }
 
-    /// <summary>The end of a known run, without its result if no command waits for that; null while the result is read
-    /// from its file.</summary>
+    /// <summary>The outcome of a known run, with its result only if a command waits for it; null while the result is
+    /// being read from its file.</summary>
     public ClusterMessage? AnswerFor(string run)
     {
         End end = _ends[run];
@@ -62,7 +65,7 @@ internal sealed class EndedRuns(TimeProvider time)
         }
     }
 
-    /// <summary>Releases what has not been asked for lately. Called periodically.</summary>
+    /// <summary>Moves idle results to files, and drops expired outcomes. Called periodically.</summary>
     public void ReleaseIdle()
     {
         foreach ((string run, End end) in _ends)
@@ -96,7 +99,7 @@ internal sealed class EndedRuns(TimeProvider time)
     {
         public long Request => request;
 
-        /// <summary>The requests of the commands that have not confirmed it.</summary>
+        /// <summary>The request ids of the commands that have not confirmed the outcome.</summary>
         public HashSet<long> Commands => commands;
 
         /// <summary>The answer without a result.</summary>
@@ -115,5 +118,6 @@ internal sealed class EndedRuns(TimeProvider time)
     }
 }
 
-/// <summary>A command to the coordinator: it has the answer to its <see cref="RunOrder.Request"/>.</summary>
+/// <summary>From a command to the coordinator: confirms that the outcome of its <see cref="RunOrder.Request"/> has
+/// arrived.</summary>
 internal sealed record EndReceived(string RunId, long Request) : ClusterMessage;

@@ -4,8 +4,8 @@ using TaskSwarm.Cluster.Messages;
 
 namespace TaskSwarm.Cluster.Runs;
 
-/// <summary>What has gone wrong with the direct connection to one node of a division. Tells users of each change, and
-/// spaces the attempts to connect. Thread-safe.</summary>
+/// <summary>The state of the direct connection to one other node. Warns when the connection fails or recovers, and
+/// backs off between connection attempts. Thread-safe.</summary>
 internal sealed class LinkHealth(TakePart part, int other, Action<string> warn)
 {
     private const long FirstPauseMillis = 250;
@@ -17,16 +17,17 @@ internal sealed class LinkHealth(TakePart part, int other, Action<string> warn)
     private long _pauseMillis = FirstPauseMillis;
     private long _retryAt;
 
-    /// <summary>The same words at both ends, so that the run's client shows them once.</summary>
+    /// <summary>The connection's name in warnings. Both ends use the same text, so that the run's client shows it once.
+    /// </summary>
     private string Name =>
         $"The exchange connection between {NameOf(Math.Min(part.Me, other))} and {NameOf(Math.Max(part.Me, other))}";
 
-    /// <returns>False during another attempt, and during the pause after one.</returns>
+    /// <returns>False while another attempt is running, and during the backoff after one.</returns>
     public bool TryBeginAttempt() =>
         Environment.TickCount64 >= Volatile.Read(ref _retryAt) && !Interlocked.Exchange(ref _isConnecting, true);
 
-    /// <summary>Each connection that opens and then falls silent stalls the run, so the pauses after those grow.
-    /// </summary>
+    /// <summary>Ends an attempt. If the connection had opened, the backoff grows, since each connection that opens and
+    /// then falls silent stalls the run.</summary>
     public void EndAttempt(bool wasOpen)
     {
         if (wasOpen)
@@ -46,7 +47,7 @@ internal sealed class LinkHealth(TakePart part, int other, Action<string> warn)
         }
     }
 
-    /// <param name="what">Continues the connection's name.</param>
+    /// <param name="what">The failure, as a phrase that follows <see cref="Name"/> in the warning.</param>
     public void NoteDown(string what)
     {
         if (!Interlocked.Exchange(ref _isDown, true))

@@ -4,28 +4,31 @@ using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Cluster.Runs;
 
-/// <summary>Decides on the coordinator's node which agents move, so that all nodes use the same processor time for each
-/// worker. That includes what is not an agent's work, such as the coordinator's readers and other jobs.</summary>
+/// <summary>Decides, on the coordinator's node, which agents to move so that all nodes use the same processor time per
+/// worker. That time includes other work than the agents', such as the coordinator's readers and other jobs.</summary>
 internal sealed class LoadBalance(IReadOnlyList<NodeRegions> nodes)
 {
-    /// <summary>With fewer agents for each node, one more or less would outweigh what is gained.</summary>
-    private const int FewAgents = 16;
+    /// <summary>The minimum number of agents per node for balancing. With fewer, moving one agent changes the load too
+    /// much.</summary>
+    private const int MinAgentsPerNode = 16;
 
-    /// <summary>Windows differ, so no fewer make a measurement.</summary>
-    private const int FewWindows = 10;
+    /// <summary>The minimum number of windows in a measurement, since windows differ in load.</summary>
+    private const int MinWindows = 10;
 
-    /// <summary>The first windows, and the first after a move, load code and create agents.</summary>
+    /// <summary>So many windows are ignored at the start and after a move, since they load code and create agents.
+    /// </summary>
     private const int SettlingWindows = 3;
     private const double Tolerance = 1.03;
     private const double LongestSeconds = 30;
 
-    /// <summary>About what it takes to move an agent, with its actor. Idle agents do not repay that.</summary>
+    /// <summary>The approximate time to move one agent with its actor. Agents that use less time than this are not
+    /// worth moving.</summary>
     public const double SecondsPerMove = 100e-6;
 
     private readonly int[] _carriers = [.. Enumerable.Range(0, nodes.Count).Where(i => nodes[i].Regions.Length > 0)];
     private readonly double[] _shares = [.. nodes.Select(static node => (double)node.Regions.Length)];
 
-    /// <summary>By node, in processor seconds: all that it has used, the measured windows, and the longest of these.
+    /// <summary>Processor seconds by node: in total, in the measured windows, and in the longest measured window.
     /// </summary>
     private readonly double[] _used = new double[nodes.Count];
     private readonly double[] _measured = new double[nodes.Count];
@@ -38,11 +41,11 @@ internal sealed class LoadBalance(IReadOnlyList<NodeRegions> nodes)
     /// <summary>Called once in each window.</summary>
     /// <param name="run">The run.</param>
     /// <param name="used">Processor seconds that each node has used so far, for each of its workers.</param>
-    /// <returns>The region of each agent after the window; null if all stay.</returns>
+    /// <returns>The region of each agent after the window; null if no agent moves.</returns>
     public int[]? Plan(RunCore run, double[] used)
     {
         Measure(used);
-        if (_windows < FewWindows || _carriers.Length < 2 || run.Cells.Count < FewAgents * _carriers.Length)
+        if (_windows < MinWindows || _carriers.Length < 2 || run.Cells.Count < MinAgentsPerNode * _carriers.Length)
         {
             return null;
         }
@@ -55,7 +58,7 @@ internal sealed class LoadBalance(IReadOnlyList<NodeRegions> nodes)
 
         Reshare(mean);
 
-        // A move costs as much as some windows, so each is followed by twice the work that went before it.
+        // A move costs as much as several windows, so the next measurement is twice as long as this one.
         _seconds = Math.Min(LongestSeconds, 2 * mean);
         _windows = -SettlingWindows;
         Array.Clear(_measured);
@@ -65,7 +68,8 @@ internal sealed class LoadBalance(IReadOnlyList<NodeRegions> nodes)
         return placement.Where((region, agent) => region != run.RegionOf(new AgentId(agent))).Any() ? placement : null;
     }
 
-    /// <summary>Without the longest window: a plan that is made once, or a full collection, will not recur.</summary>
+    /// <summary>A node's measured load without its longest window, which may be a one-off such as an initial plan or a
+    /// full garbage collection.</summary>
     private double LoadOf(int node) => _measured[node] - _longest[node];
 
     private void Measure(double[] used)
@@ -84,7 +88,7 @@ internal sealed class LoadBalance(IReadOnlyList<NodeRegions> nodes)
 
     private void Reshare(double mean)
     {
-        // Where a few agents have most of the work, a step overshoots.
+        // Halve the step if the imbalance has grown: a step overshoots where a few agents do most of the work.
         double excess = _carriers.Max(LoadOf) / mean;
         if (excess > _excess * Tolerance)
         {

@@ -5,7 +5,7 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Cluster.Runs;
 
-/// <content>Agents and bodies that cross the borders between nodes.</content>
+/// <content>Moves agents between nodes, and fetches bodies from other nodes.</content>
 internal sealed partial class NodeExchange
 {
     private StateDownload? _download;
@@ -14,7 +14,7 @@ internal sealed partial class NodeExchange
     /// <summary>The run, while its bodies are those at the start of the awaited window; else null.</summary>
     private RunCore? _settled;
 
-    /// <summary>Null: agents stay where they are, and every node is sent all bodies.</summary>
+    /// <summary>The halos and handovers; if null, agents never move and every node receives all bodies.</summary>
     public Borders? Borders { get; init; }
 
     public bool HandOver(RunCore run)
@@ -42,7 +42,7 @@ internal sealed partial class NodeExchange
 
     private void MoveAgents(RunCore run, int[]? placement)
     {
-        // Small pieces are passed on instead of copied, and do not wait for a full collection.
+        // Small pieces can be sent without copying, and are freed without a full garbage collection.
         StateWriter[] to = [.. part.Nodes.Select(_ => new StateWriter { PieceBytes = pieceBytes })];
         run.Distribution.HandOver(placement, _others.Select(node => (part.Nodes[node].Regions, to[node])));
         _isHandover = true;
@@ -58,7 +58,7 @@ internal sealed partial class NodeExchange
         _isCoordinatorBehind = false;
     }
 
-    /// <summary>Asks every other node for its bodies. Called within a window, by whoever looks beyond the halo.
+    /// <summary>Fetches the bodies of all other nodes. Called within a window, when code reads a body outside the halo.
     /// </summary>
     private BodyTable FetchBodies(RunCore run)
     {
@@ -78,7 +78,7 @@ internal sealed partial class NodeExchange
         }
         catch (Exception e)
         {
-            // It would pass for a bug of the agent, and so change the run.
+            // A failed fetch would look like a bug in the agent and change the run, so the window is dropped instead.
             run.DropWindow();
             Fail(e.Message);
             ThrowIfBroken();
@@ -100,7 +100,8 @@ internal sealed partial class NodeExchange
         return StateReader.Of(download.Fetch());
     }
 
-    /// <summary>Who asks before this node has committed the last window asks again.</summary>
+    /// <summary>Prepares this node's bodies for a node that requests them. A request that arrives before this node has
+    /// committed the last window is ignored, and will be repeated.</summary>
     private void OfferBodies(long asked)
     {
         if (asked == -_awaited && _settled is RunCore run && !_kept.ContainsKey(asked))

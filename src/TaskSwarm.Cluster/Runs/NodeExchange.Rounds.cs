@@ -9,20 +9,18 @@ using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Cluster.Runs;
 
-/// <content>
-/// Rounds of messages over a network that may lose, repeat and reorder them. No node ends a round before all have begun
-/// it, so none is more than one round ahead, and the messages of two rounds are kept for resending. Missing ones are
-/// requested again; duplicates are dropped. Large ones go in pieces: all at once over a direct connection, which makes
-/// the sender wait, else each when the receiver asks for it.
-/// </content>
+/// <content>Rounds of messages over a network that may lose, duplicate and reorder them. No node ends a round before
+/// all have begun it, so no node is more than one round ahead, and the messages of two rounds are kept for resending.
+/// Missing messages are requested again, and duplicates are dropped. A large message is sent in pieces: all at once
+/// over a direct connection, which has flow control, and otherwise each piece on request.</content>
 /// <remarks>The class has three files: the reports, these rounds, and the borders. All share the number of the awaited
 /// round and its lock.</remarks>
 internal sealed partial class NodeExchange
 {
     private readonly Lock _lock = new();
     private readonly CancellationTokenSource _breaking = new();
-    private readonly ArrivingPieces?[][] _arrived =
-        [.. Enumerable.Range(0, 3).Select(_ => new ArrivingPieces?[part.Nodes.Count])];
+    private readonly PieceAssembler?[][] _arrived =
+        [.. Enumerable.Range(0, 3).Select(_ => new PieceAssembler?[part.Nodes.Count])];
     private readonly Dictionary<long, ReadOnlySequence<byte>[]> _kept = [];
     private readonly TimeSpan[] _waitedFor = new TimeSpan[part.Nodes.Count];
     private long _bytesSent;
@@ -31,7 +29,7 @@ internal sealed partial class NodeExchange
     private long _awaited = firstWindow;
     private long _since;
 
-    /// <summary>Cancelled once the barrier is aborted: what agents are computing is then of no use.</summary>
+    /// <summary>Cancelled when the barrier is aborted, so that agents stop work that would be discarded.</summary>
     public CancellationToken Broken => _breaking.Token;
 
     public long BytesSent => Interlocked.Read(ref _bytesSent);
@@ -70,11 +68,11 @@ internal sealed partial class NodeExchange
         }
     }
 
-    private ArrivingPieces?[] Awaited => ArrivedFor(_awaited);
+    private PieceAssembler?[] Awaited => ArrivedFor(_awaited);
 
-    private ArrivingPieces?[] ArrivedFor(long window) => _arrived[window == WindowReports.End ? 2 : window % 2];
+    private PieceAssembler?[] ArrivedFor(long window) => _arrived[window == WindowReports.End ? 2 : window % 2];
 
-    /// <summary>Keeps the state of each node's regions, by index, until the nodes have fetched them.</summary>
+    /// <summary>Keeps each node's initial state, by node index, until the nodes have fetched it.</summary>
     public void Offer(ReadOnlySequence<byte>[] states)
     {
         lock (_lock)
@@ -103,7 +101,8 @@ internal sealed partial class NodeExchange
         resume?.Invoke();
     }
 
-    /// <summary>Receives a piece of a node's reports. Over a direct connection the next follows by itself.</summary>
+    /// <summary>Receives a piece of a node's reports, and requests the next piece unless the sender uses a direct
+    /// connection.</summary>
     public void Receive(WindowReports message, bool isDirect = false)
     {
         Volatile.Read(ref _download)?.Receive(message);
@@ -118,7 +117,7 @@ internal sealed partial class NodeExchange
                 return;
             }
 
-            ArrivingPieces pieces = ArrivedFor(message.Window)[message.From] ??= new();
+            PieceAssembler pieces = ArrivedFor(message.Window)[message.From] ??= new();
             if (!pieces.Add(message))
             {
                 return;
@@ -190,7 +189,7 @@ internal sealed partial class NodeExchange
                 return;
             }
 
-            ArrivingPieces?[] arrived = Awaited;
+            PieceAssembler?[] arrived = Awaited;
             missing =
             [
                 .. Missing().Where(node => arrived[node] is not { } some || some.Silence >= Overdue).Select(

@@ -12,14 +12,13 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Cluster.Runs;
 
-/// <summary>The barrier of a divided run. <paramref name="send"/> takes a node's index in the division; one message has
-/// at most <paramref name="pieceBytes"/> of reports.</summary>
-/// <remarks>
-/// After its turns, a node reports to the coordinator, and to those other nodes for which it has messages or bodies.
-/// When all have reported, the coordinator answers each with its own report and a <see cref="Reduction"/>, which names
-/// the nodes to wait for. So a window takes two messages for each node, and one for each neighbour. A handover is a
-/// round of all nodes with all, and takes a number like a window.
-/// </remarks>
+/// <summary>The barrier at which the nodes of a divided run exchange their reports after each window.
+/// <paramref name="send"/> takes a node's index in the division; one message has at most <paramref name="pieceBytes"/>
+/// of reports.</summary>
+/// <remarks>After its agents' turns, a node reports to the coordinator, and to each other node for which it has
+/// messages or bodies. When all nodes have reported, the coordinator sends each node its own report and a
+/// <see cref="Reduction"/>, which lists the nodes to wait for. So a window takes two messages per node, and one per
+/// neighbour. A handover of agents is an all-to-all round, and is numbered like a window.</remarks>
 [SuppressMessage("Design", "CA1001", Justification = "A source without a timer or wait handle holds nothing.")]
 internal sealed partial class NodeExchange(
     TakePart part, long firstWindow, Action<int, ClusterMessage> send, int pieceBytes = 1 << 20)
@@ -29,7 +28,8 @@ internal sealed partial class NodeExchange(
 
     private readonly int[] _others = [.. Enumerable.Range(0, part.Nodes.Count).Where(node => node != part.Me)];
 
-    /// <summary>By receiver and by the place of a region among this node's.</summary>
+    /// <summary>The reports of this window, indexed by receiving node and then by position in
+    /// <see cref="TakePart.MyRegions"/>.</summary>
     private readonly StateWriter[][] _reports =
         [.. part.Nodes.Select(_ => Array.ConvertAll(part.MyRegions, _ => NewWriter(pieceBytes)))];
     private readonly bool[][] _hasNews = [.. part.Nodes.Select(_ => new bool[part.MyRegions.Length])];
@@ -42,12 +42,14 @@ internal sealed partial class NodeExchange(
     private volatile bool _stopAsked;
     private volatile bool _pauseAsked;
 
-    /// <summary>What the coordinator has decided after the last window, and what it decides after this one.</summary>
+    /// <summary>The coordinator's decision after the previous window; <c>_deciding</c> is its decision after this
+    /// window.</summary>
     private Decision _decided;
     private Decision _deciding;
     private NodeNote _note;
 
-    /// <summary>The coordinator's answer once it has arrived: its head, and the reports that follow.</summary>
+    /// <summary>The coordinator's answer once it has arrived: the reduction, and a reader of the reports that follow
+    /// it.</summary>
     private (Reduction Reduction, StateReader Reports)? _answer;
 
     /// <summary>Whether the coordinator was not sent all bodies of the last window.</summary>
@@ -69,7 +71,7 @@ internal sealed partial class NodeExchange(
 
     public bool WantsTimes => part.Order.MayGather;
 
-    /// <summary>What the nodes want the run's client to be told.</summary>
+    /// <summary>The nodes' warnings for the run's client.</summary>
     public ConcurrentQueue<string> Warnings { get; } = new();
 
     /// <summary>The synchronisation cost of all nodes, as they reported it. Read on the coordinator, after the end.
@@ -78,7 +80,8 @@ internal sealed partial class NodeExchange(
         _costs.Length, 1, _windows, BytesSent + _costs.Sum(static cost => cost.Bytes),
         (Waited + new TimeSpan(_costs.Sum(static cost => cost.WaitedTicks))).TotalSeconds / _costs.Length);
 
-    /// <summary>What becomes of the regions' states after a window.</summary>
+    /// <summary>Whether the regions' states are captured after a window, and then stored or sent to the coordinator.
+    /// </summary>
     private enum StateWish
     {
         None,
@@ -88,7 +91,8 @@ internal sealed partial class NodeExchange(
 
     private bool Leads => part.Me == Coordinator;
 
-    /// <summary>A single other node needs nothing reduced, so it is answered before it has reported.</summary>
+    /// <summary>With only one other node, the coordinator needs no notes for its answer, and sends it without waiting
+    /// for that node's report.</summary>
     private bool AnswersAtOnce => _others.Length == 1;
 
     private NodeCost OwnCost => new(BytesSent, Waited.Ticks);
@@ -178,7 +182,7 @@ internal sealed partial class NodeExchange(
         }
     }
 
-    /// <summary>The nodes that send this one a message in this round, as far as it knows yet.</summary>
+    /// <summary>The nodes from which this node expects a message in this round, as far as is known yet.</summary>
     private int[] Senders()
     {
         if (Leads || _isHandover)
@@ -206,7 +210,7 @@ internal sealed partial class NodeExchange(
     private bool AreAllBodiesRead(in Window window) =>
         _decided.State != StateWish.None || window.End >= _decided.BodiesDue;
 
-    /// <summary>Where a node needs to know the bodies after a window; null: everywhere.</summary>
+    /// <summary>The area in which a node needs the bodies after a window; null if it needs all bodies.</summary>
     private Area? HaloOf(int node, in Window window) =>
         node == Coordinator && AreAllBodiesRead(window) ? null : Borders?.Halos[node];
 
@@ -258,7 +262,7 @@ internal sealed partial class NodeExchange(
             ExchangeVerdict.Continue, stores ? StateWish.Stored : StateWish.None, run.Distribution.BodiesDue);
     }
 
-    /// <summary>Answers all other nodes, given the notes by index.</summary>
+    /// <summary>Sends the coordinator's answer to all other nodes, given each node's note by index.</summary>
     private void Answer(NodeNote[] notes)
     {
         SimTime next = notes.Select(static note => note.NextEvent).Aggregate(SimTime.Min);
@@ -281,7 +285,7 @@ internal sealed partial class NodeExchange(
         NodeNote[] notes = [_note, .. messages.Select(static message => message.Read<NodeNote>())];
         if (!AnswersAtOnce)
         {
-            // First, so that the other nodes go on while their events are read here.
+            // Answer first, so that the other nodes continue while their events are read here.
             Answer(notes);
         }
 
@@ -340,7 +344,7 @@ internal sealed partial class NodeExchange(
     private readonly record struct NodeCost(long Bytes, long WaitedTicks);
 
     /// <summary>What a node tells the coordinator beside its reports.</summary>
-    /// <param name="NextEvent">The instant of the next event that it has or has sent.</param>
+    /// <param name="NextEvent">The time of the earliest event that the node has pending or has sent.</param>
     /// <param name="Receivers">The other nodes to which it reports in this window.</param>
     /// <param name="Border">Its load and its halo.</param>
     /// <param name="Cost">Its cost so far.</param>
@@ -348,17 +352,17 @@ internal sealed partial class NodeExchange(
     private readonly record struct NodeNote(
         SimTime NextEvent, int[] Receivers, BorderNote Border, NodeCost Cost, TurnTime Turns);
 
-    /// <summary>How the run goes on after a window.</summary>
+    /// <summary>The coordinator's decision after a window.</summary>
     /// <param name="Verdict">Whether there is another window.</param>
-    /// <param name="State">What becomes of the regions' states after that window.</param>
-    /// <param name="BodiesDue">If it ends at this instant or later, the coordinator needs all bodies.</param>
+    /// <param name="State">Whether the regions' states are captured after the next window.</param>
+    /// <param name="BodiesDue">If the next window ends at this time or later, the coordinator needs all bodies.</param>
     private readonly record struct Decision(ExchangeVerdict Verdict, StateWish State, SimTime BodiesDue);
 
-    /// <summary>The notes of all nodes, as far as one node needs them.</summary>
+    /// <summary>The coordinator's summary of all nodes' notes, for one receiving node.</summary>
     /// <param name="Decision">The coordinator's decision.</param>
     /// <param name="NextEvent">The instant of the next event on any node.</param>
     /// <param name="Senders">The other nodes that report to this one in this window.</param>
-    /// <param name="Borders">The few notes that change halos or placement, each with its node.</param>
+    /// <param name="Borders">The notes that change a halo or the placement, each with its node's index.</param>
     private readonly record struct Reduction(
         Decision Decision, SimTime NextEvent, int[] Senders, IReadOnlyList<(int Node, BorderNote Note)> Borders);
 }

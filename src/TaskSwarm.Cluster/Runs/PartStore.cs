@@ -5,11 +5,11 @@ using TaskSwarm.Store.Databases;
 
 namespace TaskSwarm.Cluster.Runs;
 
-/// <summary>Writes a node's parts of snapshots, so that the coordinator neither receives nor holds them. While the node
-/// cannot reach the store, it leaves them to the coordinator.</summary>
+/// <summary>Writes a node's parts of snapshots directly to the store, so that the coordinator need not receive or hold
+/// them. While the node cannot reach the store, the coordinator stores them instead.</summary>
 internal sealed class PartStore(RunOrder order, CancellationToken stop) : IDisposable
 {
-    /// <summary>A smaller part is cheaper to send than to commit.</summary>
+    /// <summary>A part below this size is cheaper to send to the coordinator than to commit here.</summary>
     private const int SmallBytes = 64 << 10;
 
     /// <summary>How long a write may take before the node probes whether the store is slow or lost.</summary>
@@ -24,9 +24,9 @@ internal sealed class PartStore(RunOrder order, CancellationToken stop) : IDispo
 
     private StoreAddress Address => StoreAddress.Parse(order.Store!);
 
-    /// <summary>Blocks until the part is stored, the store is found lost, or the wait is stopped. Thread-safe.
-    /// </summary>
-    /// <returns>Its reference; null if the coordinator has to store it.</returns>
+    /// <summary>Stores a part. Blocks until it is stored, the store is found unreachable, or the wait is cancelled.
+    /// Thread-safe.</summary>
+    /// <returns>The part's reference; null if the coordinator has to store the part.</returns>
     public byte[]? Add(ReadOnlySequence<byte> part)
     {
         Task<bool> isReachable = _isReachable;
@@ -69,7 +69,7 @@ internal sealed class PartStore(RunOrder order, CancellationToken stop) : IDispo
                 Task<bool> probe = StoreProbe.ReachesAsync(Address);
                 if (await Task.WhenAny(writing, probe).WaitAsync(stop) == probe && !await probe)
                 {
-                    // If its pieces still arrive, the run's writer deletes them as unused.
+                    // If the abandoned write still succeeds, the run's writer deletes its pieces as unused.
                     return null;
                 }
             }
@@ -78,8 +78,9 @@ internal sealed class PartStore(RunOrder order, CancellationToken stop) : IDispo
         }
         catch (Exception e) when (e is StoreException or OperationCanceledException)
         {
-            // The coordinator may still reach the store, and reports it if it does not. A write that has used up its
-            // retries although the store is reachable would hold up each snapshot.
+            // The coordinator stores the part instead, and reports its own failures. Only a store that could not be
+            // opened because of an outage is tried again: a write that has used up its retries would delay every
+            // snapshot.
             _isRefused = e is not StoreUnavailableException { IsTransient: true } || _store is { IsFaulted: false };
             return null;
         }
@@ -94,7 +95,8 @@ internal sealed class PartStore(RunOrder order, CancellationToken stop) : IDispo
         {
             if (_store is null or { IsFaulted: true })
             {
-                // Npgsql cancels over a new connection, which would block the actor that ends the division.
+                // Not cancellable: Npgsql cancels over a new connection, which would block the actor that ends the
+                // division.
                 _store = RunStore.OpenAsync(
                     Address, new StoreOptions { CreateIfMissing = false }, CancellationToken.None);
             }

@@ -31,15 +31,15 @@ internal sealed class RegionPlacement
         }
     }
 
-    /// <summary>The nodes that are assigned regions, and have not answered yet. A member may have just died, and
-    /// giving it a part would end a run that has no store.</summary>
+    /// <summary>The nodes that are assigned regions, and have not yet answered <see cref="AskReady"/>. Such a node may
+    /// have just died, and giving it a part would fail a run that has no store.</summary>
     public IReadOnlyList<string> Unheard => [.. NodesByRegion(Division).Except(_wanted.Ready.Keys)];
 
     public static IReadOnlyList<string> NodesByRegion(IReadOnlyList<NodeRegions> division) =>
         [.. division.SelectMany(static n => n.Regions.Select(_ => n.Node))];
 
     /// <summary>Assigns contiguous blocks of regions evenly to nodes; the coordinator's node is the first.</summary>
-    /// <param name="nodes">The nodes that can carry regions.</param>
+    /// <param name="nodes">The nodes that can execute regions.</param>
     /// <param name="me">The coordinator's node; if it is not among the nodes, it gets no region.</param>
     /// <param name="regions">Number of regions, at least 1.</param>
     public static IReadOnlyList<NodeRegions> Divide(IReadOnlyList<string> nodes, string me, int regions)
@@ -64,7 +64,8 @@ internal sealed class RegionPlacement
         }
     }
 
-    /// <summary>A node that restarts at the same address has to answer again.</summary>
+    /// <summary>Forgets the answers of removed nodes, so that a node that restarts at the same address has to answer
+    /// again.</summary>
     private void OnNodesChanged()
     {
         ConcurrentDictionary<string, bool> ready = _wanted.Ready;
@@ -76,7 +77,8 @@ internal sealed class RegionPlacement
         Changed?.Invoke();
     }
 
-    /// <summary>What one run asks for, and the nodes that have answered since.</summary>
+    /// <summary>The current run's role and number of regions, and the nodes that have answered <see cref="AskReady"/>
+    /// for it.</summary>
     private sealed record Wanted(string? Role, int Regions)
     {
         public ConcurrentDictionary<string, bool> Ready { get; } = [];

@@ -6,9 +6,10 @@ using TaskSwarm.Cluster.Messages;
 namespace TaskSwarm.Cluster.Runs;
 
 /// <summary>One connection between two nodes in one division, for reports of windows only.</summary>
-/// <remarks>The connecting node first sends the division (8) and its index (4). Then each frame is its length (4), the
-/// window (8), the piece (4), the number of pieces (4) and the bytes. Numbers are little endian. A frame of no pieces
-/// is a heartbeat: a lost machine or a firewall closes nothing, so only silence tells of them.</remarks>
+/// <remarks>The connecting node first sends the division (8 bytes) and its index (4). Then each frame has the length
+/// (4), the window (8), the piece (4), the number of pieces (4) and the content. Numbers are little endian. A frame
+/// with 0 pieces is a heartbeat, which is needed because a lost machine or a firewall does not close the connection.
+/// </remarks>
 internal sealed class ReportLink : IDisposable
 {
     private const int HelloBytes = 12;
@@ -52,12 +53,13 @@ internal sealed class ReportLink : IDisposable
         return (BinaryPrimitives.ReadInt64LittleEndian(hello), BinaryPrimitives.ReadInt32LittleEndian(hello[8..]));
     }
 
-    /// <summary>From now on, sends heartbeats, and lets a read fail after so long a silence.</summary>
+    /// <summary>Starts to send heartbeats, and makes a read fail after <paramref name="timeout"/> without data.
+    /// </summary>
     public void KeepAlive(TimeSpan timeout)
     {
         _connection.ReadTimeout = (int)timeout.TotalMilliseconds;
 
-        // Not on the pool: a write to a silent peer blocks.
+        // Not on the thread pool: a write to a silent peer blocks.
         new Thread(() => SendHeartbeats(timeout / HeartbeatsInTimeout))
         {
             IsBackground = true,
@@ -86,7 +88,8 @@ internal sealed class ReportLink : IDisposable
         }
     }
 
-    /// <summary>Reads the next piece, which a node of a division has sent; blocks until it is complete.</summary>
+    /// <summary>Reads the next piece, and labels it with the given division and sender. Blocks until the piece is
+    /// complete.</summary>
     /// <exception cref="IOException">The peer is gone or silent.</exception>
     public WindowReports Read(long division, int from)
     {

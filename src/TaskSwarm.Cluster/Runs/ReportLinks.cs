@@ -45,7 +45,7 @@ internal sealed class ReportLinks : IDisposable
         try
         {
             _listener = new MemberAddress(host, port).Listen();
-            Begin("links", Accept);
+            StartThread("links", Accept);
         }
         catch (SocketException e) when (port != 0)
         {
@@ -61,10 +61,11 @@ internal sealed class ReportLinks : IDisposable
     /// <summary>A connection on which nothing arrives for so long is closed.</summary>
     public TimeSpan SilenceTimeout { get; init; } = TimeSpan.FromSeconds(4);
 
-    /// <summary>Receives what users are told of connections, on any thread. The coordinator is told too.</summary>
+    /// <summary>Receives warnings about connections, on any thread. They are also sent to the coordinator.</summary>
     public Action<string>? Log { get; init; }
 
-    /// <summary>Accepts links of this division only from now on. Offers are sent by remoting, to an index.</summary>
+    /// <summary>From now on, accepts links of this part's division only. <paramref name="send"/> sends offers by
+    /// remoting, to the node with a given index.</summary>
     public void Open(TakePart part, Action<int, ClusterMessage> send)
     {
         Close(null);
@@ -139,7 +140,7 @@ internal sealed class ReportLinks : IDisposable
             string host = Address.Parse(_part.Nodes[offer.From].Node).Host;
             int me = _part.Me;
             LinkHealth health = _health[offer.From];
-            Begin("link", () =>
+            StartThread("link", () =>
             {
                 bool wasOpen = Read(stop => Connect(offer, host, me, stop));
                 if (!wasOpen)
@@ -187,7 +188,7 @@ internal sealed class ReportLinks : IDisposable
                 Socket socket = _listener!.Accept();
                 if (Interlocked.Increment(ref _unknown) <= MaxUnknown)
                 {
-                    Begin("link", () => Read(stop => Welcome(socket, stop)));
+                    StartThread("link", () => Read(stop => AcceptLink(socket, stop)));
                 }
                 else
                 {
@@ -202,7 +203,7 @@ internal sealed class ReportLinks : IDisposable
         }
     }
 
-    private (ReportLink Link, long Division, int From) Welcome(Socket socket, CancellationToken stop)
+    private (ReportLink Link, long Division, int From) AcceptLink(Socket socket, CancellationToken stop)
     {
         try
         {
@@ -245,7 +246,7 @@ internal sealed class ReportLinks : IDisposable
         {
             using var limit = new CancellationTokenSource(ConnectTimeout);
             (link, long division, int from) = open(limit.Token);
-            health = Keep(division, from, link);
+            health = Register(division, from, link);
             if (health is null)
             {
                 return true;
@@ -278,12 +279,13 @@ internal sealed class ReportLinks : IDisposable
         }
     }
 
-    /// <returns>Null if the link is not wanted.</returns>
-    private LinkHealth? Keep(long division, int from, ReportLink link)
+    /// <returns>The link's health; null if the link is rejected, because it is for another division or is a duplicate.
+    /// </returns>
+    private LinkHealth? Register(long division, int from, ReportLink link)
     {
         lock (_lock)
         {
-            // The division's id is random and known only to its nodes, so it keeps strangers out.
+            // The division's id is random and known only to its nodes, so other processes cannot guess it.
             if (_part?.Division != division || (uint)from >= (uint)_links.Length || from == _part.Me
                 || _links[from] is not null)
             {
@@ -322,6 +324,6 @@ internal sealed class ReportLinks : IDisposable
         link.Dispose();
     }
 
-    private static void Begin(string name, ThreadStart work) =>
+    private static void StartThread(string name, ThreadStart work) =>
         new Thread(work) { IsBackground = true, Name = $"taskswarm-{name}" }.Start();
 }

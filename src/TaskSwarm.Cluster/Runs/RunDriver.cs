@@ -16,7 +16,7 @@ namespace TaskSwarm.Cluster.Runs;
 /// <summary>
 /// Executes one run despite node losses: starts it, or resumes it from the store, as often as necessary.
 /// </summary>
-/// <remarks>The argument of <c>divide</c> receives the progress of each division.</remarks>
+/// <remarks>The callback that is passed to <c>divide</c> receives the progress of each division.</remarks>
 internal sealed class RunDriver(
     RunOrder order, AvailableNodes nodes, Func<RunOrder, Simulation> load, ScenarioLoader loader, ILogger log,
     Func<Action<RunProgress>, DividedRun> divide) : IDisposable
@@ -91,7 +91,7 @@ internal sealed class RunDriver(
 
     /// <summary>Executes the run on its own thread.</summary>
     public void Start(Action<ClusterMessage> ended) =>
-        new Thread(() => ended(See())) { IsBackground = true, Name = "taskswarm-driver" }.Start();
+        new Thread(() => ended(Execute())) { IsBackground = true, Name = "taskswarm-driver" }.Start();
 
     public void Stop() => _stop.Cancel();
 
@@ -103,7 +103,7 @@ internal sealed class RunDriver(
 
     public void OnOffer(StandbyOffer offer) => _stage.Divided?.OnOffer(offer);
 
-    private ClusterMessage See()
+    private ClusterMessage Execute()
     {
         MemoryWatch.ExemptRun();
         try
@@ -115,11 +115,12 @@ internal sealed class RunDriver(
 
             if (order.Store is null)
             {
-                return Ended(Bare(load(order)));
+                return Ended(RunWithoutStore(load(order)));
             }
 
             ScenarioResult loaded = order.Load(loader);
-            return StoreAccess.UseAsync(store => StoredAsync(loaded, store), _stop.Token).GetAwaiter().GetResult();
+            return StoreAccess.UseAsync(store => RunWithStoreAsync(loaded, store), _stop.Token)
+                .GetAwaiter().GetResult();
         }
         catch (StoreUnavailableException e) when (e.IsTransient && Node is not null)
         {
@@ -139,7 +140,7 @@ internal sealed class RunDriver(
         }
         catch (Exception e)
         {
-            // Uncaught, it would end this process, and then that of each next coordinator with the same run.
+            // Uncaught, the exception would end this process, and then every next coordinator that resumes the run.
             log.Error(e, "Run {Run} cannot be executed", order.RunId);
             return new RunFailed(order.RunId, $"{e.GetType().Name}: {e.Message}", RunFailureKind.Failed);
         }
@@ -156,10 +157,10 @@ internal sealed class RunDriver(
 
     private RunEnded Ended(byte[] ending) => new(order.RunId, ending, _cost);
 
-    /// <summary>The client is of this version, so the data needs no layout.</summary>
+    /// <summary>Serializes the ending for the client. The client has this version, so no layout is needed.</summary>
     private byte[] ForClient(StoredEnding ending) => order.OmitsReaders ? ending.ToData(layout: "") : ending.ToBytes();
 
-    private byte[] Bare(Simulation simulation)
+    private byte[] RunWithoutStore(Simulation simulation)
     {
         RunRequest request = RequestFor(simulation);
         long begun = Stopwatch.GetTimestamp();
@@ -189,7 +190,7 @@ internal sealed class RunDriver(
         }
     }
 
-    private async Task<ClusterMessage> StoredAsync(ScenarioResult loaded, RunStore store)
+    private async Task<ClusterMessage> RunWithStoreAsync(ScenarioResult loaded, RunStore store)
     {
         var archive = new RunArchive(store, loader, new RunService(log));
         while (true)
@@ -238,8 +239,8 @@ internal sealed class RunDriver(
             }
             catch (RunOwnedException e)
             {
-                // The former coordinator may be slow instead of dead: wait for its lease to expire. Or this one was
-                // slow and another has taken the run over: then the ending stored by the other applies.
+                // The former coordinator may be slow instead of dead: wait for its lease to expire. Or this coordinator
+                // was slow and another has taken the run over: then the ending that the other stores applies.
                 log.Information("{Reason}", e.Message);
                 _otherWriter = true;
             }
@@ -270,8 +271,9 @@ internal sealed class RunDriver(
         }
     }
 
-    /// <summary>A run that asks outside waits for answers, not for processors. So the coordinator executes it alone,
-    /// with one limit and one writer of answers, and another node resumes it if this one is lost.</summary>
+    /// <summary>Creates the request for a run. A run that calls outside services waits for their answers, not for
+    /// processors. So the coordinator executes it alone, with one budget and one writer of answers; another node
+    /// resumes it if this one is lost.</summary>
     private RunRequest RequestFor(Simulation simulation)
     {
         void Notice(string text) => log.Warning("{Notice}", text);
@@ -304,7 +306,7 @@ internal sealed class RunDriver(
         }
         catch (Exception e) when (divided.IsGathering && !IsNodeLost(e) && !stop.IsCancellationRequested)
         {
-            // Agents of a program may hold what cannot be moved. That must not cost a run that works when divided.
+            // A user's agents may hold state that cannot be moved. The run then stays divided, instead of failing.
             _mayGather = false;
             throw new MoveFailedException(e);
         }
@@ -320,7 +322,7 @@ internal sealed class RunDriver(
         int workers = order.WorkersHere;
         int count = Math.Max(1, Math.Max(order.Nodes, Present));
 
-        // Two for each worker, so that nodes that join can take some.
+        // Two regions per worker, so that nodes that join later can take some.
         int regions = order.Regions > 0 ? order.Regions : count * 2 * workers;
         return new HostSettings(
             HostKind.Actors, workers * count, Math.Clamp(regions, 1, Math.Max(1, simulation.Agents.Count)));

@@ -8,7 +8,7 @@ namespace TaskSwarm.Cluster.Runs;
 internal sealed class StateDownload(TakePart part, Action<ReportsMissing> ask)
 {
     private readonly object _gate = new();
-    private ArrivingPieces? _pieces = new();
+    private PieceAssembler? _pieces = new();
 
     /// <summary>Timeout after which a piece is asked for again.</summary>
     public TimeSpan Overdue { get; init; } = TimeSpan.FromSeconds(1);
@@ -16,18 +16,19 @@ internal sealed class StateDownload(TakePart part, Action<ReportsMissing> ask)
     /// <summary>The index of the node that is asked.</summary>
     public int From { get; init; }
 
-    /// <summary>What is fetched: the state, or with a negative number that node's bodies before that round.</summary>
+    /// <summary><see cref="WindowReports.Start"/> for the initial state, or minus a round's number for the node's
+    /// bodies before that round.</summary>
     public long Window { get; init; } = WindowReports.Start;
 
     public bool IsCancelled { get; private set; }
 
-    /// <summary>Blocks until the whole state has come; once.</summary>
+    /// <summary>Blocks until the whole state has arrived. Call it only once.</summary>
     /// <exception cref="OperationCanceledException"><see cref="Cancel"/> was called.</exception>
     public ReadOnlySequence<byte> Fetch()
     {
         lock (_gate)
         {
-            ArrivingPieces pieces = _pieces!;
+            PieceAssembler pieces = _pieces!;
             for (int asked = -1; !pieces.IsWhole && !IsCancelled;)
             {
                 bool isOverdue = asked == pieces.Count;

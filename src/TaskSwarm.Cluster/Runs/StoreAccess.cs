@@ -10,18 +10,20 @@ namespace TaskSwarm.Cluster.Runs;
 /// </summary>
 internal sealed class StoreAccess(RunOrder order, ILogger log)
 {
-    /// <summary>A successor waits for it, so it is not much longer than the cluster takes to remove a node.</summary>
+    /// <summary>The lease on the run. A new coordinator must wait for it to expire, so it is not much longer than the
+    /// cluster takes to remove a node.</summary>
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(15);
 
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
-    /// <summary>How long other nodes have to say that they reach a store whose address may be wrong.</summary>
+    /// <summary>If the store has never been opened, its address may be wrong. The run then fails unless another node
+    /// reports within this time that it reaches the store.</summary>
     private static readonly TimeSpan AnswerTime = TimeSpan.FromSeconds(3);
 
-    /// <summary>How long one of them then has to take over.</summary>
+    /// <summary>How long a node that reaches the store then has to take the run over.</summary>
     private static readonly TimeSpan HandoverTime = TimeSpan.FromSeconds(45);
 
-    // Not the order itself: the node keeps this object after the run, and an order holds the input files.
+    // Copies, not the order itself: the node keeps this object after the run, and an order holds the input files.
     private readonly string _run = order.RunId;
     private readonly bool _hasBegun = order.HasBegun;
     private readonly bool _isDetached = order.Submission is null;
@@ -36,8 +38,10 @@ internal sealed class StoreAccess(RunOrder order, ILogger log)
 
     public void NoteReachedByPeer() => _isReachedByPeer = true;
 
-    /// <summary>Repeats work that a PostgreSQL server's outage has ended, until it is stopped.</summary>
-    /// <exception cref="StoreException">Waiting is of no use, or was stopped.</exception>
+    /// <summary>Runs <paramref name="work"/> with the open store, and again after each outage of a PostgreSQL server,
+    /// until it succeeds or is stopped.</summary>
+    /// <exception cref="StoreException">The failure is not an outage that can be waited for, or the wait was stopped.
+    /// </exception>
     public async Task<T> UseAsync<T>(Func<RunStore, Task<T>> work, CancellationToken stop)
     {
         try
@@ -55,13 +59,13 @@ internal sealed class StoreAccess(RunOrder order, ILogger log)
     {
         var options = new StoreOptions
         {
-            // A coordinator that takes over on another machine must not begin the run again in a file of its own.
+            // A coordinator that takes over on another machine must not restart the run in a new, empty SQLite file.
             CreateIfMissing = !_hasBegun,
             Lease = Lease,
             OnTrouble = text => log.Warning("{Trouble}", text),
         };
 
-        // A detached run has come out of this store.
+        // A detached run was read from this store's job queue, so the address is right.
         bool isAddressRight = _hasBegun || _isDetached;
         var failing = new Stopwatch();
         while (true)

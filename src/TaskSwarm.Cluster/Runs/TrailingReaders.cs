@@ -3,8 +3,8 @@ using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Cluster.Runs;
 
-/// <summary>Lets the coordinator's readers trail the barrier on a thread of their own, so that no node waits while they
-/// work through a window with many events, such as one in which all drones are sampled.</summary>
+/// <summary>Runs the coordinator's readers on their own thread, behind the barrier. No node then waits while the
+/// readers process a window with many events, such as one in which all drones are sampled.</summary>
 internal sealed class TrailingReaders(RunCore run) : IReaderTrail
 {
     /// <summary>With so many unread records, about 40 MB of them, the run waits for its readers.</summary>
@@ -16,7 +16,8 @@ internal sealed class TrailingReaders(RunCore run) : IReaderTrail
     private bool _isReading;
     private volatile int _unread;
 
-    /// <summary>Fewer records than this are read sooner than a thread starts.</summary>
+    /// <summary>A window with fewer records is read at once if no others are queued, since that is faster than starting
+    /// a thread.</summary>
     public int ManyRecords { get; init; } = 1000;
 
     public void Add(
@@ -50,7 +51,7 @@ internal sealed class TrailingReaders(RunCore run) : IReaderTrail
             _unread += records;
             if (!_isReading)
             {
-                // Not on the pool, whose few threads also send the node's heartbeats.
+                // Not on the thread pool, whose few threads also send the node's heartbeats.
                 _isReading = true;
                 _reading = Task.Factory.StartNew(
                     ReadAll, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);

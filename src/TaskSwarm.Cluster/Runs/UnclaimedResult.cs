@@ -3,14 +3,14 @@ using TaskSwarm.Cluster.Messages;
 
 namespace TaskSwarm.Cluster.Runs;
 
-/// <summary>The result of a run that its command has not confirmed yet, in memory or in a temporary file. No call
-/// blocks: each is repeated until the work that it has begun is done.</summary>
+/// <summary>The result of a run that its command has not confirmed yet, in memory or in a temporary file. No method
+/// blocks: each starts its file operation in the background, and must be called again until that is done.</summary>
 internal sealed class UnclaimedResult(RunEnded ended) : IDisposable
 {
     private readonly RunEnded _brief = ended with { Ending = default };
 
-    /// <summary>One object, so that it is sent once however often it is asked for; null while it is only in the file.
-    /// </summary>
+    /// <summary>The result, cached so that it is transferred once however often it is requested; null while it is only
+    /// in the file.</summary>
     private Task<ClusterMessage>? _inMemory = Task.FromResult<ClusterMessage>(ended);
     private Task<SafeFileHandle>? _file;
 
@@ -20,14 +20,14 @@ internal sealed class UnclaimedResult(RunEnded ended) : IDisposable
         $"Run {run} has ended, but the coordinator no longer has its result: {why}. If the run was stored, "
         + $"'runs show {run}' shows it.", RunFailureKind.Failed);
 
-    /// <returns>Null while it is read from the file.</returns>
+    /// <returns>The result; null while it is being read from the file.</returns>
     public ClusterMessage? Find()
     {
         _inMemory ??= Task.Run(ReadAsync);
         return _inMemory.IsCompletedSuccessfully ? _inMemory.Result : null;
     }
 
-    /// <summary>If no file can be written, the result stays in memory.</summary>
+    /// <summary>Moves the result to a temporary file. If no file can be written, the result stays in memory.</summary>
     public void MoveToFile()
     {
         if (_file is null && Find() is RunEnded whole)
@@ -51,7 +51,7 @@ internal sealed class UnclaimedResult(RunEnded ended) : IDisposable
         SafeFileHandle file = File.OpenHandle(path, FileMode.Open, FileAccess.ReadWrite, FileShare.Delete);
         try
         {
-            // The content lasts as long as the handle, so a node that is killed leaves nothing behind.
+            // The open handle keeps the deleted file's content, so a node that is killed leaves no file behind.
             File.Delete(path);
             RandomAccess.Write(file, ending.Span, fileOffset: 0);
             return file;

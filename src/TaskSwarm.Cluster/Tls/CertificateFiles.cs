@@ -7,7 +7,8 @@ namespace TaskSwarm.Cluster.Tls;
 /// <summary>Reads a certificate and its key from a PKCS#12 or PEM file, or chooses one from a folder of them.</summary>
 internal static class CertificateFiles
 {
-    /// <summary>The certificate with its key, followed by the others of its file; empty if none has a key.</summary>
+    /// <summary>The certificate that has a private key, followed by the other certificates in its file; empty if none
+    /// has a key.</summary>
     /// <param name="path">A file or a folder. Of a folder, the valid certificate that was issued last is taken.</param>
     /// <param name="password">Of the PKCS#12 file or the encrypted PEM key.</param>
     /// <param name="now">The local time.</param>
@@ -24,8 +25,9 @@ internal static class CertificateFiles
 
     /// <summary>Of certificates with their chains, the valid one that was issued last; empty if there is none.
     /// </summary>
-    /// <remarks>The authority may be among them with its key, and must not stand in for an expired certificate. A
-    /// certificate may be there with and without its chain, as in <c>fullchain.pem</c> and <c>cert.pem</c>.</remarks>
+    /// <remarks>A certificate authority with its key may be among the candidates, and must not be chosen over an
+    /// expired certificate. A certificate may appear with and without its chain, as in <c>fullchain.pem</c> and
+    /// <c>cert.pem</c>.</remarks>
     public static X509Certificate2[] Latest(IEnumerable<X509Certificate2[]> chains, DateTime now) => chains
         .Where(static chain => chain.Length > 0)
         .OrderBy(static chain => IsAuthority(chain[0]))
@@ -43,8 +45,8 @@ internal static class CertificateFiles
     private static bool IsAuthority(X509Certificate2 certificate) =>
         certificate.Extensions.OfType<X509BasicConstraintsExtension>().Any(static e => e.CertificateAuthority);
 
-    /// <summary>Lists the folder only once it is enumerated: a user may be allowed to read files, but not to list them.
-    /// </summary>
+    /// <summary>The key files in a file's folder. The folder is listed lazily, since a user may be allowed to read
+    /// files but not to list them.</summary>
     private static IEnumerable<string> KeyFilesBeside(string file)
     {
         string folder = Path.GetDirectoryName(Path.GetFullPath(file))!;
@@ -79,7 +81,8 @@ internal static class CertificateFiles
         return all.Any(static c => c.HasPrivateKey) ? [.. all.OrderByDescending(static c => c.HasPrivateKey)] : [];
     }
 
-    /// <summary>Takes the first key that fits. If none does, it throws why the first did not.</summary>
+    /// <summary>Loads a PEM certificate with the first matching key. If no key matches, throws the first error.
+    /// </summary>
     private static X509Certificate2Collection ReadPem(string text, IEnumerable<string> keyFiles, string password)
     {
         ExceptionDispatchInfo? first = null;

@@ -3,18 +3,19 @@ using Akka.Configuration;
 
 namespace TaskSwarm.Cluster.Tls;
 
-/// <summary>The certificate that Akka's transport takes from a store of the operating system. The connections beside
-/// that transport need it too.</summary>
+/// <summary>A certificate in the operating system's certificate store, as configured for Akka's own transport. The
+/// direct connections between nodes need it too.</summary>
 /// <param name="CommonName">Empty to choose by the thumbprint.</param>
 /// <param name="Thumbprint">Hexadecimal SHA-1.</param>
 /// <param name="Store">Such as <c>My</c>.</param>
-/// <param name="Location">Whose store it is.</param>
+/// <param name="Location">The current user's or the machine's store.</param>
 internal sealed record StoredCertificate(string CommonName, string Thumbprint, string Store, StoreLocation Location)
 {
-    /// <summary>For messages.</summary>
+    /// <summary>Describes the certificate in error messages.</summary>
     public string Name => $"\"{(CommonName.Length > 0 ? CommonName : Thumbprint)}\" in the store {Location}/{Store}";
 
-    /// <summary>Null if the certificate is in a file, as it always is for TaskSwarm's transport.</summary>
+    /// <summary>Reads the settings; null if the certificate is in a file, as it always is for TaskSwarm's transport.
+    /// </summary>
     public static StoredCertificate? Of(Config transport)
     {
         string Text(string key) => transport.GetString($"ssl.certificate.{key}", "") ?? "";
@@ -43,7 +44,8 @@ internal sealed record StoredCertificate(string CommonName, string Thumbprint, s
         return ChooseFrom(store.Certificates, now);
     }
 
-    /// <summary>Of several with the common name, the valid one that was issued last.</summary>
+    /// <summary>Finds the certificate by common name or thumbprint. Of several, it takes the valid one that was issued
+    /// last.</summary>
     public X509Certificate2[] ChooseFrom(X509Certificate2Collection all, DateTime now)
     {
         IEnumerable<X509Certificate2> named = CommonName.Length > 0

@@ -12,7 +12,7 @@ namespace TaskSwarm.Cluster.Tls;
 /// </summary>
 internal sealed class TlsCredentials
 {
-    /// <summary>How often the files are read at most, as in Akka.</summary>
+    /// <summary>The minimum time between two reloads of the certificate files, as in Akka.</summary>
     private static readonly TimeSpan ReadInterval = TimeSpan.FromSeconds(10);
 
     private readonly Lock _lock = new();

@@ -6,10 +6,10 @@ namespace TaskSwarm.Cluster;
 
 /// <summary>Finds the setting that made Akka fail: its exceptions name a value or a key, seldom both, and no
 /// line.</summary>
-internal static class WrongSetting
+internal static class SettingDiagnosis
 {
-    /// <summary>A setting is of the first kind that reads its default. A bare number is a duration and a size
-    /// too.</summary>
+    /// <summary>The value types, in the order in which they are tried: a setting has the first type that can parse its
+    /// default. Numbers come first, since a bare number also parses as a duration or a size.</summary>
     private static readonly (string Expected, Action<HoconValue> Read)[] Kinds =
     [
         ("on or off", static value => value.GetBoolean()),
@@ -19,9 +19,10 @@ internal static class WrongSetting
         ("a size, such as 400000b or 2MiB", static value => value.GetByteSize()),
     ];
 
-    /// <summary>Line, key and value of the wrong setting, and what was expected; null if none stands out.</summary>
+    /// <summary>Line, key and value of the wrong setting, and what was expected; null if no setting can be identified.
+    /// </summary>
     /// <param name="text">The user's settings, valid HOCON.</param>
-    /// <param name="defaults">The settings that apply without them.</param>
+    /// <param name="defaults">The default settings.</param>
     /// <param name="complaint">The message of Akka's exception.</param>
     public static string? Describe(string text, Config defaults, string complaint)
     {
@@ -56,7 +57,7 @@ internal static class WrongSetting
         return suspects.Concat(sections).FirstOrDefault();
     }
 
-    /// <summary>For settings that need a package which TaskSwarm lacks; otherwise empty.</summary>
+    /// <summary>Advice for a setting that needs a package which TaskSwarm lacks; otherwise empty.</summary>
     private static string RemedyFor(string key, string value)
     {
         if (key == SerilogSettings.Loggers)
@@ -69,7 +70,7 @@ internal static class WrongSetting
             : "";
     }
 
-    /// <summary>The kind of the default, if the value is of another.</summary>
+    /// <summary>Describes the type of the setting's default, if the value is not of that type; else null.</summary>
     private static string? Expected(HoconValue value, HoconValue? usual) =>
         usual?.IsString() == true && usual.GetString() is { Length: > 0 }
         && Array.Find(Kinds, k => Reads(k.Read, usual)) is { Read: not null } kind && !Reads(kind.Read, value)

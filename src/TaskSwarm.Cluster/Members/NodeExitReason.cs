@@ -3,29 +3,31 @@ using Akka.Cluster;
 
 namespace TaskSwarm.Cluster.Members;
 
-/// <summary>Why a node ends: Akka ends its actor system in the same way for every reason. Thread-safe.</summary>
-internal sealed class NodeFate
+/// <summary>Records why a node ends, since Akka terminates the actor system in the same way for every reason.
+/// Thread-safe.</summary>
+internal sealed class NodeExitReason
 {
     internal volatile bool IsAskedToLeave;
 
     /// <summary>Why the cluster has marked the node as down, for users; null if it has not.</summary>
     internal volatile string? Removal;
 
-    /// <summary>Why the node's version or store does not suit its cluster, for users; null if it does.</summary>
+    /// <summary>The error message if the node's version or store differs from the cluster's; else null.</summary>
     internal volatile string? Refusal;
 
-    /// <summary>The nodes of the cluster for which the node leaves its own; empty if it does not.</summary>
+    /// <summary>The nodes of the cluster that this node leaves to join; empty if there is none.</summary>
     internal volatile IReadOnlyList<string> OtherCluster = [];
 
-    /// <summary>Whether it leaves only to pass its singletons on, so that the other cluster is its own.</summary>
+    /// <summary>Whether the node leaves only to hand over its singletons. <see cref="OtherCluster"/> is then its own
+    /// cluster.</summary>
     internal volatile bool StepsDown;
 }
 
-/// <summary>Records why the cluster removes this node, and keeps all nodes at the version and the store of the
-/// oldest.</summary>
-/// <remarks>A node of another version leaves by itself, and the oldest makes it leave too, since the first versions did
-/// not check. Akka has no way to refuse a member before it joins.</remarks>
-internal sealed class FateActor(ProgramVersion own, NamedStore? store, NodeFate fate, Action<string> warn)
+/// <summary>Records why the cluster removes this node, and enforces that all nodes have the same version and store as
+/// the oldest node.</summary>
+/// <remarks>Akka cannot refuse a member before it joins, so a node of another version leaves by itself. The oldest node
+/// also makes it leave, since the first versions lacked this check.</remarks>
+internal sealed class MembershipActor(ProgramVersion own, NamedStore? store, NodeExitReason exit, Action<string> warn)
     : UntypedActor
 {
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
@@ -47,10 +49,10 @@ internal sealed class FateActor(ProgramVersion own, NamedStore? store, NodeFate 
                 _unreachable.Remove(ClusterMember.At(e.Member.Address));
                 break;
             case ClusterEvent.MemberDowned e when e.Member.UniqueAddress == _cluster.SelfUniqueAddress:
-                fate.Removal ??= Reason();
+                exit.Removal ??= Reason();
                 break;
             case ClusterEvent.IMemberEvent:
-                // Events come member by member; only the whole state tells which is the oldest.
+                // Events come member by member; only the whole state shows which member is the oldest.
                 _cluster.SendCurrentClusterState(Self);
                 break;
             case ClusterEvent.CurrentClusterState state when ProgramVersion.OldestNode(state) is Member oldest:
@@ -88,8 +90,9 @@ internal sealed class FateActor(ProgramVersion own, NamedStore? store, NodeFate 
             : "other members could not reach it for too long";
     }
 
-    /// <summary>Jobs would go to one store or the other, by the age of the nodes. A node without a store does no harm,
-    /// since it does not get their queue.</summary>
+    /// <summary>Leaves the cluster if this node has another store, since the store of the jobs would then depend on
+    /// which node is the oldest. A node without a store only gets a warning, since it does not host the queue.
+    /// </summary>
     private void CheckStore(ClusterEvent.CurrentClusterState state)
     {
         Member? keeper = MemberRoles.OldestWith(MemberRoles.WithStore, state);
@@ -101,7 +104,7 @@ internal sealed class FateActor(ProgramVersion own, NamedStore? store, NodeFate 
         string where = $"node {ClusterMember.At(keeper.Address)} keeps the cluster's jobs in {theirs.Address}";
         if (store is not null)
         {
-            fate.Refusal ??= $"Cannot join the cluster: {where}, and {store.Address} is another store. Give all nodes "
+            exit.Refusal ??= $"Cannot join the cluster: {where}, and {store.Address} is another store. Give all nodes "
                 + "the same --store.";
             _cluster.Leave(_cluster.SelfAddress);
         }
@@ -117,7 +120,7 @@ internal sealed class FateActor(ProgramVersion own, NamedStore? store, NodeFate 
     {
         if (own.ObjectionTo(oldest) is string objection)
         {
-            fate.Refusal ??= $"Cannot join the cluster: node {objection}. {ProgramVersion.Remedy}";
+            exit.Refusal ??= $"Cannot join the cluster: node {objection}. {ProgramVersion.Remedy}";
             _cluster.Leave(_cluster.SelfAddress);
         }
         else if (oldest.UniqueAddress == _cluster.SelfUniqueAddress)
