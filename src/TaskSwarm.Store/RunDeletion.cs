@@ -4,14 +4,14 @@ using TaskSwarm.Store.Tables;
 
 namespace TaskSwarm.Store;
 
-/// <summary>Which of some runs can be deleted together, and why the others cannot.</summary>
-/// <param name="Going">The runs that can, each fork before its parent.</param>
-/// <param name="Kept">The others.</param>
+/// <summary>A plan for deleting runs: which can be deleted together, and why the rest cannot.</summary>
+/// <param name="Going">The runs to delete, each fork before its parent.</param>
+/// <param name="Kept">The runs that cannot be deleted.</param>
 internal sealed record RunDeletion(IReadOnlyList<string> Going, IReadOnlyList<KeptRun> Kept)
 {
     private const string During = "while runs were deleted";
 
-    /// <summary>Changes nothing. Ids that the store lacks are left out.</summary>
+    /// <summary>Plans the deletion of the given runs, without changing the store. Unknown ids are ignored.</summary>
     public static async Task<RunDeletion> OfAsync(RunStore store, IEnumerable<string> runs)
     {
         Session session = store.Reading(During, CancellationToken.None);
@@ -63,8 +63,8 @@ internal sealed record RunDeletion(IReadOnlyList<string> Going, IReadOnlyList<Ke
         return new RunDeletion(going, kept);
     }
 
-    /// <summary>The runs that have ended before an instant, or if they have no end, have begun before it. A damaged
-    /// one is not among them, since its age is unknown.</summary>
+    /// <summary>The runs that ended before <paramref name="instant"/>, or that started before it and have no end.
+    /// Damaged runs are omitted, since their age is unknown.</summary>
     public static async Task<IReadOnlyList<string>> OlderThanAsync(RunStore store, DateTimeOffset instant)
     {
         Session session = store.Reading(During, CancellationToken.None);
@@ -77,5 +77,6 @@ internal sealed record RunDeletion(IReadOnlyList<string> Going, IReadOnlyList<Ke
     }
 }
 
-/// <summary>A run that is being written, will be continued or has forks, with a sentence for users.</summary>
+/// <summary>A run that cannot be deleted because it is being written, belongs to an open job or has forks, with the
+/// reason for users.</summary>
 internal sealed record KeptRun(string Id, string Reason, bool IsRunning);

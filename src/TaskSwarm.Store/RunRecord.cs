@@ -70,13 +70,13 @@ public sealed record RunRecord : RunDefinition
     {
     }
 
-    /// <summary>Short and unique in its store.</summary>
+    /// <summary>The run's id: short, and unique in its store.</summary>
     public string Id { get; init; } = "";
 
     /// <summary>Wall time of its start, UTC.</summary>
     public DateTimeOffset StartedAt { get; init; }
 
-    /// <summary>Wall time of its last ending, UTC; null while it runs, and if its writer died.</summary>
+    /// <summary>Wall time at which it last ended, UTC; null while it runs, and if its writer died.</summary>
     public DateTimeOffset? EndedAt { get; init; }
 
     /// <summary>Its state. A run whose writer died is reported as <see cref="RunState.Interrupted"/>.</summary>
@@ -120,7 +120,7 @@ public sealed record RunEnding(
     long SimulatedMicros,
     ReadOnlyMemory<byte> Ending)
 {
-    /// <summary>Stands for the caller's data if they are stored in pieces.</summary>
+    /// <summary>The reference that is stored instead of <see cref="Ending"/> if that is stored in pieces.</summary>
     internal PieceList? Pieces { get; init; }
 }
 

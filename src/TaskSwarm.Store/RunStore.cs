@@ -48,7 +48,7 @@ public sealed class RunStore : IAsyncDisposable
         StoreAddress address, StoreOptions? options = null, CancellationToken cancellation = default) =>
         await OpenDatabaseAsync(Database.For(address, options ?? new StoreOptions()), cancellation);
 
-    /// <summary>Opens the store in a database, and disposes of that with it.</summary>
+    /// <summary>Opens the store in a database. The store then owns the database object, and disposes of it.</summary>
     internal static async Task<RunStore> OpenDatabaseAsync(Database database, CancellationToken cancellation)
     {
         var store = new RunStore(database);
@@ -61,7 +61,8 @@ public sealed class RunStore : IAsyncDisposable
                 return true;
             }));
 
-            // Who may create a store is about to write. A failure of the plugin is left to the first commit.
+            // A caller that may create the store is about to write, so start the plugin early. If that fails, the first
+            // commit reports it.
             store._work = database.Options.CreateIfMissing ? [database.StartAsync()] : [];
             return store;
         }
@@ -128,7 +129,7 @@ public sealed class RunStore : IAsyncDisposable
             [.. all.Damaged.OrderBy(d => d.Id, StringComparer.Ordinal)]);
     }
 
-    /// <summary>The id of a run, which may be damaged.</summary>
+    /// <summary>Resolves a prefix or alias to a run's id, even if the run is damaged.</summary>
     /// <param name="idOrPrefix">The id, a unique prefix of it, or <see cref="Last"/>.</param>
     /// <param name="cancellation">Cancels the reading.</param>
     /// <exception cref="RunNotFoundException">No run matches, or more than one; the message lists similar
@@ -136,7 +137,7 @@ public sealed class RunStore : IAsyncDisposable
     public Task<string> FindIdAsync(string idOrPrefix, CancellationToken cancellation = default) =>
         RunTable.ResolveAsync(Reading("while a run was looked up", cancellation), idOrPrefix);
 
-    /// <summary>A run with its blobs.</summary>
+    /// <summary>Reads a run with its description and ending.</summary>
     /// <param name="idOrPrefix">Its id, a unique prefix of it, or <see cref="Last"/>.</param>
     /// <param name="cancellation">Cancels the reading.</param>
     /// <exception cref="RunNotFoundException">No run matches, or more than one; the message lists similar
@@ -153,7 +154,7 @@ public sealed class RunStore : IAsyncDisposable
         };
     }
 
-    /// <summary>The description of how bytes of a run are laid out.</summary>
+    /// <summary>Reads a layout: the description of the fields in a run's serialized data.</summary>
     /// <param name="id">Its id, as given in <see cref="RunDraft.LayoutId"/> or
     /// <see cref="RunWriter.KeepLayoutAsync"/>.</param>
     /// <param name="cancellation">Cancels the reading.</param>
@@ -180,9 +181,9 @@ public sealed class RunStore : IAsyncDisposable
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(fromEpoch, 1);
         Session session = Reading("while a run was read", cancellation);
-        foreach (Stretch stretch in (await EpochChain.StretchesAsync(session, runId)).Where(s => s.To >= fromEpoch))
+        foreach (EpochRange range in (await EpochChain.RangesAsync(session, runId)).Where(s => s.To >= fromEpoch))
         {
-            await foreach (EpochBlock block in EpochChain.ReadAsync(session, stretch, fromEpoch))
+            await foreach (EpochBlock block in EpochChain.ReadAsync(session, range, fromEpoch))
             {
                 yield return block;
             }
@@ -254,15 +255,15 @@ public sealed class RunStore : IAsyncDisposable
     public async Task CheckAsync(string runId, CancellationToken cancellation = default)
     {
         Session session = Reading("while a run was checked", cancellation);
-        foreach (Stretch stretch in await EpochChain.StretchesAsync(session, (await FindAsync(runId, cancellation)).Id))
+        foreach (EpochRange range in await EpochChain.RangesAsync(session, (await FindAsync(runId, cancellation)).Id))
         {
-            await foreach (EpochBlock _ in EpochChain.ReadAsync(session, stretch, 1))
+            await foreach (EpochBlock _ in EpochChain.ReadAsync(session, range, 1))
             {
                 // Reading an epoch verifies it.
             }
 
-            await EpochChain.CheckTailAsync(session, stretch.Row, stretch.Row.Record.Epochs);
-            await SnapshotTable.CheckAsync(session, stretch);
+            await EpochChain.CheckTailAsync(session, range.Row, range.Row.Record.Epochs);
+            await SnapshotTable.CheckAsync(session, range);
         }
     }
 
@@ -293,23 +294,23 @@ public sealed class RunStore : IAsyncDisposable
         await Database.DisposeAsync();
     }
 
-    /// <summary>The epochs of <see cref="ReadEpochsAsync"/>, with their checksums verified, but without the plugin,
-    /// whose start takes longer than most reports.</summary>
+    /// <summary>Like <see cref="ReadEpochsAsync"/>, but by plain SQL, since starting the persistence plugin takes
+    /// longer than most reports.</summary>
     internal async IAsyncEnumerable<EpochBlock> ScanEpochsAsync(
         string runId, [EnumeratorCancellation] CancellationToken cancellation)
     {
         Session session = Reading("while a run was read", cancellation);
-        foreach (Stretch stretch in await EpochChain.StretchesAsync(session, runId))
+        foreach (EpochRange range in await EpochChain.RangesAsync(session, runId))
         {
-            await foreach (EpochBlock block in EpochChain.ScanAsync(session, stretch))
+            await foreach (EpochBlock block in EpochChain.ScanAsync(session, range))
             {
                 yield return block;
             }
         }
     }
 
-    /// <summary>As <see cref="DeleteAsync"/>, but leaves the space to one <see cref="ReclaimAsync"/> for many runs.
-    /// </summary>
+    /// <summary>Like <see cref="DeleteAsync"/>, but does not reclaim the space, so that one <see cref="ReclaimAsync"/>
+    /// can follow many deletions.</summary>
     internal Task DeleteRowsAsync(string runId, CancellationToken cancellation = default) =>
         Database.ReadAsync("while a run was deleted", () => Database.UseAsync(async session =>
         {
@@ -338,8 +339,8 @@ public sealed class RunStore : IAsyncDisposable
         }
     }
 
-    /// <summary>A random text that the store keeps from the first call on, whatever address it is opened by. Only the
-    /// first call needs the database, so a node can join its cluster again without it.</summary>
+    /// <summary>The store's random id, created by the first call on that store and independent of its address. The id
+    /// is cached, so a node can rejoin its cluster while the database is down.</summary>
     internal async Task<string> IdentifyAsync() =>
         _id ??= await Database.RetryAsync("while it was opened", async session =>
         {
@@ -348,7 +349,7 @@ public sealed class RunStore : IAsyncDisposable
             return Convert.ToHexStringLower((await ClusterValues.FindAsync(session, Name))!);
         }, _closing.Token);
 
-    /// <summary>A value of the cluster that keeps its jobs here; null if there is none.</summary>
+    /// <summary>Reads one of the <see cref="ClusterValues"/>; null if it is not set.</summary>
     internal Task<byte[]?> FindClusterValueAsync(string name) =>
         ClusterValues.FindAsync(Reading("while a lease was read", _closing.Token), name);
 
@@ -397,7 +398,7 @@ public sealed class RunStore : IAsyncDisposable
             RunRow row = await RunTable.GetAsync(session, run) ?? throw Database.Lost(run);
             await FindAsync(run);
             await EpochChain.CheckTailAsync(session, row, 1);
-            await SnapshotTable.CheckAsync(session, new Stretch(row, row.Record.Epochs));
+            await SnapshotTable.CheckAsync(session, new EpochRange(row, row.Record.Epochs));
         }
     }
 }

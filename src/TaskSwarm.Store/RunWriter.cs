@@ -26,8 +26,8 @@ public sealed class RunWriter : IAsyncDisposable
     private long _last;
     private bool _finishing;
 
-    /// <summary>The layout is the one stored with the run, or empty; <paramref name="readBack"/> verifies the run once
-    /// it is sealed.</summary>
+    /// <summary><paramref name="layoutId"/> is the layout stored with the run, or empty; <paramref name="readBack"/>
+    /// verifies the run once it is sealed.</summary>
     internal RunWriter(Database database, ClaimedRun run, CommitLoop loop, string layoutId, Func<Task> readBack)
     {
         _database = database;
@@ -115,7 +115,8 @@ public sealed class RunWriter : IAsyncDisposable
             byte[] parts = [.. block.Parts.SelectMany(part => part)];
             if (await _loop.SweepAsync(parts, cancellation) < block.Parts.Sum(part => PieceList.In(part)!.Count))
             {
-                // A node that was ahead wrote its part before the previous snapshot, which took it for unused.
+                // Skip this snapshot: a node that was ahead wrote its part before the previous snapshot, whose sweep
+                // deleted the part as unused.
                 return;
             }
 
@@ -130,10 +131,8 @@ public sealed class RunWriter : IAsyncDisposable
         await _loop.AddAsync(block, sum, cancellation);
     }
 
-    /// <summary>
-    /// Stores the description of how bytes are laid out, if the store lacks it. Returns when it is committed, so that a
-    /// snapshot saved afterwards can refer to it.
-    /// </summary>
+    /// <summary>Stores a layout (the description of the fields in serialized data), if the store lacks it. Returns when
+    /// it is committed, so that a snapshot saved afterwards can refer to it.</summary>
     /// <param name="id">Its id. This writer looks up each id only once.</param>
     /// <param name="content">Provides the content; called only if the store lacks it.</param>
     /// <param name="cancellation">Cancels the storing.</param>
@@ -199,7 +198,7 @@ public sealed class RunWriter : IAsyncDisposable
     /// <inheritdoc cref="CommitLoop.FlushAsync"/>
     internal Task FlushAsync() => _loop.FlushAsync();
 
-    /// <summary>Stores a batch of answers from outside the run, and returns when it is committed. Unlike the other
+    /// <summary>Stores a batch of answers from outside services, and returns when it is committed. Unlike the other
     /// members, it may be called on any thread.</summary>
     /// <exception cref="StoreException">The database failed for too long, or the run has another writer.</exception>
     internal Task AddAnswersAsync(byte[] batch)
@@ -259,7 +258,7 @@ public sealed record EpochBlock(
     /// dropped.</summary>
     public Action? OnPacked { get; init; }
 
-    /// <summary>Stands for the payload if it is stored in pieces.</summary>
+    /// <summary>The reference that is stored instead of the payload if that is stored in pieces.</summary>
     internal PieceList? Pieces { get; init; }
 }
 
@@ -288,10 +287,10 @@ public sealed record SnapshotBlock(
         init => Content = new(value);
     }
 
-    /// <summary>Results of <see cref="RunStore.AddSnapshotPartAsync"/>. When the snapshot is read, their bytes follow
-    /// its own in <see cref="Content"/>.</summary>
+    /// <summary>References from <see cref="RunStore.AddSnapshotPartAsync"/>. When the snapshot is read, the parts'
+    /// bytes are appended to <see cref="Content"/>.</summary>
     internal IReadOnlyList<byte[]> Parts { get; init; } = [];
 
-    /// <summary>Stands for the state if it is stored in pieces.</summary>
+    /// <summary>The reference that is stored instead of the state if that is stored in pieces.</summary>
     internal PieceList? Pieces { get; init; }
 }

@@ -44,19 +44,19 @@ public sealed class StoreAddress
 
     internal IReadOnlyList<string> IgnoredOptions => _postgres?.Ignored ?? [];
 
-    // Unverified: otherwise a missing home folder is returned as "", which is the working directory.
+    // DoNotVerify, since a missing home folder would otherwise be returned as "", which means the working directory.
     private static string Home => Environment.GetFolderPath(
         Environment.SpecialFolder.UserProfile, Environment.SpecialFolderOption.DoNotVerify);
 
     /// <summary>The address without its password, for display and logs.</summary>
     public override string ToString() => _postgres?.ToString() ?? $"sqlite:{SqlitePath}";
 
-    /// <summary>The address as another process has to get it, which has another folder and environment. It contains
-    /// the password, also one from <c>PGPASSWORD</c> or a password file.</summary>
+    /// <summary>The address for a process with another working directory and environment. It contains the password,
+    /// even one from <c>PGPASSWORD</c> or a password file.</summary>
     internal string ForOtherProcess() => _postgres?.WithCredentials() ?? ToString();
 
-    /// <summary>A user's text for an address, fit to be shown and typed again: with all its options but passwords.
-    /// </summary>
+    /// <summary>Removes the passwords from an address as the user typed it, and keeps all other options, so that it can
+    /// be shown and typed again.</summary>
     /// <exception cref="StoreException">The text is a malformed address.</exception>
     internal static string WithoutPassword(string text) =>
         !File.Exists(text) && HasPassword(text)
@@ -142,8 +142,8 @@ public sealed class StoreAddress
         throw new StoreException($"A store cannot be reached by '{start}://': {Forms}.");
     }
 
-    /// <summary>Whether a text is no path, but a mistyped address, whose password would become the name of a file.
-    /// </summary>
+    /// <summary>Whether an apparent path is really a mistyped PostgreSQL address, whose password would end up in a file
+    /// name.</summary>
     private static bool IsMistyped(string path) => Passwords.AreIn(path)
         && !Path.IsPathRooted(path) && !Path.Exists(path) && !Directory.Exists(Path.GetDirectoryName(path))
         && Path.GetExtension(path) is not (".db" or ".sqlite" or ".sqlite3");

@@ -29,7 +29,7 @@ public sealed class StoreUnavailableException(string message, Exception? cause =
     /// <summary>The last epoch known to be committed; 0 if none.</summary>
     public long LastCommittedEpoch { get; init; }
 
-    /// <summary>Whether the cause may pass by itself, unlike a wrong password.</summary>
+    /// <summary>Whether the failure may be temporary, unlike a wrong password.</summary>
     internal bool IsTransient { get; init; }
 
     /// <inheritdoc/>

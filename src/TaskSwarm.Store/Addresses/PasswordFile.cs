@@ -8,8 +8,8 @@ namespace TaskSwarm.Store.Addresses;
 /// </summary>
 internal static partial class PasswordFile
 {
-    /// <summary>The password of the first matching line; null without one, or without a readable file. A path of null
-    /// is the user's usual file.</summary>
+    /// <summary>The password of the first matching line; null if there is none, or the file cannot be read. A null path
+    /// means the user's default file.</summary>
     public static string? Find(string? path, (string Host, int Port) server, string database, string user)
     {
         path ??= OperatingSystem.IsWindows()
@@ -27,7 +27,7 @@ internal static partial class PasswordFile
         }
     }
 
-    /// <summary>The five fields of a line; none for any other line.</summary>
+    /// <summary>The five fields of an entry; empty for a comment or a malformed line.</summary>
     private static string[] FieldsOf(string line) =>
         [.. Entry().Match(line).Groups["field"].Captures.Select(field => PostgresText.Unescape(field.Value))];
 

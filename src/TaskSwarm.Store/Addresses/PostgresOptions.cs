@@ -4,7 +4,7 @@ using Npgsql;
 
 namespace TaskSwarm.Store.Addresses;
 
-/// <summary>Turns the options of an address, in libpq's words or in Npgsql's, into Npgsql's settings.</summary>
+/// <summary>Translates the options of an address, with libpq's or Npgsql's keywords, into Npgsql's settings.</summary>
 internal sealed partial class PostgresOptions
 {
     /// <summary>Seconds to connect: a hanging server must not block a writer much longer than a stopped one.</summary>
@@ -13,7 +13,8 @@ internal sealed partial class PostgresOptions
     private const string Seconds = "a whole number of seconds";
     private const string Preference = "disable, prefer or require";
 
-    /// <summary>libpq's keywords with Npgsql's, the values that they take, and their translation.</summary>
+    /// <summary>For each libpq keyword: Npgsql's keyword, the valid values for error messages, and the conversion of
+    /// the value.</summary>
     private static readonly Dictionary<string, Keyword> Keywords = new(StringComparer.OrdinalIgnoreCase)
     {
         ["dbname"] = new("Database"),
@@ -46,8 +47,9 @@ internal sealed partial class PostgresOptions
         ["keepalives_interval"] = new("TCP Keepalive Interval", Seconds),
     };
 
-    /// <summary>Keywords that Npgsql lacks and that change neither the server nor what is checked of it.</summary>
-    private static readonly string[] Dispensable =
+    /// <summary>Keywords that Npgsql lacks and that are safe to ignore: they affect neither the choice of the server
+    /// nor its verification.</summary>
+    private static readonly string[] Ignorable =
         ["keepalives_count", "tcp_user_timeout", "sslcompression", "sslsni", "fallback_application_name"];
 
     /// <summary>Options that <see cref="ToString"/> shows, by libpq's and Npgsql's names.</summary>
@@ -57,7 +59,7 @@ internal sealed partial class PostgresOptions
     private readonly List<string> _ignored;
     private readonly List<(string Name, string Value)> _given = [];
 
-    /// <param name="options">The options in order; the last of a name counts, and empty ones do not.</param>
+    /// <param name="options">The options in order. The last one of a name wins, and empty ones are ignored.</param>
     /// <param name="variables">The environment; null for that of this process.</param>
     /// <exception cref="StoreException">An option is unknown or has a wrong value, or the database is not
     /// named.</exception>
@@ -80,7 +82,7 @@ internal sealed partial class PostgresOptions
             _given.Add((name, value));
         }
 
-        Trust();
+        ApplyRootCertificate();
 
         // Npgsql checks a certificate against the name that it connects to.
         if (hosts is not null && numeric is not null && Settings.SslMode == SslMode.VerifyFull)
@@ -92,7 +94,7 @@ internal sealed partial class PostgresOptions
         Endpoints = (numeric ?? hosts) is string named
             ? Pair(named, ports)
             : Pair(_variables.Host ?? LocalServer(), ports ?? _variables.Port);
-        if ((numeric ?? hosts) is not null && ports is null && IsBesidePortVariable())
+        if ((numeric ?? hosts) is not null && ports is null && DiffersFromPortVariable())
         {
             _ignored.Add("PGPORT, since its address has a host");
         }
@@ -105,7 +107,8 @@ internal sealed partial class PostgresOptions
         }
     }
 
-    /// <summary>By default Npgsql would try Kerberos, and print an error where its library is missing.</summary>
+    /// <summary>The translated settings. GSS encryption is off by default, since Npgsql would try Kerberos and print an
+    /// error if that library is missing.</summary>
     public NpgsqlConnectionStringBuilder Settings { get; } = new()
     {
         Timeout = DefaultTimeout,
@@ -118,14 +121,15 @@ internal sealed partial class PostgresOptions
     private (string Host, int Port)[] Endpoints { get; }
 
     /// <summary>The given options that <see cref="ToString"/> leaves out.</summary>
-    private IEnumerable<(string Name, string Value)> Further => _given.Where(o => !InUri.Contains(Folded(o.Name)));
+    private IEnumerable<(string Name, string Value)> QueryOptions =>
+        _given.Where(o => !InUri.Contains(Normalized(o.Name)));
 
     /// <summary>A URI with user, hosts and database, but without password and options.</summary>
     public override string ToString() => UriOf(Passwords.ShownUser(Settings.Username));
 
     /// <summary>Whether an option holds a password, of the user or of a key.</summary>
     public static bool IsSecret((string Name, string Value) option) =>
-        option.Value.Length > 0 && Folded(option.Name) is "password" or "pwd" or "psw" or "sslpassword";
+        option.Value.Length > 0 && Normalized(option.Name) is "password" or "pwd" or "psw" or "sslpassword";
 
     /// <summary>A copy of the settings to connect with. Without a user, Npgsql would start Kerberos' program
     /// <c>klist</c> to find one.</summary>
@@ -141,7 +145,7 @@ internal sealed partial class PostgresOptions
     }
 
     /// <summary>A URI with all options but passwords.</summary>
-    public string WithoutPassword() => WithQuery(Further.Where(option => !IsSecret(option)));
+    public string WithoutPassword() => WithQuery(QueryOptions.Where(option => !IsSecret(option)));
 
     /// <summary>A URI with all options, the full paths of certificates, and the user and password with which this
     /// process would connect. If it knows no password, the process that gets the URI looks for its own.</summary>
@@ -156,7 +160,8 @@ internal sealed partial class PostgresOptions
             ("sslcert", FullPath(Settings.SslCertificate)), ("sslkey", FullPath(Settings.SslKey)),
             ("sslrootcert", FullPath(Settings.RootCertificate)),
         ];
-        return WithQuery([.. Further, .. resolved.Where(o => o.Value is not null).Select(o => (o.Name, o.Value!))]);
+        return WithQuery(
+            [.. QueryOptions, .. resolved.Where(o => o.Value is not null).Select(o => (o.Name, o.Value!))]);
 
         static string? FullPath(string? file) => file is null ? null : Path.GetFullPath(file);
     }
@@ -171,10 +176,10 @@ internal sealed partial class PostgresOptions
         UriOf(Settings.Username) + string.Concat(options.Select(
             (o, i) => $"{(i == 0 ? '?' : '&')}{Uri.EscapeDataString(o.Name)}={Uri.EscapeDataString(o.Value)}"));
 
-    private static string Folded(string name) => name.Replace(" ", "", StringComparison.Ordinal).ToLowerInvariant();
+    private static string Normalized(string name) => name.Replace(" ", "", StringComparison.Ordinal).ToLowerInvariant();
 
-    /// <summary>The defaults, and then the options.</summary>
-    /// <exception cref="StoreException">A password has ended up where messages would show it.</exception>
+    /// <summary>The defaults from the environment, followed by the options.</summary>
+    /// <exception cref="StoreException">A password appears in a place that messages would show.</exception>
     private List<(string Name, string Value)> WithDefaults(IEnumerable<(string Name, string Value)> options)
     {
         List<(string Name, string Value)> all = [.. _variables.Defaults];
@@ -200,16 +205,17 @@ internal sealed partial class PostgresOptions
         return all;
     }
 
-    private bool IsKnown(string name) => Folded(name) == "hostaddr" || Dispensable.Contains(name)
+    private bool IsKnown(string name) => Normalized(name) == "hostaddr" || Ignorable.Contains(name)
         || Keywords.ContainsKey(name) || (name.Length > 0 && Settings.ContainsKey(name));
 
-    /// <summary>Whether libpq would take another port. Stores that were made without it must still be found.</summary>
-    private bool IsBesidePortVariable() => _variables.Port is string port
+    /// <summary>Whether <c>PGPORT</c> names another port than the default one that is used. libpq would follow it;
+    /// TaskSwarm does not, so that existing stores are still found.</summary>
+    private bool DiffersFromPortVariable() => _variables.Port is string port
         && Endpoints.Any(e => e.Port == NpgsqlConnection.DefaultPort && port != $"{e.Port}");
 
     private void Set(string name, string value)
     {
-        if (Dispensable.Contains(name))
+        if (Ignorable.Contains(name))
         {
             _ignored.Add(name);
             return;
@@ -236,9 +242,9 @@ internal sealed partial class PostgresOptions
         }
     }
 
-    /// <summary>With a root certificate, libpq verifies the server even under <c>require</c>; Npgsql would not.
-    /// </summary>
-    private void Trust()
+    /// <summary>Sets the SSL mode as libpq would: with a root certificate, libpq verifies the server even under
+    /// <c>require</c>, and Npgsql would not.</summary>
+    private void ApplyRootCertificate()
     {
         if (Settings.RootCertificate == "system")
         {
@@ -258,7 +264,7 @@ internal sealed partial class PostgresOptions
 
     private void SetHosts()
     {
-        // PostgreSQL has no TLS on a socket, so libpq does not ask for it there.
+        // PostgreSQL has no TLS on a Unix socket, so libpq does not ask for it there.
         if (Endpoints.All(static e => e.Host[0] is '/' or '@'))
         {
             Settings.SslMode = SslMode.Disable;
@@ -270,12 +276,13 @@ internal sealed partial class PostgresOptions
             return;
         }
 
-        // Npgsql checks the role of a server only if it has several to choose from.
+        // Npgsql checks a server's role only if it has several hosts to choose from, so a single host is listed twice.
         (string Host, int Port)[] listed = Endpoints is [var one] ? [one, one] : Endpoints;
         Settings.Host = string.Join(',', listed.Select(e => $"{e.Host}:{e.Port}"));
     }
 
-    /// <summary>Gives each host its port: its own, that at its place in the list of ports, or the only one.</summary>
+    /// <summary>Gives each host a port: the one written after it, else the one at the same position in the port list,
+    /// else the only listed port.</summary>
     private static (string Host, int Port)[] Pair(string hostList, string? portList)
     {
         string[] hosts = hostList.Split(',', StringSplitOptions.TrimEntries);
@@ -314,7 +321,8 @@ internal sealed partial class PostgresOptions
             : throw Wrong("has a wrong port; give a number from 1 to 65535");
     }
 
-    /// <summary>Where the packages of Linux distributions, or else PostgreSQL's own builds, put the socket.</summary>
+    /// <summary>The default server: on Unix, the socket folder of Linux distributions' packages, or else that of
+    /// PostgreSQL's own builds.</summary>
     private static string LocalServer()
     {
         if (OperatingSystem.IsWindows())

@@ -13,7 +13,7 @@ internal static partial class PostgresText
 {
     private const RegexOptions AnyCase = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant;
 
-    /// <summary>The options in order; null if the text is no address of PostgreSQL.</summary>
+    /// <summary>The options in order; null if the text is not a PostgreSQL address.</summary>
     /// <exception cref="StoreException">The address is malformed.</exception>
     public static List<Option>? Split(string text)
     {
@@ -53,7 +53,7 @@ internal static partial class PostgresText
         List<Option> options =
         [
             ("user", user[0]), ("password", user.ElementAtOrDefault(1) ?? ""), ("dbname", uri.Groups["name"].Value),
-            // Apart, since ?host= replaces the hosts and leaves their ports.
+            // Hosts and ports are separate options, since ?host= replaces the hosts and keeps their ports.
             ("host", string.Join(',', hosts.Split(',').Select(h => Endpoint().Match(h).Groups["host"].Value))),
             ("port", string.Join(',', hosts.Split(',').Select(h => Endpoint().Match(h).Groups["port"].Value))),
             .. uri.Groups["query"].Value.Split('&', StringSplitOptions.RemoveEmptyEntries)
@@ -85,14 +85,15 @@ internal static partial class PostgresText
                 + "host=localhost dbname=taskswarm user=me; put a value with spaces in single quotes.");
     }
 
-    // System.Uri takes neither several hosts, nor none, nor the folder of a socket.
+    // System.Uri accepts neither several hosts, nor an empty host, nor the folder of a Unix socket.
     [GeneratedRegex("""
         ^postgres(?:ql)?:// (?:(?<user>(?:(?![?&]password=)[^/])*)@)? (?<hosts>[^/?]*) /* (?<name>[^?\#]*)
         (?:\?(?<query>(?:password=[^&]*|[^\#])*))?
         """, AnyCase | RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex UriParts();
 
-    /// <summary>The start of such a password can pass for a port, and its end for the database.</summary>
+    /// <summary>Matches a URI with an unescaped slash in its password, which could otherwise parse as a port and a
+    /// database.</summary>
     [GeneratedRegex(@"^\w+://[^/]*:[^/]*/(?:[^?]|\?(?![\w% ]+=))*@[^/?]*/")]
     private static partial Regex SlashInPassword();
 

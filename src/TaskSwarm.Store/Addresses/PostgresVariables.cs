@@ -1,6 +1,6 @@
 namespace TaskSwarm.Store.Addresses;
 
-/// <summary>What libpq takes from its environment (PostgreSQL manual, "Environment Variables").</summary>
+/// <summary>The environment variables that libpq reads (PostgreSQL manual, "Environment Variables").</summary>
 /// <param name="read">Gives the value of a variable, or null.</param>
 internal sealed class PostgresVariables(Func<string, string?> read)
 {
@@ -13,7 +13,8 @@ internal sealed class PostgresVariables(Func<string, string?> read)
         ("load_balance_hosts", "PGLOADBALANCEHOSTS"), ("gssencmode", "PGGSSENCMODE"),
     ];
 
-    /// <summary>Variables that would change the server or what is checked of it.</summary>
+    /// <summary>Unsupported variables that would affect the choice of the server or its verification, so the user is
+    /// told that they are ignored.</summary>
     private static readonly string[] Unsupported =
     [
         "PGSERVICE", "PGHOSTADDR", "PGSSLCRL", "PGSSLCRLDIR", "PGREQUIREPEER", "PGSSLMINPROTOCOLVERSION",
@@ -22,7 +23,7 @@ internal sealed class PostgresVariables(Func<string, string?> read)
 
     public static PostgresVariables OfProcess { get; } = new(Environment.GetEnvironmentVariable);
 
-    /// <summary>The options that hold unless the address has them; empty where there is no variable.</summary>
+    /// <summary>The default options from the environment; a value is empty if its variable is not set.</summary>
     public IEnumerable<(string Name, string Value)> Defaults =>
     [
         ("sslmode", this["PGREQUIRESSL"] == "1" ? "require" : ""),
@@ -43,7 +44,7 @@ internal sealed class PostgresVariables(Func<string, string?> read)
 
     public IEnumerable<string> Ignored => Unsupported.Where(name => this[name] is not null);
 
-    /// <summary>Whether there is a root certificate for an address that names none. Npgsql finds the same file.
+    /// <summary>Whether a default root certificate exists, for addresses that name none. Npgsql finds the same file.
     /// </summary>
     public bool HasRootCertificate => File.Exists(RootCertificate ?? (OperatingSystem.IsWindows()
         ? Path.Combine(this["APPDATA"] ?? "", "postgresql", "root.crt")

@@ -2,8 +2,8 @@ using System.Text.RegularExpressions;
 
 namespace TaskSwarm.Store.Addresses;
 
-/// <summary>Reads a file with a line <c>store = ADDRESS</c>. Quotes take no escapes, so that paths of Windows and
-/// passwords are written as they are.</summary>
+/// <summary>Reads a file with a line <c>store = ADDRESS</c>. Quoted values have no escape sequences, so Windows paths
+/// and passwords are written as they are.</summary>
 internal static partial class SettingsFile
 {
     /// <summary>The address of the file's last setting, and the number of its line from 1.</summary>
@@ -47,7 +47,7 @@ internal static partial class SettingsFile
                 + "store = \"ADDRESS\", and a # before a comment."), i + 1);
         }
 
-        // A guessed letter in a path would make a new, empty store.
+        // A path with an undecodable character would name a new, empty store.
         if (found.Address.Contains('\uFFFD', StringComparison.Ordinal))
         {
             throw new StoreException($"{path}:{found.Line}: the address is not UTF-8; save the file as UTF-8.");

@@ -3,7 +3,8 @@ using TaskSwarm.Store.Tables;
 
 namespace TaskSwarm.Store.Copying;
 
-/// <summary>Decides what a copy does with each run. It never discards what only the target has.</summary>
+/// <summary>Decides for each run whether to copy, update or skip it. It never discards data that only the target has.
+/// </summary>
 internal static class CopyPlan
 {
     /// <summary>One entry for each run of a lineage, in its order.</summary>
@@ -49,7 +50,7 @@ internal static class CopyPlan
             return CopyOutcome.Updated;
         }
 
-        // Of its parent, a fork needs only the epochs that they share.
+        // The target's version of a parent can stay if it has the epochs that the fork shares with it.
         if (fork is not null && await HasLinkAsync(to, held, fork.ForkEpoch, fork.ParentSum))
         {
             return CopyOutcome.Kept;
@@ -70,7 +71,7 @@ internal static class CopyPlan
         new($"{cause}. Nothing was copied; delete that run there, or copy into another store.");
 }
 
-/// <summary>A run as the source has it, and what a copy does with it.</summary>
+/// <summary>A run of the source store, and what the copy does with it.</summary>
 internal sealed record CopiedRun(RunRecord Run, CopyOutcome Outcome)
 {
     public bool IsWritten => Outcome is CopyOutcome.Copied or CopyOutcome.Updated;
@@ -81,12 +82,12 @@ internal enum CopyOutcome
     /// <summary>The target lacked the run.</summary>
     Copied,
 
-    /// <summary>The target had its beginning.</summary>
+    /// <summary>The target had only an earlier state of the run.</summary>
     Updated,
 
-    /// <summary>The target had all of it.</summary>
+    /// <summary>The target already had the whole run.</summary>
     Unchanged,
 
-    /// <summary>It has gone on in the target, and stays as it is there.</summary>
+    /// <summary>The run was continued in the target, and stays as it is there.</summary>
     Kept,
 }

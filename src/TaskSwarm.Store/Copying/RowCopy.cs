@@ -3,9 +3,10 @@ using TaskSwarm.Store.Tables;
 
 namespace TaskSwarm.Store.Copying;
 
-/// <summary>Writes the rows of one run into the target's transaction, and reports the bytes of each.</summary>
-/// <remarks>The triggers take epochs only of an open run, and snapshots only of its owner. So the run's row gets its
-/// final values last. It gets no owner, which would name the writer's machine and prevent a resume.</remarks>
+/// <summary>Writes the rows of one run into the target's transaction, and reports the size of each row.</summary>
+/// <remarks>The triggers accept epochs only for an open run, and snapshots only from its owner, so the run's row gets
+/// its final values last. It ends up without an owner, which would name the writer's machine and prevent a resume.
+/// </remarks>
 internal sealed class RowCopy(VerifiedRun run, Session to, Action<int> written)
 {
     private string Id => run.Row.Id;
@@ -31,7 +32,8 @@ internal sealed class RowCopy(VerifiedRun run, Session to, Action<int> written)
         await FillAsync();
     }
 
-    /// <summary>Replaces the beginning of a run by all of it. Its row stays, since forks may refer to it.</summary>
+    /// <summary>Replaces the target's earlier state of a run by the source's. The run's row is kept, since forks may
+    /// refer to it.</summary>
     public async Task ReplaceAsync()
     {
         Statement clear = to.Sql(

@@ -16,10 +16,11 @@ internal sealed class RunCopy(RunStore source, string runId, StoreAddress target
 {
     public const string During = "while a run was copied";
 
-    /// <summary>Receives the bytes that are written so far, and about how many there will be.</summary>
+    /// <summary>Receives the bytes written so far, and the estimated total.</summary>
     public Action<long, long> Progress { get; init; } = static (_, _) => { };
 
-    /// <summary>Overwrites in a run's ending what must not leave its store, and says whether there was any.</summary>
+    /// <summary>Overwrites secrets in a run's serialized ending, in place, and returns whether it has changed anything.
+    /// </summary>
     public Func<byte[], bool> Redact { get; init; } = static _ => false;
 
     /// <exception cref="StoreCorruptException">One of the runs is damaged.</exception>
@@ -34,11 +35,11 @@ internal sealed class RunCopy(RunStore source, string runId, StoreAddress target
 
         return await source.Database.ReadAsync(During, () => source.Database.UseAsync(async session =>
         {
-            // Each store's transaction waits while the other store works.
+            // The source's transaction is idle while the target works, and the other way round.
             Session from = session with { MayIdle = true };
             await using DbTransaction reading = BeginReading(from);
 
-            // Before the target is opened, so that a damaged run does not even create it.
+            // Verify before the target is opened, so that a damaged run does not create an empty target store.
             List<VerifiedRun> lineage = await VerifiedRun.LineageAsync(from, runId);
             foreach (VerifiedRun run in lineage)
             {
@@ -49,7 +50,7 @@ internal sealed class RunCopy(RunStore source, string runId, StoreAddress target
         }, cancellation));
     }
 
-    /// <summary>A transaction that sees one state of a store, and lets its writers go on.</summary>
+    /// <summary>Begins a snapshot transaction, which does not block the store's writers.</summary>
     private static DbTransaction BeginReading(Session session) => session.Connection is SqliteConnection file
         ? file.BeginTransaction(deferred: true)
         : session.Connection!.BeginTransaction(IsolationLevel.RepeatableRead);
@@ -57,8 +58,8 @@ internal sealed class RunCopy(RunStore source, string runId, StoreAddress target
     private static string PlaceOf(StoreAddress address) =>
         address.SqlitePath is string path ? SqliteFiles.RealPath(path) : address.ToString();
 
-    /// <summary>By another host name or user, the source is not recognised: the run is then found to be there.
-    /// </summary>
+    /// <summary>Refuses to copy a store into itself. Under another host name or user the source is not recognised, and
+    /// the run is then reported as already present.</summary>
     private void RequireOtherStore(string? schema)
     {
         if (PlaceOf(source.Address) == PlaceOf(target) && source.Database.SchemaName == schema)
@@ -69,7 +70,7 @@ internal sealed class RunCopy(RunStore source, string runId, StoreAddress target
 
     private async Task<CopyResult> IntoTargetAsync(List<VerifiedRun> lineage, CancellationToken stop)
     {
-        // Not a RunStore, which would start the plugin for nothing.
+        // Not a RunStore, which would start the persistence plugin unnecessarily.
         await using var database = Database.For(target, source.Database.Options with { CreateIfMissing = true });
         await database.ReadAsync("while it was opened", async () =>
         {
@@ -82,7 +83,7 @@ internal sealed class RunCopy(RunStore source, string runId, StoreAddress target
 
     private async Task<CopyResult> CopyAsync(List<VerifiedRun> lineage, Session to)
     {
-        // A copy that is refused or needless neither locks nor migrates the target.
+        // A copy that is refused or has nothing to write neither locks nor migrates the target.
         List<CopiedRun> plan = await CopyPlan.MakeAsync(lineage, to);
         if (plan.Exists(static run => run.IsWritten))
         {
@@ -91,7 +92,7 @@ internal sealed class RunCopy(RunStore source, string runId, StoreAddress target
         }
         else
         {
-            // A damaged run in the target must not pass for a copy.
+            // Verify the target's runs: a damaged one must not count as an existing copy.
             await using DbTransaction reading = BeginReading(to);
             await VerifiedRun.LineageAsync(to, runId);
         }
@@ -107,7 +108,7 @@ internal sealed class RunCopy(RunStore source, string runId, StoreAddress target
         await using DbTransaction transaction = await to.BeginAsync();
         foreach (VerifiedRun run in lineage)
         {
-            // Locks the row, so that no writer makes the plan untrue.
+            // Locks the run's row, so that no writer invalidates the plan.
             await to.Sql("UPDATE taskswarm_runs SET state = state WHERE id = @id", ("id", run.Row.Id)).RunAsync();
         }
 
@@ -131,7 +132,8 @@ internal sealed class RunCopy(RunStore source, string runId, StoreAddress target
         return plan;
     }
 
-    /// <summary>Moves SQLite's write-ahead log into the file, also if other programs have that open.</summary>
+    /// <summary>Checkpoints SQLite's write-ahead log into the database file, even if other programs have the file open;
+    /// false if that fails.</summary>
     private static async Task<bool> TryEmptyLogAsync(Session to)
     {
         try

@@ -4,8 +4,8 @@ using TaskSwarm.Store.Tables;
 
 namespace TaskSwarm.Store.Copying;
 
-/// <summary>The list of a run's rows, all of which are verified. They are read one at a time, and not through the
-/// plugin, which cannot join a transaction.</summary>
+/// <summary>The keys of all rows of a verified run, for copying. Rows are read one at a time by SQL, since the
+/// persistence plugin cannot join a transaction.</summary>
 internal sealed class VerifiedRun
 {
     private readonly Session _session;
@@ -48,7 +48,7 @@ internal sealed class VerifiedRun
     public static async Task<List<VerifiedRun>> LineageAsync(Session session, string runId)
     {
         // This verifies that each parent is the one from which its fork was made.
-        await EpochChain.StretchesAsync(session, runId);
+        await EpochChain.RangesAsync(session, runId);
         List<string> layouts = await LayoutTable.IdsAsync(session);
         var lineage = new List<VerifiedRun>();
         for (string? id = runId; id is not null; id = lineage[0].Row.Record.Parent)
@@ -63,7 +63,8 @@ internal sealed class VerifiedRun
         return lineage;
     }
 
-    /// <summary>Reads from the run's store, whose failure must not be taken for one of the target.</summary>
+    /// <summary>Reads from the run's store, and attributes failures to that store instead of the copy's target.
+    /// </summary>
     public async Task<T> ReadAsync<T>(Func<Session, Task<T>> read)
     {
         try
@@ -76,8 +77,8 @@ internal sealed class VerifiedRun
         }
     }
 
-    /// <summary>Lets the caller change the ending, and seals the run anew if it does. The store is not changed.
-    /// </summary>
+    /// <summary>Lets the caller redact the run's ending, and recomputes the seal if it has changed. The store is not
+    /// modified.</summary>
     public async Task RedactEndingAsync(Func<byte[], bool> redact)
     {
         byte[] ending = (await RunTable.BlobAsync(_session, Row.Id, RunTable.Ending)).ToArray();
@@ -207,7 +208,8 @@ internal sealed class VerifiedRun
     private async Task<byte[]> FirstPieceAsync(PieceList value) =>
         value.Count == 0 ? [] : Packing.Unpack(await PieceAsync(new PieceKey(value.Id, 0)));
 
-    /// <summary>No table says which run needs which layout, but a value names its layout at its beginning.</summary>
+    /// <summary>Finds the layouts that a value uses, by searching its beginning for their ids. No table records which
+    /// run needs which layout.</summary>
     private async Task ListLayoutsAsync(ReadOnlyMemory<byte> beginning)
     {
         foreach (string id in _allLayouts)

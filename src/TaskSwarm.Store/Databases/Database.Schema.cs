@@ -24,7 +24,7 @@ internal abstract partial class Database
         ["taskswarm_snapshots"] = 1,
     };
 
-    /// <summary>The version that was read last; a store that this program creates has its own.</summary>
+    /// <summary>The schema version that was read last; this program's version until then.</summary>
     private long _version = SchemaVersion;
 
     /// <summary>Whether the database may contain tables of other programs.</summary>
@@ -33,7 +33,8 @@ internal abstract partial class Database
     /// <summary>SQL of the migrations in order: the first leads from version 1 to version 2.</summary>
     protected abstract IReadOnlyList<string> Migrations { get; }
 
-    /// <summary>The schema version. Another program may have migrated the store since it was opened.</summary>
+    /// <summary>The store's schema version. An older one is read again, since another program may have migrated the
+    /// store meanwhile.</summary>
     public async Task<long> VersionAsync(Session session)
     {
         if (_version != SchemaVersion)
@@ -83,7 +84,8 @@ internal abstract partial class Database
         }
     }
 
-    /// <summary>Creates and migrates the schema in one transaction, unless another process was first.</summary>
+    /// <summary>Creates and migrates the schema in one transaction, unless another process has just created it.
+    /// </summary>
     protected async Task CreateAsync(Session session, string schema)
     {
         await using DbTransaction transaction = await BeginSchemaChangeAsync(session);

@@ -6,9 +6,8 @@ namespace TaskSwarm.Store.Databases;
 /// <summary>Common interface of the SQLite and PostgreSQL databases.</summary>
 internal abstract partial class Database(StoreAddress address, StoreOptions options) : IAsyncDisposable
 {
-    /// <summary>
-    /// Replaces the wall time in every journal row; as long as a real timestamp, so that rows keep their size.
-    /// </summary>
+    /// <summary>The constant that replaces the wall time in every journal row. It is as wide as a real timestamp, so
+    /// that rows keep their size.</summary>
     public const long Created = 0x4000_0000_0000_0000;
 
     private static readonly TimeSpan ProbeTime = TimeSpan.FromSeconds(1);
@@ -26,10 +25,11 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
 
     public StoreOptions Options => options;
 
-    /// <summary>Whether a request is overdue or being repeated, or the last read has failed.</summary>
+    /// <summary>Whether the database is unresponsive: a request is overdue or being retried, or the last read has
+    /// failed.</summary>
     public bool IsAwaited => Volatile.Read(ref _overdue) > 0 || Volatile.Read(ref _retrying) > 0 || _hasReadFailed;
 
-    /// <summary>The limits of a server, known once it is prepared; null for SQLite.</summary>
+    /// <summary>A PostgreSQL server's timeouts, known after <see cref="PrepareAsync"/>; null for SQLite.</summary>
     public SilenceLimits? Limits { get; protected set; }
 
     /// <summary>The LINQ to DB provider, for the plugin's configuration.</summary>
@@ -38,7 +38,7 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
     /// <summary>The PostgreSQL schema of the tables, known once they are prepared; null for SQLite.</summary>
     public string? SchemaName { get; protected set; }
 
-    /// <summary>Whether the journal was found without its trigger, so that readers have to count the epochs.</summary>
+    /// <summary>Whether the journal lacks the trigger that counts epochs, so that readers have to count them.</summary>
     public bool HasUncountedEpochs { get; protected set; }
 
     public static Database For(StoreAddress address, StoreOptions options) => address.SqlitePath is null
@@ -53,7 +53,7 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
     /// <summary>A connection that is not open yet.</summary>
     public abstract DbConnection Connect();
 
-    /// <summary>A statement with the store's schema before the names of our tables and functions.</summary>
+    /// <summary>Adds the store's schema to the names of our tables and functions in a statement.</summary>
     public virtual string Qualify(string sql) => sql;
 
     /// <summary>Checks the triggers on which a writer relies. Restores a missing one, and corrects the runs that
@@ -61,26 +61,28 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
     /// <exception cref="StoreException">A trigger is missing, and the user may not restore it.</exception>
     public virtual Task RepairAsync(Session session) => Task.CompletedTask;
 
-    /// <summary>Ends the transaction of a run's former writer, if that has stopped within a statement.</summary>
+    /// <summary>Terminates the transaction of a run's former writer, if that writer is stuck in the middle of a
+    /// statement.</summary>
     public virtual Task EvictWriterAsync(Session session, string run) => Task.CompletedTask;
 
-    /// <summary>Keeps other transactions from changing inputs until this one ends. SQLite has one writer anyway.
-    /// </summary>
+    /// <summary>Locks the input tables until this transaction ends. SQLite needs no lock, since it has one writer at a
+    /// time.</summary>
     public virtual Task LockInputsAsync(Session session) => Task.CompletedTask;
 
-    /// <summary>Counts a write that begins to be repeated (1), or ends (-1).</summary>
+    /// <summary>Updates the number of writes that are being retried: +1 when a retry begins, -1 when it ends.</summary>
     public void CountRetrying(int change) => Interlocked.Add(ref _retrying, change);
 
     public virtual Task SetUpAsync(DbConnection opened, CancellationToken cancellation) => Task.CompletedTask;
 
-    /// <summary>The plugin; the first call starts it.</summary>
+    /// <summary>The actor system with the persistence plugin; the first call starts it.</summary>
     public Task<PersistenceSystem> StartAsync() => LazyInitializer.EnsureInitialized(
         ref _persistence, ref _starting, () => Task.Run(() => PersistenceSystem.Rent(this)));
 
-    /// <summary>Makes a request of the plugin.</summary>
+    /// <summary>Sends a request to the persistence plugin.</summary>
     public async Task<T> AskAsync<T>(string during, Func<PersistenceSystem, Task<T>> request, CancellationToken stop)
     {
-        // The plugin is slow at first, so the hang watch cannot time it. It times a statement instead.
+        // The plugin's first requests are slow, so WatchAsync would report a false hang. If the request takes long, a
+        // cheap SQL statement is watched instead.
         Statement probe = new Session(this, during, null, stop)
             .Sql("SELECT 1 FROM taskswarm_runs, taskswarm_journal, taskswarm_snapshots LIMIT 0");
         using var timer = new Timer(_ => _ = probe.NumberAsync(), null, ProbeTime, Timeout.InfiniteTimeSpan);
@@ -118,11 +120,12 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
     public void Report(FormattableString trouble) =>
         Options.OnTrouble?.Invoke($"The store {Address} {FormattableString.Invariant(trouble)}.");
 
-    /// <summary>Tells the user what is guessed or ignored, worded as the end of a sentence.</summary>
+    /// <summary>Tells the user about an assumption or an ignored setting. The text completes the sentence "The store
+    /// ADDRESS ...".</summary>
     public void Note(string what) => Options.OnTrouble?.Invoke($"note: the store {Address} {what}.");
 
-    /// <summary>Runs a request that takes far less than <see cref="Silence"/> if all is well. Otherwise it tells
-    /// the user: once, however many requests wait.</summary>
+    /// <summary>Runs a request, and warns the user if it takes longer than <see cref="Silence"/>. The warning is given
+    /// once, however many requests wait.</summary>
     /// <param name="during">What the request is part of, such as "while runs were listed".</param>
     /// <param name="request">The request; it may block its thread, as SQLite does.</param>
     public async Task<T> WatchAsync<T>(string during, Func<Task<T>> request)
@@ -133,7 +136,7 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
         T answer;
         try
         {
-            // Its disposal waits for a running callback.
+            // Disposing the registration waits for a running callback.
             using CancellationTokenRegistration alarm = silence.Token.Register(() =>
             {
                 late = 1;
@@ -151,7 +154,7 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
             Interlocked.Add(ref _overdue, -late);
         }
 
-        // After a request that failed, its caller reports how it went on.
+        // Report a recovery only after a success. After a failure, the caller reports what happens next.
         if (Volatile.Read(ref _overdue) == 0 && Interlocked.Exchange(ref _isReported, false) && late > 0)
         {
             Report($"answers again after {Options.Clock.GetElapsedTime(since).TotalSeconds:0.0} s");
@@ -210,7 +213,7 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
     public RunNotFoundException Lost(string run) =>
         new($"Run {run} is not in {Address}: it was deleted, or the file replaced, while it was written.");
 
-    /// <summary>Reads, and again if the connection or the file has changed meanwhile.</summary>
+    /// <summary>Runs a read, and repeats it if the connection was stale or the file has changed meanwhile.</summary>
     protected abstract Task<T> RepeatAsync<T>(Func<Task<T>> read);
 
     /// <summary>Throws if the store does not exist and the caller did not ask to create it.</summary>
@@ -229,7 +232,7 @@ internal sealed record DatabaseError(DatabaseErrorKind Kind, string Words)
     /// <summary>Whether the user lacks a right.</summary>
     public bool IsDenial { get; init; }
 
-    /// <summary>Whether an exception comes from the database or the way to it, and not from a bug.</summary>
+    /// <summary>Whether an exception comes from the database or the connection to it, and not from a bug.</summary>
     public static bool IsFailure(Exception e) =>
         e is not (StoreException or OperationCanceledException)
         && (e is InvalidDataException or TimeoutException or IOException or SocketException
@@ -245,7 +248,8 @@ internal sealed record DatabaseError(DatabaseErrorKind Kind, string Words)
             _ => null,
         };
 
-    /// <summary>The innermost cause of a failure, in plain words where those of the system mislead.</summary>
+    /// <summary>The innermost cause of a failure, reworded where the operating system's message is misleading.
+    /// </summary>
     public static string CauseOf(Exception exception) => Find<SocketException>(exception)?.SocketErrorCode switch
     {
         SocketError.HostNotFound or SocketError.TryAgain or SocketError.NoData => "its name does not resolve",

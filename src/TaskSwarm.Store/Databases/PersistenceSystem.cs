@@ -17,8 +17,8 @@ using TaskSwarm.Store.Tables;
 namespace TaskSwarm.Store.Databases;
 
 /// <summary>Akka.Persistence.Sql on a store's database, in an actor system that outlives those of runs.</summary>
-/// <remarks>Starting and stopping one takes longer than a short run, so a store that is closed leaves its system to
-/// the next.</remarks>
+/// <remarks>Starting and stopping an actor system takes longer than a short run, so a closed store returns its system
+/// to a pool.</remarks>
 internal sealed class PersistenceSystem : IEntityServiceInterceptor
 {
     private static readonly ConcurrentDictionary<(string Provider, string? Schema), ConcurrentStack<PersistenceSystem>>
@@ -79,7 +79,8 @@ internal sealed class PersistenceSystem : IEntityServiceInterceptor
         idle.Push(this);
     }
 
-    /// <summary>Makes a request of the plugin, unless the system has been returned.</summary>
+    /// <summary>Sends a request to the plugin; throws if <paramref name="user"/> has already returned this system.
+    /// </summary>
     public async Task<T> UseAsync<T>(Database user, Func<PersistenceSystem, Task<T>> request)
     {
         Interlocked.Increment(ref _unanswered);
@@ -96,8 +97,8 @@ internal sealed class PersistenceSystem : IEntityServiceInterceptor
             .RunWith(Sink.Seq<EventEnvelope>(), Actors);
     }
 
-    /// <summary>Verifies a row's serializer, and the constant that stands for a snapshot's time, which is too large for
-    /// a date.</summary>
+    /// <summary>Verifies a loaded row's serializer id. For a snapshot it also verifies the constant
+    /// <c>Database.Created</c>, and replaces it by 0, since it is too large for a date.</summary>
     public object EntityCreated(EntityCreatedEventData eventData, object entity)
     {
         // Akka's own serializer would create any type that a row names, so a store could run code.
@@ -133,7 +134,8 @@ internal sealed class PersistenceSystem : IEntityServiceInterceptor
     private static string Quote(string text) =>
         $"\"{string.Concat(text.Select(c => c is '"' or '\\' ? $"\\{c}" : $"{c}"))}\"";
 
-    /// <summary>Adds the server's limits to the plugin's statements, all of which are in transactions.</summary>
+    /// <summary>Prepends the <see cref="SilenceLimits"/> commands to the plugin's statements, all of which run in
+    /// transactions.</summary>
     private sealed class LimitsInterceptor(PersistenceSystem system) : CommandInterceptor
     {
         public override DbCommand CommandInitialized(CommandEventData eventData, DbCommand command)

@@ -27,8 +27,9 @@ internal sealed partial class PostgresDatabase : Database
 
     private const string IdleInTransactionTimeout = "25P03";
 
-    /// <summary>After a restart, each request that still holds an old connection fails once and marks the host as down
-    /// again. Beside a read, these are the two first queries of the read journal and the probe for a hang.</summary>
+    /// <summary>After a server restart, each request that still holds an old connection fails once and marks the host
+    /// as down again. Besides the read itself, these can be the read journal's first two queries and the probe for a
+    /// hang.</summary>
     private const int MaxReadAttempts = 5;
 
     private const string OurRelations = """
@@ -36,7 +37,8 @@ internal sealed partial class PostgresDatabase : Database
         WHERE n.nspname = @schema AND c.relname LIKE 'taskswarm\_%'
         """;
 
-    /// <summary>Servers before version 12 refuse the setting, and those on other systems log each use.</summary>
+    /// <summary>Whether the server supports <c>tcp_user_timeout</c>. Servers before version 12 refuse it, and those not
+    /// on Linux log each use.</summary>
     private const string HasUserTimeout =
         "SELECT current_setting('tcp_user_timeout', true) IS NOT NULL AND version() LIKE '%linux%'";
 
@@ -118,7 +120,7 @@ internal sealed partial class PostgresDatabase : Database
         }
         catch (PostgresException e) when (e.SqlState == PostgresErrorCodes.InsufficientPrivilege)
         {
-            // The functions of an earlier version still work.
+            // The trigger functions of an earlier version still work, so only a missing trigger is an error.
             if (!found.AreThere)
             {
                 throw Unrepaired(e);
@@ -126,8 +128,9 @@ internal sealed partial class PostgresDatabase : Database
         }
     }
 
-    /// <summary>No limit of the server applies if the writer's process is frozen, or if a pooler keeps its connection
-    /// alive. Its lock has blocked its own renewals, so it has waited for most of the expired lease.</summary>
+    /// <summary>Needed because no server timeout applies if the writer's process is frozen, or a pooler keeps its
+    /// connection alive. The writer's lock has blocked its own lease renewals, so its statement has been waiting for
+    /// most of the expired lease.</summary>
     public override async Task EvictWriterAsync(Session session, string run)
     {
         long? holder = await session.Sql(
@@ -164,11 +167,12 @@ internal sealed partial class PostgresDatabase : Database
         }
     }
 
-    /// <summary>The key is the id of the table's type, so stores in other schemas do not wait.</summary>
+    /// <summary>The lock's key is the OID of the table's row type, so stores in other schemas are not blocked.
+    /// </summary>
     public override Task LockInputsAsync(Session session) =>
         session.Sql("SELECT pg_advisory_xact_lock(pg_typeof(NULL::taskswarm_inputs)::oid::bigint)").RunAsync();
 
-    /// <summary>Its time grows with the size of the store.</summary>
+    /// <summary>Runs <c>VACUUM</c> without a timeout, since its time grows with the size of the store.</summary>
     public override async Task ReclaimAsync(Session session)
     {
         Statement vacuum = session.Sql($"VACUUM {string.Join(", ", TablesOf(await VersionAsync(session)))}");
@@ -196,7 +200,7 @@ internal sealed partial class PostgresDatabase : Database
         .Sql($"SELECT c.relname::text {OurRelations} AND c.relkind IN ('r', 'v', 'm', 'p', 'f')", InSchema)
         .TextsAsync();
 
-    /// <summary>Of several hosts, Npgsql leaves out one that failed for ten seconds, even if no other is up.</summary>
+    /// <summary>With several hosts, Npgsql skips a failed one for ten seconds, even if no other host is up.</summary>
     public override void ForgetFailedHosts() => (_source as NpgsqlMultiHostDataSource)?.ClearDatabaseStates();
 
     public override DatabaseError Explain(Exception exception)
@@ -243,8 +247,8 @@ internal sealed partial class PostgresDatabase : Database
 
     private Task<PostgresTriggers> TriggersAsync(Session session) => PostgresTriggers.ReadAsync(session, SchemaName!);
 
-    /// <summary>Runs are also corrected if the triggers are only old: a migration or a person may have restored them.
-    /// </summary>
+    /// <summary>Restores the triggers, and corrects the runs' epoch counts. Runs are corrected even if the triggers are
+    /// only outdated, since a migration or an administrator may have restored them after a gap.</summary>
     private async Task RestoreAsync(Session session)
     {
         await using DbTransaction transaction = await BeginSchemaChangeAsync(session);
@@ -257,7 +261,7 @@ internal sealed partial class PostgresDatabase : Database
         }
 
         await found.RestoreAsync(session);
-        int runs = await EpochCount.RepairAsync(session);
+        int runs = await UncountedEpochs.RepairAsync(session);
         await transaction.CommitAsync(session.Cancellation);
         HasUncountedEpochs = false;
         if (runs > 0 || !found.AreThere)
@@ -271,8 +275,8 @@ internal sealed partial class PostgresDatabase : Database
         + $"({denial?.MessageText ?? "the tables have another owner"}). Its runs can still be read. {HowToRepair}.",
         denial);
 
-    /// <summary>Whether a failure may come from an old connection, or from a host's old state, so that a new attempt
-    /// can succeed at once. A timeout would only be waited for again.</summary>
+    /// <summary>Whether a failure may come from a stale connection or a stale host state, so that an immediate retry
+    /// can succeed. Timeouts are excluded, since a retry would only wait again.</summary>
     private static bool MayBeStale(Exception exception) =>
         DatabaseError.Find<NpgsqlException>(exception) is { IsTransient: true } or { Message: NoSuitableHost }
             or { SqlState: IdleInTransactionTimeout }
@@ -280,7 +284,7 @@ internal sealed partial class PostgresDatabase : Database
 
     private DatabaseError Explain(PostgresException answer)
     {
-        // The server repeats a user's name that it refuses, and may have shortened it.
+        // The server's message repeats a refused user name, possibly truncated, and that name may contain a password.
         string words = answer.SqlState.StartsWith("28", StringComparison.Ordinal)
             && Address.Postgres!.Username?.Contains(':', StringComparison.Ordinal) == true
                 ? "the user is refused (its name has a colon; do not escape the one before a password)"
@@ -294,16 +298,17 @@ internal sealed partial class PostgresDatabase : Database
             PostgresErrorCodes.DiskFull => new(DatabaseErrorKind.Transient, "the server's disk is full"),
             PostgresErrorCodes.DataCorrupted or PostgresErrorCodes.IndexCorrupted =>
                 new(DatabaseErrorKind.Corrupt, $"the server reports damaged data ({words})"),
-            _ when IsPassing(answer.SqlState) => new(DatabaseErrorKind.Transient, $"the server says: {words}"),
+            _ when IsTransientState(answer.SqlState) => new(DatabaseErrorKind.Transient, $"the server says: {words}"),
             _ => new(DatabaseErrorKind.Permanent, $"the server says: {words}"),
         };
     }
 
     /// <summary>Whether an error is temporary: connections, resources, locks, shutdowns.</summary>
-    private static bool IsPassing(string state) =>
+    private static bool IsTransientState(string state) =>
         state[..2] is "08" or "40" or "53" or "55" or "57" or "58" or "25";
 
-    /// <summary>A table or a function, unless it is qualified or quoted. Triggers and indexes take no schema.</summary>
+    /// <summary>Matches the unqualified, unquoted name of one of our tables or functions. Names of triggers and indexes
+    /// take no schema.</summary>
     [GeneratedRegex("""
         (?<![\w.'"]) taskswarm_(?:blobs|chunks|inputs|jobs|journal|layouts|pieces|results|runs|schema|snapshots)\b
         | (?<=FUNCTION\ (?:IF\ EXISTS\ )?) taskswarm_\w+

@@ -3,13 +3,14 @@ using TaskSwarm.Store.Tables;
 namespace TaskSwarm.Store.Databases;
 
 /// <summary>The triggers of a PostgreSQL store, and the state in which they were found.</summary>
-/// <remarks>They lock the run's row, so a writer that takes the run over waits for a running commit. They find that
-/// row in the schema of their own table, whatever the <c>search_path</c> is, and also after the schema is renamed.
-/// </remarks>
+/// <remarks>The triggers lock the run's row, so a writer that takes the run over waits for a running commit. They look
+/// for that row in the schema of their own table, whatever the <c>search_path</c> is, and also after the schema is
+/// renamed.</remarks>
 /// <param name="Version">The schema version of the store.</param>
-/// <param name="CountsEpochs">Whether the journal has its trigger, of any version, and that is enabled.</param>
-/// <param name="FencesSnapshots">The same for the snapshots.</param>
-/// <param name="AreQualified">Whether both functions are those of this program. Earlier ones follow the path.</param>
+/// <param name="CountsEpochs">Whether the journal has an enabled trigger, of any version.</param>
+/// <param name="FencesSnapshots">Whether the snapshot table has an enabled trigger.</param>
+/// <param name="AreQualified">Whether both trigger functions are of this version, which qualifies table names. Earlier
+/// ones use the <c>search_path</c>.</param>
 /// <param name="AreOwned">Whether the user has the rights of the journal's owner.</param>
 internal sealed record PostgresTriggers(
     long Version, bool CountsEpochs, bool FencesSnapshots, bool AreQualified, bool AreOwned)
@@ -59,7 +60,8 @@ internal sealed record PostgresTriggers(
           FOR EACH ROW EXECUTE FUNCTION taskswarm_snapshots_fence();
         """;
 
-    /// <summary>If an administrator repairs the store, its owner must still be able to migrate it.</summary>
+    /// <summary>Gives the trigger functions to the owner of the tables, who must still be able to migrate the store
+    /// after an administrator has repaired it.</summary>
     private const string ToOwner = """
         DO $owner$
         DECLARE former record;
@@ -75,8 +77,8 @@ internal sealed record PostgresTriggers(
 
     public bool AreThere => CountsEpochs && FencesSnapshots;
 
-    /// <summary>Whether a writer has to restore the triggers, or can update them. Those of another version are left to
-    /// its migration.</summary>
+    /// <summary>Whether a trigger is missing, or is outdated and this user may update it. A store of another schema
+    /// version is left to its migration.</summary>
     public bool NeedRepair => Version == Database.SchemaVersion && (!AreThere || (AreOwned && !AreQualified));
 
     public static async Task<PostgresTriggers> ReadAsync(Session session, string schema) => (await session.Sql(

@@ -6,8 +6,9 @@ internal static class RetryPolicy
     private const double FirstPauseMillis = 50;
     private const double LongestPauseMillis = 2000;
 
-    /// <summary>The pause before the next attempt; null to give up. The last attempt is made at the limit. Consecutive
-    /// failures count from 1, and the time from the first of them.</summary>
+    /// <summary>The pause before the next attempt; null to give up. The last attempt is made at the timeout.
+    /// <paramref name="failures"/> counts consecutive failures from 1, and <paramref name="elapsed"/> is the time since
+    /// the first of them.</summary>
     public static TimeSpan? PauseAfter(DatabaseErrorKind error, int failures, TimeSpan elapsed, TimeSpan timeout)
     {
         if (error is DatabaseErrorKind.Permanent or DatabaseErrorKind.Corrupt || elapsed >= timeout)
@@ -19,13 +20,14 @@ internal static class RetryPolicy
         return TimeSpan.FromMilliseconds(Math.Min(backoff, (timeout - elapsed).TotalMilliseconds));
     }
 
-    /// <summary>Repeats a short request of a writer.</summary>
+    /// <summary>Runs a writer's short request, with retries.</summary>
     /// <exception cref="StoreException">The request was given up.</exception>
     public static Task<T> RetryAsync<T>(
         this Database database, string during, Func<Session, Task<T>> request, CancellationToken stop) =>
         database.AttemptAsync(during, _ => database.RequestAsync(during, request, stop), stop);
 
-    /// <summary>Repeats a write, which is told whether it has failed before, and keeps the user informed.</summary>
+    /// <summary>Runs a write with retries, and reports failures and the recovery to the user.
+    /// <paramref name="attempt"/> is told whether it is a retry.</summary>
     /// <exception cref="StoreException">The write was given up.</exception>
     public static async Task<T> AttemptAsync<T>(
         this Database database, string during, Func<bool, Task<T>> attempt, CancellationToken stop)

@@ -168,8 +168,8 @@ internal static class PostgresSchema
     private static string Uncompressed(string table, string column) =>
         $"ALTER TABLE {table} ALTER COLUMN {column} SET STORAGE EXTERNAL;";
 
-    /// <summary>A new table is accessible only to its owner, so all users of the old tables get the same rights on
-    /// it.</summary>
+    /// <summary>Gives a new table the same grants as the existing tables. By default only its owner could use it.
+    /// </summary>
     private static string Grants(string table) => $"""
         DO $grants$
         DECLARE former record;

@@ -12,11 +12,11 @@ internal sealed partial class SearchPath
 
     private string User { get; init; } = "";
 
-    /// <summary>The schemas of the setting that the user may use, in its order.</summary>
+    /// <summary>The schemas on the path that exist and that the user may use, in path order.</summary>
     private string[] Usable { get; init; } = [];
 
-    /// <summary>Whether the address or <c>PGOPTIONS</c> has set the path, and tables can be created at its start.
-    /// </summary>
+    /// <summary>Whether the client has set the path (in the address or <c>PGOPTIONS</c>), and may create tables in its
+    /// first schema.</summary>
     private bool AsksForFirst { get; init; }
 
     /// <summary>The schemas of the whole database that hold a store.</summary>
@@ -42,9 +42,10 @@ internal sealed partial class SearchPath
 
     public static string Quote(string name) => $"\"{name.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
 
-    /// <summary>The schema that holds the store, or is to hold it; null if a reader has none to look at. The user is
-    /// told of a store that they may have meant instead.</summary>
-    /// <exception cref="StoreException">The store's schema is denied, or there is none to create it in.</exception>
+    /// <summary>The schema that holds the store, or in which to create it; null if there is none and the store is only
+    /// read. If the user may have meant a store in another schema, a note says so.</summary>
+    /// <exception cref="StoreException">The user may not use the store's schema, or there is no schema in which to
+    /// create the store.</exception>
     public string? Choose(Database database)
     {
         bool mayCreate = database.Options.CreateIfMissing;
@@ -72,7 +73,7 @@ internal sealed partial class SearchPath
             return WithoutStore(database, first);
         }
 
-        // The default path begins with the user's own schema, so that says nothing of where the store is meant to be.
+        // The default path begins with the user's own schema, so that schema being first is not a choice of the user.
         if (found == first || first == User)
         {
             return found;
@@ -106,8 +107,9 @@ internal sealed partial class SearchPath
         return first;
     }
 
-    /// <summary>Whether a schema that is not usable needs a note. The default path names the user's own, which few
-    /// have, and one with a store has its own note.</summary>
+    /// <summary>Whether to tell the user that an unusable schema on the path was skipped. Not for the user's own
+    /// schema, which is on the default path and seldom exists, nor for a schema with a store, which has its own note.
+    /// </summary>
     private bool IsPassedOver(string schema) => schema != User && schema != "pg_temp" && !Stores.Contains(schema);
 
     /// <summary>The schemas of the setting, as the server reads them.</summary>

@@ -3,11 +3,11 @@ using System.Globalization;
 
 namespace TaskSwarm.Store.Databases;
 
-/// <summary>The statements of one request.</summary>
+/// <summary>The context in which the SQL statements of one request run.</summary>
 /// <param name="Database">The database.</param>
 /// <param name="During">What the request is part of, such as "while runs were listed".</param>
-/// <param name="Connection">Null for a reader, whose statements each take one from the driver's pool, and throw the
-/// store's exceptions.</param>
+/// <param name="Connection">The connection. If null, each statement takes one from the driver's pool, and translates
+/// errors into the store's exceptions.</param>
 /// <param name="Cancellation">Cancels the request.</param>
 internal sealed record Session(
     Database Database, string During, DbConnection? Connection, CancellationToken Cancellation)
@@ -24,7 +24,7 @@ internal sealed record Session(
     public Task<T> QueryAsync<T>(Func<PersistenceSystem, Task<T>> query) =>
         Database.ReadAsync(During, () => Database.AskAsync(During, query, Cancellation));
 
-    /// <summary>Reads a part of a run, and reports values that make no sense as its damage.</summary>
+    /// <summary>Reads a part of a run, and reports invalid values as a <see cref="StoreCorruptException"/>.</summary>
     public async Task<T> VerifyAsync<T>(string run, string place, Func<Task<T>> read)
     {
         try
@@ -48,8 +48,8 @@ internal sealed record Statement(Session Session, string Text, (string Name, obj
 {
     public bool IsUnlimited { get; init; }
 
-    /// <summary>The query that is sent ahead of the statement; null for none. <c>VACUUM</c> must be sent alone.
-    /// </summary>
+    /// <summary>The query that sets the <see cref="SilenceLimits"/> before the statement; null for none, as for
+    /// <c>VACUUM</c>, which must be sent alone.</summary>
     private string? LimitsQuery => Session.Database.Limits switch
     {
         SilenceLimits limits when !IsUnlimited => Session.MayIdle ? limits.QueryAllowingIdle : limits.Query,
@@ -85,7 +85,7 @@ internal sealed record Statement(Session Session, string Text, (string Name, obj
             rows.Add(read(reader));
         }
 
-        // Disposal would swallow a connection that breaks before the commit is confirmed.
+        // Close explicitly: disposal would hide the error of a connection that breaks before the commit is confirmed.
         await reader.CloseAsync();
         return rows;
     });

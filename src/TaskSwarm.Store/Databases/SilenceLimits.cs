@@ -2,8 +2,8 @@ using Npgsql;
 
 namespace TaskSwarm.Store.Databases;
 
-/// <summary>Settings by which PostgreSQL and its client notice that the other has vanished, and close the connection.
-/// </summary>
+/// <summary>The timeouts and TCP keepalives by which PostgreSQL and its client notice that the other side is gone, and
+/// close the connection.</summary>
 /// <remarks>The server's settings are sent with each statement, and last for its transaction. A pooler such as
 /// PgBouncer refuses them as options of a connection, and would pass those of a session on to other clients.
 /// A lost host's connections that are in no transaction hold no locks, and stay open until the server's own
@@ -32,7 +32,7 @@ internal sealed class SilenceLimits
     {
         Millis = (int)Math.Clamp(lease.TotalMilliseconds, ShortestMillis, LongestMillis);
 
-        // Only TCP tells a lost host from a slow one in the middle of a statement.
+        // In the middle of a statement, only TCP can distinguish a lost host from a slow one.
         List<Setting> ofHost =
             [new("tcp_keepalives_idle", KeepaliveIdle), new("tcp_keepalives_interval", KeepaliveInterval)];
         if (hasUserTimeout)
@@ -52,10 +52,10 @@ internal sealed class SilenceLimits
     /// <summary>Sets the limits for the statements that are sent with it, and returns one row.</summary>
     public string Query { get; }
 
-    /// <summary>The same for a transaction that may wait for as long as its client's host is alive.</summary>
+    /// <summary>Like <see cref="Query"/>, but without the limit on idle time in a transaction.</summary>
     public string QueryAllowingIdle { get; }
 
-    /// <summary>Sets the limits without returning a row, but only after <c>BEGIN</c>.</summary>
+    /// <summary>Sets the limits without returning a row; valid only within a transaction.</summary>
     public string Commands { get; }
 
     /// <summary>Turns on the client's keepalive, unless the address has settings for it.</summary>

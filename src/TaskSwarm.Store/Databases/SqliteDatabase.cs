@@ -47,7 +47,7 @@ internal sealed class SqliteDatabase(StoreAddress address, StoreOptions options)
         }
         catch
         {
-            // Close pooled connections: the next inspection of the file would drop their locks.
+            // Close pooled connections now, since the next inspection of the file would drop their POSIX locks.
             Reopen();
             throw;
         }
@@ -92,7 +92,7 @@ internal sealed class SqliteDatabase(StoreAddress address, StoreOptions options)
             }
             catch (Exception e) when (e is not OperationCanceledException && Stamp() != before)
             {
-                // A read of the next state may succeed.
+                // The file has changed during the read, so try again.
             }
         }
 
@@ -116,8 +116,8 @@ internal sealed class SqliteDatabase(StoreAddress address, StoreOptions options)
         SqliteException cause => Classify(cause),
     };
 
-    /// <summary>A commit in the mode FULL frees all pages at once; incremental_vacuum searches the free list for each,
-    /// which takes quadratic time.</summary>
+    /// <summary>Switches briefly to <c>auto_vacuum = FULL</c>, which frees all pages at once. <c>incremental_vacuum</c>
+    /// searches the free list for each page, which takes quadratic time.</summary>
     public override Task ReclaimAsync(Session session) => session
         .Sql("PRAGMA auto_vacuum = FULL; PRAGMA auto_vacuum = INCREMENTAL; PRAGMA wal_checkpoint(TRUNCATE)").RunAsync();
 
@@ -288,7 +288,7 @@ internal sealed class SqliteDatabase(StoreAddress address, StoreOptions options)
         _ => new(DatabaseErrorKind.Permanent, cause.Message),
     };
 
-    /// <summary>The first connection has the provider load the library.</summary>
+    /// <summary>Loads SQLite's native library by creating a connection object; false if that fails.</summary>
     private static bool LoadLibrary()
     {
         try

@@ -33,7 +33,8 @@ internal static class SqliteFiles
     private const int HeadSize = 100;
     private const int ApplicationIdOffset = 68;
 
-    /// <summary>As in Linux; more links than these are a loop, which opening the file reports.</summary>
+    /// <summary>The most symbolic links to follow, as in Linux. More indicate a loop, which opening the file then
+    /// reports.</summary>
     private const int MaxLinks = 40;
 
     private static ReadOnlySpan<byte> JournalMagic => [0xd9, 0xd5, 0x05, 0xf9, 0x20, 0xa1, 0x63, 0xd7];
@@ -53,7 +54,7 @@ internal static class SqliteFiles
         int links = 0;
         return OperatingSystem.IsWindows() ? path : Follow(path);
 
-        // The folder comes first, since ".." in a link counts from where the link really is.
+        // Resolves the parent folder first, since ".." in a link is relative to the link's real location.
         string Follow(string full)
         {
             if (Path.GetDirectoryName(full) is not string parent)
@@ -147,7 +148,7 @@ internal static class SqliteFiles
         }
         catch (FileNotFoundException)
         {
-            // Its writer has just finished, so what was read of the database before may be out of date too.
+            // The journal's writer has just finished, so the header that was read before may be out of date.
             return true;
         }
     }

@@ -2,14 +2,15 @@ using Npgsql;
 
 namespace TaskSwarm.Store.Databases;
 
-/// <summary>Tells a store that is slow from one that this process cannot reach.</summary>
+/// <summary>Tests whether this process can reach a store, to distinguish a slow store from an unreachable one.
+/// </summary>
 internal static class StoreProbe
 {
-    /// <summary>Stands in for an unlimited <c>connect_timeout</c>.</summary>
+    /// <summary>The timeout to use if <c>connect_timeout</c> is unlimited.</summary>
     private const int LimitSeconds = 10;
 
-    /// <summary>Whether the server answers on a new connection, whatever is locked. A file counts as reachable.
-    /// </summary>
+    /// <summary>Whether the server answers a query that needs no locks, on a new connection. An SQLite file always
+    /// counts as reachable.</summary>
     public static async Task<bool> ReachesAsync(StoreAddress address)
     {
         if (address.Postgres is null)
@@ -29,7 +30,7 @@ internal static class StoreProbe
             await using NpgsqlDataSource source = new NpgsqlDataSourceBuilder(settings.ConnectionString)
                 .ConfigureTypeLoading(static types => types.EnableTypeLoading(false)).Build();
 
-            // A pooler accepts connections even without its server.
+            // Send a query, since a pooler accepts connections even while its server is down.
             await using NpgsqlCommand query = source.CreateCommand("SELECT 1");
             await query.ExecuteNonQueryAsync();
             return true;

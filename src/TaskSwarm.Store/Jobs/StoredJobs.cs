@@ -5,9 +5,9 @@ using TaskSwarm.Store.Tables;
 
 namespace TaskSwarm.Store.Jobs;
 
-/// <summary>The jobs in a store that has been migrated, as one queue sees them.</summary>
-/// <remarks>Each commit advances the store's sequence number from the value that this writer knows. So a former queue
-/// that has missed a commit of its successor cannot write, as in a journal.</remarks>
+/// <summary>One queue's access to the jobs in a database, whose schema must already be migrated.</summary>
+/// <remarks>Each commit advances the store's sequence number by compare-and-swap. This fences off a former queue: once
+/// it has missed a commit of its successor, it cannot write.</remarks>
 internal sealed class StoredJobs(Database database) : IJobStore
 {
     private const string Sequence = "sequence";
@@ -29,7 +29,8 @@ internal sealed class StoredJobs(Database database) : IJobStore
 
     public Task<List<JobRecord>> TakeOverAsync() => UseAsync(Reading, async session =>
     {
-        // The number first: if a change comes in between, the next commit of this writer fails.
+        // Read the sequence number first: if another queue commits between the two reads, this writer's next commit
+        // fails.
         byte[]? found = await ClusterValues.FindAsync(session, Sequence);
         _sequence = found is null ? 0 : BinaryPrimitives.ReadInt64BigEndian(found);
         return await session.Sql($"{Records} WHERE is_open = 1 ORDER BY number").RowsAsync(RecordOf);
@@ -70,7 +71,7 @@ internal sealed class StoredJobs(Database database) : IJobStore
                 return KeyValuePair.Create(trial, result);
             }));
 
-    /// <summary>The next change that a version with format 4 has left in the journal; null if there is none.</summary>
+    /// <summary>The next job change that store format 4 has left in the journal; null if there is none.</summary>
     public Task<JournalChange?> NextInJournalAsync(long after) => UseAsync(Reading, session => session.Sql(
         """
         SELECT sequence_number, created, message FROM taskswarm_journal
@@ -91,7 +92,8 @@ internal sealed class StoredJobs(Database database) : IJobStore
         }
     });
 
-    /// <summary>The id of a detached run is also that of its job, and no run has a colon.</summary>
+    /// <summary>The key of a job's input. The prefix keeps it apart from the input of its detached run, which has the
+    /// same id; run ids have no colon.</summary>
     private static string OwnerOf(string job) => $"job:{job}";
 
     private static JobRecord RecordOf(DbDataReader row)
@@ -101,7 +103,7 @@ internal sealed class StoredJobs(Database database) : IJobStore
         return new JobRecord(job, Unseal(job, row.GetValue(1) as byte[]), stamp?.Length ?? 0);
     }
 
-    /// <summary>A value in packed form, after a checksum that also covers the key of its row.</summary>
+    /// <summary>Compresses a value, and prepends a checksum that also covers the key of its row.</summary>
     private static byte[] Seal(string key, byte[] value)
     {
         byte[] stored = Packing.Pack(value, Checksum.Size);
@@ -169,7 +171,8 @@ internal sealed class StoredJobs(Database database) : IJobStore
         }
     }
 
-    /// <summary>Takes one sequence number, and one for each result, which keeps their order.</summary>
+    /// <summary>Commits a change. It uses one sequence number, plus one for each result to record the results' order.
+    /// </summary>
     private Task<long> CommitAsync(int results, Func<Session, Task> write) => UseAsync(Writing, async session =>
     {
         long next = _sequence + 1 + results;
@@ -196,10 +199,12 @@ internal sealed class StoredJobs(Database database) : IJobStore
         }
     });
 
-    /// <summary>On another thread, since SQLite blocks the one that calls it, and the caller is an actor.</summary>
+    /// <summary>Runs a request on another thread, since SQLite blocks the calling thread and the caller is an actor.
+    /// </summary>
     private Task<T> UseAsync<T>(string during, Func<Session, Task<T>> request) =>
         Task.Run(() => database.ReadAsync(during, () => database.RequestAsync(during, request, default)));
 }
 
-/// <summary>A row of the journal, written at a time in ticks of UTC.</summary>
+/// <summary>A job change in the journal of store format 4. <paramref name="Ticks"/> is the time at which it was
+/// written, in UTC.</summary>
 internal sealed record JournalChange(long Sequence, long Ticks, byte[] Content);

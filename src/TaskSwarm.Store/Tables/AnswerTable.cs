@@ -4,15 +4,15 @@ using TaskSwarm.Store.Writing;
 
 namespace TaskSwarm.Store.Tables;
 
-/// <summary>The answers that a run has got from outside. Each batch is a blob of the run, beside its description and
-/// its ending, so it is checked and deleted like those.</summary>
+/// <summary>The answers that a run has received from outside services. Each batch is a blob of the run, and is verified
+/// and deleted like its description and ending.</summary>
 internal static class AnswerTable
 {
     private const string Prefix = "answers-";
 
     public static string NewName() => Prefix + Guid.NewGuid().ToString("N");
 
-    /// <summary>Adds a batch; a repetition changes nothing.</summary>
+    /// <summary>Adds a batch. Idempotent.</summary>
     /// <exception cref="StoreException">The run has another writer, whose answers may differ.</exception>
     public static async Task<bool> AddAsync(Session session, string run, Owner owner, string name, byte[] batch)
     {

@@ -1,15 +1,18 @@
 namespace TaskSwarm.Store.Tables;
 
-/// <summary>Content-defined chunking with a gear hash: a value is cut where its last 64 bytes say so. Values that
-/// contain the same file therefore have the same chunks within it, whatever stands before it.</summary>
-/// <remarks>Other constants would still read every store, but share nothing with what it already has.</remarks>
+/// <summary>Content-defined chunking with a gear hash: a value is cut wherever the hash of the last 64 bytes matches a
+/// pattern. Values that contain the same file therefore share the chunks within that file, whatever precedes it.
+/// </summary>
+/// <remarks>With other constants every store would stay readable, but new inputs would share no chunks with the stored
+/// ones.</remarks>
 internal static class Chunks
 {
     public const int MaxBytes = 256 << 10;
 
     private const int MinBytes = 8 << 10;
 
-    /// <summary>One place in 32,768 is a boundary. The highest bits depend on the most bytes.</summary>
+    /// <summary>The mask of the 15 hash bits that are zero at a cut, so one position in 32,768 qualifies. The highest
+    /// bits are used because they depend on the most bytes.</summary>
     private const ulong Boundary = ulong.MaxValue << (64 - 15);
 
     private static readonly ulong[] Gear = [.. Enumerable.Range(1, 256).Select(SplitMix)];

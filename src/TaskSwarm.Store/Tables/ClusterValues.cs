@@ -2,8 +2,8 @@ using TaskSwarm.Store.Databases;
 
 namespace TaskSwarm.Store.Tables;
 
-/// <summary>Small values by which the nodes of a cluster recognise their store and each other. They are blobs under an
-/// id that no run can have, which older versions pass over.</summary>
+/// <summary>Small named values that a cluster keeps in its store: the store's id, the lease and the jobs' sequence
+/// number. They are blobs under an id that no run can have, so older versions ignore them.</summary>
 internal static class ClusterValues
 {
     private const string Run = "taskswarm:cluster";
@@ -13,7 +13,8 @@ internal static class ClusterValues
         .Sql("SELECT content FROM taskswarm_blobs WHERE run = @run AND name = @name", ("run", Run), ("name", name))
         .RowAsync(static row => row.Bytes(0));
 
-    /// <summary>Writes a value, unless another process has changed it since it was found.</summary>
+    /// <summary>Compare-and-swap: writes a value, unless the stored one differs from <paramref name="found"/>.
+    /// </summary>
     public static async Task<bool> TrySwapAsync(Session session, string name, byte[]? found, byte[] value) =>
         await session.Sql(
             """

@@ -7,26 +7,27 @@ namespace TaskSwarm.Store.Tables;
 /// <summary>Follows the chain of a run's epochs, for a fork through its parents, and verifies the checksums.</summary>
 internal static class EpochChain
 {
-    /// <summary>Few, since a row can have 32 MB.</summary>
+    /// <summary>Rows per query; few, since a row can have 32 MB.</summary>
     private const int PageRows = 8;
 
-    /// <summary>The runs that hold a run's epochs, oldest first, each with its range of epochs.</summary>
-    public static async Task<List<Stretch>> StretchesAsync(Session session, string runId)
+    /// <summary>The runs that hold a run's epochs (its ancestors and itself), oldest first, each with its range of
+    /// epochs.</summary>
+    public static async Task<List<EpochRange>> RangesAsync(Session session, string runId)
     {
-        var stretches = new List<Stretch>();
+        var ranges = new List<EpochRange>();
         RunRow row = await RunTable.RequireAsync(session, runId);
         long to = row.Record.Epochs;
         while (true)
         {
             // If the parent itself forked after this run's fork epoch, none of its own epochs are shared.
-            if (row.ForkEpoch < to || stretches.Count == 0)
+            if (row.ForkEpoch < to || ranges.Count == 0)
             {
-                stretches.Insert(0, new Stretch(row, to));
+                ranges.Insert(0, new EpochRange(row, to));
             }
 
             if (row.Record.Parent is null)
             {
-                return stretches;
+                return ranges;
             }
 
             to = Math.Min(to, row.ForkEpoch);
@@ -40,8 +41,8 @@ internal static class EpochChain
         }
     }
 
-    /// <summary>The chain after an epoch, which may belong to a parent; after the fork epoch, the run's genesis.
-    /// </summary>
+    /// <summary>The state of the checksum chain after an epoch, which may be one of a parent's. At the fork epoch, the
+    /// checksum is the run's genesis.</summary>
     public static async Task<ChainLink> LinkAsync(Session session, RunRow row, long epoch)
     {
         if (epoch > row.ForkEpoch)
@@ -59,15 +60,16 @@ internal static class EpochChain
         return epoch == row.ForkEpoch ? new ChainLink(row.Genesis, inherited.Events) : inherited;
     }
 
-    /// <summary>The checksum to which a run's snapshot is bound: its epoch's, or the genesis of a fork that took it
-    /// while it repeated the epochs of its parent.</summary>
+    /// <summary>The checksum to which a snapshot is bound: that of its epoch, or the run's genesis if a fork took the
+    /// snapshot while it replayed its parent's epochs.</summary>
     public static async Task<byte[]> SnapshotSumAsync(Session session, RunRow row, long epoch) =>
         (await LinkAsync(session, row, Math.Max(epoch, row.ForkEpoch))).Sum;
 
-    /// <summary>The epochs of a stretch, from one on, verified.</summary>
-    public static async IAsyncEnumerable<EpochBlock> ReadAsync(Session session, Stretch stretch, long from)
+    /// <summary>Reads and verifies a range of epochs through the persistence plugin, starting at epoch
+    /// <paramref name="from"/>.</summary>
+    public static async IAsyncEnumerable<EpochBlock> ReadAsync(Session session, EpochRange range, long from)
     {
-        (RunRow row, long last) = stretch;
+        (RunRow row, long last) = range;
         long next = Math.Max(from, row.ForkEpoch + 1);
         ChainLink head = await LinkAsync(session, row, next - 1);
         var page = new Queue<EventEnvelope>();
@@ -100,10 +102,10 @@ internal static class EpochChain
         }
     }
 
-    /// <summary>All epochs of a stretch, verified, by the catalogue's statements.</summary>
-    public static async IAsyncEnumerable<EpochBlock> ScanAsync(Session session, Stretch stretch)
+    /// <summary>Reads and verifies a whole range of epochs by plain SQL.</summary>
+    public static async IAsyncEnumerable<EpochBlock> ScanAsync(Session session, EpochRange range)
     {
-        (RunRow row, long last) = stretch;
+        (RunRow row, long last) = range;
         ChainLink head = await LinkAsync(session, row, row.ForkEpoch);
         for (long epoch = row.ForkEpoch + 1; epoch <= last; epoch++)
         {
@@ -132,7 +134,8 @@ internal static class EpochChain
             var block => block,
         });
 
-    /// <summary>Verifies the number of epochs against the run's row, and its own epochs from one on.</summary>
+    /// <summary>Verifies that the run has as many epochs as its row says, and verifies its own epochs starting at
+    /// <paramref name="from"/>.</summary>
     /// <returns>The end of the chain.</returns>
     public static async Task<ChainLink> CheckTailAsync(Session session, RunRow row, long from)
     {
@@ -162,8 +165,8 @@ internal static class EpochChain
         return head;
     }
 
-    /// <summary>An unsealed run with the time and the events of its last epoch, and with the digest if its writer died.
-    /// </summary>
+    /// <summary>Fills in an unsealed run's simulated time and event count from its last epoch, and also the digest if
+    /// its writer died.</summary>
     public static async Task<RunRecord> WithProgressAsync(Session session, RunRecord run)
     {
         if (run.EndedAt is not null || run.Epochs == 0)
@@ -190,7 +193,7 @@ internal static class EpochChain
         }
         catch (Exception e) when (e is RunNotFoundException or StoreCorruptException or InvalidDataException)
         {
-            // The run's row is sound; whoever reads its epochs reports their damage.
+            // The run's row is intact; damaged epochs are reported when they are read.
             return run;
         }
     }
@@ -200,11 +203,12 @@ internal static class EpochChain
             ?? throw session.Damaged(row.Id, $"its parent {row.Record.Parent} is missing");
 }
 
-/// <summary>The chain of a run after an epoch.</summary>
+/// <summary>The state of a run's checksum chain after an epoch.</summary>
 /// <param name="Sum">The checksum that the next epoch continues.</param>
-/// <param name="Events">Number of events up to there.</param>
-/// <param name="Sequence">The last sequence number of the run's own journal up to there.</param>
+/// <param name="Events">Number of events up to and including the epoch.</param>
+/// <param name="Sequence">The last sequence number of the run's own journal at that epoch.</param>
 internal sealed record ChainLink(byte[] Sum, long Events, long Sequence = 0);
 
-/// <summary>The epochs of a run's own journal, from its fork epoch up to and including <c>To</c>.</summary>
-internal sealed record Stretch(RunRow Row, long To);
+/// <summary>The range of epochs in one run's own journal: those after its fork epoch, up to and including <c>To</c>.
+/// </summary>
+internal sealed record EpochRange(RunRow Row, long To);

@@ -4,9 +4,10 @@ using TaskSwarm.Store.Databases;
 
 namespace TaskSwarm.Store.Tables;
 
-/// <summary>The inputs of jobs and runs, as lists of <see cref="Chunks"/> that the store holds once each.</summary>
-/// <remarks>Inputs are added and deleted in the transaction that adds or deletes their owner, and under one lock:
-/// otherwise a chunk could go with its last owner just as a new one has found it to be there.</remarks>
+/// <summary>The inputs of jobs and runs, as lists of <see cref="Chunks"/>. Each distinct chunk is stored once.
+/// </summary>
+/// <remarks>Inputs are added and deleted in the same transaction as their owner, and under one lock. Otherwise a chunk
+/// could be deleted with its last owner just as a new owner reuses it.</remarks>
 internal static class InputTable
 {
     /// <summary>The schema version that added the tables.</summary>
@@ -20,7 +21,8 @@ internal static class InputTable
     {
         await session.Database.LockInputsAsync(session);
 
-        // Chunks have all sizes, and the shared pool would keep a buffer of each for every thread.
+        // One buffer of its own: chunks vary in size, and the shared pool would keep a buffer of each size for every
+        // thread.
         byte[] scratch = new byte[Packing.ScratchBytes(Math.Min(input.Length, Chunks.MaxBytes))];
         int number = 0;
         long bytes = 0;
@@ -41,7 +43,7 @@ internal static class InputTable
                 number++;
             }
 
-            // The update is for a damaged chunk, which a new owner must not inherit.
+            // The update replaces a damaged chunk, so that the new owner does not inherit it.
             await session.Sql(
                 $"""
                 INSERT INTO taskswarm_chunks AS known(id, content) VALUES {string.Join(", ", distinct.Values)}
@@ -88,7 +90,7 @@ internal static class InputTable
         return Checksum.Equal(InputStamp.Of(input).Sum, stamp.Sum) ? input : throw Differs();
     }
 
-    /// <summary>Deletes the input of a run or job, if it has one, with the chunks that no other has.</summary>
+    /// <summary>Deletes the input of a run or job, if it has one, with the chunks that no other input uses.</summary>
     public static async Task DeleteAsync(Session session, string owner)
     {
         if (await session.Database.VersionAsync(session) < FirstVersion)
@@ -110,18 +112,18 @@ internal static class InputTable
     private static InvalidDataException Differs() => new("its input differs from what was written");
 }
 
-/// <summary>What a row holds instead of an input that is stored in chunks.</summary>
+/// <summary>The length and checksum that a row holds instead of an input that is stored in chunks.</summary>
 /// <remarks>Layout: <see cref="Mark"/>, the length in bytes (4, little endian), the checksum (16).</remarks>
 internal sealed record InputStamp(int Length, byte[] Sum)
 {
-    /// <summary>Stands where other values name their method of compression.</summary>
+    /// <summary>The first byte. In other packed values that byte is the compression method.</summary>
     private const byte Mark = 3;
     private const int SumOffset = 1 + sizeof(int);
 
     public static InputStamp Of(ReadOnlySpan<byte> input) =>
         new(input.Length, new Checksum("input-1").Add(input).Finish());
 
-    /// <summary>The stamp that a packed value is; null if it is something else.</summary>
+    /// <summary>Parses a packed value as a stamp; null if it is not one.</summary>
     public static InputStamp? In(ReadOnlySpan<byte> packed) =>
         packed.Length == SumOffset + Checksum.Size && packed[0] == Mark
             ? new(BinaryPrimitives.ReadInt32LittleEndian(packed[1..]), packed[SumOffset..].ToArray())

@@ -3,15 +3,16 @@ using TaskSwarm.Store.Writing;
 
 namespace TaskSwarm.Store.Tables;
 
-/// <summary>What the catalogue looks up in the journal. Sequence numbers begin with 1 in each run, also in a fork, and
-/// run ahead of its epochs by one for each writer that has taken over.</summary>
+/// <summary>Plain SQL queries of the journal. Sequence numbers start at 1 in each run, even in a fork. Each writer that
+/// takes the run over uses one extra number, so they can run ahead of the epochs.</summary>
 internal static class JournalTable
 {
-    /// <summary>One of a run's own epochs, not verified, after a sequence number.</summary>
+    /// <summary>Finds one of a run's own epochs among the rows after the sequence number <paramref name="after"/>,
+    /// without verifying it.</summary>
     public static Task<EpochRow> FindAsync(Session session, RunRow row, long epoch, long after = 0) =>
         session.VerifyAsync(row.Id, $" at epoch {epoch}", async () =>
         {
-            // It would have this sequence number if the run had had a single writer.
+            // Start at the sequence number that the epoch would have if the run had had a single writer.
             EpochRow? found = await FirstEpochFromAsync(session, row.Id, Math.Max(epoch - row.ForkEpoch, after + 1));
             while (found is not null && found.Record.Epoch < epoch)
             {
@@ -21,15 +22,17 @@ internal static class JournalTable
             return found?.Record.Epoch == epoch ? found : throw new InvalidDataException("the row is missing");
         });
 
-    /// <summary>The run of an epoch. It scans the journal; the length spares reading most rows.</summary>
+    /// <summary>Finds the run that has an epoch, by scanning the journal. Comparing the length first avoids reading
+    /// most rows.</summary>
     public static async Task<string> RunOfAsync(Session session, EpochRecord record) => await session.Sql(
         "SELECT persistence_id FROM taskswarm_journal WHERE length(message) = @length AND message = @bytes LIMIT 1",
         ("length", record.Bytes.Length), ("bytes", record.Bytes)).RowAsync(static r => r.GetString(0))
         ?? throw new RunNotFoundException($"No run in {session.Database.Address} has this epoch: it was deleted, or "
             + "the journal is that of another store.");
 
-    /// <summary>The highest sequence number, at a moment when a writer still owns the run.</summary>
-    /// <exception cref="StoreException">It has lost the run.</exception>
+    /// <summary>The run's highest sequence number, read in one statement with the check that <paramref name="owner"/>
+    /// still owns the run.</summary>
+    /// <exception cref="StoreException">The writer no longer owns the run.</exception>
     public static async Task<long> HighestAsync(Session session, string run, Owner owner) => await session.Sql(
         """
         SELECT (SELECT coalesce(max(sequence_number), 0) FROM taskswarm_journal WHERE persistence_id = @run)

@@ -2,7 +2,7 @@ using TaskSwarm.Store.Databases;
 
 namespace TaskSwarm.Store.Tables;
 
-/// <summary>Descriptions of how the bytes of runs are laid out. Runs share them, and none is changed or
+/// <summary>Layouts: descriptions of the fields in runs' serialized data. Runs share them, and none is changed or
 /// deleted.</summary>
 internal static class LayoutTable
 {

@@ -17,14 +17,16 @@ internal static class PieceTable
     /// <summary>The schema version that added the table.</summary>
     public const int FirstVersion = 3;
 
-    /// <summary>No row with a single <see cref="PieceList"/> is longer.</summary>
+    /// <summary>The maximum size in bytes of a row that holds a single <see cref="PieceList"/>.</summary>
     private const int LongestReference = 512;
 
-    /// <summary>The same for a snapshot with a part from each of the most regions.</summary>
+    /// <summary>The maximum size in bytes of a snapshot row that holds a <see cref="PieceList"/> for each region.
+    /// </summary>
     private const int LongestWithParts = 256 << 10;
 
-    /// <summary>Adds a piece; a repetition changes nothing.</summary>
-    /// <exception cref="StoreException">The run has no writer, or another than a given one.</exception>
+    /// <summary>Adds a piece. Idempotent.</summary>
+    /// <exception cref="StoreException">The run has no writer, or another writer than <paramref name="owner"/> if that
+    /// is given.</exception>
     public static async Task<bool> AddAsync(
         Session session, string run, byte[]? owner, PieceKey key, byte[] content) => await session.Sql(
         """
@@ -43,7 +45,8 @@ internal static class PieceTable
         PieceList.WriteAsync(value, database.Options.PieceBytes, (key, piece) =>
             database.RetryAsync(Database.WhileWriting(run), s => AddAsync(s, run, owner, key, piece), stop));
 
-    /// <summary>Reads a value, and verifies it. Without content, it is not held.</summary>
+    /// <summary>Reads and verifies a value. If <paramref name="withContent"/> is false, it only verifies, and returns
+    /// no bytes.</summary>
     /// <exception cref="InvalidDataException">A piece is missing or damaged.</exception>
     public static async Task<ReadOnlySequence<byte>> ReadAsync(
         Session session, string run, PieceList value, bool withContent = true)
@@ -94,8 +97,8 @@ internal static class PieceTable
         return pieces.FindAll(piece => !rows.Exists(piece.IsNamedBy));
     }
 
-    /// <summary>Deletes a piece, if the writer owns the run: the pieces of its successor look unused until they are all
-    /// written. Without a writer, the run is being deleted.</summary>
+    /// <summary>Deletes a piece, but only if <paramref name="owner"/> still owns the run, since a successor's pieces
+    /// look unused until all are written. The owner is null when the whole run is being deleted.</summary>
     public static Task<int> DeleteAsync(Session session, string run, Owner? owner, PieceKey key) =>
         session.Sql(
             "DELETE FROM taskswarm_pieces WHERE run = @run AND id = @id AND number = @number" + (owner is null
@@ -117,29 +120,29 @@ internal static class PieceTable
     }
 }
 
-/// <summary>A piece, by the id of its value and its place in it, from 0.</summary>
+/// <summary>Identifies a piece by the id of its value and its index, from 0.</summary>
 internal sealed record PieceKey(byte[] Id, int Number)
 {
     public bool IsNamedBy(byte[] row) => row.AsSpan().IndexOf(Id) >= 0;
 }
 
-/// <summary>What a row holds instead of a value that is stored in pieces.</summary>
+/// <summary>The reference that a row holds instead of a value that is stored in pieces.</summary>
 /// <remarks>Layout: <see cref="Mark"/>, the count (4, little endian), the checksum (16), the id (16).</remarks>
 /// <param name="Count">Number of pieces.</param>
 /// <param name="Sum">Checksum of the pieces as stored, in order.</param>
-/// <param name="Id">Random, so that a value which is written again does not touch the stored one.</param>
+/// <param name="Id">Random, so that writing a value again does not overwrite the stored pieces.</param>
 internal sealed record PieceList(int Count, byte[] Sum, byte[] Id)
 {
     public const string Purpose = "pieces-1";
 
-    /// <summary>Stands where other values name their method of compression.</summary>
+    /// <summary>The first byte. In other packed values that byte is the compression method.</summary>
     private const byte Mark = 2;
     private const int IdSize = 16;
     private const int SumOffset = 1 + sizeof(int);
     private const int IdOffset = SumOffset + Checksum.Size;
     private const int Size = IdOffset + IdSize;
 
-    /// <summary>The packed lists of the parts with which the value goes on.</summary>
+    /// <summary>The packed references of further parts, whose bytes follow this value's.</summary>
     public byte[] Following { get; init; } = [];
 
     /// <summary>Cuts a value into pieces of a size, and compresses and stores each.</summary>
@@ -163,7 +166,7 @@ internal sealed record PieceList(int Count, byte[] Sum, byte[] Id)
         return new PieceList(count, sum.Finish(), id);
     }
 
-    /// <summary>The list that a packed value is; null if it holds its content itself.</summary>
+    /// <summary>Parses a packed value as a reference to pieces; null if it is not one.</summary>
     public static PieceList? In(ReadOnlySpan<byte> packed) => packed.Length >= Size && packed[0] == Mark
         ? new(BinaryPrimitives.ReadInt32LittleEndian(packed[1..]), packed[SumOffset..IdOffset].ToArray(),
             packed[IdOffset..Size].ToArray())

@@ -7,11 +7,12 @@ namespace TaskSwarm.Store.Tables;
 /// <content>Updates of a run's row, each in one commit.</content>
 internal static partial class RunTable
 {
-    /// <summary>A longer description is stored in chunks, which it shares with runs of the same files.</summary>
+    /// <summary>A description above this size in bytes is stored in chunks, which runs with the same input files share.
+    /// </summary>
     private const int LongestUnshared = 64 << 10;
 
     /// <summary>Adds a run, its owner, and the draft's layout if the store lacks it.</summary>
-    /// <returns>Its genesis, or null if the id is taken.</returns>
+    /// <returns>The run's genesis checksum, or null if the id is taken.</returns>
     public static async Task<byte[]?> AddAsync(
         Session session, RunRecord record, RunDraft draft, byte[] parentSum, Owner owner)
     {
@@ -22,7 +23,7 @@ internal static partial class RunTable
         byte[] descriptionSum = BlobSum(description);
         byte[] genesis = RunRow.ComputeGenesis(record, parentSum, descriptionSum);
         await using DbTransaction transaction = await session.BeginAsync();
-        // One statement for both, since a further one would cost a further round trip to the server.
+        // One statement inserts the run and looks up the layout, to save a round trip to the server.
         long? layouts = await session.Sql(
             """
             INSERT INTO taskswarm_runs(id, scenario, kind, strategy, seed, scenario_hash, version, keep, parent,
@@ -101,7 +102,8 @@ internal static partial class RunTable
     public static Task<byte[]?> OwnerAsync(Session session, string id) => session
         .Sql("SELECT owner FROM taskswarm_runs WHERE id = @id", ("id", id)).RowAsync(r => r.BytesOrNull(0) ?? []);
 
-    /// <summary>Why a writer no longer owns a run.</summary>
+    /// <summary>The exception for a writer that no longer owns a run, because the run was deleted or taken over.
+    /// </summary>
     public static async Task<StoreException> LossAsync(Session session, string id) =>
         await OwnerAsync(session, id) is null
             ? session.Database.Lost(id)

@@ -11,7 +11,7 @@ internal static partial class RunTable
     public const string Description = "description";
     public const string Ending = "ending";
 
-    /// <summary>An empty blob of each run that has come from another store.</summary>
+    /// <summary>The name of the empty blob that marks a run as copied from another store.</summary>
     public const string CopyMark = "copied";
 
     private const string AllColumns = """
@@ -39,7 +39,7 @@ internal static partial class RunTable
         RunRow? row = await session.Sql($"{await SelectAsync(session)} WHERE r.id = @id", ("id", id))
             .RowAsync(r => Read(session, r));
         return row is not null && session.Database.HasUncountedEpochs
-            ? await EpochCount.CorrectAsync(session, row)
+            ? await UncountedEpochs.CorrectAsync(session, row)
             : row;
     }
 
@@ -47,7 +47,7 @@ internal static partial class RunTable
     public static async Task<RunRow> RequireAsync(Session session, string id) =>
         await GetAsync(session, id) ?? throw RunIds.NotFound(id, await IdsAsync(session, ""), session.Database.Address);
 
-    /// <summary>Whether there is such a run, which may be damaged.</summary>
+    /// <summary>Whether the run exists, even if it is damaged.</summary>
     public static async Task<bool> ExistsAsync(Session session, string id) =>
         await session.Sql("SELECT count(*) FROM taskswarm_runs WHERE id = @id", ("id", id)).NumberAsync() > 0;
 
@@ -138,7 +138,7 @@ internal static partial class RunTable
             : Packing.Unpack(content));
     }
 
-    /// <summary>A run's blob as its row holds it, verified; null if there is none.</summary>
+    /// <summary>A run's blob as it is stored, verified but not unpacked; null if there is none.</summary>
     public static async Task<byte[]?> PackedBlobAsync(Session session, string id, string name)
     {
         List<(byte[] Sum, byte[]? Content)> rows = await session.Sql(
@@ -243,8 +243,8 @@ internal static partial class RunTable
 /// <param name="Seal">Checksum of the run's final properties, or null while the run is open.</param>
 /// <param name="StoredBytes">Stored bytes without snapshots and pieces.</param>
 /// <param name="StoredState">The state column.</param>
-/// <param name="LiveOwner">The process and machine of its writer, for messages; null unless that appears to be alive.
-/// </param>
+/// <param name="LiveOwner">The process and machine of the run's writer, for messages; null unless that writer appears
+/// to be alive.</param>
 internal sealed record RunRow(
     RunRecord Record,
     byte[] ParentSum,

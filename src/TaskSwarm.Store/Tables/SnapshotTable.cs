@@ -4,7 +4,7 @@ using TaskSwarm.Store.Databases;
 
 namespace TaskSwarm.Store.Tables;
 
-/// <summary>Lists snapshots, which the plugin cannot, and loads them through it.</summary>
+/// <summary>Lists snapshots by SQL, since the persistence plugin cannot, and loads them through the plugin.</summary>
 internal static class SnapshotTable
 {
     /// <summary>A run's own snapshots, newest first.</summary>
@@ -19,25 +19,25 @@ internal static class SnapshotTable
     public static async Task<List<SnapshotPlace>> AllPlacesAsync(Session session, string runId)
     {
         var places = new List<SnapshotPlace>();
-        foreach (Stretch stretch in Enumerable.Reverse(await EpochChain.StretchesAsync(session, runId)))
+        foreach (EpochRange range in Enumerable.Reverse(await EpochChain.RangesAsync(session, runId)))
         {
-            places.AddRange((await PlacesAsync(session, stretch.Row)).Where(p => p.Epoch <= stretch.To));
+            places.AddRange((await PlacesAsync(session, range.Row)).Where(p => p.Epoch <= range.To));
         }
 
         return places;
     }
 
-    /// <summary>Verifies the snapshots within a stretch.</summary>
-    public static async Task CheckAsync(Session session, Stretch stretch)
+    /// <summary>Verifies the snapshots within a range of epochs.</summary>
+    public static async Task CheckAsync(Session session, EpochRange range)
     {
-        foreach (SnapshotPlace place in await PlacesAsync(session, stretch.Row))
+        foreach (SnapshotPlace place in await PlacesAsync(session, range.Row))
         {
-            if (place.Epoch > stretch.Row.Record.Epochs)
+            if (place.Epoch > range.Row.Record.Epochs)
             {
                 throw Damaged(session, place, "there is no such epoch");
             }
 
-            if (place.Epoch <= stretch.To)
+            if (place.Epoch <= range.To)
             {
                 await OpenAsync(session, place, withContent: false);
             }
@@ -45,7 +45,7 @@ internal static class SnapshotTable
     }
 
     /// <summary>Reads a snapshot and verifies it against its epoch's checksum; null if thinning has deleted it since it
-    /// was listed. Without content its pieces are only verified.</summary>
+    /// was listed. If <paramref name="withContent"/> is false, its pieces are verified but not returned.</summary>
     /// <exception cref="StoreCorruptException">The snapshot is damaged.</exception>
     public static async Task<SnapshotBlock?> OpenAsync(Session session, SnapshotPlace place, bool withContent = true)
     {

@@ -20,7 +20,8 @@ namespace TaskSwarm.Store.Tables;
 /// a snapshot are its epoch, window and end time. In place of the payload, a value in pieces has the byte 2, then their
 /// count (4), checksum (16) and id (16), repeated for each part.
 /// </remarks>
-/// <exception cref="InvalidDataException">The bytes have another header; their checksum is not verified.</exception>
+/// <exception cref="InvalidDataException">The bytes lack this format's header. The constructor does not verify the
+/// checksum.</exception>
 internal abstract class StoredRecord(RecordFormat format, byte[] bytes)
 {
     public const int OwnerSize = 16;
@@ -143,7 +144,8 @@ internal sealed class SnapshotRecord(byte[] bytes) : StoredRecord(SnapshotFormat
     }
 }
 
-/// <summary>Passes records through as bytes, and the states that mark a new writer or the end as one byte.</summary>
+/// <summary>The Akka serializer of the store. Records are already bytes; the <see cref="RunState"/> that marks a new
+/// writer or the end of a run becomes one byte.</summary>
 internal sealed class StoreSerializer(ExtendedActorSystem system) : SerializerWithStringManifest(system)
 {
     public const int Id = 174_001;
@@ -246,7 +248,8 @@ internal static class Packing
         }
     }
 
-    /// <summary>The same with the caller's buffer, of at least <see cref="ScratchBytes"/>.</summary>
+    /// <summary>Compresses bytes using the caller's buffer, which must have at least <see cref="ScratchBytes"/>.
+    /// </summary>
     public static byte[] Pack(ReadOnlySpan<byte> source, int offset, Span<byte> scratch)
     {
         int length = source.IsEmpty ? 0 : LZ4Codec.Encode(source, scratch);
@@ -271,7 +274,7 @@ internal static class Packing
 
         int length = BinaryPrimitives.ReadInt32LittleEndian(packed[1..]);
         ReadOnlySpan<byte> source = packed[Overhead..];
-        if (length < 0 || (packed[0] == Raw && length != source.Length) || length > Packed(source.Length))
+        if (length < 0 || (packed[0] == Raw && length != source.Length) || length > MaxUnpackedLength(source.Length))
         {
             throw new InvalidDataException("wrong length");
         }
@@ -290,5 +293,5 @@ internal static class Packing
     /// <summary>
     /// Maximum original length of LZ4 data of this size: a damaged length must not allocate all memory.
     /// </summary>
-    private static long Packed(long stored) => (256 * stored) + 1024;
+    private static long MaxUnpackedLength(long stored) => (256 * stored) + 1024;
 }

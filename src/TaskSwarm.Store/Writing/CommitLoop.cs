@@ -23,7 +23,8 @@ internal sealed class CommitLoop
     private volatile bool _isSealing;
     private volatile StoreException? _failure;
 
-    /// <summary>Equal for all attempts, so that a retry recognises the seal of an earlier one.</summary>
+    /// <summary>The run's end time. It is the same in all attempts, so that a retry recognises the seal of an earlier
+    /// attempt.</summary>
     private DateTimeOffset? _endedAt;
 
     public CommitLoop(Database database, ClaimedRun run, RunJournal journal, CancellationToken closing)
@@ -51,12 +52,15 @@ internal sealed class CommitLoop
     public Task AddAsync(EpochBlock block, CancellationToken cancellation) =>
         EnqueueAsync(stop => CommitAsync(block, stop), cancellation);
 
-    /// <summary>The same for a snapshot, bound to a checksum; null for that of the epoch queued last.</summary>
+    /// <summary>Queues a snapshot, bound to <paramref name="epochSum"/>, or if that is null to the checksum of the last
+    /// queued epoch.</summary>
     public Task AddAsync(SnapshotBlock block, byte[]? epochSum, CancellationToken cancellation) =>
         EnqueueAsync(stop => CommitAsync(block, epochSum ?? _head.Sum, stop), cancellation);
 
-    /// <summary>Once the queue is committed, deletes the pieces whose row was thinned out or never came.</summary>
-    /// <returns>How many were spared, since a row that is coming names them.</returns>
+    /// <summary>After the queued writes, deletes the pieces to which no row refers, because it was thinned out or never
+    /// written.</summary>
+    /// <returns>The number of such pieces that were kept because <paramref name="coming"/>, a row about to be written,
+    /// refers to them.</returns>
     public async Task<int> SweepAsync(byte[] coming, CancellationToken cancellation)
     {
         var swept = new TaskCompletionSource<int>(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -76,7 +80,7 @@ internal sealed class CommitLoop
         return await swept.Task;
     }
 
-    /// <summary>Waits until all that is queued is committed.</summary>
+    /// <summary>Waits until everything queued is committed.</summary>
     public async Task FlushAsync()
     {
         var flushed = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -85,7 +89,8 @@ internal sealed class CommitLoop
         ThrowIfFailed();
     }
 
-    /// <summary>Has the run sealed once the queue is committed; without an ending, as interrupted.</summary>
+    /// <summary>Closes the queue. The run is sealed once the queue is committed; without an ending, as interrupted.
+    /// </summary>
     public void Finish(RunEnding? ending)
     {
         _ending = ending;
@@ -100,7 +105,7 @@ internal sealed class CommitLoop
         }
     }
 
-    /// <summary>Adds to the error of a database that stayed unavailable how much of the run is stored.</summary>
+    /// <summary>Extends an outage's error by the epoch up to which the run is stored.</summary>
     public StoreUnavailableException Resumable(StoreUnavailableException failure)
     {
         long epoch = Committed;
@@ -116,7 +121,7 @@ internal sealed class CommitLoop
     {
         if (await _queue.Writer.WaitToWriteAsync(cancellation))
         {
-            // There is one writer, so this is refused only after a failure.
+            // There is only one producer, so this fails only if a failure has closed the queue.
             _queue.Writer.TryWrite(write);
         }
 
@@ -145,7 +150,7 @@ internal sealed class CommitLoop
             failure = new StoreException($"The store {_database.Address} was closed {_run.During}.");
         }
 
-        // Whoever learns of the failure may resume the run at once.
+        // Release the run before publishing the failure, since the caller may resume the run at once.
         _run.Owner.Leave();
         _failure = failure;
         _queue.Writer.TryComplete();
@@ -163,7 +168,7 @@ internal sealed class CommitLoop
 
         if (_ending is { State: not RunState.Interrupted } && _head.Sequence > 0)
         {
-            // Tells those who follow the journal that nothing more will come.
+            // Marks the end of the run for readers that follow the journal.
             await AppendAsync(_ending.State, stop);
         }
 
@@ -186,7 +191,7 @@ internal sealed class CommitLoop
             > 0 => Task.CompletedTask,
             0 => _journal.AppendAsync(highest + 1, item, stop),
 
-            // A replica that has taken over may lag behind. After a gap, the run could not be resumed.
+            // After a failover, the new primary may lack committed epochs. A run with a gap could not be resumed.
             _ => throw new IOException("it has lost epochs that were committed"),
         },
         stop);
@@ -196,15 +201,15 @@ internal sealed class CommitLoop
         var record = SnapshotRecord.Of(block, _run.Owner.Token, epochSum);
         long sequence = block.Epoch - _run.Record.ForkEpoch;
 
-        // Later snapshots do not count: a run that repeats their epochs could not use them.
+        // Thin out only up to this snapshot: a run that is replaying earlier epochs cannot use later snapshots.
         _snapshots.Add(sequence);
         List<long> surplus = SnapshotThinning.Surplus([.. _snapshots.Where(s => s <= sequence)]);
         _snapshots.ExceptWith(surplus);
         await RetryAsync(_ => _journal.SaveAsync(sequence, record, surplus, stop), stop);
     }
 
-    /// <summary>Repeats a write while this writer owns the run. It is given the highest sequence number, since a failed
-    /// attempt may have been committed nevertheless.</summary>
+    /// <summary>Retries a write while this writer owns the run. <paramref name="write"/> is given the journal's highest
+    /// sequence number, since a failed attempt may still have been committed.</summary>
     private Task<long> RetryAsync(Func<long, Task> write, CancellationToken stop) =>
         _database.AttemptAsync(_run.During, async isRepeated =>
         {
@@ -212,7 +217,8 @@ internal sealed class CommitLoop
             return _head.Sequence + 1;
         }, stop);
 
-    /// <summary>A snapshot is also refused if its epoch was not counted, for lack of a trigger.</summary>
+    /// <summary>Prepares a retry. It repairs the triggers first, since a snapshot is refused if a missing trigger has
+    /// left its epoch uncounted.</summary>
     /// <returns>The highest sequence number.</returns>
     private async Task<long> RecoverAsync(Session session)
     {
@@ -264,7 +270,7 @@ internal sealed class CommitLoop
         {
             await Task.Delay(_database.Options.Lease / 3, stop);
 
-            // The seal releases the run, which looks like its loss.
+            // Sealing releases the run, which must not be mistaken for losing it.
             if (await RenewAsync() is StoreException loss && !_isSealing)
             {
                 throw loss;
@@ -272,7 +278,8 @@ internal sealed class CommitLoop
         }
     }
 
-    /// <returns>Why the run is lost; null if it is not. Other errors are left to the next commit.</returns>
+    /// <returns>The error if the run is lost or the store is damaged; else null. Other errors are left to the next
+    /// commit.</returns>
     private async Task<StoreException?> RenewAsync()
     {
         try

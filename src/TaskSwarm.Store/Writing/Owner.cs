@@ -28,8 +28,8 @@ internal sealed record Owner(byte[] Token, string Machine, string Process)
 
     public void Leave() => Live.TryRemove(Convert.ToHexString(Token), out _);
 
-    /// <summary>Whether it may still be writing, given the remaining time of its lease. For another machine, only the
-    /// lease shows that.</summary>
+    /// <summary>Whether the writer may still be writing, given the remaining time of its lease. For a writer on another
+    /// machine, only the lease is checked.</summary>
     public bool IsAlive(TimeSpan leaseLeft) => leaseLeft > TimeSpan.Zero && (Machine != ThisMachine || IsRunningHere());
 
     private bool IsRunningHere() => Process == ThisProcess

@@ -3,8 +3,8 @@ using TaskSwarm.Store.Tables;
 
 namespace TaskSwarm.Store.Writing;
 
-/// <summary>Makes a new writer the owner of a run. A failed attempt can be repeated: it may have been committed, which
-/// the next one recognises by the owner's token.</summary>
+/// <summary>Makes a new writer the owner of a run. A failed attempt can be retried: if it was committed after all, the
+/// retry recognises that by the owner's token.</summary>
 internal sealed class RunClaim(Owner owner)
 {
     private string _newId = RunIds.Create();
@@ -40,8 +40,8 @@ internal sealed class RunClaim(Owner owner)
         }
     }
 
-    /// <summary>Takes over a run whose writer is gone. In case that is only slow, an event takes the next sequence
-    /// number, with which its next epoch collides.</summary>
+    /// <summary>Takes over a run whose writer is gone. In case the former writer is only slow, this appends a fencing
+    /// event, whose sequence number collides with that writer's next epoch.</summary>
     public async Task<ClaimedRun> ContinueAsync(Database database, string id, CancellationToken stop)
     {
         const string During = "while a run was resumed";
@@ -54,7 +54,7 @@ internal sealed class RunClaim(Owner owner)
             return next;
         }, stop);
 
-        // Read again: only from now on can no other writer add epochs.
+        // Read the run again, since the former writer could add epochs until the fence was written.
         return await database.RetryAsync(During, async session =>
         {
             RunRow row = await RunTable.RequireAsync(session, id);
@@ -95,7 +95,7 @@ internal sealed class RunClaim(Owner owner)
         return row;
     }
 
-    /// <summary>Where a fork's chain continues that of its parent.</summary>
+    /// <summary>The parent's checksum chain at the fork epoch, from which a fork continues.</summary>
     private static async Task<ChainLink> ParentAsync(Session session, RunDraft draft)
     {
         if (draft.Parent is null)

@@ -6,8 +6,8 @@ using TaskSwarm.Store.Tables;
 namespace TaskSwarm.Store.Writing;
 
 /// <summary>Writes the events and snapshots of one run, one attempt at a time.</summary>
-/// <remarks>It speaks the plugin's protocol. A persistent actor would first ask for the sequence number, which the
-/// writer knows, and to compile that query takes a twentieth of a short run.</remarks>
+/// <remarks>It sends the journal plugin's messages directly. A persistent actor would first query the sequence number,
+/// which the writer already knows, and compiling that query takes a twentieth of a short run.</remarks>
 internal sealed class RunJournal(Database database, string run)
 {
     /// <summary>Longer than the databases' own timeouts; exceeded only if an answer is lost.</summary>
@@ -39,7 +39,7 @@ internal sealed class RunJournal(Database database, string run)
     private Task<object> AskAsync(Func<PersistenceSystem, Task<object>> ask, CancellationToken stop) =>
         database.AskAsync(Database.WhileWriting(run), async system =>
         {
-            // A single attempt that uses up the whole timeout is the last.
+            // An attempt that uses up the whole timeout is not retried.
             Task<object> asking = ask(system);
             await ((Task)asking.WaitAsync(_answerLimit, stop)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             object answer = asking.IsCompleted || stop.IsCancellationRequested
@@ -53,7 +53,7 @@ internal sealed class RunJournal(Database database, string run)
             return answer;
         }, stop);
 
-    /// <summary>Awaits the journal's verdict on one event.</summary>
+    /// <summary>A temporary actor that receives the journal's answer to one write.</summary>
     private sealed class Receipt(TaskCompletionSource<object> outcome) : UntypedActor
     {
         protected override void OnReceive(object message)

@@ -2,11 +2,10 @@ using TaskSwarm.Store.Databases;
 
 namespace TaskSwarm.Store.Tables;
 
-/// <summary>Counts the epochs that were stored while the journal lacked its trigger. Their rows are whole, but have the
-/// plugin's wall time, and their run was sealed without them.</summary>
-/// <remarks>Nothing is taken on trust: the run's seal is verified before it is replaced, and the epochs when they are
-/// read.</remarks>
-internal static class EpochCount
+/// <summary>Corrects runs whose epochs were stored while the journal lacked its counting trigger. Those epochs are
+/// intact, but have the plugin's wall time, and the run's count and seal omit them.</summary>
+/// <remarks>The run's seal is verified before it is replaced, and the epochs are verified when they are read.</remarks>
+internal static class UncountedEpochs
 {
     private static readonly string IsUncounted = $"identifier = {StoreSerializer.Id} AND created <> {Database.Created}";
 
@@ -47,7 +46,7 @@ internal static class EpochCount
         return counted with { Seal = counted.ComputeSeal(endingSum ?? []) };
     }
 
-    /// <summary>Corrects the rows of all such runs, within the caller's transaction.</summary>
+    /// <summary>Corrects the rows of all runs with uncounted epochs, within the caller's transaction.</summary>
     /// <returns>The number of runs.</returns>
     public static async Task<int> RepairAsync(Session session)
     {
@@ -65,7 +64,7 @@ internal static class EpochCount
             }
             catch (StoreCorruptException)
             {
-                // It is damaged in another way too, which its readers report.
+                // The run is also damaged in another way, which is reported when it is read.
             }
         }
 
