@@ -10,7 +10,7 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm;
 
 /// <summary>Runs one agent in a unit test, on the calling thread. Time passes only in <see cref="Advance"/>. If the
-/// agent throws, the method that has made it react throws a <see cref="SwarmFailedException"/>.</summary>
+/// agent throws, the harness method that triggered the reaction throws a <see cref="SwarmFailedException"/>.</summary>
 /// <param name="seed">The seed of the agent's random numbers.</param>
 public sealed class AgentHarness(ulong seed = 1)
 {
@@ -75,7 +75,7 @@ public sealed class AgentHarness(ulong seed = 1)
         return agent;
     }
 
-    /// <summary>Has the agent handle a message now.</summary>
+    /// <summary>Delivers a message to the agent now.</summary>
     /// <param name="from">A peer, or <see cref="AgentId.Outside"/>.</param>
     /// <param name="message">The message.</param>
     /// <exception cref="InvalidOperationException">The agent has ended the run.</exception>
@@ -105,7 +105,8 @@ public sealed class AgentHarness(ulong seed = 1)
     public void Award<TInput>(AgentId from, TaskSpec task, TInput input) =>
         Send(from, AwardOf(from, task) with { Terms = TermsOf(input) });
 
-    /// <summary>Lets time pass, and fires the timers that are due until its end.</summary>
+    /// <summary>Advances the simulated time, and fires the timers that are due up to and including the new time.
+    /// </summary>
     /// <param name="time">Not negative.</param>
     /// <exception cref="InvalidOperationException">The agent awaits the answer of a responder.</exception>
     public void Advance(SimDuration time)
@@ -190,7 +191,8 @@ public sealed class AgentHarness(ulong seed = 1)
         }
     }
 
-    /// <summary>A participant would give up the tasks of a silent initiator.</summary>
+    /// <summary>A stand-in that acknowledges heartbeats and reports, since a participant gives up the tasks of a silent
+    /// initiator.</summary>
     private sealed class Peer : Agent
     {
         public override void OnMessage(AgentContext context, AgentId sender, IMessage message)

@@ -9,8 +9,8 @@ namespace TaskSwarm;
 /// <param name="Name">What was given to <see cref="ContextShortcuts.Schedule"/>.</param>
 public sealed record NamedTimer(string Name) : IMessage;
 
-/// <summary>Short forms of what agents often do. They are extensions, so that a program's own extensions of the same
-/// names keep their meaning.</summary>
+/// <summary>Shortcuts for common calls on an <see cref="AgentContext"/>. They are extension methods, so that they do
+/// not hide a program's own extensions of the same names.</summary>
 public static class ContextShortcuts
 {
     private static readonly NamedTimer Unnamed = new("");
@@ -27,8 +27,8 @@ public static class ContextShortcuts
         return context.Schedule(delay, name.Length == 0 ? Unnamed : new NamedTimer(name));
     }
 
-    /// <summary>The other agents of a type around this one: the nearest first, at equal distances the lowest number.
-    /// All positions, the agent's own too, are those published before the current window.</summary>
+    /// <summary>The other agents of a type within a radius of this agent, sorted by distance and then by agent number.
+    /// All positions, including the agent's own, are those published before the current window.</summary>
     /// <typeparam name="TAgent">Their class, or a base class.</typeparam>
     /// <param name="context">The agent's context.</param>
     /// <param name="radius">Metres, above zero.</param>

@@ -9,11 +9,12 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm;
 
-/// <summary>Names what the tasks and faults of a program state, and neither the contract net nor the program's own
-/// code heeds. Each member is named once, with its first task or agent.</summary>
+/// <summary>Warns about properties of tasks and faults that a program sets, but that neither the contract net nor the
+/// program's own code uses. Each property is reported once, with the first task or agent that has it.</summary>
 internal sealed class IgnoredStatements(ProgramCode program) : IMessageReader, IAgentInspector, IAdviceSource
 {
-    /// <summary>The members of a task that only the program can give a meaning, each with its remedy.</summary>
+    /// <summary>The task properties that have an effect only if the program's code uses them, each with its remedy.
+    /// </summary>
     private static readonly (string Member, Predicate<TaskSpec> IsStated, string Remedy)[] LeftToProgram =
     [
         (nameof(TaskSpec.Skills), static t => t.Skills.Count > 0, "state each participant's Skills in Describe"),
@@ -52,14 +53,14 @@ internal sealed class IgnoredStatements(ProgramCode program) : IMessageReader, I
 
         foreach ((string member, Predicate<TaskSpec> isStated, string remedy) in LeftToProgram)
         {
-            if (isStated(task) && !IsHeeded(member))
+            if (isStated(task) && !IsUsed(member))
             {
                 _ignored.TryAdd(member, $"{member} of {task.Name} is ignored, since no code reads it: {remedy}");
             }
         }
 
         const string After = nameof(TaskSpec.After);
-        if (!task.After.All(_done.Contains) && !IsHeeded(After))
+        if (!task.After.All(_done.Contains) && !IsUsed(After))
         {
             _ignored.TryAdd(After, $"{After} of {task.Name} is ignored: an initiator waits only for tasks that it has "
                 + "announced itself, at the latest in the same reaction");
@@ -78,7 +79,7 @@ internal sealed class IgnoredStatements(ProgramCode program) : IMessageReader, I
 
         foreach (AgentCell cell in isEnd ? run.Cells : [])
         {
-            // The tasks of a list are in the result even without their announcement.
+            // The tasks given to AddTasks appear in the result even if they were never announced.
             if (cell.Agent is Initiator { Unreleased.Count: > 0 } initiator and not TaskListInitiator)
             {
                 _ignored.TryAdd(
@@ -91,7 +92,7 @@ internal sealed class IgnoredStatements(ProgramCode program) : IMessageReader, I
         return null;
     }
 
-    private bool IsHeeded(string member) => program.Reads<TaskSpec>(member) || member switch
+    private bool IsUsed(string member) => program.Reads<TaskSpec>(member) || member switch
     {
         nameof(TaskSpec.Skills) => program.Sets<AgentDescription>(nameof(AgentDescription.Skills)),
         nameof(TaskSpec.Demand) => program.Sets<AgentDescription>(nameof(AgentDescription.Capacity)),

@@ -4,10 +4,11 @@ using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm;
 
-/// <summary>What <see cref="Swarm.Measure"/> was asked for.</summary>
+/// <summary>The arguments of a call of <see cref="Swarm.Measure"/>.</summary>
 internal sealed record MeasureSpec(string Name, Func<SwarmResult, double> Measure, bool? HigherIsBetter);
 
-/// <summary>Takes the measures of a swarm, in the order in which they were added.</summary>
+/// <summary>Computes the metrics of <see cref="Swarm.Measure"/> at the end of a run, in the order in which they were
+/// added.</summary>
 internal sealed class MeasureReader(IReadOnlyList<MeasureSpec> measures) : IResultReader
 {
     [Transient]
@@ -31,7 +32,7 @@ internal sealed class MeasureReader(IReadOnlyList<MeasureSpec> measures) : IResu
             }
             catch (TaskNotDoneException)
             {
-                // The summary names the task.
+                // No error here: the run's summary already lists the task as not done.
                 result.Metrics.Set(name, double.NaN);
             }
             catch (Exception error)

@@ -20,10 +20,10 @@ internal static class ObjectGraph
     /// <summary>Whether an object or a boxed value is traversed.</summary>
     public static bool IsOpen(object value) => ShapeOf(value.GetType()).IsOpen;
 
-    /// <summary>The fields of an object that may lead to others.</summary>
+    /// <summary>The fields of an object that may refer to other objects.</summary>
     public static FieldInfo[] LinksOf(object owner) => ShapeOf(owner.GetType()).Links;
 
-    /// <summary>Adds what an object refers to, and the values in it that refer to something.</summary>
+    /// <summary>Pushes an object's traversable fields or items onto a stack.</summary>
     public static void PushParts(object owner, Stack<object> parts)
     {
         Shape shape = ShapeOf(owner.GetType());
@@ -38,8 +38,8 @@ internal static class ObjectGraph
         }
     }
 
-    /// <summary>A hash of an object's own fields or items, in which other objects count by their identity. Valid in
-    /// this process only.</summary>
+    /// <summary>A shallow hash of an object's fields or items; referenced objects are hashed by identity. Valid in this
+    /// process only.</summary>
     public static ulong Fingerprint(object owner)
     {
         Shape shape = ShapeOf(owner.GetType());
@@ -48,7 +48,7 @@ internal static class ObjectGraph
             return HashBytes(array);
         }
 
-        // Collections count by their items: reading a dictionary's keys sets one of its fields.
+        // Collections are hashed by their items, since merely reading a dictionary's keys sets one of its fields.
         ulong hash = StableHash.Seed;
         foreach (object? part in shape.IsCollection
             ? (IEnumerable)owner
@@ -93,8 +93,8 @@ internal static class ObjectGraph
         return new Shape(isOpen, fields, [.. fields.Where(static f => MayLink(f.FieldType))], false, false);
     });
 
-    /// <summary>A collection of .NET that holds its items, or a class derived from one; not a lazy sequence.
-    /// </summary>
+    /// <summary>Whether a type is a .NET collection that stores its items, or derives from one. Lazy sequences are
+    /// excluded.</summary>
     private static bool IsCollection(Type? type) => type is { IsValueType: false }
         && (type.Namespace is "System.Collections" or "System.Collections.Generic" or "System.Collections.ObjectModel"
             ? type.IsAssignableTo(typeof(ICollection)) || type.Name == typeof(HashSet<>).Name
@@ -106,8 +106,8 @@ internal static class ObjectGraph
             && !type.IsAssignableTo(typeof(Delegate)) && !type.IsDefined(typeof(ImmutableAttribute), inherit: true)
             && !type.IsAssignableTo(typeof(IEnumerator)));
 
-    /// <summary>The kernel's base classes of agents only read what they are given, and are most of a large swarm.
-    /// </summary>
+    /// <summary>Whether a field is traversed. Fields of the kernel's agent base classes are skipped: those classes only
+    /// read what they are given, and make up most of a large swarm.</summary>
     private static bool IsWatched(FieldInfo field) => !ObjectLayout.IsTransient(field) && !field.FieldType.IsPointer
         && !(field.DeclaringType!.Assembly == typeof(Agent).Assembly
             && field.DeclaringType.IsAssignableTo(typeof(Agent)));

@@ -4,8 +4,8 @@ using TaskSwarm.Kernel.Codec;
 
 namespace TaskSwarm;
 
-/// <summary>Tells which members of the library a program's code mentions at all. What it never reads, it ignores.
-/// </summary>
+/// <summary>Finds out from assembly metadata which library members a program references. A property that the program
+/// never reads cannot affect it.</summary>
 /// <param name="roots">The assemblies that create the agents. Their references count too, except TaskSwarm's.</param>
 [Immutable]
 internal sealed class ProgramCode(IReadOnlyCollection<Assembly> roots)

@@ -7,19 +7,20 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm;
 
-/// <summary>What <see cref="Swarm.Sample"/> was asked for.</summary>
+/// <summary>The arguments of a call of <see cref="Swarm.Sample"/>.</summary>
 internal sealed record SampleSpec(
     string Name, SimDuration Every, string Chart, Func<IEnumerable<Agent>, double> Measure);
 
-/// <summary>The values of one sample in one run. They are taken between windows and are no events, so the run is the
-/// same with and without them.</summary>
+/// <summary>The values of one sample in one run. They are taken between windows and are not events, so sampling does
+/// not change the run.</summary>
 internal sealed class SampleSeries(SampleSpec spec) : IAgentInspector
 {
     private const int MaxValues = 1_000_000;
 
     private readonly List<double> _values = [];
 
-    /// <summary>The value at the end of the run; null before it, and if a regular one falls on it.</summary>
+    /// <summary>The value at the end of the run; null until then, and if the end coincides with a regular sample.
+    /// </summary>
     private (SimTime Time, double Value)? _last;
 
     public SampleSpec Spec => spec;
@@ -76,7 +77,7 @@ internal sealed class SampleSeries(SampleSpec spec) : IAgentInspector
         {
             metrics.Set(CommonMetrics.SamplesLast.Of(spec.Name), known[^1]);
 
-            // The value at the end stands for no interval.
+            // The average omits the extra value at the end of the run, which represents no interval.
             double average = _values.Where(double.IsFinite).DefaultIfEmpty(known[^1]).Average();
             metrics.Set(CommonMetrics.SamplesAverage.Of(spec.Name), average);
             metrics.Set(CommonMetrics.SamplesPeak.Of(spec.Name), known.Max());

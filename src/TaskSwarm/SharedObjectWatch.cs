@@ -7,12 +7,11 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm;
 
-/// <summary>
-/// Ends a run in which an object that several agents hold has changed: their threads would decide the result. A type
-/// does not tell whether a list is only read, so its content is compared, after 1, 4, 16, ... windows and at the end.
-/// </summary>
+/// <summary>Fails a run in which an object that several agents share has changed, since thread timing would then decide
+/// the result. A type does not show whether an object is only read, so its content is compared after 1, 4, 16, ...
+/// windows and at the end.</summary>
 /// <remarks>Agents that each write their own slot of an array do not race, and the content does not show who wrote
-/// what. So changed slots, and changes of what they hold, get a warning instead.</remarks>
+/// what. So changes to slots, or to the objects in them, only cause a warning.</remarks>
 internal sealed class SharedObjectWatch : IAgentInspector, ITroubleSource
 {
     [Transient]
@@ -22,11 +21,11 @@ internal sealed class SharedObjectWatch : IAgentInspector, ITroubleSource
     [Transient]
     private long _nextCheck = 1;
 
-    /// <summary>What has changed, and the remedy; null if nothing has.</summary>
+    /// <summary>The error message about a changed shared object; null if none has changed.</summary>
     [Transient]
     public string? Complaint { get; private set; }
 
-    /// <summary>Which slots have changed, and when that is safe; null if none have.</summary>
+    /// <summary>The warning about changed slots of a shared collection; null if none have changed.</summary>
     [Transient]
     public string? Warning { get; private set; }
 
@@ -77,7 +76,8 @@ internal sealed class SharedObjectWatch : IAgentInspector, ITroubleSource
     /// <summary>The objects that can be reached from more than one agent.</summary>
     private static List<Shared> Find(IReadOnlyList<AgentCell> cells)
     {
-        // Null once an object is known to be shared: what it holds is then shared too, and is not visited again.
+        // The first agent that reaches each object; null once the object is known to be shared, so that it is not
+        // visited again.
         var owners = new Dictionary<object, AgentCell?>(cells.Count, ReferenceEqualityComparer.Instance);
         foreach (AgentCell cell in cells)
         {
@@ -95,7 +95,7 @@ internal sealed class SharedObjectWatch : IAgentInspector, ITroubleSource
                     open.Push(held);
                 }
 
-                // What lies on the stack from this height on was reached through the slots of a shared collection.
+                // Objects at this stack depth or above were reached through the slots of a shared collection.
                 int slots = int.MaxValue;
                 while (open.TryPop(out object? part))
                 {

@@ -61,9 +61,9 @@ public sealed class Swarm
     /// that the runs of this process share. A run fails if this one is terminated before it has ended.</summary>
     public ActorSystem? ActorSystem { get; init; }
 
-    /// <summary>Maximum simulated seconds per real second, so that participants outside the run can take part; null: no
-    /// limit. With an <see cref="ActorSystem"/>, or after <see cref="ActorOf"/>, a run without events waits for them.
-    /// </summary>
+    /// <summary>Maximum simulated seconds per real second, so that actors outside the run can take part; null for no
+    /// limit. With an <see cref="ActorSystem"/>, or after <see cref="ActorOf"/>, a run that has no events left waits
+    /// for messages from outside.</summary>
     public double? Pace { get; init; }
 
     /// <summary>The shape of space, for agents with a position.</summary>
@@ -287,9 +287,9 @@ public sealed class Swarm
         }
     }
 
-    /// <summary>The actor of an agent in the run that has begun last, or begins next. A message that another actor
-    /// tells it is an event of the run; what the agent sends to <see cref="AgentId.Outside"/> goes to that
-    /// actor.</summary>
+    /// <summary>The actor of an agent in the current run, or in the next run if none is under way. A message that an
+    /// outside actor tells it becomes an event of the run, and what the agent sends to <see cref="AgentId.Outside"/>
+    /// goes to that outside actor.</summary>
     /// <param name="agent">The agent's name.</param>
     /// <exception cref="ArgumentException">There is no agent of this name, or it has stopped.</exception>
     /// <exception cref="OperationCanceledException">The run has ended without creating actors, or the
@@ -329,8 +329,8 @@ public sealed class Swarm
 
     internal bool HasSamples => _samples.Count > 0;
 
-    /// <summary>The readers of a run of this swarm, with or without the one that keeps all events in memory. Measures
-    /// always need that one.</summary>
+    /// <summary>Creates the readers for a run of this swarm. The <see cref="EventCollector"/> is included if
+    /// <paramref name="keepsEvents"/> is true, or if there are measures, which need it.</summary>
     internal Func<IReadOnlyList<IRunReader>> Readers(bool keepsEvents)
     {
         SampleSpec[] specs = [.. _samples];
@@ -382,7 +382,7 @@ public sealed class Swarm
         SharedObjectWatch watch = result.Reader<SharedObjectWatch>()!;
         foreach (string? warning in result.Reader<IgnoredStatements>()!.Advice.Append(watch.Warning))
         {
-            // Many programs print only their own figures.
+            // Write to standard error, since many programs never print the summary.
             if (warning is not null)
             {
                 Console.Error.WriteLine($"warning: {warning}");

@@ -8,7 +8,7 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm;
 
-/// <summary>The mistakes in a swarm that can be found before it runs.</summary>
+/// <summary>Checks a swarm for mistakes before it runs.</summary>
 internal static class SwarmChecks
 {
     /// <summary>Checks a run that has not begun.</summary>
@@ -65,7 +65,8 @@ internal static class SwarmChecks
         }
     }
 
-    /// <summary>C# makes no property for a record's parameter if the base has one of that name.</summary>
+    /// <summary>Whether an event record has a parameter <c>Name</c> whose value is lost. C# generates no property for
+    /// it, since <see cref="DomainEvent"/> already has one of that name.</summary>
     public static bool LosesItsName(Type type) =>
         type is { IsAbstract: false, ContainsGenericParameters: false } && type.IsSubclassOf(typeof(DomainEvent))
         && type.GetConstructors().SelectMany(static made => made.GetParameters())
@@ -73,7 +74,7 @@ internal static class SwarmChecks
         && type.GetProperties().Where(static property => property.Name == nameof(DomainEvent.Name))
             .All(static property => property.DeclaringType == typeof(DomainEvent));
 
-    /// <summary>The settings of a squad that cannot have their effect.</summary>
+    /// <summary>Warnings about a squad's supervision settings that cannot have their intended effect.</summary>
     private static IEnumerable<string> WarningsOf(SquadSpec squad) =>
         WarningsOf($"squad {squad.Name}", squad.Policy)
             .Concat(WarningsOf($"squad {squad.Name}, on escalation", squad.OnEscalation));
@@ -100,7 +101,7 @@ internal static class SwarmChecks
             yield return $"{owner}: MaxBackoff shortens the Backoff of {policy.Backoff} to {policy.MaxBackoff}";
         }
 
-        // A long Backoff alone is a fixed time to repair.
+        // A long Backoff without other changes means a fixed repair time, and needs no warning.
         bool countsRestarts =
             policy.MaxBackoff > policy.Backoff || policy.MaxRestarts != SupervisionPolicy.Default.MaxRestarts;
         if (countsRestarts && policy.Within > SimDuration.Zero && policy.DelayAfter(0) >= policy.Within)

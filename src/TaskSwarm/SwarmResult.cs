@@ -34,7 +34,8 @@ public sealed class SwarmResult
     /// <summary>The kernel's complete result.</summary>
     public RunResult Run { get; }
 
-    /// <summary>32 hexadecimal digits, equal exactly if two runs are.</summary>
+    /// <summary>A hash of the run, as 32 hexadecimal digits. Two runs have the same digest exactly if they are
+    /// identical.</summary>
     public string Digest => Run.Digest;
 
     /// <summary>Simulated time reached.</summary>
@@ -65,13 +66,13 @@ public sealed class SwarmResult
         where T : DomainEvent
         => Log.Where(static r => r.Event is T).Select(static r => (r.Time, r.Agent, (T)r.Event));
 
-    /// <summary>The agents of a class as the run left them, in the order of their numbers; spawned and stopped ones
-    /// too.</summary>
+    /// <summary>The agents of a class in their final state, in the order of their numbers, including spawned and
+    /// stopped agents.</summary>
     public IReadOnlyList<T> Agents<T>()
         where T : Agent
         => [.. _agents.OfType<T>()];
 
-    /// <summary>One agent as the run left it.</summary>
+    /// <summary>One agent in its final state.</summary>
     /// <exception cref="ArgumentException">The run has no such agent, or it is of another class.</exception>
     public T AgentOf<T>(AgentId agent)
         where T : Agent
@@ -83,13 +84,13 @@ public sealed class SwarmResult
             null => throw new ArgumentException($"The run has no agent {agent}.", nameof(agent)),
         };
 
-    /// <summary>The number of one of <see cref="Agents"/>, as for <see cref="NameOf"/>.</summary>
+    /// <summary>The id of an agent from <see cref="Agents"/>, for use with <see cref="NameOf"/>.</summary>
     /// <exception cref="ArgumentException">It is not an agent of this result.</exception>
     public AgentId IdOf(Agent agent) => _numbers.Value.TryGetValue(agent, out AgentId id)
         ? id
         : throw new ArgumentException($"This {agent.GetType().Name} is not an agent of this result.", nameof(agent));
 
-    /// <summary>The result of a task, by its name; that of a part is like <c>job/2</c>.</summary>
+    /// <summary>The result of the task with this name. A subtask has a name such as <c>job/2</c>.</summary>
     /// <exception cref="ArgumentException">No task has this name.</exception>
     /// <exception cref="InvalidOperationException">The task is not done, or has no result of this type.</exception>
     public T ResultOf<T>(string task)

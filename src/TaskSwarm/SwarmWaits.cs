@@ -5,7 +5,8 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm;
 
-/// <summary>The waits of a program's tasks, with remedies in the terms of the library.</summary>
+/// <summary>Explains why a program's tasks waited for their allocation, with remedies in terms of the library's API.
+/// </summary>
 internal sealed class SwarmWaits(LinkSpec link, int agents)
     : AllocationWaits(IsNarrow(link, agents) ? ForNarrowLink : ForLatency, nameof(ContractNetOptions.ReplyWithin)),
         IMessageReader
@@ -17,7 +18,8 @@ internal sealed class SwarmWaits(LinkSpec link, int agents)
         "Each task waits for its bids, and a participant wins at most one in a round trip: try a lower latency, or "
         + "fewer and longer tasks.";
 
-    /// <summary>The events do not tell when a task with predecessors or a window was ready.</summary>
+    /// <summary>Excludes tasks with predecessors or a time window, since the events do not show when they became ready.
+    /// </summary>
     public void OnMessage(in MessageRecord record)
     {
         if (record.Message is AcceptProposal { Task: { After.Count: > 0 } or { WindowStart.Micros: > 0 } } award)

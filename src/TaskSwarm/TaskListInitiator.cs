@@ -8,17 +8,18 @@ namespace TaskSwarm;
 /// <summary>Announces a list of tasks, and ends the run when all are closed.</summary>
 /// <remarks>Among equally urgent tasks, it first offers the one that begins the longest chain of work. Without
 /// predecessors, that is the longest task. The whole list is then finished sooner, but short tasks wait longer. A
-/// single worker gets them as listed.</remarks>
+/// single worker gets the tasks in list order.</remarks>
 internal sealed class TaskListInitiator(
     IReadOnlyList<TaskSpec> tasks, IReadOnlyList<AgentId> participants, ContractNetOptions? options, IAwardRule? rule)
     : Initiator(participants, options, rule)
 {
     private readonly bool _hasOneWorker = participants.Count == 1;
 
-    /// <summary>The participants that must agree with the options; none if no options were given.</summary>
+    /// <summary>The participants whose heartbeat settings must match the options; empty if no options were given.
+    /// </summary>
     public IReadOnlyList<AgentId> Bound { get; } = options is null ? [] : participants;
 
-    /// <summary>Gives the tasks that have no number those that follow the highest.</summary>
+    /// <summary>Numbers the tasks that have no number, continuing after the highest given number.</summary>
     public static TaskSpec[] Number(TaskSpec[] tasks)
     {
         var aliases = new TaskAliases();
@@ -28,7 +29,8 @@ internal sealed class TaskListInitiator(
 
     public override void OnStart(AgentContext context)
     {
-        // Tasks that are ready together are called for in this order. No order gets a single worker through sooner.
+        // Tasks that are ready together are announced in this order. With a single worker, the order does not change
+        // the total time.
         double[] paths = _hasOneWorker ? new double[tasks.Count] : LongestPaths();
         foreach ((_, TaskSpec task) in tasks.Index().OrderBy(each => (Urgency.Of(each.Item), -paths[each.Index])))
         {
@@ -44,8 +46,8 @@ internal sealed class TaskListInitiator(
         }
     }
 
-    /// <summary>The work from the start of each task to the end of all that waits for it: its upward rank (Topcuoglu,
-    /// Hariri and Wu, IEEE TPDS 13(3), 2002), by which a scenario's dispatcher calls too.</summary>
+    /// <summary>The upward rank of each task: the work on the longest path from its start through the tasks that depend
+    /// on it (Topcuoglu, Hariri and Wu, IEEE TPDS 13(3), 2002). A scenario's dispatcher uses the same order.</summary>
     private double[] LongestPaths()
     {
         var indexes = tasks.Index().ToDictionary(static each => each.Item.Id, static each => each.Index);

@@ -6,8 +6,8 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm;
 
-/// <summary>Ends a run in which two initiators give one number to two tasks. Workers and results know a task only by
-/// its number, so they would take the two for one.</summary>
+/// <summary>Fails a run in which two initiators use the same task number. Workers and results identify a task only by
+/// its number, so they would confuse the two tasks.</summary>
 internal sealed class TaskNumberWatch : IAgentInspector
 {
     private readonly Dictionary<TaskId, (AgentId Initiator, string Name)> _tasks = [];

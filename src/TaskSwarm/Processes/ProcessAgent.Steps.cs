@@ -6,11 +6,11 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Processes;
 
-/// <content>The steps that a life can yield, and what they bring.</content>
+/// <content>The steps that a process can yield, and their results.</content>
 public abstract partial class ProcessAgent
 {
-    /// <summary>What the last <see cref="Receive"/> or <see cref="Take(Store)"/> brought; null if the time ran out.
-    /// </summary>
+    /// <summary>The message or item from the last <see cref="Receive"/> or <see cref="Take(Store)"/>; null if the wait
+    /// timed out.</summary>
     protected IMessage? Message { get; private set; }
 
     /// <summary>Who sent the message of the last <see cref="Receive"/>.</summary>
@@ -27,23 +27,23 @@ public abstract partial class ProcessAgent
     protected Step Wait(SimDuration time)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(time, SimDuration.Zero);
-        return Made(new Step.Pause(Now + time));
+        return Track(new Step.Pause(Now + time));
     }
 
     /// <summary>Waits for the next message, which is then <see cref="Message"/>. Messages that came during other steps
     /// are kept in order.</summary>
     /// <param name="within">The longest wait; null for no limit.</param>
-    protected Step Receive(SimDuration? within = null) => Made(new Step.Mail((Now + within) ?? SimTime.Never));
+    protected Step Receive(SimDuration? within = null) => Track(new Step.Mail((Now + within) ?? SimTime.Never));
 
-    /// <summary>Waits for a place of a resource, and holds it until <see cref="Release"/>.</summary>
+    /// <summary>Waits for a free place of a resource, and holds that place until <see cref="Release"/>.</summary>
     protected Step Request(Resource resource)
     {
         ArgumentNullException.ThrowIfNull(resource);
         return Change(resource.Agent, -1, isPlace: true);
     }
 
-    /// <summary>Gives a place back. This is no step: it takes no time.</summary>
-    /// <exception cref="InvalidOperationException">The process holds none.</exception>
+    /// <summary>Releases a place of a resource. This is not a step, and takes no time.</summary>
+    /// <exception cref="InvalidOperationException">The process holds no place of the resource.</exception>
     protected void Release(Resource resource)
     {
         ArgumentNullException.ThrowIfNull(resource);
@@ -85,23 +85,23 @@ public abstract partial class ProcessAgent
     /// which is then <see cref="Winner"/>, or given up.</summary>
     /// <param name="task">The task; its number must be unique in the run.</param>
     /// <param name="bidders">Agents derived from <see cref="Participant"/>.</param>
-    protected Step Tender(TaskSpec task, IReadOnlyList<AgentId> bidders) => Made(new Step.Award(task, bidders));
+    protected Step Tender(TaskSpec task, IReadOnlyList<AgentId> bidders) => Track(new Step.Award(task, bidders));
 
     /// <summary>Waits until a task of <see cref="Tender"/> is done or given up; <see cref="Outcome"/> says which. The
     /// task is announced again if its holder fails.</summary>
-    /// <exception cref="ArgumentException">The process has not put it out to tender.</exception>
+    /// <exception cref="ArgumentException">The process has not called <see cref="Tender"/> for the task.</exception>
     protected Step Completion(TaskSpec task)
     {
         ArgumentNullException.ThrowIfNull(task);
         return _bidders.ContainsKey(task.Id) || _closed.ContainsKey(task.Id)
-            ? Made(new Step.Closure(task.Id))
+            ? Track(new Step.Closure(task.Id))
             : throw new ArgumentException(
                 $"{Context.Name} waits for {task.Name}: yield its Tender first.", nameof(task));
     }
 
-    /// <summary>Goes through another story, as a call goes through a method.</summary>
+    /// <summary>Runs the steps of another iterator method, like a subroutine call.</summary>
     /// <param name="story">The steps of an iterator method of this agent.</param>
-    protected Step Do(IEnumerable<Step> story) => Made(new Step.Chapter(story));
+    protected Step Do(IEnumerable<Step> story) => Track(new Step.Chapter(story));
 
     private static AgentId AgentOf(Container container, double amount)
     {
@@ -113,7 +113,7 @@ public abstract partial class ProcessAgent
     }
 
     private Step Change(AgentId stock, double change, IMessage? item = null, bool isPlace = false) =>
-        Made(new Step.Service(stock, new StockRequest(StockRequest.Unanswered, change, item), isPlace));
+        Track(new Step.Service(stock, new StockRequest(StockRequest.Unanswered, change, item), isPlace));
 
     private IEnumerable<Step> Using(Resource resource, SimDuration time)
     {

@@ -8,15 +8,13 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Processes;
 
-/// <summary>
-/// An agent whose life is written as one story, as a process of SimPy is: <see cref="Life"/> yields the steps that it
-/// waits for, and goes on when each has happened. After a crash it goes on where it was.
-/// </summary>
-/// <remarks>Snapshots keep where the story is and its local variables. Those that cannot be kept are refused when the
-/// first snapshot is made, with their name.</remarks>
+/// <summary>An agent that is written as one sequential process, as in SimPy: <see cref="Life"/> yields the steps to
+/// wait for, and continues when each has happened. After a crash it continues where it was.</summary>
+/// <remarks>Snapshots save the iterator's position and its local variables. A variable that cannot be saved is reported
+/// by name at the first snapshot.</remarks>
 public abstract partial class ProcessAgent : Agent, IInitiatorHost, IRestorable, IStopsAtCrash
 {
-    /// <summary>More steps without waiting are taken for an endless loop.</summary>
+    /// <summary>More steps than this without any wait count as an endless loop.</summary>
     private const int MaxStepsAtOnce = 1_000_000;
 
     private readonly ContractNetInitiator _contracts;
@@ -26,12 +24,14 @@ public abstract partial class ProcessAgent : Agent, IInitiatorHost, IRestorable,
     private readonly Dictionary<TaskId, TaskState> _closed = [];
     private Step? _awaited;
 
-    /// <summary>Numbers the requests to stocks, so that one that is repeated is served once.</summary>
+    /// <summary>Numbers the requests to a <see cref="Stock"/>, so that a repeated request is served only once.
+    /// </summary>
     private long _ticket;
     private TimerId? _alarm;
     private ReadOnlyMemory<byte> _saved;
 
-    /// <summary>The life, and above it the stories that it has called.</summary>
+    /// <summary>The call stack of iterators: <see cref="Life"/> first, then those entered by <see cref="Do"/>.
+    /// </summary>
     [Transient]
     private List<IEnumerator<Step>> _stories = [];
     [Transient]
@@ -39,7 +39,7 @@ public abstract partial class ProcessAgent : Agent, IInitiatorHost, IRestorable,
     [Transient]
     private bool _hasUnyielded;
 
-    /// <summary>A process that has not begun.</summary>
+    /// <summary>Creates a process that has not started.</summary>
     /// <param name="options">Timeouts and limits of <see cref="Tender"/>; null for the defaults.</param>
     protected ProcessAgent(ContractNetOptions? options = null) =>
         _contracts = new ContractNetInitiator(options ?? new ContractNetOptions(), new LowestCost(), this);
@@ -58,7 +58,8 @@ public abstract partial class ProcessAgent : Agent, IInitiatorHost, IRestorable,
     /// <summary>The agent's random stream.</summary>
     protected RandomStream Random => Context.Random;
 
-    /// <summary>The story of the agent, from its start. When it ends, the places that it holds are released.</summary>
+    /// <summary>The agent's behaviour, as the sequence of steps that it waits for. When the sequence ends, the
+    /// resources that the agent holds are released.</summary>
     protected abstract IEnumerable<Step> Life();
 
     /// <inheritdoc/>
@@ -74,7 +75,7 @@ public abstract partial class ProcessAgent : Agent, IInitiatorHost, IRestorable,
             return;
         }
 
-        // Timers are gone, and answers that came meanwhile are lost.
+        // The crash has cancelled the timers and lost any answers, so set up the awaited step again.
         _contracts.OnRestart(context);
         React(context, () => Expect(_awaited));
     }
@@ -102,7 +103,7 @@ public abstract partial class ProcessAgent : Agent, IInitiatorHost, IRestorable,
         }
     });
 
-    /// <summary>A process that is lost for good leaves its queue, and frees its places.</summary>
+    /// <summary>After a permanent crash, withdraws the process's pending request and releases its resources.</summary>
     void IStopsAtCrash.OnCrash(AgentContext context, bool isLost)
     {
         if (!isLost)
@@ -121,9 +122,9 @@ public abstract partial class ProcessAgent : Agent, IInitiatorHost, IRestorable,
         }
     }
 
-    void IRestorable.OnSaving() => _saved = StoryCodec.Write(this, _stories);
+    void IRestorable.OnSaving() => _saved = IteratorCodec.Write(this, _stories);
 
-    void IRestorable.OnRestored() => _stories = StoryCodec.Read(this, _saved);
+    void IRestorable.OnRestored() => _stories = IteratorCodec.Read(this, _saved);
 
     IReadOnlyList<AgentId> IInitiatorHost.ParticipantsFor(AgentContext context, TaskSpec task) => _bidders[task.Id];
 
@@ -159,7 +160,7 @@ public abstract partial class ProcessAgent : Agent, IInitiatorHost, IRestorable,
         _context = null;
     }
 
-    /// <summary>Runs the story up to its next step.</summary>
+    /// <summary>Runs the innermost iterator up to its next step.</summary>
     private void Advance()
     {
         IEnumerator<Step> story = _stories[^1];
@@ -233,7 +234,7 @@ public abstract partial class ProcessAgent : Agent, IInitiatorHost, IRestorable,
         }
     }
 
-    /// <summary>Whether the awaited step is over; takes what it brings.</summary>
+    /// <summary>Whether the awaited step is complete. If so, it also stores the step's result.</summary>
     private bool HasHappened()
     {
         switch (_awaited)
@@ -264,8 +265,9 @@ public abstract partial class ProcessAgent : Agent, IInitiatorHost, IRestorable,
         Context.Send(resource, new StockRequest(StockRequest.Unanswered, Change: 1));
     }
 
-    /// <summary>A step does nothing by itself, so a forgotten <c>yield return</c> would go unnoticed.</summary>
-    private Step Made(Step step)
+    /// <summary>Records that a step was created, to detect a forgotten <c>yield return</c>: a step that is not yielded
+    /// does nothing.</summary>
+    private Step Track(Step step)
     {
         RequireYielded();
         _hasUnyielded = true;

@@ -3,7 +3,8 @@ using TaskSwarm.Kernel.Events;
 
 namespace TaskSwarm.Processes;
 
-/// <summary>Places that processes hold one at a time, such as pickers or chargers.</summary>
+/// <summary>A fixed number of places, such as pickers or chargers, each of which one process can hold at a time.
+/// </summary>
 /// <param name="Agent">Its <see cref="Stock"/>, whose level is the number of free places.</param>
 /// <param name="Name">Its name.</param>
 public sealed record Resource(AgentId Agent, string Name);
@@ -17,14 +18,12 @@ public sealed record Store(AgentId Agent);
 /// <param name="Capacity">The most that it holds.</param>
 public sealed record Container(AgentId Agent, double Capacity);
 
-/// <summary>
-/// The agent behind a resource, store or container. Those who take are served in the order of their requests, and so
-/// are those who put. It is part of the environment: a request and its answer take the smallest latency each, and are
-/// never lost.
-/// </summary>
+/// <summary>The agent behind a resource, store or container. Requests to take are served first come, first served, and
+/// so are requests to put. It is part of the environment: a request and its answer each take the smallest latency, and
+/// are never lost.</summary>
 public sealed class Stock : Agent
 {
-    /// <summary>Share of the capacity that counts as rounding: ten times 0.1 must fill a container of 1.</summary>
+    /// <summary>Relative tolerance for rounding errors: ten times 0.1 must fill a container of 1.</summary>
     private const double Rounding = 1e-12;
 
     private readonly double _capacity;
@@ -32,8 +31,8 @@ public sealed class Stock : Agent
     private readonly Queue<(AgentId From, StockRequest Request)> _givers = [];
     private readonly Queue<IMessage> _items = [];
 
-    /// <summary>Each process's last ticket, with its answer once it is served: a process asks again after a crash.
-    /// </summary>
+    /// <summary>Each process's last ticket, with the answer once it is served. A process repeats its request after a
+    /// crash, and then gets the same answer.</summary>
     private readonly Dictionary<AgentId, (long Ticket, StockAnswer? Answer)> _last = [];
 
     internal Stock(double capacity, double level)
@@ -42,7 +41,8 @@ public sealed class Stock : Agent
         Level = level;
     }
 
-    /// <summary>Free places, items, or the amount that is there.</summary>
+    /// <summary>The number of free places of a resource, the number of items in a store, or the amount in a container.
+    /// </summary>
     public double Level { get; private set; }
 
     /// <summary>How many processes wait to take or to put.</summary>
@@ -83,7 +83,7 @@ public sealed class Stock : Agent
 
     private void Withdraw(AgentContext context, AgentId lost, StockWithdrawal withdrawal)
     {
-        // The place may have been on its way.
+        // Take back a place that was granted, but whose answer never reached the lost process.
         if (withdrawal.IsPlace && _last.GetValueOrDefault(lost).Answer?.Ticket == withdrawal.Ticket)
         {
             Level++;
@@ -150,24 +150,24 @@ public sealed class Stock : Agent
 /// <param name="Item">What is put into a store.</param>
 internal sealed record StockRequest(long Ticket, double Change, IMessage? Item = null) : IMessage
 {
-    /// <summary>The ticket of a request for which nobody waits.</summary>
+    /// <summary>The ticket of a request that needs no answer.</summary>
     public const long Unanswered = 0;
 }
 
 /// <summary>The request with this ticket is served; the item is what was taken from a store.</summary>
 internal sealed record StockAnswer(long Ticket, IMessage? Item) : IMessage;
 
-/// <summary>The sender of the request with this ticket is lost for good.</summary>
+/// <summary>Withdraws the request with this ticket, because its sender has crashed permanently.</summary>
 internal sealed record StockWithdrawal(long Ticket, bool IsPlace) : IUnrecordedMessage;
 
-/// <summary>Adds to a swarm what processes share.</summary>
+/// <summary>Adds resources, stores and containers to a swarm.</summary>
 public static class Stocks
 {
     /// <summary>Adds a resource, all of whose places are free.</summary>
     /// <param name="swarm">The swarm.</param>
     /// <param name="name">The name of its agent.</param>
     /// <param name="places">How many processes can hold it at once, at least 1.</param>
-    /// <exception cref="ArgumentException">The name is taken, or there is no place.</exception>
+    /// <exception cref="ArgumentException">The name is taken, or <paramref name="places"/> is below 1.</exception>
     public static Resource AddResource(this Swarm swarm, string name, int places = 1)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(places, 1);
@@ -178,7 +178,7 @@ public static class Stocks
     /// <param name="swarm">The swarm.</param>
     /// <param name="name">The name of its agent.</param>
     /// <param name="capacity">How many items it holds, at least 1.</param>
-    /// <exception cref="ArgumentException">The name is taken, or it holds nothing.</exception>
+    /// <exception cref="ArgumentException">The name is taken, or <paramref name="capacity"/> is below 1.</exception>
     public static Store AddStore(this Swarm swarm, string name, int capacity = int.MaxValue)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(capacity, 1);

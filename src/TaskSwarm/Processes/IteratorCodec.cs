@@ -5,21 +5,20 @@ using TaskSwarm.Kernel.Codec;
 
 namespace TaskSwarm.Processes;
 
-/// <summary>
-/// Writes and reads the iterators of a process. The compiler makes a class of each iterator method, whose fields are
-/// its position and the local variables that live across a step; variables that lambdas capture are in classes of
-/// their own. A variable that refers to the agent, to what one of its fields holds, or to the same object as another
-/// variable, does so again after reading.
-/// </summary>
-internal sealed class StoryCodec
+/// <summary>Serializes the iterators of a process. The compiler turns each iterator method into a class whose fields
+/// are its position and the local variables that live across a step; variables that lambdas capture are in classes of
+/// their own. References to the agent, to an object in one of its fields, or to the same object as another variable
+/// keep their identity.</summary>
+internal sealed class IteratorCodec
 {
-    /// <summary>Marks before a variable; from 0 on they number the objects that are known.</summary>
+    /// <summary>Tags that precede a variable. A tag of 0 or more is the index of an object that is already known.
+    /// </summary>
     private const int Nothing = -1, Value = -2, Generated = -3;
 
     private readonly Type[] _classes;
     private readonly List<object?> _known;
 
-    private StoryCodec(ProcessAgent agent)
+    private IteratorCodec(ProcessAgent agent)
     {
         _classes = [.. Lineage(agent.GetType())];
         _known =
@@ -34,7 +33,7 @@ internal sealed class StoryCodec
     /// <exception cref="NotSupportedException">A variable cannot be kept; the message names it.</exception>
     public static ReadOnlyMemory<byte> Write(ProcessAgent agent, List<IEnumerator<Step>> stories)
     {
-        var codec = new StoryCodec(agent);
+        var codec = new IteratorCodec(agent);
         var writer = new StateWriter();
         writer.Write(stories.Count);
         foreach (IEnumerator<Step> story in stories)
@@ -47,32 +46,35 @@ internal sealed class StoryCodec
         return writer.ToArray();
     }
 
-    /// <exception cref="InvalidOperationException">The program has other stories now.</exception>
+    /// <exception cref="InvalidOperationException">The program's iterator methods have changed since the snapshot.
+    /// </exception>
     public static List<IEnumerator<Step>> Read(ProcessAgent agent, ReadOnlyMemory<byte> saved)
     {
-        var codec = new StoryCodec(agent);
+        var codec = new IteratorCodec(agent);
         return new StateReader(saved).ReadList(reader => (IEnumerator<Step>)codec.ReadGenerated(reader));
     }
 
     private static IEnumerable<Type> Lineage(Type type) =>
         type == typeof(ProcessAgent) ? [type] : Lineage(type.BaseType!).Append(type);
 
-    /// <summary>Without the step that was yielded, the thread that made the iterator, and cached delegates.</summary>
+    /// <summary>The fields to save: all but the yielded step, the id of the creating thread, and cached delegates.
+    /// </summary>
     private static IEnumerable<FieldInfo> VariablesOf(Type generated) => generated.GetFields(FieldTypes.Declared)
         .Where(field => field.Name is not ("<>2__current" or "<>l__initialThreadId")
             && !field.Name.StartsWith("<>9__", StringComparison.Ordinal));
 
-    /// <summary>Names the type with its fields, so that a changed program does not read the state of another.</summary>
+    /// <summary>The type's name and fields, stored so that a changed program does not read an incompatible state.
+    /// </summary>
     private static string SignatureOf(Type generated) =>
         $"{generated.DeclaringType!.Name}.{generated.Name}: "
         + string.Join(", ", VariablesOf(generated).Select(variable => $"{variable.FieldType.Name} {variable.Name}"));
 
-    /// <summary>The box gives a variable the codec of a field of its type.</summary>
+    /// <summary>Creates a box for a variable, so that the variable is serialized like a field of its type.</summary>
     private static IStrongBox HolderOf(Type type) =>
         (IStrongBox)Activator.CreateInstance(typeof(StrongBox<>).MakeGenericType(type))!;
 
-    /// <summary>An object of a mutable class may be part of what a field holds, and would come back as a copy.
-    /// </summary>
+    /// <summary>Whether a value is a mutable object. Those are refused: one may also be reachable from a field of the
+    /// agent, and would be restored as a separate copy.</summary>
     private static bool IsMutableObject(object value) => value.GetType() is { IsClass: true } type
         && value is not System.Collections.IEnumerable && !FieldTypes.IsRecord(type);
 
