@@ -20,13 +20,17 @@ namespace TaskSwarm.FormationFlight;
 /// </remarks>
 public abstract class ControlLaw
 {
-    /// <summary>Whether the built-in avoidance keeps the drone from other drones and from obstacles while the law
-    /// steers. It plans no way round them. It always holds while space is reserved for a silent drone, and at the
-    /// fence. Read once.</summary>
+    /// <summary>
+    /// Whether the built-in avoidance keeps the drone away from other drones and obstacles while the law steers. It
+    /// plans no path round them. Avoidance is always on at the fence, and while airspace is reserved for a silent
+    /// drone. This property is read once.
+    /// </summary>
     public virtual bool UsesAvoidance => true;
 
-    /// <summary>Whether drones send their states along <c>control.graph</c> in each tick, for
-    /// <see cref="DroneView.GraphNeighbours"/>. Read once.</summary>
+    /// <summary>
+    /// Whether drones send their states along <c>control.graph</c> in each tick, for
+    /// <see cref="DroneView.GraphNeighbours"/>. This property is read once.
+    /// </summary>
     public virtual bool UsesGraph => false;
 
     /// <summary>The velocity to fly in this tick, m/s. The drone follows it as far as its limits allow. In a flock, up
@@ -49,7 +53,7 @@ public readonly ref struct DroneView
     /// <summary><c>control.gain</c>, 1/s.</summary>
     public double Gain { get; init; }
 
-    /// <summary>Where it takes itself to be, m.</summary>
+    /// <summary>The drone's estimate of its own position, m.</summary>
     public Vec3 Position { get; init; }
 
     /// <summary>Its velocity, m/s.</summary>
@@ -58,7 +62,7 @@ public readonly ref struct DroneView
     /// <summary>Its slot; null in a flock.</summary>
     public FormationSlot? Slot { get; init; }
 
-    /// <summary>Whether it has heard of a leader of the formation, or has led it.</summary>
+    /// <summary>Whether the drone has heard from a leader of the formation, or has been the leader.</summary>
     public bool KnowsLeader { get; init; }
 
     /// <summary>The drones that it hears or senses within <c>control.sensing</c>, or in a flock within
@@ -79,14 +83,14 @@ public readonly ref struct DroneView
         init;
     }
 
-    /// <summary>Gives the stream on demand, since few laws draw from it.</summary>
+    /// <summary>The source of <see cref="Random"/>, which is fetched on demand since few laws use it.</summary>
     internal AgentContext? Context { get; init; }
 }
 
 /// <summary>A drone's place in the formation, as planned for this tick.</summary>
 /// <param name="Number">Its number, from 0.</param>
 /// <param name="Origin">The origin of the formation, m.</param>
-/// <param name="Offset">From there to the slot, along the axes of the world, m.</param>
+/// <param name="Offset">Offset of the slot from the origin, in world axes, m.</param>
 /// <param name="Velocity">The slot's velocity, turns included, m/s.</param>
 public readonly record struct FormationSlot(int Number, Vec3 Origin, Vec3 Offset, Vec3 Velocity)
 {

@@ -7,10 +7,12 @@ namespace TaskSwarm.FormationFlight;
 /// <summary>The metrics of the kind <c>formation-flight</c>, and how its runs are described.</summary>
 internal static class DroneMetrics
 {
-    /// <summary>Less time on station is taken for the pauses between legs, and left out of a summary, s.</summary>
+    /// <summary>
+    /// The summary omits a shorter time on station, which is probably only the pauses between legs, s.
+    /// </summary>
     private const double LongHold = 30;
 
-    /// <summary>A summary shows the error of shape if that of position is larger by this, m.</summary>
+    /// <summary>The summary shows the shape error only if the position error exceeds it by more than this, m.</summary>
     private const double Displaced = 0.5;
 
     public static readonly MetricDefinition BatteryCharges = new("battery.charges", "battery charges")

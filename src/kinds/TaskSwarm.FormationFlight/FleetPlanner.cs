@@ -7,7 +7,7 @@ using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight;
 
-/// <summary>Makes one fleet of the entries of <c>drones</c>.</summary>
+/// <summary>Builds the fleet's drone types and start positions from the entries of <c>drones</c>.</summary>
 internal static class FleetPlanner
 {
     private const string Field = nameof(FormationFlightSections.Drones);
@@ -43,7 +43,9 @@ internal static class FleetPlanner
         };
     }
 
-    /// <summary>A model whose motions all the models can follow, also against the wind.</summary>
+    /// <summary>
+    /// A model with the lowest limits of all given models, so that each can fly its paths, also in wind.
+    /// </summary>
     public static DroneModel Weakest(DroneModel[] models)
     {
         DroneModel slowest = models.MinBy(model => model.TopAirspeed)!;
@@ -62,7 +64,7 @@ internal static class FleetPlanner
             Pace = models.Min(model => model.Pace),
         };
 
-        // Another's thrust must not lower its top airspeed.
+        // Scale the drag, so that another model's lower thrust does not lower the slowest model's top airspeed.
         return weakest with { Drag = slowest.Drag * (weakest.LevelAcceleration / slowest.LevelAcceleration) };
     }
 

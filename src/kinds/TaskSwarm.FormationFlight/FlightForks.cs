@@ -45,7 +45,7 @@ internal sealed class FlightForks(FormationFlightSections sections) : ForkPolicy
             }
         }
 
-        // After a mission's legs, the search may still lie ahead.
+        // With a mission, the search comes after its legs and may not have begun, so it may still change.
         if (before is { Mission: null, Search: { } old } && after.Search is { } search)
         {
             if (!old.Area.SequenceEqual(search.Area)

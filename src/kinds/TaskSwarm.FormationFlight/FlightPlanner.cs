@@ -15,12 +15,14 @@ namespace TaskSwarm.FormationFlight;
 
 internal static class FlightPlanner
 {
-    /// <summary>Up to so many drones, all are called for each slot by default; by a strategy that decides batches,
-    /// up to the larger number.</summary>
+    /// <summary>
+    /// By default, every drone is asked to bid for every slot in fleets up to this size. Strategies that decide in
+    /// batches use <see cref="MaxCalledInBatches"/>.
+    /// </summary>
     public const int MaxCalled = 16;
     private const int MaxCalledInBatches = 200;
 
-    /// <summary>The plan; null if problems were reported that leave none.</summary>
+    /// <summary>Builds the flight plan; null if the scenario's problems, which are reported, prevent that.</summary>
     public static FlightPlan? Plan(ScenarioReading<FormationFlightSections> scenario, LawCatalog laws)
     {
         FormationFlightSections sections = scenario.Sections;
@@ -139,8 +141,9 @@ internal static class FlightPlanner
             return graph;
         }
 
-        // No eigenvalue exceeds the number of slots, nor the degrees at the two ends of an edge (Anderson and Morley
-        // 1985). That is exact or close for the named graphs, and spares the spectrum, which takes cubic time.
+        // No eigenvalue exceeds the number of slots, nor the largest sum of the degrees at the two ends of an edge
+        // (Anderson and Morley 1985). This bound is exact or close for the named graphs, and avoids computing the
+        // spectrum, which takes cubic time.
         int bound = graph.Neighbours(0).Count == slots - 1 && slots > 1 ? slots : graph.Edges
             .Select(edge => graph.Neighbours(edge.A).Count + graph.Neighbours(edge.B).Count).DefaultIfEmpty().Max();
         double limit = 2.0 / Math.Min(bound, slots) / control.Tick.Value.Seconds;

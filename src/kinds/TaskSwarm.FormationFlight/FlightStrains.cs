@@ -8,7 +8,9 @@ using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight;
 
-/// <summary>The conditions under which <c>stress</c> tries the separation of a flight.</summary>
+/// <summary>
+/// The levels of message loss, delay, wind and GPS noise at which <c>stress</c> tests a flight's separation.
+/// </summary>
 internal static class FlightStrains
 {
     private static readonly int[] LossPercents = [10, 20, 30, 40, 50, 55, 60, 65, 70, 75, 80, 85, 90, 95, 99];
@@ -18,13 +20,16 @@ internal static class FlightStrains
 
     private static readonly double[] NoiseMetres = [0.1, 0.2, 0.3, 0.5, 0.7, 1, 1.25, 1.5, 2, 2.5, 3, 4, 5, 7, 10];
 
-    /// <summary>Winds are so many steps up to that in which the drones can just hover, but at most some m/s.</summary>
+    /// <summary>
+    /// The number of wind levels, and a cap on the strongest, m/s. The levels rise to the wind in which the drones can
+    /// just hover.
+    /// </summary>
     private const int WindSteps = 15, StrongestWind = 40;
 
     /// <summary>Gusts as a share of the mean wind: a gust factor of 1.5, as is usual over land.</summary>
     private const double GustShare = 0.5;
 
-    /// <summary>Null if the drones keep no distance from each other.</summary>
+    /// <summary>The separation requirement and its stress levels; null if the drones keep no separation.</summary>
     public static Safeguard? Of(ScenarioReading<FormationFlightSections> scenario, FlightPlan plan)
     {
         double asked = plan.Control.Separation;
@@ -45,7 +50,7 @@ internal static class FlightStrains
             ]);
     }
 
-    /// <summary>From the direction of the scenario's wind, or else from the west.</summary>
+    /// <summary>The wind levels, blowing from the direction of the scenario's wind, or else from the west.</summary>
     private static IEnumerable<StrainLevel> Winds(FlightPlan plan)
     {
         Vec3 own = VectorMath.Horizontal(plan.Wind.Mean);
@@ -65,7 +70,7 @@ internal static class FlightStrains
                 ]);
     }
 
-    /// <summary>Each type keeps the rate and the delay of its receiver.</summary>
+    /// <summary>The GPS noise levels. Each drone type keeps the rate and the delay of its receiver.</summary>
     private static IEnumerable<StrainLevel> Noises(DronesSection drones, FlightPlan plan)
     {
         string Setting(DroneType type, int index, double noise)

@@ -79,7 +79,10 @@ internal sealed record DronesSection(
         }),
         map: Shape.Fields<DronesSection>());
 
-    /// <summary>The entries of a list, of which this is the first with the slots of all; or else this alone.</summary>
+    /// <summary>
+    /// One section for each drone type. If <c>drones</c> is a list, this section copies its first entry, except that
+    /// <see cref="Slots"/> is the total of all entries.
+    /// </summary>
     public IReadOnlyList<DronesSection> Types() => Listed ?? [this];
 
     public bool IsList => Listed is not null;
@@ -223,10 +226,10 @@ internal sealed record WindSection(
 /// <summary>What drones do when the ground station is lost.</summary>
 internal enum WithoutStation
 {
-    /// <summary>A drone takes over its role. One that hears no station at all still flies home.</summary>
+    /// <summary>A drone takes over the station's role. A drone that hears no station at all still flies home.</summary>
     GoOn,
 
-    /// <summary>They fly home.</summary>
+    /// <summary>The drones fly home.</summary>
     Return,
 
     Land,
@@ -311,10 +314,11 @@ internal sealed record ControlSection(
 
 internal enum SlotCall
 {
-    /// <summary>Every free drone; the strategy decides.</summary>
+    /// <summary>Every free drone is asked to bid for a slot, and the allocation strategy picks the winner.</summary>
     All,
 
-    /// <summary>The drone that the ground station has matched to it, and only if that fails the nearest free ones.
+    /// <summary>
+    /// Only the drone that the ground station matched to a slot is asked; if that fails, the nearest free drones.
     /// </summary>
     Matched,
 }

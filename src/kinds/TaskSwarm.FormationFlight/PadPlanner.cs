@@ -9,13 +9,15 @@ using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight;
 
-/// <summary>Lays out the pads, and refuses work that no number of batteries would get done.</summary>
+/// <summary>Lays out the battery pads, and rejects missions with places that are out of range of every pad.</summary>
 internal static class PadPlanner
 {
     private const string Field = nameof(FormationFlightSections.Pads);
 
-    /// <summary>Gives each drone a spot of its own at each pad, so that none ever waits in the air: its start if that
-    /// is at the pad, else the nearest free point of a grid.</summary>
+    /// <summary>
+    /// Gives each drone its own landing spot at each pad, so that no drone waits in the air. The spot is the drone's
+    /// start position if that is at the pad, else the nearest free point of a grid.
+    /// </summary>
     public static IReadOnlyList<BatteryPad> LayOut(ScenarioReading<FormationFlightSections> scenario, FlightPlan plan)
     {
         Vec3[] starts = [.. plan.Pads.Select(plan.Airspace.Terrain.Below)];
@@ -92,7 +94,9 @@ internal static class PadPlanner
         }
     }
 
-    /// <summary>A search with plain strips, so that none is refused for the direction that its routes have got.
+    /// <summary>
+    /// Replaces a search's optimised strips by strips along the area's longest side, so that the range check does not
+    /// depend on the direction that the route planner chose. Other legs are returned unchanged.
     /// </summary>
     private static MissionLeg Unplanned(FlightPlan plan, MissionLeg leg)
     {
@@ -107,7 +111,10 @@ internal static class PadPlanner
             : leg;
     }
 
-    /// <summary>Samples of a leg that too few drones can work at. The last drone of a type stands for it.</summary>
+    /// <summary>
+    /// Sample points of a leg that too few drones can reach from a pad and work at. Each drone type is checked by its
+    /// last drone.
+    /// </summary>
     private static IEnumerable<Vec3> OutOfRange(FlightPlan plan, MissionLeg leg)
     {
         const int Steps = 4;

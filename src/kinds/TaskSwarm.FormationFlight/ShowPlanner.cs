@@ -7,10 +7,10 @@ using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight;
 
-/// <summary>Reads the paths of a show, and moves those that count from the drone's own start to its pad.</summary>
+/// <summary>Reads the paths of a show, and shifts paths with relative coordinates to their drones' pads.</summary>
 internal static class ShowPlanner
 {
-    /// <summary>Paths that begin nearer to each other begin at one place, m.</summary>
+    /// <summary>Paths whose first points are closer than this count as starting at the same place, m.</summary>
     private const double SamePlace = 0.05;
 
     /// <summary>The paths; null if problems were reported.</summary>
@@ -64,7 +64,9 @@ internal static class ShowPlanner
         return [.. paths.Zip(pads, From)];
     }
 
-    /// <summary>A path that begins above a pad. One that begins in the air stays as high, unless the pad is higher.
+    /// <summary>
+    /// Shifts a path so that it begins on or above a pad. It keeps its altitude, unless the pad is higher than its
+    /// first point.
     /// </summary>
     private static TimedPath From(TimedPath path, Vec3 pad)
     {

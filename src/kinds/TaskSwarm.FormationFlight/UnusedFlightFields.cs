@@ -8,7 +8,7 @@ using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.FormationFlight;
 
-/// <summary>Warns of the fields that a flight gives and does not use.</summary>
+/// <summary>Warns of fields that a scenario sets but that have no effect on its flight.</summary>
 internal static class UnusedFlightFields
 {
     public static void Warn(ScenarioReading<FormationFlightSections> scenario, FlightPlan plan)

@@ -37,7 +37,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
     private readonly Failsafes _failsafes;
     private readonly DroneBidder _bidder;
 
-    /// <summary>The first tick that the body has not flown.</summary>
+    /// <summary>The time of the next control tick that the body has yet to fly.</summary>
     private SimTime _nextTick;
 
     public DroneAgent(FlightPlan plan, ContractNetOptions options, int number)
@@ -57,7 +57,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
 
     public ContractNetParticipant Participant => _contracts;
 
-    /// <summary>Where it takes itself to be.</summary>
+    /// <summary>The drone's estimate of its own position.</summary>
     public Vec3 Position => _body.Estimate.Position;
 
     public bool IsAirborne => _body.IsAirborne;
@@ -68,7 +68,10 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
 
     public bool HasTask => _contracts.Held.Count > 0;
 
-    /// <summary>Whether it flies a task. It keeps its points while it waits, or gets a battery for the next.</summary>
+    /// <summary>
+    /// Whether the drone is flying a task. A drone that holds visit points but is waiting, or changing its battery, is
+    /// not at work.
+    /// </summary>
     public bool IsAtWork => Route.Points.Count > 0 ? _pilot.Visit.Goal is not null : HasTask;
 
     /// <inheritdoc cref="Lookout.Found"/>
@@ -167,7 +170,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
                 Battery.Hear(advice, context.Now, _body);
                 break;
             case LeaderState leader:
-                // A leader that has missed a halt must not send the others on.
+                // Ignore the leader's departure time if the formation may halt: the leader may have missed the halt.
                 bool mayHalt = _plan.HasPads || _pilot.Formation.Halt != default;
                 _pilot.Formation.Hear(
                     sender, mayHalt ? leader with { Departure = SimTime.Never } : leader, context.Now);
@@ -200,7 +203,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
     {
         if (tag is FlightTick)
         {
-            // After a restart, the flight controller's last timer comes too.
+            // After a restart, the flight controller's last timer also fires; ignore that duplicate tick.
             if (context.Now >= _nextTick)
             {
                 _nextTick = context.Now + _plan.Tick;
@@ -230,8 +233,11 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         return QuoteOrWithdraw(context, call.Task);
     }
 
-    /// <summary>The nearest drones are called, so one that could not get home from that task has no other. With pads,
-    /// only a formation that is out of range leaves it nothing to do. Not for points, which may lie anywhere.</summary>
+    /// <summary>
+    /// Bids for a task, and withdraws from the mission if the drone could not get home from it: the nearest drones are
+    /// the ones called, so other tasks are unlikely to be in range. With pads, the drone withdraws only if a formation
+    /// is out of range. Not used for visit points, which may lie anywhere.
+    /// </summary>
     public BidDecision QuoteOrWithdraw(AgentContext context, TaskSpec task)
     {
         BidDecision bid = Quote(context, task, isLanding: false);
@@ -248,8 +254,10 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
 
     public double? BidderBattery(SimTime now) => _plan.Ideal ? null : _body.State.EnergyJoules / _plan.Model.Battery;
 
-    /// <summary>Its answer to a call for any task but a point, without consequences. A landing needs no energy for the
-    /// way home.</summary>
+    /// <summary>
+    /// The bid or refusal for any task but a visit point, without side effects. A bid for a landing needs no energy
+    /// reserve for the way home.
+    /// </summary>
     public BidDecision Quote(AgentContext context, TaskSpec task, bool isLanding)
     {
         if (HasTask)
@@ -320,7 +328,9 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         return true;
     }
 
-    /// <summary>Reports the task that it holds, if any, as done, or all that it holds as failed for a reason.</summary>
+    /// <summary>
+    /// Reports the held task, if any, as done. With a <paramref name="failure"/>, reports all held tasks as failed.
+    /// </summary>
     public void Finish(AgentContext context, string? failure)
     {
         if (failure is not null && Route.Points.Count > 0)
@@ -374,8 +384,10 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         }
     }
 
-    /// <summary>A flocking drone starts with a small random velocity: the flocking law needs an initial
-    /// direction. On the ground, a trace of it is enough.</summary>
+    /// <summary>
+    /// A flocking drone starts with a small random velocity, since the flocking law needs an initial direction. A drone
+    /// on the ground gets a much smaller one.
+    /// </summary>
     private Vec3 Launch(AgentContext context)
     {
         if (!_plan.IsFlock)
@@ -387,7 +399,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         return direction * (_plan.Flock.Speed * (Pad.Z > 0 ? LaunchShare : GroundedLaunchShare));
     }
 
-    /// <summary>A show that begins in the air begins in motion.</summary>
+    /// <summary>A drone whose show path begins in the air starts with that path's velocity.</summary>
     private Body ShowStart(AgentContext context) =>
         Pad.Z > 0 ? _pilot.Show!.At(Ticks.After(context.Now, _plan.Tick).Seconds) : Body.At(Pad);
 
@@ -433,8 +445,10 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         }
     }
 
-    /// <summary>The autopilot of a peer that is lost on the ground broadcasts a little longer, as it does while it
-    /// sinks. The others would else take it for one that may take off, and wait for their turn.</summary>
+    /// <summary>
+    /// Whether a peer that is lost on the ground must keep broadcasting for a while, as it does while it descends.
+    /// Otherwise the other peers would expect it to take off, and would wait for their turn.
+    /// </summary>
     private bool MustSayItIsDown(AgentContext context) => IsLost && _plan.LostLink is { Turns: not null }
         && context.Now < context.World.DownSince(context.Self) + _plan.Control.LinkTimeout;
 }

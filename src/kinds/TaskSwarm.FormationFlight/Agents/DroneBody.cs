@@ -12,14 +12,18 @@ namespace TaskSwarm.FormationFlight.Agents;
 /// <param name="Velocity">Desired velocity, m/s.</param>
 /// <param name="Acceleration">Its rate of change, for feed-forward, m/s^2.</param>
 /// <param name="Floor">Height to stay above, m.</param>
-/// <param name="Presses">Whether it goes up to the separation, so that others make way.</param>
+/// <param name="Presses">
+/// Whether the drone approaches others up to the minimum separation, so that they make way.
+/// </param>
 internal readonly record struct Setpoint(
     Vec3 Velocity, Vec3 Acceleration = default, double Floor = double.NegativeInfinity, bool Presses = false)
 {
     /// <summary>Whether it is up to the control law to avoid drones and obstacles.</summary>
     public bool IsUnguarded { get; init; }
 
-    /// <summary>Whether the guard keeps it off the known hillsides, as far as the floor is above the ground.</summary>
+    /// <summary>
+    /// Whether the separation guard keeps the drone clear of known slopes, by the floor's height above the ground.
+    /// </summary>
     public bool AvoidsSlopes { get; init; }
 }
 
@@ -29,13 +33,15 @@ internal readonly record struct Setpoint(
 /// </summary>
 internal sealed class DroneBody(FlightPlan plan)
 {
-    /// <summary>Time constant of the estimate of the wind, s; what is faster remains a disturbance.</summary>
+    /// <summary>Time constant of the wind estimate, s; faster changes of the wind act as a disturbance.</summary>
     private const double WindSeconds = 0.3;
 
-    /// <summary>A drone does not survive meeting the ground faster, m/s.</summary>
+    /// <summary>A drone that hits the ground faster than this is destroyed, m/s.</summary>
     private const double HardLanding = 8;
 
-    /// <summary>Drones of a flock touch at this distance, m; its collision distance is a measure of risk.</summary>
+    /// <summary>
+    /// Flocking drones crash only below this distance, m; for them, <c>control.collision</c> only measures risk.
+    /// </summary>
     private const double Span = 0.6;
 
     /// <summary>The air counts as equally dense within layers of this height, m.</summary>
@@ -53,22 +59,26 @@ internal sealed class DroneBody(FlightPlan plan)
     private double _charged;
     private bool _isOutside;
 
-    /// <summary>Whether it sinks without a pilot, and whether that or a fall has ended on an obstacle.</summary>
+    /// <summary>Whether the drone is descending with its computer down.</summary>
     private bool _sinks;
     private bool _liesOnRoof;
     private int _light;
 
-    /// <summary>The drone in the air of the layer in which it was last; worked out again after a snapshot.</summary>
+    /// <summary>
+    /// Cache of the drone model for the air density at its last altitude; recomputed after a snapshot.
+    /// </summary>
     [Transient]
     private (double Height, DroneModel Model) _layer = (double.NaN, plan.Model);
 
     /// <summary>True position, velocity and energy.</summary>
     public DroneState State { get; private set; }
 
-    /// <summary>The position that the drone takes itself to be at, and its velocity.</summary>
+    /// <summary>The drone's GPS estimate of its position, and its velocity.</summary>
     public Body Estimate => new(State.Position + _gpsError, State.Velocity);
 
-    /// <summary>What it compares with the drones <see cref="Around"/>.</summary>
+    /// <summary>
+    /// The state that the drone broadcasts, and compares with those of the drones <see cref="Around"/>.
+    /// </summary>
     public Body Reported => Around.IsNoiseless ? State.Body : Estimate;
 
     public Surroundings Around { get; } = new(plan);
@@ -77,13 +87,15 @@ internal sealed class DroneBody(FlightPlan plan)
 
     public bool IsAirborne => !_liesOnRoof && Terrain.HeightOf(State.Position) > 0;
 
-    /// <summary>Whether the guard changed the last command.</summary>
+    /// <summary>Whether the separation guard changed the last command.</summary>
     public bool IsHeldBack { get; private set; }
 
-    /// <summary>Whether it cannot wait for reserved space any longer.</summary>
+    /// <summary>
+    /// Whether the drone must land, and can no longer wait for airspace that is reserved for a silent drone.
+    /// </summary>
     public bool MustLand { get; set; }
 
-    /// <summary>Whether a fault, its battery or a hill has ever taken it off the planned ways.</summary>
+    /// <summary>Whether a fault, a low battery or terrain has ever forced the drone off the planned paths.</summary>
     public bool IsOffPlan { get; set; }
 
     /// <summary>Why it has no thrust any more; null while it can fly.</summary>
@@ -91,7 +103,7 @@ internal sealed class DroneBody(FlightPlan plan)
 
     private Terrain Terrain => plan.Airspace.Terrain;
 
-    /// <summary>The drone in the air at its height.</summary>
+    /// <summary>The drone model for the air density at the current altitude.</summary>
     private DroneModel Model
     {
         get
@@ -113,7 +125,9 @@ internal sealed class DroneBody(FlightPlan plan)
         context.Publish(body);
     }
 
-    /// <summary>Goes on, after a restart, as the body that has flown meanwhile. Fixes and other drones are forgotten.
+    /// <summary>
+    /// After a restart, copies the physical state of the body that kept flying during the crash. GPS fixes and
+    /// sightings of other drones are forgotten.
     /// </summary>
     public void TakeOver(DroneBody flown)
     {
@@ -133,7 +147,7 @@ internal sealed class DroneBody(FlightPlan plan)
         Missing.TakeOver(flown.Missing);
     }
 
-    /// <summary>Lets it fall, as the scenario asks.</summary>
+    /// <summary>Makes the drone fall, for a fault in the scenario.</summary>
     public void CutMotors(AgentContext context)
     {
         if (FallCause is null)
@@ -149,7 +163,7 @@ internal sealed class DroneBody(FlightPlan plan)
         State = State with { EnergyJoules = plan.Model.Battery };
     }
 
-    /// <summary>Takes a fix, senses the surroundings, and finds what the drone runs into in this tick.</summary>
+    /// <summary>Takes a GPS fix, senses the surroundings, and detects the collisions of this tick.</summary>
     public void Sense(AgentContext context)
     {
         _gpsError = _gps.Estimate(context, State.Body) - State.Position;
@@ -170,7 +184,7 @@ internal sealed class DroneBody(FlightPlan plan)
             || (plan.Guard is { } guard && !Around.AllowsTakeOff(context, guard, Reported)));
         if (rests)
         {
-            // Where batteries are changed, a drone may wait for hours, and is switched off.
+            // In scenarios with battery pads a drone may wait for hours, so it is switched off on the ground.
             Spend(plan.BatteryPads.Count > 0 ? 0 : plan.Model.Avionics * seconds, Body.At(State.Position));
         }
         else if (plan.Ideal)
@@ -189,8 +203,10 @@ internal sealed class DroneBody(FlightPlan plan)
         context.Publish(State.Body);
     }
 
-    /// <summary>Moves for one tick without a pilot. It brakes as the others expect, so that its stopping point rests,
-    /// or sinks at a speed, m/s.</summary>
+    /// <summary>
+    /// Moves for one tick with the computer down. The drone brakes as other drones predict, so that its stopping point
+    /// stays fixed, and descends at <paramref name="sinking"/>, m/s.
+    /// </summary>
     public void Coast(AgentContext context, double sinking)
     {
         double seconds = plan.Tick.Seconds;
@@ -259,7 +275,8 @@ internal sealed class DroneBody(FlightPlan plan)
             RestOnRoof(height);
         }
 
-        // Ground that is higher than the drone was is a hillside. A landing on a slope may drift against that.
+        // Ground above the drone's last altitude is a hillside. Slow contact is allowed on stated terrain, since a
+        // drone that lands on a slope may drift against it.
         bool hitsSide = State.Position.Z > height && (!Terrain.IsStated || speed > Terrain.Touchdown);
         if (IsAirborne ? State.EnergyJoules <= 0 : speed > HardLanding || hitsSide)
         {
@@ -267,7 +284,8 @@ internal sealed class DroneBody(FlightPlan plan)
         }
     }
 
-    /// <summary>The acceleration towards a setpoint that keeps all distances, m/s^2. A show is flown as it is.
+    /// <summary>
+    /// The acceleration towards a setpoint that keeps all safety distances, m/s^2. Show paths get no avoidance.
     /// </summary>
     private Vec3 Command(AgentContext context, Setpoint setpoint)
     {
@@ -293,7 +311,8 @@ internal sealed class DroneBody(FlightPlan plan)
         {
             Contact other = Around.Drones[i];
 
-            // Until they count as missing, two that hear nothing of each other would both use up the whole gap.
+            // Count missed broadcasts in the age. Otherwise two drones that cannot hear each other, and do not yet
+            // count as missing, would each use the whole gap between them.
             SimDuration age = plan.LostLink is null ? other.Delay : other.Delay + other.Missed;
             _guard.Avoid(distances, other, age.Micros > 0 && !other.IsDown ? _said.HeardAfter(age) : null);
         }
@@ -366,7 +385,7 @@ internal sealed class DroneBody(FlightPlan plan)
 
     private void WatchObstacles(AgentContext context)
     {
-        // Just above its feet, so that a drone can stand on a roof.
+        // Test a point just above the drone's position, so that standing on a roof is no collision.
         Vec3 from = State.Position + (VectorMath.Up * (2 * Airspace.Touching));
         Vec3 to = from + (State.Velocity * plan.Tick.Seconds);
         foreach (int index in Around.Hazards)

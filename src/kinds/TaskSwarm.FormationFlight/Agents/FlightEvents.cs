@@ -43,13 +43,15 @@ internal sealed record LeadershipTaken(int Term) : DomainEvent, INotableEvent
     EventNote? INotableEvent.Note => new("leads the formation");
 }
 
-/// <summary>A drone has for some seconds not heard those whom its control law follows, and flies by the plan.</summary>
+/// <summary>A drone has not heard its leader or neighbours for some seconds, and flies by the plan instead.</summary>
 internal sealed record FellBackOnPlan : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new("hears nobody to follow, and flies by the plan", IsFault: true);
 }
 
-/// <summary>A drone is down to its reserve, with so many joules left; it leaves the formation and lands.</summary>
+/// <summary>
+/// A drone is down to its reserve, with <paramref name="Energy"/> joules left; it leaves the formation and lands.
+/// </summary>
 internal sealed record DroneRetired(double Energy) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new("has little energy left, and lands", IsFault: true);
@@ -62,7 +64,7 @@ internal sealed record BatteryRenewed(int Pad, bool IsSwap, double Waited) : Dom
         Invariant($"has its battery {(IsSwap ? "swapped" : "charged")} on pad {Pad + 1} after waiting {Waited:0} s"));
 }
 
-/// <summary>A formation goes on after it has waited for a member.</summary>
+/// <summary>A formation resumes its course after waiting for a member.</summary>
 internal sealed record FormationResumed(double Waited) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new(Invariant($"goes on after waiting {Waited:0} s for a member"));
@@ -75,7 +77,7 @@ internal sealed record LegBegan(int Leg, string Formation, int Slots) : DomainEv
         new(Invariant($"begins leg {Leg + 1}: {Formation}") + (Slots > 0 ? Invariant($" of {Slots}") : ""));
 }
 
-/// <summary>The formation lost its last slot, because there are fewer drones than slots.</summary>
+/// <summary>The formation dropped its highest-numbered slots, because there are fewer drones than slots.</summary>
 internal sealed record FormationShrank(int Leg, int Slots) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new(Invariant($"shrinks the formation to {Slots}"));
@@ -97,8 +99,10 @@ internal sealed record SlotMissed(int Leg, AgentId Drone, double Metres) : Domai
         new(Invariant($"gives up waiting for a drone {Metres:0.#} m from its slot"), IsFault: true, Drone);
 }
 
-/// <summary>No drone can fly on, so this leg and all later ones are not flown. The reason is the most frequent
-/// one.</summary>
+/// <summary>
+/// No drone can continue, so this leg and all later ones are not flown. The reason is the one for which most drones
+/// withdrew.
+/// </summary>
 internal sealed record MissionGivenUp(int Leg, string Reason) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new($"gives up the mission: {Reason}", IsFault: true);
@@ -125,7 +129,8 @@ internal sealed record LinkLost(double Metres) : DomainEvent, INotableEvent
 }
 
 /// <summary>A drone has landed.</summary>
-/// <param name="FromHome">Level distance from where it started, or from its spot on the pad that it flew to, m.
+/// <param name="FromHome">
+/// Horizontal distance from its start, or from its spot on the battery pad that it flew to, m.
 /// </param>
 /// <param name="IsEmergency">Whether it could not get home.</param>
 internal sealed record DroneLanded(double FromHome, bool IsEmergency) : DomainEvent, INotableEvent

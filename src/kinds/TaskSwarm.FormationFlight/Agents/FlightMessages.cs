@@ -15,9 +15,9 @@ namespace TaskSwarm.FormationFlight.Agents;
 /// <param name="Version">Increases with every transmission.</param>
 /// <param name="Leg">Number of the receiver's leg; -1 before its first, and while it waits for other groups.
 /// </param>
-/// <param name="Released">First task number still required: holders of lower slots complete them.</param>
+/// <param name="Released">Lowest task number still needed: drones that hold a lower one report it as done.</param>
 /// <param name="Slots">Slots of the leg's formation.</param>
-/// <param name="Departure">When the formation's frame sets off; never while it has to wait.</param>
+/// <param name="Departure">When the formation's reference frame departs; never while it has to wait.</param>
 /// <param name="Transit">How drones fly to their slots together; null if each flies at its own pace.</param>
 /// <param name="Reserve">The receiver's place among the spare drones, from 0; -1 if it has none. In a search,
 /// spare drones wait at home.</param>
@@ -31,16 +31,18 @@ internal sealed record MissionState(
     public int SizeBytes => 64 + (2 * Holders.Length);
 }
 
-/// <summary>A change of formation in which every drone has flown the same share of its way at each instant. The profile
-/// is that of the drone with the longest way.</summary>
+/// <summary>
+/// A synchronised change of formation: at each instant, every drone has flown the same fraction of its path. The speed
+/// profile is that of the drone with the longest path.
+/// </summary>
 internal readonly record struct Transit(SimTime From, SpeedProfile Longest);
 
 /// <summary>The leader's beacon.</summary>
 /// <param name="Term">Increases with each change of leadership; a lower term is out of date.</param>
 /// <param name="Leg">The leg that it flies.</param>
-/// <param name="Departure">When the frame of that leg sets off, for drones that have missed it.</param>
+/// <param name="Departure">When that leg's reference frame departs, for drones that missed the announcement.</param>
 /// <param name="Leader">The leader's own position and velocity.</param>
-/// <param name="Slot">The leader's slot; -1 if it leads from reserve.</param>
+/// <param name="Slot">The leader's slot; -1 if the leader is a spare drone.</param>
 /// <param name="At">The time of that position, from which the receiver extrapolates.</param>
 internal sealed record LeaderState(int Term, int Leg, SimTime Departure, Body Leader, int Slot, SimTime At) : IMessage
 {
@@ -48,13 +50,13 @@ internal sealed record LeaderState(int Term, int Leg, SimTime Departure, Body Le
 }
 
 /// <summary>A drone's periodic report to the ground station.</summary>
-/// <param name="Body">Where it takes itself to be, and its velocity.</param>
+/// <param name="Body">The drone's estimated position and its velocity.</param>
 /// <param name="IsAirborne">Whether it is in the air.</param>
-/// <param name="Withdrawal">Why it takes no more tasks.</param>
+/// <param name="Withdrawal">Why the drone has left the mission, if it has.</param>
 /// <param name="Task">The number of its slot's task; -1 without one.</param>
-/// <param name="Error">Length of the way to that slot, m.</param>
+/// <param name="Error">Remaining distance to that slot, m.</param>
 /// <param name="Found">The targets that it has found, by number.</param>
-/// <param name="Rest">What is left of the strip that it began last, or the point that it is bound for.</param>
+/// <param name="Rest">The unflown part of its latest search strip, or the visit point that it is flying to.</param>
 internal sealed record StatusReport(
     Body Body, bool IsAirborne, Withdrawal Withdrawal, int Task, double Error, ImmutableArray<int> Found,
     StripRest? Rest) : IMessage

@@ -16,8 +16,10 @@ namespace TaskSwarm.FormationFlight.Agents;
 /// <summary>The static configuration of drones and ground station. Immutable and shared.</summary>
 internal sealed record FlightPlan
 {
-    /// <summary>In a plan <see cref="For(int)"/> a drone its own model; else the limits that every type can keep.
-    /// Both hold in the air at the ground.</summary>
+    /// <summary>
+    /// The limits that every drone type can keep; in a plan from <see cref="For(int)"/>, that drone's own model. Both
+    /// are for the air density at ground level.
+    /// </summary>
     public required DroneModel Model { get; init; }
 
     /// <summary>The types of the fleet, in the order of their drones.</summary>
@@ -37,7 +39,9 @@ internal sealed record FlightPlan
 
     public Sensing Sensing { get; init; }
 
-    /// <summary>In a plan <see cref="For(int)"/> a drone, how far it sees other drones without radio, m.</summary>
+    /// <summary>
+    /// In a plan from <see cref="For(int)"/>, the range at which that drone detects others without radio, m.
+    /// </summary>
     public double SensorRange { get; init; }
 
     public IReadOnlyList<BatteryPad> BatteryPads { get; init; } = [];
@@ -46,7 +50,7 @@ internal sealed record FlightPlan
     /// theory assumes.</summary>
     public bool Ideal { get; init; }
 
-    /// <summary>In a plan <see cref="For(int)"/> a drone its own receiver; else the noisiest.</summary>
+    /// <summary>The fleet's noisiest GPS receiver; in a plan from <see cref="For(int)"/>, that drone's own.</summary>
     public required GpsSection Gps { get; init; }
 
     public GpsErrors GpsErrors { get; init; } = new(0, 0);
@@ -61,16 +65,18 @@ internal sealed record FlightPlan
 
     public required ControlSection Control { get; init; }
 
-    /// <summary>Null if drones only track their slots or their leader.</summary>
+    /// <summary>The control law; null if drones only track their slots or their leader.</summary>
     public LawPlan? Law { get; init; }
 
     /// <summary>Communication graph of the slots, for a law that uses it.</summary>
     public InteractionGraph? Graph { get; init; }
 
-    /// <summary>The distances between drones; null if they avoid neither each other nor obstacles.</summary>
+    /// <summary>The separation guard's distances; null if drones avoid neither each other nor obstacles.</summary>
     public GuardParameters? Guard { get; init; }
 
-    /// <summary>Null if no drone depends on its radio to avoid another, or if they fly no mission.</summary>
+    /// <summary>
+    /// The lost-link procedure; null if there is no mission, or no drone needs its radio to avoid another.
+    /// </summary>
     public LostLinkPlan? LostLink { get; init; }
 
     public required FlockingParameters Flock { get; init; }
@@ -84,13 +90,13 @@ internal sealed record FlightPlan
     /// <summary>The field that legs with a swath are to cover; null for the ground along their course.</summary>
     public IReadOnlyList<Vec3>? Field { get; init; }
 
-    /// <summary>What is wrong with a show before it is flown, one clause each.</summary>
+    /// <summary>The problems that the pre-flight check found in a show, one clause each.</summary>
     public IReadOnlyList<string> Findings { get; init; } = [];
 
-    /// <summary>How near each planned line comes to the stated ground, the lowest first.</summary>
+    /// <summary>The clearance of each planned segment above the scenario's terrain, lowest first.</summary>
     public IReadOnlyList<GroundClearance> Clearances { get; init; } = [];
 
-    /// <summary>Whether the pre-flight report warns that a planned way leads under the stated ground.</summary>
+    /// <summary>Whether the pre-flight report warns that a planned path goes below the scenario's terrain.</summary>
     public bool LeadsIntoGround => Clearances is [{ IsUnderGround: true }, ..];
 
     public SlotCall Call { get; init; }
@@ -112,20 +118,20 @@ internal sealed record FlightPlan
     /// <summary>Range of the radio, m; 0 is unlimited.</summary>
     public double RadioRange { get; init; }
 
-    /// <summary>Up to this distance, every link works as well as nearby, m.</summary>
+    /// <summary>Up to this distance, no radio link loses quality with distance, m.</summary>
     public double SureRadioRange { get; init; } = double.PositiveInfinity;
 
     /// <summary>No drone beyond this distance from the ground station hears it, m; infinite if that is not known, and
     /// for peers.</summary>
     public double LongestRadioRange { get; init; } = double.PositiveInfinity;
 
-    /// <summary>How points are allocated; null without a visit.</summary>
+    /// <summary>How visit points are allocated; null without a visit leg.</summary>
     public VisitSettings? Visits { get; init; }
 
-    /// <summary>Null without a visit.</summary>
+    /// <summary>The pre-flight forecast for the visit legs; null if there are none.</summary>
     public VisitForecast? VisitForecast { get; init; }
 
-    /// <summary>What users can do about a battery that does not last. Shows and peers have no pads.</summary>
+    /// <summary>Advice for users whose battery is too small. Shows and peers cannot use pads.</summary>
     public string BatteryRemedy => "raise drones.battery"
         + (Show is null && LostLink?.Peers is null ? ", or add pads: [{ swap: 60s }] within reach" : "");
 
@@ -149,10 +155,13 @@ internal sealed record FlightPlan
     /// the right drones itself.</summary>
     public bool CanUseDirectory => Call == SlotCall.All && Legs.All(leg => leg is FormationLeg);
 
-    /// <summary>Whether the formation agrees on its place by itself, so that slots have none of their own.</summary>
+    /// <summary>
+    /// Whether the formation uses consensus without pinning, so that only its shape is controlled, not its position.
+    /// </summary>
     public bool IsAdrift => Control is { Law: LawFamily.Consensus, Pin: <= 0 };
 
-    /// <summary>Whether it matters where the formation is. Ideal drones without waypoints only study its shape.
+    /// <summary>
+    /// Whether the formation's position matters. For ideal drones without waypoints, only its shape does.
     /// </summary>
     public bool HasPlaceToBe => Legs.OfType<FormationLeg>().Any(leg => !Ideal || leg.Route.Waypoints.Count > 0);
 
@@ -163,16 +172,20 @@ internal sealed record FlightPlan
     /// <summary>Time constant of braking, s, the same for all types: see <see cref="SeparationGuard"/>.</summary>
     public double BrakingSeconds => Math.Max(Tick.Seconds, LongestBraking);
 
-    /// <summary>The same for the place at which a drone comes to rest; ideal drones stop at once.</summary>
+    /// <summary>
+    /// <see cref="BrakingSeconds"/> for predicting where a drone stops; 0 for ideal drones, which stop at once.
+    /// </summary>
     public double StoppingSeconds => Ideal ? 0 : BrakingSeconds;
 
-    /// <summary>Speed of a drone on its own way, m/s; the rest is for avoiding others.</summary>
+    /// <summary>
+    /// Speed of a drone that flies alone, m/s; the margin to its maximum is kept for avoiding others.
+    /// </summary>
     public double CruiseSpeed => 0.8 * Model.MaxSpeed;
 
-    /// <summary>Pads within this distance of their middle are one launch site, m.</summary>
+    /// <summary>Start pads within this distance of their centre count as one launch site, m.</summary>
     public double SiteRadius => 10 * Math.Sqrt(Drones.Count);
 
-    /// <summary>Whether drones plan their ways round hazards.</summary>
+    /// <summary>Whether drones plan paths round hazards.</summary>
     public bool PlansWays => !Ideal && Airspace.Hazards.Count > 0 && (Guard is not null || Airspace.Fence is not null);
 
     private double LongestBraking { get; init; }
@@ -188,7 +201,7 @@ internal sealed record FlightPlan
             : this;
     }
 
-    /// <summary>The plan within the limits of a group's own drones.</summary>
+    /// <summary>The plan with the flight limits of a group's weakest drones.</summary>
     public FlightPlan For(DroneGroup? group) => group is null || Types.Count == 1 ? this : this with
     {
         Model = FleetPlanner.Weakest([.. group.Drones.Select(drone => TypeOf(drone.Index).Model).Distinct()]),
@@ -197,7 +210,9 @@ internal sealed record FlightPlan
     /// <summary>The <see cref="Model"/> in the air at a height, m.</summary>
     public DroneModel ModelAt(double height) => Model.InAir(Air.DensityAt(height));
 
-    /// <summary>The names of the drones of a type, as the start of a clause; empty if there is only one type.</summary>
+    /// <summary>
+    /// A message prefix that names a type's drones, such as "drone-01 to drone-04: "; empty if there is only one type.
+    /// </summary>
     public string PrefixOf(DroneType type)
     {
         int next = Types.FirstOrDefault(other => other.First > type.First)?.First ?? Drones.Count;
@@ -208,7 +223,9 @@ internal sealed record FlightPlan
     public static string NameOf(int drone, int drones) =>
         "drone-" + Invariant($"{drone + 1}").PadLeft(Math.Max(2, Invariant($"{drones}").Length), '0');
 
-    /// <summary>The height that a peer keeps while it misses another, m; else null.</summary>
+    /// <summary>
+    /// The altitude assigned to a peer while it has lost contact with another, m; null at other times.
+    /// </summary>
     public double? OwnHeightOf(AgentId drone, DroneBody body) =>
         body.Missing.IsLostPeer ? LostLink!.Peers!.Of(drone) : null;
 
@@ -226,12 +243,14 @@ internal sealed record FlightPlan
     public LandingLeg? FinalLandingOf(int drone) =>
         Legs.LastOrDefault(leg => leg.IsFlownBy(new AgentId(drone))) as LandingLeg;
 
-    /// <summary>The groups of a drone, a bit for each. Drones that agree in this fly the same legs.</summary>
+    /// <summary>A bit mask of the groups that a drone belongs to. Drones with equal masks fly the same legs.</summary>
     public ulong GroupsOf(int drone) =>
         Groups.Aggregate(0UL, (bits, group) => group.Has(new AgentId(drone)) ? bits | (1UL << group.Number) : bits);
 
-    /// <summary>The points that a flight has not announced, and the tasks of the other legs that it has not begun, as
-    /// planned for all drones.</summary>
+    /// <summary>
+    /// The tasks that the flight has not announced yet: single visit points, and all tasks of the other legs that have
+    /// not begun, as planned for the full fleet.
+    /// </summary>
     public IEnumerable<TaskSpec> Unannounced(Predicate<TaskId> isAnnounced) => Legs
         .Where(leg => leg is VisitLeg || !Enumerable.Range(0, leg.Tasks).Any(task => isAnnounced(leg.TaskOf(task))))
         .SelectMany(leg => leg switch
@@ -263,10 +282,10 @@ internal sealed record FlightPlan
     public bool IsBeyondRadio(Vec3 place) => place.DistanceTo(Station) > LongestRadioRange;
 }
 
-/// <summary>Drones that are alike, numbered from <paramref name="First"/>.</summary>
+/// <summary>A run of identical drones, numbered from <paramref name="First"/>.</summary>
 internal sealed record DroneType(int First, DroneModel Model, GpsSection Gps, double SensorRange)
 {
-    /// <summary>What points may ask for, such as a camera.</summary>
+    /// <summary>Capabilities that visit points may require, such as a camera.</summary>
     public IReadOnlyList<string> Skills { get; init; } = [];
 
     /// <summary>The part of the model's mass that is payload, kg.</summary>
@@ -293,8 +312,10 @@ internal enum BidMeasure
 
 internal static class BidCost
 {
-    /// <summary>The cost of the way to a task. Types differ on a strip too, so in a mixed fleet that counts as well,
-    /// and all of it by the chance of a find.</summary>
+    /// <summary>
+    /// The cost of flying to a task. In a mixed fleet, a search strip also costs the flight along it, and the total is
+    /// divided by the drone's probability of detection.
+    /// </summary>
     public static double Of(FlightPlan plan, int drone, Vec3 position, TaskSpec task)
     {
         (Vec3 start, Vec3 end) = Searcher.EndsOf(task, position);

@@ -12,25 +12,28 @@ namespace TaskSwarm.FormationFlight.Agents;
 /// <param name="Id">The drone.</param>
 /// <param name="Now">The tick.</param>
 /// <param name="Position">Where it truly is, m.</param>
-/// <param name="Error">From there to where it takes itself to be, m.</param>
+/// <param name="Error">Offset from its true position to its GPS estimate, m.</param>
 /// <param name="Radio">Decides which broadcasts reach it.</param>
 /// <param name="World">Where the senders truly are.</param>
 internal readonly record struct Listener(
     AgentId Id, SimTime Now, Vec3 Position, Vec3 Error, Broadcasts Radio, WorldView World);
 
 /// <summary>
-/// What a drone knows of others. In each tick, every flight controller broadcasts where it takes itself to be, its
-/// velocity, and whether its computer is down. The listener gets that after the link's delay or not at all, carries
-/// the last report forward, and forgets a drone that it hears no more. A sensor reports at once and without error.
+/// What a drone knows of other drones. In each tick, every flight controller broadcasts its estimated position, its
+/// velocity, and whether its computer is down. A broadcast arrives after the link's delay or is lost. The listener
+/// extrapolates the last report, and forgets a drone that it no longer hears. A sensor reports at once and without
+/// error.
 /// </summary>
 /// <remarks>In a tick, call <see cref="Listen"/> for the drones nearby by ascending number, then
 /// <see cref="Finish"/>.</remarks>
 internal sealed class Hearing(FlightPlan plan)
 {
-    /// <summary>A drone is forgotten when so many of its broadcasts on end are missing, for at least so long.</summary>
+    /// <summary>A drone is forgotten after both this many lost broadcasts in a row and this much time.</summary>
     private const long MemoryTicks = 10, MemoryMicros = 500_000;
 
-    /// <summary>The guard's margins cover what a drone can do unheard in this time.</summary>
+    /// <summary>
+    /// Shorter delays are ignored: the separation guard's margins cover a drone's motion in this time.
+    /// </summary>
     private const long NegligibleMicros = 25_000;
 
     private readonly SimDuration _tick = plan.Tick;
@@ -42,15 +45,17 @@ internal sealed class Hearing(FlightPlan plan)
     /// <summary>The drones that are near or remembered, by ascending number.</summary>
     private readonly List<Sender> _senders = [];
 
-    /// <summary>The broadcasts that take longer than a tick, by the microsecond of the tick that gets them.</summary>
+    /// <summary>
+    /// Broadcasts that take longer than a tick, keyed by the time of the tick in which they arrive, in microseconds.
+    /// </summary>
     private readonly SortedDictionary<long, List<Sighting>> _underWay = [];
     [Transient]
     private int _next;
 
-    /// <summary>How long a report is carried forward while later ones are lost.</summary>
+    /// <summary>How long a report is extrapolated while later ones are lost.</summary>
     public static SimDuration MemoryOf(FlightPlan plan) => new(Math.Max(MemoryMicros, MemoryTicks * plan.Tick.Micros));
 
-    /// <summary>What a drone broadcasts now, for a listener that has made sure that it arrives.</summary>
+    /// <summary>A drone's current broadcast. The caller must check that it reaches the listener.</summary>
     public static Contact BroadcastOf(FlightPlan plan, AgentId drone, AgentContext listener)
     {
         Body body = listener.World.BodyOf(drone);
@@ -67,7 +72,9 @@ internal sealed class Hearing(FlightPlan plan)
         _underWay.Clear();
     }
 
-    /// <summary>Takes what sensor and radio report in this tick of a drone, which is given as it truly is.</summary>
+    /// <summary>
+    /// Records what the sensor and radio report of a drone in this tick, given that drone's true state.
+    /// </summary>
     public void Listen(in Listener listener, in Contact other)
     {
         SimTime now = listener.Now;
@@ -86,7 +93,8 @@ internal sealed class Hearing(FlightPlan plan)
         double metres = listener.Position.DistanceTo(other.Body.Position);
         if (metres < _sensorRange)
         {
-            // A sensor measures from the drone, whose own error so cancels; it cannot see into a computer.
+            // A sensor measures relative positions, so adding the listener's GPS error makes that error cancel. It
+            // cannot detect a crashed computer.
             Body sensed = other.Body with { Position = other.Body.Position + listener.Error };
             sender.Take(other with { IsDown = false }, sensed, now);
             return;
@@ -124,7 +132,7 @@ internal sealed class Hearing(FlightPlan plan)
         }
     }
 
-    /// <summary>Adds the drones that it knows of, where it expects them now, by ascending number.</summary>
+    /// <summary>Adds the known drones to a list, at their extrapolated positions, by ascending number.</summary>
     public void Recall(SimTime now, List<Contact> known)
     {
         foreach (ref readonly Sender sender in CollectionsMarshal.AsSpan(_senders))
@@ -140,10 +148,12 @@ internal sealed class Hearing(FlightPlan plan)
         }
     }
 
-    /// <summary>Fills a list with the same for a control law. A parked drone reports no height.</summary>
+    /// <summary>
+    /// Fills a list with the known drones, for a control law. A parked drone is placed on the ground.
+    /// </summary>
     public void Recall(SimTime now, List<DroneNeighbour> known)
     {
-        // In place and without the checks of times, since a flock spends much of its time here.
+        // Writes in place and skips the checks of the time types, since flocks spend much of their run time here.
         CollectionsMarshal.SetCount(known, _senders.Count);
         Span<DroneNeighbour> places = CollectionsMarshal.AsSpan(known);
         int count = 0;
@@ -169,8 +179,9 @@ internal sealed class Hearing(FlightPlan plan)
         CollectionsMarshal.SetCount(known, count);
     }
 
-    /// <summary>Where a drone seems to be that it has not listened for; null unless the sensor sees it, or one of its
-    /// last broadcasts has arrived. This is for drones that stand or hover, so the age of that does not count.
+    /// <summary>
+    /// The perceived position of a drone that is not tracked by <see cref="Listen"/>; null unless the sensor sees it or
+    /// a recent broadcast has arrived. Meant for drones that stand or hover, so the broadcast's age is ignored.
     /// </summary>
     public Vec3? LookUp(in Listener listener, AgentId drone, Vec3 truth)
     {
@@ -193,7 +204,9 @@ internal sealed class Hearing(FlightPlan plan)
         return null;
     }
 
-    /// <summary>The whole ticks by which a delay exceeds the tick in which the broadcast is made.</summary>
+    /// <summary>
+    /// How many whole ticks late a broadcast with this delay arrives; zero for a delay of up to one tick.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private SimDuration LatenessOf(SimDuration delay) =>
         delay <= _tick ? SimDuration.Zero : _tick * ((delay.Micros - 1) / _tick.Micros);
@@ -202,8 +215,10 @@ internal sealed class Hearing(FlightPlan plan)
     private Vec3 ErrorOf(AgentId drone, SimTime now) =>
         _isNoisy ? plan.GpsErrors.Of(plan, drone.Index, now) : Vec3.Zero;
 
-    /// <summary>What a drone said some time before the end of a tick, carried forward to that end. Without GPS noise,
-    /// a delay within one tick is neglected, as the theory of the control laws does.</summary>
+    /// <summary>
+    /// The state that a drone broadcast <paramref name="before"/> the end of a tick, extrapolated to that end. Without
+    /// GPS noise, a delay within one tick is neglected, as in the theory of the control laws.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private Body Broadcast(in Contact other, Vec3 change, SimDuration before, bool isLate, SimTime now)
     {
@@ -240,7 +255,7 @@ internal sealed class Hearing(FlightPlan plan)
             _senders.Insert(place, new Sender { Drone = other.Id, NearAt = sighting.At });
         }
 
-        // The sensor may have seen it since.
+        // Keep a newer report, which the sensor may have made since this broadcast was sent.
         ref Sender sender = ref CollectionsMarshal.AsSpan(_senders)[place];
         if (!sender.IsReported || sender.ReportedAt < sighting.At)
         {
@@ -261,8 +276,10 @@ internal sealed class Hearing(FlightPlan plan)
         }
     }
 
-    /// <summary>Goes past the drones that are no longer near, or no longer there. The listener cannot tell which, so
-    /// it drops one only if it hears it from afar, or has not heard it for too long.</summary>
+    /// <summary>
+    /// Skips the entries of drones that have moved away or disappeared. The listener cannot tell which, so it removes
+    /// an entry only if it hears that drone from afar, or has not heard it for too long.
+    /// </summary>
     private void PassOver(in Listener listener, int before)
     {
         while (_next < _senders.Count && _senders[_next].Drone.Index < before)
@@ -299,7 +316,7 @@ internal sealed class Hearing(FlightPlan plan)
             : new Body(last.Position + (last.Velocity * seconds), last.Velocity);
     }
 
-    /// <summary>A broadcast, with the tick for which it holds.</summary>
+    /// <summary>A broadcast, with the tick that it describes.</summary>
     private readonly record struct Sighting(Contact Contact, SimTime At);
 
     private readonly record struct SenderKey(AgentId Drone) : IComparable<Sender>
@@ -312,11 +329,13 @@ internal sealed class Hearing(FlightPlan plan)
     /// <param name="IsReported">Whether there is a report.</param>
     /// <param name="IsDown">Whether it says that the computer is down.</param>
     /// <param name="IsAirborne">Whether it says that the drone is in the air.</param>
-    /// <param name="ReportedAt">The tick for which it holds.</param>
+    /// <param name="ReportedAt">The tick that the report describes.</param>
     /// <param name="Reported">Its position and velocity.</param>
-    /// <param name="Delay">How long it took, unless that is negligible.</param>
+    /// <param name="Delay">The report's radio delay; zero if negligible.</param>
     /// <param name="NearAt">The last tick in which the drone was near.</param>
-    /// <param name="Velocity">Its true velocity then, m/s: for its broadcasts, never for decisions.</param>
+    /// <param name="Velocity">
+    /// Its true velocity in that tick, m/s: used to simulate broadcasts, never to decide.
+    /// </param>
     private record struct Sender(
         AgentId Drone, bool IsReported, bool IsDown, bool IsAirborne, SimTime ReportedAt, Body Reported,
         SimDuration Delay, SimTime NearAt, Vec3 Velocity)

@@ -3,8 +3,10 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Agents;
 
-/// <summary>What a drone has broadcast in its last ticks, so that it can tell where those take it to be who hear it
-/// late, or have just stopped hearing it.</summary>
+/// <summary>
+/// A drone's own recent broadcasts. From them it computes where it appears to be to drones that hear it late, or have
+/// just stopped hearing it.
+/// </summary>
 internal sealed class OwnBroadcasts(FlightPlan plan)
 {
     private readonly long _kept = plan.Lateness.Micros > 0 || plan.Guard is not null
@@ -31,7 +33,7 @@ internal sealed class OwnBroadcasts(FlightPlan plan)
         }
     }
 
-    /// <summary>Its state of some time ago, carried forward to this tick in a straight line.</summary>
+    /// <summary>The state broadcast <paramref name="delay"/> ago, extrapolated linearly to this tick.</summary>
     public Body HeardAfter(SimDuration delay)
     {
         double tick = plan.Tick.Seconds;

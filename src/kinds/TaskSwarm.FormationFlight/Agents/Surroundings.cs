@@ -10,7 +10,7 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Agents;
 
-/// <summary>A drone nearby. One that is down has a crashed computer, and avoids nobody.</summary>
+/// <summary>A drone nearby. If <paramref name="IsDown"/>, its computer has crashed and it avoids nobody.</summary>
 internal readonly record struct Contact(AgentId Id, Body Body, bool IsDown, bool IsAirborne)
 {
     /// <summary>How long its broadcast took; zero if that is negligible.</summary>
@@ -24,8 +24,8 @@ internal readonly record struct Contact(AgentId Id, Body Body, bool IsDown, bool
 }
 
 /// <summary>
-/// The drones and hazards that matter to one drone in this tick. A few times a second it looks as far as braking
-/// needs, and keeps those that could matter before the next look (a Verlet list).
+/// The drones and hazards that matter to one drone in this tick. A few times a second it scans out to the braking
+/// distance, and keeps whatever could matter before the next scan (a Verlet list).
 /// </summary>
 internal sealed class Surroundings(FlightPlan plan)
 {
@@ -52,7 +52,7 @@ internal sealed class Surroundings(FlightPlan plan)
     private readonly List<int> _hazards = [];
     private readonly double _tickSeconds = plan.Tick.Seconds;
 
-    /// <summary>Where the drone truly is in this tick, and how far from there it takes itself to be, m.</summary>
+    /// <summary>The drone's true position in this tick, m. The next field is its GPS error.</summary>
     [Transient]
     private Vec3 _position;
     [Transient]
@@ -66,13 +66,13 @@ internal sealed class Surroundings(FlightPlan plan)
     /// <summary>The drones as they are heard or sensed, by ascending number.</summary>
     public List<Contact> Drones => _knowsTruth ? _contacts : _heard;
 
-    /// <summary>The same as they are: for collisions, never for decisions.</summary>
+    /// <summary>The true states of the nearby drones: for detecting collisions, never for decisions.</summary>
     public List<Contact> Truth => _contacts;
 
     /// <summary>Indices into the hazards of the airspace.</summary>
     public List<int> Hazards => _hazards;
 
-    /// <summary>Forgets all drones after a restart, but not how near one has come since the last sample.</summary>
+    /// <summary>Forgets all drones after a restart, but keeps the smallest distance since the last sample.</summary>
     public void Reset(Surroundings flown)
     {
         _closest = flown._closest;
@@ -81,8 +81,7 @@ internal sealed class Surroundings(FlightPlan plan)
         _inRange.Reset();
     }
 
-    /// <summary>Begins a tick of a drone that takes itself to be <paramref name="gpsError"/> from where it is.
-    /// </summary>
+    /// <summary>Begins a tick for a drone whose estimated position is off by <paramref name="gpsError"/>.</summary>
     public void Sense(AgentContext context, Body self, Vec3 gpsError)
     {
         _position = self.Position;
@@ -139,7 +138,9 @@ internal sealed class Surroundings(FlightPlan plan)
         return CollectionsMarshal.AsSpan(found);
     }
 
-    /// <summary>The same for a single look around any place. A parked drone reports no height.</summary>
+    /// <summary>
+    /// Lists the drones heard or sensed around any place, for a one-off query. A parked drone's height has no error.
+    /// </summary>
     public void Within(AgentContext context, Vec3 place, double range, List<Body> found)
     {
         Listener listener = ListenerOf(context);
@@ -203,9 +204,11 @@ internal sealed class Surroundings(FlightPlan plan)
         return sum;
     }
 
-    /// <summary>Whether a parked drone may lift off: nobody in the air is within the separation, and of the parked
-    /// drones within it, a lot that all of them compute alike has chosen this one for the tick. One whose last
-    /// broadcast was lost may just have lifted off.</summary>
+    /// <summary>
+    /// Whether a parked drone may take off. No airborne drone may be within the separation, and among the parked drones
+    /// within it, this one must win the tick's lottery, which all compute alike. A drone whose last broadcast was lost
+    /// counts as airborne.
+    /// </summary>
     public bool AllowsTakeOff(AgentContext context, GuardParameters guard, Body self)
     {
         ulong Lot(AgentId drone) => StableHash.Mix(StableHash.Combine((ulong)context.Now.Micros, (ulong)drone.Index));
@@ -263,18 +266,18 @@ internal sealed class Surroundings(FlightPlan plan)
 
     private void Scan(AgentContext context, Body self)
     {
-        // Ideal drones have no top speed that would bound what can happen between two looks.
+        // Ideal drones have no top speed that would bound their motion between two scans, so they scan in every tick.
         var period = new SimDuration(plan.Tick.Micros * (plan.Ideal ? 1 : Math.Max(1, ScanMicros / plan.Tick.Micros)));
         _nextScan = Ticks.After(context.Now, period);
 
-        // Each of two stopping points moves at up to twice the top speed.
+        // Two stopping points may approach each other, each at up to twice the top speed.
         double skin = plan.Ideal ? plan.Control.Collision : 4 * plan.TopSpeed * period.Seconds;
         double braking = plan.BrakingSeconds;
         GuardParameters? guard = plan.Guard;
         double near = skin + ((guard?.Downwash + _noise) ?? Math.Max(plan.Control.Separation, plan.Control.Collision));
         if (guard is not null && !_knowsTruth)
         {
-            // A drone must be listened to so early that its broadcasts arrive before it matters.
+            // Widen the range, so that a drone's delayed broadcasts arrive before it comes close.
             near += 4 * plan.TopSpeed * plan.Lateness.Seconds;
         }
 

@@ -6,13 +6,15 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Ground;
 
-/// <summary>What the station expects of a drone's battery, from its last report and the plan as it sees it.</summary>
+/// <summary>
+/// The station's forecast of a drone's battery, from the drone's last report and its own flight plan.
+/// </summary>
 internal sealed class BatteryForecast(FlightPlan plan, Fleet fleet, AgentId drone)
 {
-    /// <summary>What the drone keeps for the way to a pad, J.</summary>
+    /// <summary>The energy that the drone reserves for the flight to a pad, J.</summary>
     private double? _kept;
 
-    /// <summary>Where a drone that is away is served.</summary>
+    /// <summary>The landing spot at which the drone, which has left for a pad, gets its battery.</summary>
     public Vec3 Spot => plan.BatteryPads[OfferOf(drone).Pad].Spots[drone.Index];
 
     /// <summary>The share of its battery that is left after some more seconds in the air.</summary>
@@ -27,7 +29,9 @@ internal sealed class BatteryForecast(FlightPlan plan, Fleet fleet, AgentId dron
         return (_kept.Value + EnergyBudget.ForHover(plan, report.SecondsLeft - seconds)) / plan.Model.Battery;
     }
 
-    /// <summary>Until a drone that is away has been served, after those who have bid for its pad before it.</summary>
+    /// <summary>
+    /// Seconds until the drone, which has left for a pad, has a fresh battery. Earlier bidders for that pad go first.
+    /// </summary>
     public double SecondsUntilFresh(SimTime now)
     {
         PadOffer own = OfferOf(drone);

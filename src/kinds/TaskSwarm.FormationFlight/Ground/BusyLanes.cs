@@ -5,13 +5,15 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Ground;
 
-/// <summary>The strips that drones are flying. On strips that are nearer to each other than the distance that drones
-/// keep, m, two drones would push each other aside, and both leave gaps.</summary>
+/// <summary>
+/// Tracks the search strips that are being flown, to keep drones off strips closer than the separation (m). Two drones
+/// on such strips would push each other aside, and both would leave gaps.
+/// </summary>
 internal sealed class BusyLanes(SearchLeg leg, double distance)
 {
     private readonly Vec3 _across = VectorMath.RightOf(leg.Strips[0].Direction);
 
-    /// <summary>Where the busy strips lie across the area, m.</summary>
+    /// <summary>The cross-track coordinates of the busy strips, m.</summary>
     private readonly SortedSet<double> _taken = [];
 
     public void Add(TaskId task)

@@ -6,11 +6,13 @@ namespace TaskSwarm.FormationFlight.Ground;
 /// <summary>How much of a leg's course each slot is known to have flown, in seconds of the course.</summary>
 internal sealed class CourseProgress
 {
-    /// <summary>A slot has fallen behind if it has not been on course for so long, s.</summary>
+    /// <summary>A slot has fallen behind if it lags the frame by more than this, s.</summary>
     private const double Behind = 1.5;
 
-    /// <summary>Unless each slot has ground to see, the frame goes back by at most this from where some drone has got,
-    /// s. It covers the time in which a silence is noticed.</summary>
+    /// <summary>
+    /// Unless every slot must fly the whole course, the frame goes back at most this far behind the most advanced slot,
+    /// s. This covers the time needed to detect a silent drone.
+    /// </summary>
     private const double MaxReturn = 6;
 
     private readonly Dictionary<int, double> _flown = [];
@@ -25,7 +27,7 @@ internal sealed class CourseProgress
 
     public void Clear() => _flown.Clear();
 
-    /// <summary>Takes all slots to be where the frame sets off again.</summary>
+    /// <summary>Sets the progress of all slots to the point at which the frame resumes.</summary>
     public void Resume(int slots, double flown)
     {
         for (int slot = 0; slot < slots; slot++)
@@ -34,14 +36,16 @@ internal sealed class CourseProgress
         }
     }
 
-    /// <summary>Whether no drone has been on the course for some time.</summary>
+    /// <summary>Whether even the most advanced slot lags the frame by more than <paramref name="time"/>.</summary>
     public bool IsDeserted(double frame, SimDuration time) => frame - Furthest > time.Seconds;
 
-    /// <summary>Where the frame has to wait for some slots; null if they can catch up without missing anything.
+    /// <summary>
+    /// The second of the course at which the frame must wait for the given slots; null if they can catch up without
+    /// skipping anything.
     /// </summary>
-    /// <param name="slots">The slots.</param>
+    /// <param name="slots">The slots to wait for.</param>
     /// <param name="course">The course.</param>
-    /// <param name="frame">How far the frame has got.</param>
+    /// <param name="frame">The frame's progress, in seconds of the course.</param>
     /// <param name="needsAll">Whether they have to fly all of the course, and not only to pass its waypoints.</param>
     public double? HaltFor(IEnumerable<int> slots, Course course, double frame, bool needsAll)
     {

@@ -15,17 +15,18 @@ namespace TaskSwarm.FormationFlight.Ground;
 /// <summary>What the ground station knows of the drones: their last reports, and who holds which task.</summary>
 internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
 {
-    /// <summary>How many drones are called where not all are.</summary>
+    /// <summary>How many of the nearest drones are asked to bid, when not all are.</summary>
     private const int Shortlist = 8;
 
-    /// <summary>How much longer a search waits for a lost drone before it gives up what only that one can do, s.
+    /// <summary>
+    /// Extra time that a search waits for a lost drone before giving up tasks that only it can do, s.
     /// </summary>
     private const double SearchPatience = 120;
 
     private readonly StatusReport?[] _reports = new StatusReport?[plan.Drones.Count];
     private readonly bool[] _isBusy = new bool[plan.Drones.Count];
 
-    /// <summary>For how long each drone that counts as failed has not been heard while others were, s.</summary>
+    /// <summary>For each drone that counts as failed, how long it has been silent while others were heard, s.</summary>
     private readonly double[] _silence = new double[plan.Drones.Count];
     private readonly bool[] _isParked = new bool[plan.Drones.Count];
     private readonly Dictionary<TaskId, AgentId> _holders = [];
@@ -33,7 +34,7 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
 
     public DroneLinks Links { get; } = new(plan);
 
-    /// <summary>Whether a drone that has left the mission is heard to be still on its way.</summary>
+    /// <summary>Whether a drone that has left the mission is still heard, and is airborne or bound for a pad.</summary>
     public bool HasReturning => plan.Drones.Any(drone => ReportOf(drone) is { Withdrawal: not Withdrawal.None } report
         && (report.IsAirborne || IsAway(drone)) && !isUnheard(drone));
 
@@ -44,7 +45,7 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
     public int AwayFrom(MissionLeg leg) => _padReports.Keys
         .Count(drone => leg.IsFlownBy(drone) && IsAway(drone) && WithdrawalOf(drone) == Withdrawal.None);
 
-    /// <summary>Why most of some drones have left the mission.</summary>
+    /// <summary>The most frequent reason for which the given drones left the mission.</summary>
     public string MainWithdrawalOf(IEnumerable<AgentId> drones) => drones.Select(drone => WithdrawalOf(drone).Text())
         .CountBy(reason => reason).MaxBy(reason => reason.Value).Key;
 
@@ -77,12 +78,14 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
     public bool MayFly(AgentId drone) =>
         WithdrawalOf(drone) == Withdrawal.None && _silence[drone.Index] <= PatienceWith(drone);
 
-    /// <summary>The same with more patience, since a task that is given up stays undone.</summary>
+    /// <summary>Like <see cref="MayFly"/> with a longer timeout, since a task that is given up stays undone.</summary>
     public bool MaySearch(AgentId drone) =>
         WithdrawalOf(drone) == Withdrawal.None && _silence[drone.Index] <= PatienceWith(drone) + SearchPatience;
 
-    /// <summary>Listens for the positions of the drones that count as failed: one whose computer is down still
-    /// broadcasts, and is waited for. While the station hears nobody, the fault may be its own, and it blames none.
+    /// <summary>
+    /// Listens for position broadcasts of the drones that count as failed. A drone whose computer is down still
+    /// broadcasts, and is waited for. While the station hears no drone at all, the fault may be its own, so no silence
+    /// is counted.
     /// </summary>
     public void Listen(AgentContext context, SimDuration sinceLast)
     {
@@ -95,7 +98,8 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
                 && !IsAirborne(drone)
                 && VectorMath.Horizontal(place - plan.Pads[drone.Index]).Length <= HomeLandings.Reach(plan);
 
-            // A drone that stands on the ground, is up and takes no orders will not hear any.
+            // Silence also counts for a drone that broadcasts from the ground with its computer running: it will not
+            // move to where it could hear the station.
             if (!isUnheard(drone) || heard is { IsAirborne: true } or { IsDown: true })
             {
                 _silence[drone.Index] = 0;
@@ -107,7 +111,7 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
         }
     }
 
-    /// <summary>The few of some drones that are nearest to a task, by ascending number.</summary>
+    /// <summary>The shortlist of the given drones that are nearest to a task, by ascending number.</summary>
     public IReadOnlyList<AgentId> Nearest(IEnumerable<AgentId> drones, TaskSpec task) =>
         [.. drones.OrderBy(drone => DistanceOf(drone, task)).Take(Shortlist).Order()];
 
@@ -137,13 +141,15 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
         }
     }
 
-    /// <summary>Null if it does not arrive.</summary>
+    /// <summary>A drone's current broadcast; null if it does not reach the station.</summary>
     private Contact? BroadcastOf(AgentContext context, AgentId drone) =>
         context.Broadcasts.DelayOf(drone, context.Self, context.Now, context.World) is null
             ? null
             : Hearing.BroadcastOf(plan, drone, context);
 
-    /// <summary>The time in which a drone that has lost the station would turn home and be in range again, s.</summary>
+    /// <summary>
+    /// How long to wait for a silent drone, s: the time for it to notice the lost link and fly back into radio range.
+    /// </summary>
     private double PatienceWith(AgentId drone)
     {
         const double Detours = 2;

@@ -10,8 +10,9 @@ using static TaskSwarm.FormationFlight.Ground.FormationPhase;
 namespace TaskSwarm.FormationFlight.Ground;
 
 /// <summary>
-/// Runs a leg in formation through its <see cref="FormationPhase"/>s: gets its slots manned, sends the frame off, halts
-/// it for members, and ends the leg when the drones have held the formation, or have no prospect of arriving.
+/// Runs a formation leg through its <see cref="FormationPhase"/>s: fills the slots, starts the reference frame along
+/// the course, halts it for missing members, and ends the leg when the hold is over or the drones stop approaching
+/// their slots.
 /// </summary>
 internal sealed class FormationControl : ILegControl
 {
@@ -19,7 +20,10 @@ internal sealed class FormationControl : ILegControl
 
     public static readonly SimDuration UsualFormWithin = SimDuration.FromMillis(40_000);
 
-    /// <summary>After that time, a formation sets off when its drones have come no nearer for so long, s.</summary>
+    /// <summary>
+    /// After <see cref="UsualFormWithin"/>, an incomplete formation departs once its drones have come no nearer to
+    /// their slots for this long, s.
+    /// </summary>
     public const double FormingStallSeconds = 10;
 
     private readonly FlightPlan _plan;
@@ -47,7 +51,7 @@ internal sealed class FormationControl : ILegControl
     /// <summary>Whether no slot waits for a drone.</summary>
     public bool IsManned => !_slots.Vacant.Any();
 
-    /// <summary>When the frame set off, had it never waited.</summary>
+    /// <summary>The frame's departure time, shifted later by the time lost in halts.</summary>
     public SimTime Departure =>
         _phase is Halted halted ? halted.Since + SimDuration.FromSeconds(-Halt.Seconds) : _phase.Start.At;
 
@@ -59,8 +63,7 @@ internal sealed class FormationControl : ILegControl
 
     private bool HasLittleHoldLeft => (Leg.Route.Hold - _phase.Held).Seconds < SlotArrivals.MaxStallSeconds;
 
-    /// <summary>The time by which every drone has heard what the station says now, also if one message is lost.
-    /// </summary>
+    /// <summary>The time that an announcement needs to reach every drone, even if one message is lost.</summary>
     private SimDuration Notice => SimDuration.FromMillis(500) + (_plan.TalkTime * 3);
 
     public IReadOnlyList<TaskSpec> Begin(AgentContext context, MissionLeg leg)
@@ -81,8 +84,7 @@ internal sealed class FormationControl : ILegControl
         return tasks;
     }
 
-    /// <summary>Gives a formation that has shrunk a slot back if a drone is free, unless the leg is about to end.
-    /// </summary>
+    /// <summary>Restores one slot of a shrunken formation if a drone is free, unless the leg is about to end.</summary>
     /// <returns>The task to announce, if any.</returns>
     public IReadOnlyList<TaskSpec> Grow(AgentContext context)
     {
@@ -126,7 +128,7 @@ internal sealed class FormationControl : ILegControl
         return task with { Locations = [_slots.PlaceOf(slot, FrameAt(context.Now))] };
     }
 
-    /// <summary>Whether a free drone should fly in reserve.</summary>
+    /// <summary>Whether a free drone should fly along as a spare.</summary>
     public bool Wants(AgentId spare) => !_plan.HasPads || _rota.IsCalled(spare);
 
     public void Note(SimTime now, AgentId drone, StatusReport report)
@@ -142,7 +144,7 @@ internal sealed class FormationControl : ILegControl
     /// <inheritdoc cref="SlotBook.OnCallEnded"/>
     public void OnCallEnded(TaskId task, Reason? putOffFor) => _slots.OnCallEnded(task, putOffFor);
 
-    /// <summary>Starts the wait for arrivals again: there is a new holder, or the station was down.</summary>
+    /// <summary>Restarts the timeout for arrivals, because a slot has a new holder or the station was down.</summary>
     public void Excuse() => _arrivals.ResetStall();
 
     public bool Proceed(AgentContext context)
@@ -311,7 +313,9 @@ internal sealed class FormationControl : ILegControl
         return isHeld && missing.Length == 0;
     }
 
-    /// <summary>A formation that is adrift has no place to be. Its hold is the time that it gets to agree on one.
+    /// <summary>
+    /// Whether the drones count as arrived. An unpinned consensus formation has no target position, so it is enough
+    /// that all have reported from their slots; its hold is its time to converge.
     /// </summary>
     private bool IsInPlace(int[] missing) =>
         _plan.IsAdrift ? Array.TrueForAll(missing, slot => _arrivals.ErrorOf(slot) is not null) : missing.Length == 0;

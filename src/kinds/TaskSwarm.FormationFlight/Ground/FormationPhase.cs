@@ -12,7 +12,7 @@ namespace TaskSwarm.FormationFlight.Ground;
 ///   | v              | v                      | Pause                | Pause
 ///  Halted           Halted &lt;------------------+----------------------+
 /// </code>Only the time in <see cref="OnStation"/> counts towards the leg's hold.</remarks>
-/// <param name="Start">How the frame has last set off.</param>
+/// <param name="Start">The frame's latest departure.</param>
 /// <param name="Held">The time on station that the reports of all members confirm.</param>
 internal abstract record FormationPhase(FrameStart Start, SimDuration Held)
 {
@@ -31,7 +31,7 @@ internal abstract record FormationPhase(FrameStart Start, SimDuration Held)
         _ => throw new InvalidOperationException($"A formation in phase [{this}] has no transition for [{trigger}]."),
     };
 
-    /// <summary>The drones fly to their first slots. With <c>onTheWay</c>, the frame moves already.</summary>
+    /// <summary>The drones fly to their first slots. With <c>onTheWay</c>, the frame is already moving.</summary>
     internal sealed record Forming(FrameStart Start, SimTime Since) : FormationPhase(Start, SimDuration.Zero);
 
     /// <summary>The frame follows the course.</summary>
@@ -45,8 +45,10 @@ internal abstract record FormationPhase(FrameStart Start, SimDuration Held)
     internal sealed record Arriving(FrameStart Start, SimDuration Held, SimTime LateFrom)
         : AtRest(Start, Held, LateFrom);
 
-    /// <summary>The hold is flown. The time after <paramref name="ConfirmedUntil"/> is lost if a member turns out to
-    /// have left.</summary>
+    /// <summary>
+    /// All drones are in their slots, and the hold is running. Time after <paramref name="ConfirmedUntil"/> is
+    /// discarded if a member turns out to have left.
+    /// </summary>
     internal sealed record OnStation(FrameStart Start, SimDuration Held, SimTime LateFrom, SimTime ConfirmedUntil)
         : AtRest(Start, Held, LateFrom)
     {
@@ -58,7 +60,9 @@ internal abstract record FormationPhase(FrameStart Start, SimDuration Held)
             : this;
     }
 
-    /// <summary>The frame waits for a member. Reports tell the way to its slots after <paramref name="SettledFrom"/>.
+    /// <summary>
+    /// The frame waits for a member. Only after <paramref name="SettledFrom"/> do the drones report their distances
+    /// from the halted slots.
     /// </summary>
     internal sealed record Halted(Forming? Unfinished, SimDuration Held, SimTime Since, SimTime SettledFrom)
         : FormationPhase(new FrameStart(SimTime.Never), Held);
@@ -77,7 +81,7 @@ internal abstract record FormationTrigger
 
     internal sealed record OutOfPlace : FormationTrigger;
 
-    /// <summary>No drone is late, or the lost-link procedure holds one up.</summary>
+    /// <summary>Resets the arrival deadline: no drone is late, or the lost-link procedure is delaying one.</summary>
     internal sealed record Excused : FormationTrigger;
 
     internal sealed record Pause(SimTime SettledFrom) : FormationTrigger;
@@ -86,7 +90,9 @@ internal abstract record FormationTrigger
 }
 
 /// <summary>The departure of a formation's frame.</summary>
-/// <param name="At">When it set off, had it never waited; never while it has to wait.</param>
-/// <param name="IsIncomplete">Whether it has left a halt without a drone that came no nearer. It waits for no other
-/// delayed drone then.</param>
+/// <param name="At">The departure time, shifted later by the time lost in halts; never while the frame waits.</param>
+/// <param name="IsIncomplete">
+/// Whether the frame left a halt without a drone that had stopped approaching. It then halts for no other delayed
+/// drone.
+/// </param>
 internal readonly record struct FrameStart(SimTime At, bool IsIncomplete = false);

@@ -21,7 +21,7 @@ namespace TaskSwarm.FormationFlight.Ground;
 /// hears no drone at all does not count, since the fault may be its own.</remarks>
 internal sealed class GroundAgent : Agent, IInitiatorHost
 {
-    /// <summary>Why a run ends after its last leg: with all done, or not.</summary>
+    /// <summary>The end reasons of a run after its last leg: with every task done, and with some undone.</summary>
     public const string Flown = "the mission is flown", Over = "the mission is over";
 
     private static readonly SimDuration BroadcastEvery = SimDuration.FromMillis(500);
@@ -31,7 +31,7 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
     private readonly Fleet _fleet;
     private readonly GroupControl _wholeFleet;
 
-    /// <summary>The chain that begins with the whole fleet, by the numbers of the groups.</summary>
+    /// <summary>The linked list that starts at <see cref="_wholeFleet"/>, indexed by group number.</summary>
     [Transient]
     private readonly List<GroupControl> _groups = [];
     private readonly PadControl _pads;
@@ -68,7 +68,7 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
     /// <summary>Whether every leg is over or given up.</summary>
     private bool IsOver => _groups.TrueForAll(group => group.Unflown is null);
 
-    /// <summary>When the frame of the last formation of a leg's group sets off.</summary>
+    /// <summary>The frame's departure time in the latest formation of the group that flies a leg.</summary>
     public SimTime DepartureIn(MissionLeg leg) => GroupOf(leg).Formation.Departure;
 
     public override void OnStart(AgentContext context)
@@ -181,7 +181,7 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
     {
         _fleet.Release(task.Id);
 
-        // Of its points, a silent drone can be only at the one for which it was bound.
+        // A silent drone may hold many visit points, but can only be at the one that it was flying to.
         if (reason.Code is ReasonCode.HolderUnheard or ReasonCode.AwardNotConfirmed && lastHolder != AgentId.None
             && (VisitOf(task.Id) is null || _fleet.ReportOf(lastHolder)?.Rest?.Task == task.Id))
         {
@@ -204,7 +204,7 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
 
     private GroupControl GroupOf(TaskId task) => GroupOf(_plan.LegOf(task));
 
-    /// <summary>Null unless the task is a point.</summary>
+    /// <summary>The control of a task's visit leg; null unless the task is a visit point.</summary>
     private VisitControl? VisitOf(TaskId task) => _plan.LegOf(task) is VisitLeg leg ? GroupOf(leg).Visit : null;
 
     private void Tick(AgentContext context)
@@ -213,7 +213,7 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
         _pads.Proceed(context.Now);
         List<TaskSpec> begun = Proceed(context);
 
-        // The calls follow the state, so that a drone knows the leg for which it bids.
+        // Send the state before the calls for proposals, so that a drone knows the leg for which it bids.
         BroadcastState(context);
         foreach (TaskSpec task in begun)
         {
@@ -251,8 +251,10 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
         }
     }
 
-    /// <summary>Ends a run in which no drone will be heard again. A station that hears nobody cannot know that, so this
-    /// is the act of an observer: it decides nothing, and only cuts the run short.</summary>
+    /// <summary>
+    /// Ends a run in which no drone will be heard again. A real station could not know that, so this reads the
+    /// simulator's true state. It changes no decision, and only shortens the run.
+    /// </summary>
     private void EndRunAtDeadEnd(AgentContext context)
     {
         bool IsGone(AgentId drone) => context.World.HasLeft(drone)
@@ -263,8 +265,10 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
         }
     }
 
-    /// <summary>Keeps the run going until a drone that was written off has flown home. That too is the act of an
-    /// observer, who would otherwise miss the end of that flight.</summary>
+    /// <summary>
+    /// Whether a drone that the station has given up is still flying home. This reads the simulator's true state, only
+    /// to keep the run going until that drone has landed.
+    /// </summary>
     private bool AwaitsUnheardLanding(AgentContext context) => _plan.Drones.Any(drone => _contracts.IsFailed(drone)
         && (_wholeFleet.IsGivenUp || _plan.FinalLandingOf(drone.Index) is not null) && context.World.HasBody(drone)
         && Hearing.BroadcastOf(_plan, drone, context) is { IsAirborne: true, IsDown: false });
@@ -312,7 +316,7 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
             _groups.ForEach(group => group.GiveUp(context, reason));
         }
 
-        // A drone that is written off may still be back before its group's turn.
+        // Give a group up only when its leg is due: a drone that was written off may return before then.
         foreach (GroupControl group in _groups.Skip(1))
         {
             if ((group.IsClosing ? DueLegOf(group) : group.Leg) is { } leg && group.IsSpent)
@@ -342,7 +346,7 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
         }
     }
 
-    /// <summary>The group with which a drone has begun a leg last; the whole fleet before its first.</summary>
+    /// <summary>The group of the latest leg that a drone has begun; the whole fleet before its first leg.</summary>
     private GroupControl LatestGroupOf(AgentId drone)
     {
         GroupControl latest = _wholeFleet;
@@ -357,7 +361,9 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
         return latest;
     }
 
-    /// <summary>A drone that waits for other groups has no leg, so it hovers and makes way. It need not wait to land.
+    /// <summary>
+    /// The state for a drone that waits for other groups: no leg, so it hovers and yields to others. If its next leg is
+    /// a landing, it gets that leg at once.
     /// </summary>
     private MissionState WhileWaiting(AgentId drone, MissionState last)
     {

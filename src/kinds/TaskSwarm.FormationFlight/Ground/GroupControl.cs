@@ -18,7 +18,7 @@ internal interface ILegControl
 
     IReadOnlyList<AgentId> ParticipantsFor(TaskSpec task);
 
-    /// <summary>The task for its next announcement.</summary>
+    /// <summary>Updates a task before it is announced again.</summary>
     TaskSpec Revise(AgentContext context, TaskSpec task, AgentId lastHolder, Reason reason);
 }
 
@@ -32,7 +32,9 @@ internal sealed class GroupControl(FlightPlan plan, int number, Fleet fleet, Con
     private int _leg = -1;
     private int _released;
 
-    /// <summary>The control of the next group. Snapshots restore a chain of objects that have a plan, but no list.
+    /// <summary>
+    /// The control of the next group. This is a linked list because snapshots can restore a chain of objects that hold
+    /// a plan, but not a list of them.
     /// </summary>
     public GroupControl? NextGroup { get; } =
         number < plan.Groups.Count ? new GroupControl(plan, number + 1, fleet, contracts) : null;
@@ -43,7 +45,9 @@ internal sealed class GroupControl(FlightPlan plan, int number, Fleet fleet, Con
 
     public VisitControl Visit { get; } = new(plan, fleet, contracts);
 
-    /// <summary>Whether its last leg is over, though the holders may be yet to complete their tasks.</summary>
+    /// <summary>
+    /// Whether the group's latest leg is over, though its holders may not have completed their tasks yet.
+    /// </summary>
     public bool IsClosing { get; private set; } = true;
 
     public bool IsGivenUp { get; private set; }
@@ -53,7 +57,7 @@ internal sealed class GroupControl(FlightPlan plan, int number, Fleet fleet, Con
     /// <summary>The leg that it has begun last; null before the first.</summary>
     public MissionLeg? Leg => plan.LegAt(_leg);
 
-    /// <summary>Null if no leg is left to begin.</summary>
+    /// <summary>The group's next leg; null if none is left to begin.</summary>
     public MissionLeg? NextLeg =>
         IsGivenUp ? null : plan.Legs.Skip(_leg + 1).FirstOrDefault(leg => leg.GroupNumber == number);
 
@@ -139,7 +143,7 @@ internal sealed class GroupControl(FlightPlan plan, int number, Fleet fleet, Con
         }
     }
 
-    /// <summary>What each of some drones needs to know of its leg.</summary>
+    /// <summary>The mission state to send to each of the given drones.</summary>
     public IEnumerable<(AgentId Drone, MissionState State)> Describe(int version, IEnumerable<AgentId> drones)
     {
         MissionState state = MissionState.None with { Version = version, Leg = _leg, Released = _released };

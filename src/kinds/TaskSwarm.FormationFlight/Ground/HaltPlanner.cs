@@ -5,14 +5,16 @@ using TaskSwarm.Kernel.Agents;
 
 namespace TaskSwarm.FormationFlight.Ground;
 
-/// <summary>Chooses where the frame waits for a member that has lost its link, left for a pad or fallen behind. Places
-/// are seconds of the course, and <c>flown</c> is that of the frame.</summary>
+/// <summary>
+/// Chooses where the formation's frame waits for a member that has lost its link, left for a pad or fallen behind.
+/// Positions are given in seconds along the course; <c>flown</c> is the frame's position.
+/// </summary>
 internal sealed class HaltPlanner(FlightPlan plan, Fleet fleet, SlotBook slots, SlotArrivals arrivals)
 {
-    /// <summary>A drone within so many tolerances of its slot has flown that part of the course.</summary>
+    /// <summary>A drone within this many times <c>control.tolerance</c> of its slot counts as on course.</summary>
     private const double OnCourse = 10;
 
-    /// <summary>The frame goes back to a corner for so long after it has passed it, s.</summary>
+    /// <summary>The frame returns to a corner only if it passed that corner less than this long ago, s.</summary>
     private const double JustPassed = 1;
 
     private readonly CourseProgress _progress = new();
@@ -60,8 +62,10 @@ internal sealed class HaltPlanner(FlightPlan plan, Fleet fleet, SlotBook slots, 
         }
     }
 
-    /// <summary>The halt for drones that are unheard or delayed, if they need one. The slot of one that has crashed or
-    /// left is filled on the way.</summary>
+    /// <summary>
+    /// Where to halt for silent or delayed drones; null if no halt is needed. The slot of a drone that has crashed or
+    /// left is refilled without a halt.
+    /// </summary>
     public double? ForDelayed(double flown)
     {
         bool needsAll = Leg.Route.Swath is not null || slots.Open.All(slots.IsVacant)
@@ -69,7 +73,7 @@ internal sealed class HaltPlanner(FlightPlan plan, Fleet fleet, SlotBook slots, 
         IEnumerable<int> awaited = slots.Open.Where(slot =>
             slots.IsKept(slot) || fleet.Links.IsDelayed(slots.HolderOf(slot)) || (needsAll && _vacated.Contains(slot)));
 
-        // Drones tell by a halt above zero that an earlier departure is void.
+        // Keep the halt above zero: that is how drones recognise that an earlier departure is cancelled.
         return _progress.HaltFor(awaited, Leg.Course, flown, needsAll) is double place
             ? Math.Max(plan.Tick.Seconds, RoomBefore(place))
             : null;
@@ -88,24 +92,28 @@ internal sealed class HaltPlanner(FlightPlan plan, Fleet fleet, SlotBook slots, 
         return corner > Math.Max(Last.Seconds, flown - JustPassed) && HasRoomAt(corner) ? corner : null;
     }
 
-    /// <summary>The halt for a slot whose holder has left for a pad.</summary>
+    /// <summary>Where to halt for a slot whose holder has left for a pad.</summary>
     public double ForRelief(int slot, double flown)
     {
-        // A detour that outlasts a battery would be begun again for ever.
+        // Do not go back to the same place twice: a detour that outlasts a battery would be restarted for ever.
         double back = RoomBefore(_progress[slot]);
         bool repeats = back < Last.Seconds + FrameHalt.Loss && flown > back + SlotArrivals.MaxStallSeconds
             && !HasRoomAt(flown);
         return repeats ? flown : back;
     }
 
-    /// <summary>A relief halts the frame, so it is put off while a slot passes a hazard.</summary>
+    /// <summary>
+    /// Whether a slot's drone may be relieved now. That halts the frame, so it waits while a slot is in a hazard.
+    /// </summary>
     public bool AllowsRelief(int slot, double flown) => flown >= Leg.Course.Seconds || HasRoomAt(_progress[slot]);
 
     private bool HasRoomAt(double place) =>
         Leg.Shape.With(slots.Count).Offsets.Select(Leg.Course.At(place).Place).All(at => plan.Airspace.IsFree(at));
 
-    /// <summary>The last second of the course at which no slot is in a hazard, where nobody could take it. The frame
-    /// gives up at most half of what it has flown since it last waited.</summary>
+    /// <summary>
+    /// The latest position, up to <paramref name="place"/>, at which no slot is inside a hazard and so out of reach.
+    /// The frame goes back by at most half of what it has flown since its last halt.
+    /// </summary>
     private double RoomBefore(double place) => Enumerable.Range(0, (int)Math.Max(0, (place - Last.Seconds) / 2))
         .Select(back => place - back).FirstOrDefault(HasRoomAt, place);
 }

@@ -6,9 +6,9 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.FormationFlight.Ground;
 
 /// <summary>
-/// Decides simultaneous calls together. Awards to the lowest bid, one after the other, leave the farthest drone to the
-/// last slot, and a formation waits for its last drone. So winners are then exchanged while that lowers the sum of
-/// their squared bids.
+/// Awards simultaneous calls for proposals together. Greedy awards to the lowest bid leave the farthest drone to the
+/// last slot, and a formation waits for its last drone. So winners are then swapped while that lowers the sum of their
+/// squared bids.
 /// </summary>
 internal sealed class JointAwards : IBatchRule
 {
@@ -40,7 +40,10 @@ internal sealed class JointAwards : IBatchRule
         return winners;
     }
 
-    /// <summary>Gives a call to another bid, and what that bidder has won to the former winner, if it pays.</summary>
+    /// <summary>
+    /// Awards a call to another bidder, and that bidder's call to the former winner, if this lowers the sum of the
+    /// squared bids.
+    /// </summary>
     private static bool TryExchange(IReadOnlyList<BatchCall> calls, Bid?[] winners, int call, Bid bid)
     {
         int other = CallWonBy(bid.Bidder, winners);

@@ -8,13 +8,13 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Ground;
 
-/// <summary>What is left of the routes of a search at an instant.</summary>
+/// <summary>The unflown parts of the drones' search routes at one instant.</summary>
 internal sealed class OpenRoutes
 {
-    /// <summary>A route is divided if it then ends sooner by so many seconds.</summary>
+    /// <summary>A route is split between two drones only if it then ends sooner by more than this, s.</summary>
     private const double LeastGain = 8;
 
-    /// <summary>Routes are planned anew for up to so many strips and drones, in so many rounds.</summary>
+    /// <summary>The most strips plus drones for which routes are replanned, and the rounds of improvement.</summary>
     private const int MaxReplanned = 400, Rounds = 3;
 
     private readonly FlightPlan _plan;
@@ -49,7 +49,7 @@ internal sealed class OpenRoutes
         Visits = Array.FindAll(waiting, task => !leg.IsStrip(task.Id));
     }
 
-    /// <summary>The task at which each drone is.</summary>
+    /// <summary>The task that each drone currently holds.</summary>
     public IReadOnlyDictionary<AgentId, TaskSpec> Held { get; init; } = new Dictionary<AgentId, TaskSpec>();
 
     public SimTime Now { get; init; }
@@ -62,14 +62,17 @@ internal sealed class OpenRoutes
     /// <summary>The first strips of the routes that no drone has.</summary>
     public TaskSpec[] Unclaimed { get; }
 
-    /// <summary>The drones that are at work on a route or away for a battery, the one that ends last first.</summary>
+    /// <summary>The drones with a route that are working or away for a battery, the latest finisher first.</summary>
     private Queue<AgentId> Longest => field ??= new(_routes.Keys
         .Where(drone => Held.ContainsKey(drone) || _fleet.IsAway(drone))
         .OrderByDescending(drone => EndsOf(drone)[^1].WithStops));
 
     public TaskId? NextOf(AgentId drone) => _routes.TryGetValue(drone, out int[]? route) ? _leg.TaskOf(route[0]) : null;
 
-    /// <summary>How a free drone best goes on with its route; null without pads, and for any other task.</summary>
+    /// <summary>
+    /// Where a free drone should enter its next strip, and whether it should change its battery first. Null without
+    /// pads, or if <paramref name="next"/> is not the next strip of its route.
+    /// </summary>
     public StripAdvice? AdviceFor(AgentId drone, TaskId next)
     {
         if (!_plan.HasPads || NextOf(drone) != next)
@@ -82,7 +85,8 @@ internal sealed class OpenRoutes
         return new StripAdvice(next, route[0].From, BatteryStops.On(times, route).StopsFirst);
     }
 
-    /// <summary>The strip from which a free drone should take over the longest route; null if that does not pay.
+    /// <summary>
+    /// The strip from which a free drone should take over the longest route; null if that saves too little.
     /// </summary>
     public TaskId? Divide(AgentId helper, Predicate<TaskId> isWanted)
     {
@@ -112,8 +116,10 @@ internal sealed class OpenRoutes
         return _leg.TaskOf(route[paying.MinBy(EndFrom)]);
     }
 
-    /// <summary>Writes new routes over all waiting strips into the book. Otherwise those of a lost drone would wait
-    /// until the others have come home.</summary>
+    /// <summary>
+    /// Replans the routes over all waiting strips, and stores them in the <see cref="RouteBook"/>. Otherwise a lost
+    /// drone's strips would wait until the other drones had finished their routes.
+    /// </summary>
     public void Replan()
     {
         AgentId[] drones =
@@ -136,7 +142,7 @@ internal sealed class OpenRoutes
                 continue;
             }
 
-            // The rest of a strip that it has left for a battery is now part of some route.
+            // The rest of a strip that the drone left for a battery is now part of some route.
             if (_waiting.ContainsKey(_book.KeptFor(drone)))
             {
                 _book.Release(drone);
@@ -154,7 +160,9 @@ internal sealed class OpenRoutes
     private bool KeepsRoute(AgentId drone) =>
         _fleet.IsAble(drone) || (_fleet.IsAway(drone) && _fleet.WithdrawalOf(drone) == Withdrawal.None);
 
-    /// <summary>A strip that the drone has handed back comes first.</summary>
+    /// <summary>
+    /// Removes a drone's route from the unclaimed strips and returns it. A strip that the drone handed back is first.
+    /// </summary>
     private int[] Claim(AgentId drone, Predicate<int> canDo)
     {
         int last = _book.KeptFor(drone);
@@ -170,7 +178,7 @@ internal sealed class OpenRoutes
         return [.. route];
     }
 
-    /// <summary>From the end of its present task or stop on.</summary>
+    /// <summary>A drone's timing model, starting where and when its current task or pad stop ends.</summary>
     private SurveyTimes TimesOf(AgentId drone)
     {
         FlightPlan own = _plan.For(drone.Index);
@@ -217,7 +225,10 @@ internal sealed class OpenRoutes
         return [.. ends];
     }
 
-    /// <summary>With pads, strips keep their planned directions unless their nearer ends are quicker.</summary>
+    /// <summary>
+    /// A route's strips in their directions of flight: each from its nearer end, or with pads as planned, unless that
+    /// is slower.
+    /// </summary>
     private List<Strip> FlownBy(SurveyTimes times, int[] route)
     {
         List<Strip> nearer = [.. FlownFrom(times.Start, route)];
@@ -225,7 +236,7 @@ internal sealed class OpenRoutes
         return _plan.HasPads && times.Of(planned) <= times.Of(nearer) ? planned : nearer;
     }
 
-    /// <summary>Each strip from its nearer end.</summary>
+    /// <summary>A route's strips, each entered at the end nearer to where the previous strip ended.</summary>
     private IEnumerable<Strip> FlownFrom(Vec3 place, IEnumerable<int> route)
     {
         foreach (int number in route)

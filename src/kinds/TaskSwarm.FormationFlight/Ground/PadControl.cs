@@ -5,8 +5,9 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.FormationFlight.Ground;
 
 /// <summary>
-/// Awards each bid the pad from which its drone is back at work first, and serves drones in the order of their bids
-/// once they have landed. A place is taken for a fixed time and by nobody in the air, so no loss can block it.
+/// Assigns each drone that needs a battery to the pad that gets it back to work soonest, and serves landed drones in
+/// the order of their bids. Only a landed drone occupies a place, and for a fixed time, so a lost drone cannot block a
+/// pad.
 /// </summary>
 internal sealed class PadControl(FlightPlan plan, Fleet fleet)
 {

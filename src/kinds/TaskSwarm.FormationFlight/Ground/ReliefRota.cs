@@ -8,9 +8,9 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm.FormationFlight.Ground;
 
 /// <summary>
-/// Chooses which members of a formation are relieved. Spares wait on the ground, and are called to the places in
-/// reserve so early that they can take over in turn, although all members took off together. Where they could
-/// not keep that up, members stay until their batteries are used.
+/// Chooses which members of a formation are replaced by spares with fuller batteries. Spares wait on the ground, and
+/// are called up early enough to take over one by one, although all members took off together. If the spares could not
+/// sustain that rotation, members stay until their batteries are low.
 /// </summary>
 internal sealed class ReliefRota(FlightPlan plan, Fleet fleet)
 {
@@ -24,13 +24,17 @@ internal sealed class ReliefRota(FlightPlan plan, Fleet fleet)
 
     private readonly SortedSet<AgentId> _called = [];
 
-    /// <summary>When the drones that were last relieved have reported that, and no longer count as free.</summary>
+    /// <summary>
+    /// The time by which the last relieved drones will have reported leaving, and no longer count as free.
+    /// </summary>
     private SimTime _leaversHeard;
 
     public bool IsCalled(AgentId spare) => _called.Contains(spare);
 
-    /// <summary>Vacancies are called for only when all can be filled, since the first drones would use up their
-    /// batteries waiting for the last.</summary>
+    /// <summary>
+    /// Whether there are free drones for all vacant slots. Filling only some would make the first drones drain their
+    /// batteries while waiting for the last.
+    /// </summary>
     public bool CanFill(FormationLeg leg, int vacant, SimTime now) =>
         now >= _leaversHeard && fleet.FreeFor(leg).Count() >= vacant;
 
@@ -52,7 +56,7 @@ internal sealed class ReliefRota(FlightPlan plan, Fleet fleet)
         AgentId[] spares = [.. fleet.FreeFor(leg).OrderByDescending(IsCalled).ThenByDescending(LeftOf)];
         if (isHalted)
         {
-            // Those that cannot outlast the wait go at once, or each would return when another has to leave.
+            // Members that cannot outlast the wait leave at once; otherwise each would return just as another leaves.
             double wait = vacant > spares.Length ? round : way;
             return vacant > spares.Count(IsFlying) ? [.. members.Where(drone => LeftOf(drone) < 2 * wait)] : [];
         }
@@ -84,12 +88,16 @@ internal sealed class ReliefRota(FlightPlan plan, Fleet fleet)
         }
     }
 
-    /// <summary>Whether a battery lasts for the way there and back, and for the time in which all members are relieved
-    /// once, both in seconds.</summary>
+    /// <summary>
+    /// Whether one battery lasts for the flight out and back plus one rotation, in which every member is relieved once.
+    /// Both arguments are in seconds.
+    /// </summary>
     private bool KeepsUp(double rotation, double way) =>
         EnergyBudget.ForHover(plan, (2 * way) + Handover + rotation) <= plan.Model.Battery * (1 - plan.Model.Reserve);
 
-    /// <summary>How many spares must be under way, if a member can be relieved every so many seconds.</summary>
+    /// <summary>
+    /// How many spares must be in the air if one member can be relieved every <paramref name="interval"/> seconds.
+    /// </summary>
     private int SparesFor(AgentId[] due, double way, double interval) => (int)Math.Ceiling(
         due.Select((drone, turn) => turn + Math.Min(1, (way + Handover - LeftOf(drone)) / interval)).Append(0).Max());
 

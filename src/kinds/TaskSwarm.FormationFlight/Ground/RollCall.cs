@@ -7,11 +7,12 @@ using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.FormationFlight.Ground;
 
-/// <summary>Runs a landing or a show, in which each drone has a task that no other can do: it is awarded without a
-/// call.</summary>
+/// <summary>
+/// Runs a landing or a show. Each drone has a task that only it can do, so tasks are awarded without bidding.
+/// </summary>
 internal sealed class RollCall(FlightPlan plan, Fleet fleet, ContractNetInitiator contracts) : ILegControl
 {
-    /// <summary>What drones have said of tasks that they could not do, by drone.</summary>
+    /// <summary>The reason that each drone gave for failing its task, by drone number.</summary>
     private readonly Dictionary<int, Reason> _failures = [];
     private int _leg;
 

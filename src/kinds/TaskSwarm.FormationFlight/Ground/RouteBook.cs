@@ -4,8 +4,10 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Ground;
 
-/// <summary>The station's routes in a search, by the numbers of their strips; -1 stands for none. A drone's route is
-/// the waiting strips that follow the one that it has won last, so awarding a strip in its middle divides it.</summary>
+/// <summary>
+/// The station's record of the search routes, as linked lists of strip numbers; -1 means none. A drone's route is the
+/// waiting strips that follow the strip it won last, so awarding a strip in mid-route splits the route.
+/// </summary>
 internal sealed class RouteBook
 {
     private readonly SortedDictionary<int, int> _following = [];
@@ -34,13 +36,17 @@ internal sealed class RouteBook
     public Strip Directed(int strip, Strip line) =>
         _directions.GetValueOrDefault(strip).Dot(line.To - line.From) < 0 ? line.Reversed() : line;
 
-    /// <summary>The strip that a drone flies before its route if it hands that back.</summary>
+    /// <summary>
+    /// The strip that a drone resumes before the rest of its route, if it has handed that strip back.
+    /// </summary>
     public int KeptFor(AgentId drone) => _kept.GetValueOrDefault(drone, -1);
 
     public void Release(AgentId drone) => _kept.Remove(drone);
 
-    /// <summary>Takes a strip out of the routes of all but its winner, who may leave it for a battery and come back.
-    /// If it was kept for a drone that is away, the route of that one goes with it.</summary>
+    /// <summary>
+    /// Removes a strip from every route but the winner's, since the winner may leave it for a battery and return. If
+    /// the strip was kept for a drone that is away at a pad, the rest of that drone's route moves with it.
+    /// </summary>
     public void Detach(int strip, AgentId winner, Predicate<AgentId> isAway)
     {
         foreach (int before in _following.Where(link => link.Value == strip).Select(link => link.Key).ToArray())
@@ -63,7 +69,9 @@ internal sealed class RouteBook
         }
     }
 
-    /// <summary>A drone that wins a strip back, for its gap, keeps its route.</summary>
+    /// <summary>
+    /// Records an award. A drone that wins its own strip back, to cover a gap in it, keeps its route.
+    /// </summary>
     public void OnAwarded(int strip, AgentId drone)
     {
         if (strip != KeptFor(drone) || strip == NextOf(drone))

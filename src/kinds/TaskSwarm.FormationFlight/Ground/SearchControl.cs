@@ -11,17 +11,18 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.FormationFlight.Ground;
 
 /// <summary>
-/// Runs a search. Drones bid for the routes by their first strips, and the winner is then
-/// called alone for each next one. What a drone has not seen of its strip, by its last report, is announced again. The
-/// finder's report calls other drones to a target. A drone keeps its route while it gets a fresh battery, unless
-/// another would end it sooner.
+/// Runs a search. Drones bid for the first strip of each route; after that, only the winner is asked for the route's
+/// next strips. The part of a strip that a drone's last report shows as unseen is announced again. A reported find
+/// creates tasks for other drones to visit the target. A drone keeps its route while it gets a fresh battery, unless
+/// another drone would finish it sooner.
 /// </summary>
 internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetInitiator contracts) : ILegControl
 {
-    /// <summary>A task is given up when so many drones could not get there.</summary>
+    /// <summary>A task is given up after this many reports that it is unreachable.</summary>
     private const int MaxFailures = 2;
 
-    /// <summary>Routes with stops are costly to time, so idle drones are offered a part of them only this often.
+    /// <summary>
+    /// Timing routes with pad stops is expensive, so idle drones are offered part of a route only this often.
     /// </summary>
     private static readonly SimDuration DivideEvery = SimDuration.FromMillis(10_000);
 
@@ -31,23 +32,29 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
     /// <summary>For each task, the drones that cannot reach it from any pad.</summary>
     private readonly Dictionary<TaskId, SortedSet<AgentId>> _beyond = [];
 
-    /// <summary>The drone for which each task was put out: on a crowded pad it is seldom the nearest.</summary>
+    /// <summary>
+    /// The drone that each called task is intended for. At a crowded launch site that is seldom the nearest drone.
+    /// </summary>
     private readonly Dictionary<TaskId, AgentId> _meantFor = [];
 
-    /// <summary>The tasks that have been called for since their last award. A second call goes to all who are near.
+    /// <summary>
+    /// The tasks with a call for proposals since their last award. A second call goes to the nearest drones.
     /// </summary>
     private readonly SortedSet<TaskId> _called = [];
 
-    /// <summary>The drones whose bid function has refused a task since their last award. Waiting in the air would drain
-    /// the battery that such a function mostly wants to spare.</summary>
+    /// <summary>
+    /// The drones whose user-defined bid function has refused a task since their last award. They are sent home, since
+    /// hovering would drain the battery that such a function usually wants to save.
+    /// </summary>
     private readonly SortedSet<AgentId> _declining = [];
 
-    /// <summary>The tasks before which a stop on a pad has been advised. If that is lost, the drone flies on.
+    /// <summary>
+    /// The tasks before which a pad stop has been advised. The advice is sent once; if it is lost, the drone flies on.
     /// </summary>
     private readonly SortedSet<TaskId> _advised = [];
     private RouteBook _book = new();
 
-    /// <summary>The drones for which the last tender had nothing.</summary>
+    /// <summary>The drones that got no task in the last round of calls.</summary>
     private readonly SortedSet<AgentId> _idle = [];
     /// <summary>Whether a visit has taken a drone off its route since the routes were planned.</summary>
     private bool _isDiverted;
@@ -195,8 +202,10 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
     private bool CanDo(AgentId drone, TaskId task) => (!Leg.IsStrip(task) || Leg.IsEquipped(drone.Index))
         && _beyond.GetValueOrDefault(task)?.Contains(drone) != true;
 
-    /// <summary>Whether a drone may bid for what is meant for another: neither has a route to go on with, and a first
-    /// route is planned for drones like it.</summary>
+    /// <summary>
+    /// Whether a drone may bid for a strip intended for another. Neither may have a route in progress, and for a first
+    /// route both must be of one type and start from one site.
+    /// </summary>
     private bool IsRival(AgentId drone, AgentId meant) => !HasRoute(drone) && !HasRoute(meant)
         && (HasBegun(meant) || (plan.TypeOf(drone.Index) == plan.TypeOf(meant.Index)
             && plan.Pads[drone.Index].DistanceTo(plan.Pads[meant.Index]) <= 2 * plan.SiteRadius));
@@ -206,8 +215,10 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
     private bool HasRoute(AgentId drone) => HasBegun(drone) && _book.NextOf(drone) is >= 0 and int next
         && contracts.Find(Leg.TaskOf(next)) is not null && fleet.HolderOf(Leg.TaskOf(next)) == AgentId.None;
 
-    /// <summary>Routes that bids have only exchanged at the start need no new plan, and on narrow lanes each drone
-    /// keeps to its block.</summary>
+    /// <summary>
+    /// Whether to replan the routes. There is no need if drones only swapped routes at the start. If the strips are
+    /// closer than the separation, each drone keeps its own block of strips.
+    /// </summary>
     private bool NeedsNewRoutes(OpenRoutes routes) =>
         Leg.HasRoutes && _beyond.Count == 0 && (_isDiverted || routes.Unclaimed.Length > 0)
         && Leg.Spacing >= Margins.Separation(plan) && Free.Any(HasBegun);
@@ -232,7 +243,7 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
             tasks[fleet.HolderOf(held.Id)] = held;
         }
 
-        // A strip that was refused for the battery is not called for a while, but stays in its route.
+        // A strip refused because of a low battery is not offered for a while, but stays in its route.
         TaskSpec[] open = plan.HasPads && Leg.HasRoutes
             ? [.. Open.Where(task => fleet.HolderOf(task.Id) == AgentId.None && IsClear(task))]
             : waiting;

@@ -6,28 +6,29 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Ground;
 
-/// <summary>Chooses which of the waiting tasks of a search are put out to tender. Each free drone gets the nearest
-/// visit to a find, or the next strip of its route, or the nearest route that nobody has, or the end of the longest
-/// one. Without routes, a drone that leaves the only pad gets the farthest strip, and so works its way back while its
-/// battery drains.</summary>
+/// <summary>
+/// Chooses the waiting search task to offer to each free drone. In order of preference: the nearest visit to a found
+/// target, the next strip of its route, the nearest unclaimed route, or the end of the longest route. Without routes, a
+/// drone that leaves the only pad gets the farthest strip, so that it works its way back as its battery drains.
+/// </summary>
 /// <remarks>In two cases there are no routes, and drones bid for one strip at a time: if they are peers without a
 /// ground station, and if some type of drone cannot reach all of the area.</remarks>
 internal sealed class SearchTender(
     FlightPlan plan, SearchLeg leg, Fleet fleet, OpenRoutes routes, Func<AgentId, TaskId, bool> canDo, BusyLanes lanes)
 {
-    /// <summary>Up to so many drones, one that is free takes a task however far away it is.</summary>
+    /// <summary>In fleets up to this size, a free drone takes a task however far away it is.</summary>
     private const int MaxWithoutReach = 50;
 
-    /// <summary>A task is within reach of drones up to so many lengths of the longest strip away.</summary>
+    /// <summary>In larger fleets, a drone's reach is this many times the length of the longest strip.</summary>
     private const double ReachInStrips = 1.5;
 
     private readonly TaskEnds _visits = new(routes.Visits);
     private readonly TaskEnds _strips = new(routes.Unclaimed);
 
     /// <summary>
-    /// The tasks to call for. In a large search the drone that is free first may be kilometres from a task that
-    /// another would reach sooner after its strip. So each busy drone has one task within its reach left to it, before
-    /// free drones go farther.
+    /// The tasks to offer, each with its intended drone. In a large search, a free drone may be kilometres from a task
+    /// that a busy drone would reach sooner. So one task within reach is set aside for each busy drone before free
+    /// drones look beyond their own reach.
     /// </summary>
     public List<(TaskId Task, AgentId Drone)> Choose()
     {
@@ -87,7 +88,7 @@ internal sealed class SearchTender(
         return (task, drone);
     }
 
-    /// <summary>Tasks by the places at which they can be begun, two for each.</summary>
+    /// <summary>A spatial index of tasks by their two end points, at either of which a drone can begin.</summary>
     private sealed class TaskEnds(TaskSpec[] tasks)
     {
         private readonly PointTree _ends = new(tasks.SelectMany(t => new[] { t.Locations[0], t.Locations[^1] }));

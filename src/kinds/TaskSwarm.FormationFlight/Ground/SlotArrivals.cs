@@ -12,8 +12,10 @@ namespace TaskSwarm.FormationFlight.Ground;
 /// <c>arriveWithin</c>, or by default once it has stopped coming nearer. The others then hold without it.</remarks>
 internal sealed class SlotArrivals(FlightPlan plan, Fleet fleet, SlotBook slots)
 {
-    /// <summary>A drone that has arrived counts as in its slot up to so many tolerances: in gusts, a large formation is
-    /// never within one tolerance all at once.</summary>
+    /// <summary>
+    /// A drone that has arrived stays in its slot up to this many times <c>control.tolerance</c>: in gusts, a large
+    /// formation is never within one tolerance all at once.
+    /// </summary>
     public const double Hysteresis = 3;
 
     /// <summary>Drones that come no nearer to their slots for so long are given up, s.</summary>
@@ -22,24 +24,30 @@ internal sealed class SlotArrivals(FlightPlan plan, Fleet fleet, SlotBook slots)
     /// <summary>A drone may stand on the ground in a slot that is lower than this, m.</summary>
     public const double Grounded = 0.5;
 
-    /// <summary>A hold that lacks no more is flown, s. Replacing a drone for that would take many times as long.
+    /// <summary>
+    /// A hold counts as complete if a member's reports miss at most this much of it, s. Replacing the drone would take
+    /// many times as long.
     /// </summary>
     public const double HoldAllowance = 2;
 
-    /// <summary>Stands for the way of a drone of which nothing is known, m.</summary>
+    /// <summary>The distance from its slot that is assumed for a drone without a report, m.</summary>
     private const double UnknownWay = 1e6;
 
     private readonly Progress _progress = new(plan.Scale);
 
-    /// <summary>Each drone's last report from a slot. It outlasts the award: on a lossy radio, some lease of a large
-    /// fleet has always just expired, although its drone stays in the slot.</summary>
+    /// <summary>
+    /// Each drone's last report from a slot. It is kept when the award lapses: on a lossy radio, some lease in a large
+    /// fleet has always just expired, although the drone stays in its slot.
+    /// </summary>
     private readonly SlotReport[] _reports = [.. plan.Drones.Select(static _ => new SlotReport(-1, 0, SimTime.Zero))];
 
     /// <summary>For each slot, the drone that has arrived in it.</summary>
     private AgentId[] _arrived = [];
 
-    /// <summary>Whether the lost-link procedure keeps a drone from its slot. On a lossy radio, some drone nearly always
-    /// keeps clear of another, but stays in its slot meanwhile.</summary>
+    /// <summary>
+    /// Whether the lost-link procedure keeps a drone out of its slot. A drone that waits inside its slot does not
+    /// count, since on a lossy radio there is nearly always one.
+    /// </summary>
     public bool HasWaitingMember =>
         slots.Open.Any(slot => fleet.Links.IsWaiting(slots.HolderOf(slot)) && ErrorOf(slot) > plan.Control.Tolerance);
 
@@ -54,7 +62,7 @@ internal sealed class SlotArrivals(FlightPlan plan, Fleet fleet, SlotBook slots)
         }
     }
 
-    /// <summary>The instant since which every holder of a slot has reported.</summary>
+    /// <summary>The time of the oldest among the members' latest reports.</summary>
     public SimTime OldestReport(SimTime now) =>
         Members.Select(drone => _reports[drone.Index].At).Aggregate(now, SimTime.Min);
 
@@ -62,10 +70,12 @@ internal sealed class SlotArrivals(FlightPlan plan, Fleet fleet, SlotBook slots)
     public bool HaveStayedUntil(SimTime end, SimTime now) => now >= end && Members.All(
         drone => end.Seconds - _reports[drone.Index].At.Seconds <= HoldAllowance || IsFresh(drone, now));
 
-    /// <summary>Has every drone arrive again, since the slots have moved.</summary>
+    /// <summary>Forgets all arrivals, because the slots have moved.</summary>
     public void Clear() => _arrived = [.. Enumerable.Repeat(AgentId.None, slots.Leg.Slots)];
 
-    /// <summary>A halt moves the slots, and a silent drone has not said whether it is in its own now.</summary>
+    /// <summary>
+    /// Forgets the arrivals of silent drones: a halt moves the slots, and they have not reported since.
+    /// </summary>
     public void ForgetSilent(SimTime now) =>
         _arrived = [.. _arrived.Select(drone => drone != AgentId.None && IsFresh(drone, now) ? drone : AgentId.None)];
 
@@ -92,27 +102,32 @@ internal sealed class SlotArrivals(FlightPlan plan, Fleet fleet, SlotBook slots)
         return [.. missing];
     }
 
-    /// <summary>The slots in the air whose drones stand on the ground. A low one may be within the tolerance all the
-    /// same.</summary>
+    /// <summary>
+    /// The slots above ground whose drones have not taken off. Such a drone may be within the tolerance of a low slot.
+    /// </summary>
     public IEnumerable<int> AboveStandingDrones() => slots.Open.Where(slot =>
         !plan.IsAdrift && !slots.IsVacant(slot) && !fleet.IsAirborne(slots.HolderOf(slot))
         && plan.Airspace.Terrain.HeightOf(slots.PlaceOf(slot, slots.Leg.Course.End)) >= Grounded);
 
-    /// <summary>The way that the holder of a slot has left by its last report, m; null if that is unknown.</summary>
+    /// <summary>The holder's remaining distance to a slot, by its last report, m; null if unknown.</summary>
     public double? ErrorOf(int slot) => slots.MemberOf(slot) is var drone && drone != AgentId.None
         && _reports[drone.Index].Task == slots.TaskOf(slot).Number ? _reports[drone.Index].Error : null;
 
-    /// <summary>Whether it says nothing that some slots are not reached: all drones are unheard, or the lost-link
-    /// procedure holds up a member, or a drone that could fill a vacancy.</summary>
+    /// <summary>
+    /// Whether the radio explains the missing arrivals: all drones are silent, or the lost-link procedure is delaying a
+    /// member or a free drone that could fill a vacancy.
+    /// </summary>
     public bool IsHeldUp(int[] missing) => slots.Open.All(slots.IsVacant)
         || Array.Exists(missing, slot => slots.IsKept(slot) || fleet.Links.IsWaiting(slots.HolderOf(slot)))
         || (Array.Exists(missing, slots.IsVacant) && fleet.FreeFor(slots.Leg).Any(fleet.Links.IsWaiting));
 
-    /// <summary>For how many seconds the drones have come no nearer to some slots.</summary>
+    /// <summary>For how many seconds the drones have come no nearer to the <paramref name="missing"/> slots.</summary>
     public double StalledFor(SimTime now, int[] missing) => _progress.StalledFor(
         now, missing.Length == 0 || IsHeldUp(missing) ? null : missing.Sum(slot => ErrorOf(slot) ?? UnknownWay));
 
-    /// <summary>An old report is of a slot that may have moved on since.</summary>
+    /// <summary>
+    /// Whether a slot's drone is in it. A first arrival needs a fresh report, since the slot may have moved.
+    /// </summary>
     private bool HasArrived(int slot, SimTime now)
     {
         AgentId holder = slots.MemberOf(slot);

@@ -10,20 +10,22 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm.FormationFlight.Ground;
 
 /// <summary>
-/// Chooses whom to call for a slot. Calling every drone for every slot takes messages by the square of their number,
-/// and greedy awards make paths cross; with <see cref="SlotCall.Matched"/> the station matches drones to slots by their
-/// reported positions, calls each for its own (focused addressing; Smith, IEEE ToC C-29, 1980), and has all fly there
-/// in the same time.
+/// Chooses which drones are asked to bid for a slot. Asking every drone for every slot needs a quadratic number of
+/// messages, and greedy awards make paths cross. With <see cref="SlotCall.Matched"/>, the station matches drones to
+/// slots by their reported positions, asks each drone only for its own slot (focused addressing; Smith, IEEE ToC C-29,
+/// 1980), and makes all drones arrive at the same time.
 /// </summary>
 internal sealed class SlotAssignment(FlightPlan plan, Fleet fleet)
 {
-    /// <summary>The most that a transit accelerates, in m/s^2 and as a share of what the weakest drone can. The rest is
-    /// for keeping to the path.</summary>
+    /// <summary>
+    /// Maximum acceleration of a transit, m/s^2. <see cref="BrakingShare"/> also limits it to a share of what the
+    /// weakest drone can do, which leaves a margin for tracking the path.
+    /// </summary>
     private const double Acceleration = 3;
     private const double BrakingShare = 0.6;
     private const double Slowest = 1.5;
 
-    /// <summary>How often the matched drone is called alone.</summary>
+    /// <summary>How many calls go to the matched drone alone, before the nearest free drones are asked.</summary>
     private const int Tries = 3;
 
     private AgentId[] _matched = [];
@@ -54,7 +56,7 @@ internal sealed class SlotAssignment(FlightPlan plan, Fleet fleet)
         Vec3[] starts = [.. drones.Select(fleet.PositionOf)];
         FlightPlan[] types = [.. drones.Select(drone => plan.For(drone.Index))];
 
-        // Nobody waits for a drone in reserve.
+        // The formation does not wait for spares, so their flight time counts as zero.
         double SecondsOf(int drone, int place) =>
             place < slots ? CruiseSeconds(types[drone], places[place] - starts[drone]) : 0;
         int[] droneOf = SlotMatching.Match(starts, places);
@@ -86,7 +88,9 @@ internal sealed class SlotAssignment(FlightPlan plan, Fleet fleet)
         return _calls[slot]++ < Tries && fleet.IsFree(_matched[slot]) ? [_matched[slot]] : fleet.Nearest(free, task);
     }
 
-    /// <summary>The time of a way at the speed at which a drone would fly it alone, without the ramps.</summary>
+    /// <summary>
+    /// The time to fly a displacement at the drone's own cruising speed, without acceleration and braking.
+    /// </summary>
     private static double CruiseSeconds(FlightPlan own, Vec3 way) =>
         way.Length / EnergyBudget.OwnSpeedAlong(own, way.Normalized(), own.Model.MaxSpeed);
 }

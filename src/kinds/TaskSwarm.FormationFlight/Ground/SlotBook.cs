@@ -29,10 +29,11 @@ internal sealed class SlotBook(FlightPlan plan, Fleet fleet, ContractNetInitiato
     /// <summary>The latest task of each slot that the leg has had.</summary>
     private readonly List<TaskId> _tasks = [];
 
-    /// <summary>Why tasks were put off, if a user's bid has refused their last call.</summary>
+    /// <summary>Why each task was postponed, if a user-defined bid function refused its last call.</summary>
     private readonly SortedDictionary<TaskId, Reason> _declined = [];
 
-    /// <summary>The vacant slots that were kept for an unheard drone. Others must stay out of them for a while.
+    /// <summary>
+    /// The vacant slots that were kept for a silent drone. Other drones must stay out of them for a while.
     /// </summary>
     private readonly SortedSet<int> _reserved = [];
     private SimTime _vacantSince;
@@ -45,8 +46,9 @@ internal sealed class SlotBook(FlightPlan plan, Fleet fleet, ContractNetInitiato
     /// <summary>How many slots the formation has now.</summary>
     public int Count { get; private set; }
 
-    /// <summary>The slots whose tasks are open; others stay empty, or have failed after too many
-    /// announcements.</summary>
+    /// <summary>
+    /// The slots whose tasks are open. The other slots stay empty, or failed after too many announcements.
+    /// </summary>
     public IEnumerable<int> Open => Enumerable.Range(0, Count).Where(slot => contracts.Find(TaskOf(slot)) is not null);
 
     public bool HasAllMembers => Open.All(slot => MemberOf(slot) != AgentId.None);
@@ -71,7 +73,7 @@ internal sealed class SlotBook(FlightPlan plan, Fleet fleet, ContractNetInitiato
 
     public Vec3 PlaceOf(int slot, Reference frame) => frame.Place(Leg.Shape.With(Count).Offsets[slot]);
 
-    /// <summary>Why nobody took a task, if a user's bid has refused it; else null.</summary>
+    /// <summary>Why nobody took a task, if a user-defined bid function refused it; else null.</summary>
     public Reason? RefusalOf(TaskId task) => _declined.TryGetValue(task, out Reason reason) ? reason : (Reason?)null;
 
     /// <summary>Notes how a call has ended: why its task was put off, or null for an award.</summary>
@@ -84,7 +86,7 @@ internal sealed class SlotBook(FlightPlan plan, Fleet fleet, ContractNetInitiato
         }
     }
 
-    /// <summary>Opens a slot for each free drone, as far as a leg has slots.</summary>
+    /// <summary>Opens one slot for each free drone, up to the leg's number of slots.</summary>
     /// <returns>The tasks to announce.</returns>
     public IReadOnlyList<TaskSpec> Begin(int leg, SimTime now)
     {
@@ -112,10 +114,10 @@ internal sealed class SlotBook(FlightPlan plan, Fleet fleet, ContractNetInitiato
     }
 
     /// <summary>
-    /// Vacant slots are called for again while drones are free. If none is, the formation drops as many of its last
-    /// slots: the drones there are released, complete their tasks and bid for the vacancies. If the last slots
-    /// themselves are the vacant ones there is no gap to close; they are dropped when they stay vacant for a while.
-    /// In a hold that is nearly over, reserved slots stay empty, since waiting for them would outlast the hold.
+    /// Announces vacant slots again while drones are free. Otherwise drops one of the highest-numbered slots for each
+    /// missing drone; their holders complete their tasks and bid for the vacancies. If the highest slots are themselves
+    /// vacant, they are dropped after a while. Near the end of a hold, slots reserved for silent drones stay empty,
+    /// since the wait would outlast the hold.
     /// </summary>
     /// <returns>Whether the formation has shrunk.</returns>
     public bool CloseGaps(AgentContext context, bool isHoldEnding)

@@ -7,8 +7,8 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm.FormationFlight.Metrics;
 
 /// <summary>
-/// The drones that are in the air at one instant. Where regions have compared their own drones with each other, only
-/// the pairs across their borders are left to find.
+/// The airborne drones at one instant, for finding close pairs. If simulation regions have already found the pairs
+/// among their own drones, only the pairs across region borders are searched.
 /// </summary>
 /// <param name="drones">Their numbers, ascending.</param>
 /// <param name="places">Where they are, m.</param>
@@ -17,7 +17,7 @@ internal sealed class AirborneSwarm(int[] drones, Vec3[] places)
     /// <summary>The group of the drones that no region has compared.</summary>
     private const int Rest = 0;
 
-    /// <summary>Exceeds the rounding errors of a box, m.</summary>
+    /// <summary>Added to distances between bounding boxes, to cover rounding errors, m.</summary>
     private const double Margin = 0.001;
 
     private readonly int[] _groupOf = new int[drones.Length];
@@ -33,7 +33,7 @@ internal sealed class AirborneSwarm(int[] drones, Vec3[] places)
             .GroupBy(e => e.Time, e => (e.Agent.Index, ((DroneSampled)e.Event).Position))
             .Select(instant => (instant.Key, Of([.. instant.OrderBy(drone => drone.Index)])));
 
-    /// <summary>Notes that a region has compared some drones with each other.</summary>
+    /// <summary>Notes that a region has already found the close pairs among some drones.</summary>
     /// <param name="compared">Their numbers, ascending.</param>
     /// <returns>Their indices in this swarm. Null if one of them does not belong to it, such as a drone whose computer
     /// is down: all pairs of that region then remain to be found.</returns>
@@ -84,7 +84,9 @@ internal sealed class AirborneSwarm(int[] drones, Vec3[] places)
     private static AirborneSwarm Of((int Index, Vec3 Position)[] drones) =>
         new([.. drones.Select(drone => drone.Index)], [.. drones.Select(drone => drone.Position)]);
 
-    /// <summary>The drones of the rest, and those that are within reach of another group's box.</summary>
+    /// <summary>
+    /// The drones that no region has compared, and those within reach of another group's bounding box.
+    /// </summary>
     private int[] RestAndBorders(double reach)
     {
         Box[] boxes = [.. Enumerable.Repeat(Box.None, _groups)];

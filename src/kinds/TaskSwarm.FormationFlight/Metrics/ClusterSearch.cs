@@ -9,7 +9,7 @@ namespace TaskSwarm.FormationFlight.Metrics;
 /// <param name="IsDense">Whether the swarm is probably one tight cluster; it affects only the speed.</param>
 internal sealed record ClusterSearch(double Range, double Collision, bool IsDense)
 {
-    /// <summary>The result is the same with any regions, and with none.</summary>
+    /// <summary>Finds the clusters. The results of regions only save work; they do not change the outcome.</summary>
     public SwarmClusters In(AirborneSwarm swarm, params IEnumerable<RegionClusters> regions)
     {
         var known = new Unions(swarm.Drones.Length);
@@ -21,7 +21,8 @@ internal sealed record ClusterSearch(double Range, double Collision, bool IsDens
             }
         }
 
-        // A formation has a hundred pairs in range for each drone. If the nearest connect it, the rest add nothing.
+        // In a formation, each drone has about a hundred others in range. Start with a small radius: if the nearest
+        // pairs already connect the swarm, the others add nothing.
         double radius = IsDense ? Math.Min(Range, Math.Max(Range / 4, Collision)) : Range;
         swarm.ForEachOpenPair(radius, (a, b, distance) => known.Add(a, b, distance, distance < Collision));
         while (radius < Range && !known.IsOneCluster)

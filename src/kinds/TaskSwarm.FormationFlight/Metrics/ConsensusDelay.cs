@@ -14,7 +14,7 @@ namespace TaskSwarm.FormationFlight.Metrics;
 /// </remarks>
 internal sealed class ConsensusDelay
 {
-    /// <summary>For larger graphs, a bound stands for the largest eigenvalue of the Laplacian.</summary>
+    /// <summary>For larger graphs, an upper bound replaces the largest eigenvalue of the Laplacian.</summary>
     private const int MaxForSpectrum = 200;
     private const int Frequencies = 96;
     private const int Iterations = 100;
@@ -50,8 +50,10 @@ internal sealed class ConsensusDelay
             ? new ConsensusDelay(plan, graph).Margin()
             : double.NaN;
 
-    /// <summary>A drone sends the position that it will have at the next tick, so that is m ticks old only if the
-    /// latency exceeds m ticks.</summary>
+    /// <summary>
+    /// The delay margin, rounded up to whole ticks. A drone sends the position that it will have at the next tick, so a
+    /// message is m ticks old only if the latency exceeds m ticks.
+    /// </summary>
     private double Margin()
     {
         bool isStableWithoutDelay = Tick * (Pin + (Gain * _lambdaMax)) < 2;
@@ -66,12 +68,14 @@ internal sealed class ConsensusDelay
             return SquaredGain(Math.PI).Size > 1 + Rounding ? 1 : double.PositiveInfinity;
         }
 
-        // Neighbours swing against each other, or all together. Bipartite graphs, such as paths, stars and grids,
-        // amplify both alike. For other graphs of unequal degrees, that errs on the safe side.
+        // The critical modes are neighbours in antiphase, and all drones in phase. Bipartite graphs, such as paths,
+        // stars and grids, amplify both alike. For other graphs of unequal degrees, assuming so is conservative.
         return _isRegular ? Math.Min(TicksOfMode(1 - (_lambdaMax / _maxDegree)), TicksOfMode(1)) : TicksOfMode(-1);
     }
 
-    /// <summary>The delay that destabilises a mode whose gain is a multiple of the largest.</summary>
+    /// <summary>
+    /// The delay, in ticks, that destabilises a mode whose gain is <paramref name="factor"/> times the largest.
+    /// </summary>
     private double TicksOfMode(double factor)
     {
         double step = HighestFrequency() / Frequencies;

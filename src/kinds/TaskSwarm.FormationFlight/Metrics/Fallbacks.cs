@@ -7,20 +7,21 @@ using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Metrics;
 
-/// <summary>Finds the drones that flew by their plan because they did not hear those whom their law follows.</summary>
+/// <summary>Finds the drones that fell back on the plan because they did not hear their leader or neighbours.</summary>
 internal sealed class Fallbacks(FlightPlan plan)
 {
     private const int MaxNamed = 5;
 
     private readonly SortedSet<AgentId> _drones = [];
 
-    /// <summary>The drones that have claimed a term and are up, and the leg in which they hold a slot; -1 for none.
+    /// <summary>
+    /// The running drones that have claimed leadership, with their term and the leg of their slot (-1 for none).
     /// </summary>
     private readonly SortedDictionary<AgentId, (int Term, int Leg)> _leaders = [];
 
     public int Count => _drones.Count;
 
-    /// <summary>A clause that names them; null if there are none.</summary>
+    /// <summary>A clause for the summary that names these drones; null if there are none.</summary>
     public string? Trouble
     {
         get
@@ -50,7 +51,7 @@ internal sealed class Fallbacks(FlightPlan plan)
                 _drones.Add(record.Agent);
                 break;
             case LeadershipTaken taken when plan.Control.Law == LawFamily.LeaderFollower:
-                // A leader flies by the plan, so one that is elected beside a working leader has fallen back on it.
+                // Leaders fly by the plan, so a drone elected while its leader still works has in effect fallen back.
                 AgentId drone = record.Agent;
                 if (_leaders.Values.Any(
                     former => former.Term == taken.Term - 1 && plan.LegAt(former.Leg)?.IsFlownBy(drone) == true))

@@ -30,7 +30,9 @@ internal static class FlightAdvice
     private static string? Delays(string[] clauses) =>
         clauses.Length == 0 ? null : $"On the way, {string.Join("; ", clauses)}.";
 
-    /// <summary>Says where some drones ended, and what holds for one and for several of them.</summary>
+    /// <summary>
+    /// Says where some drones ended up. The last two arguments give their fate in the singular and the plural.
+    /// </summary>
     private static string? Where(FlightPlan plan, (int Drone, Vec3 At)[] drones, string ofOne, string ofSeveral)
     {
         string Describe((int Drone, Vec3 At) one)
@@ -55,7 +57,10 @@ internal static class FlightAdvice
         return drones.Length == 0 ? null : string.Join(' ', drones.Take(MaxNamed).Select(Describe)) + more;
     }
 
-    /// <summary>A hit is named among the troubles, and drones without a guard keep no clearance.</summary>
+    /// <summary>
+    /// Warns of a near miss with an obstacle. Hits are reported elsewhere, and drones without a separation guard keep
+    /// no clearance.
+    /// </summary>
     private static string? NearObstacle(FlightPlan plan, double metres)
     {
         double wanted = plan.Control.Clearance;

@@ -48,7 +48,9 @@ internal static class FlightMetrics
         }
     }
 
-    /// <summary>Whether the eigenvalues of a graph are to be had: named graphs have them in closed form.</summary>
+    /// <summary>
+    /// Whether a graph's eigenvalues can be computed in reasonable time. Named graphs have closed forms.
+    /// </summary>
     public static bool HasSpectrum(GraphSection graph, int slots) =>
         graph.Name is not null || slots <= MaxForConsensusTheory;
 
@@ -79,7 +81,7 @@ internal static class FlightMetrics
         shape.Report(metrics, DroneMetrics.FormationShapeRmseM);
         standing.Report(metrics, DroneMetrics.FormationRmseFormedM);
 
-        // Drones give up their slots one after another, as they hear that the leg is over.
+        // Drones leave their slots one by one as they hear that the leg is over, so use the last full instant.
         FlightInstant last = reader.Instants.LastOrDefault(i => i.Holders > 0);
         FlightInstant complete = reader.Instants.LastOrDefault(
             i => i.Leg == last.Leg && i.Holders > 0 && i.Holders >= last.Slots, last);
@@ -156,8 +158,8 @@ internal static class FormationError
     }
 
     /// <summary>
-    /// The same after the translation (without rotation) that fits best: the error of the shape alone. The best origin
-    /// is the mean of position minus offset.
+    /// The RMS error after the best-fitting translation (without rotation): the error of the shape alone. The best
+    /// origin is the mean of position minus offset.
     /// </summary>
     public static double ShapeRms(IReadOnlyList<Vec3> positions, IReadOnlyList<Vec3> offsets)
     {

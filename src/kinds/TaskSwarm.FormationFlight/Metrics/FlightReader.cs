@@ -28,7 +28,9 @@ namespace TaskSwarm.FormationFlight.Metrics;
 internal sealed class FlightReader(FlightPlan plan, IReadOnlyList<Fault> faults)
     : RunAudit, IRegionReader, IPlotSource, ITroubleSource, IAdviceSource
 {
-    /// <summary>A formation that is adrift has missed its place if it ends so many tolerances from it.</summary>
+    /// <summary>
+    /// An unpinned consensus formation is reported if it ends more than this many tolerances off its target.
+    /// </summary>
     private const double FarAdrift = 3;
 
     private readonly List<(AgentId Agent, DroneSampled Sample)> _open = [];
@@ -49,7 +51,7 @@ internal sealed class FlightReader(FlightPlan plan, IReadOnlyList<Fault> faults)
     private readonly LeastClearance _clearance = new(plan);
     private readonly LowestBattery _battery = new(plan);
 
-    /// <summary>What regions have found at the instants that are not closed yet.</summary>
+    /// <summary>The clusters that simulation regions have found for instants that are not yet processed.</summary>
     [Transient]
     private readonly List<RegionClusters> _regions = [];
     [Transient]
@@ -70,7 +72,9 @@ internal sealed class FlightReader(FlightPlan plan, IReadOnlyList<Fault> faults)
     /// <summary>The last samples of drones in the air, by ascending drone number.</summary>
     public IReadOnlyList<DroneSampled> LastFlying => _lastFlying;
 
-    /// <summary>In order of time. While groups fly apart, each has its own at every instant.</summary>
+    /// <summary>
+    /// The sampled instants in order of time. While groups fly separate legs, each has its own entry for an instant.
+    /// </summary>
     public IReadOnlyList<FlightInstant> Instants => _instants;
 
     /// <summary>The tracks of drones, m, by ascending drone number; thinned out in long runs.</summary>
@@ -82,7 +86,7 @@ internal sealed class FlightReader(FlightPlan plan, IReadOnlyList<Fault> faults)
 
     public IReadOnlyList<string> Troubles => [.. _verdict.Troubles, .. StillAirborne, .. Drift, .. _coverage.Troubles];
 
-    /// <summary>The ground that should have been seen, and was not.</summary>
+    /// <summary>The areas that should have been covered, but were not.</summary>
     public IEnumerable<SceneArea> Gaps => _coverage.Gaps;
 
     public bool HasFailed => _verdict.HasFailed;
@@ -100,7 +104,9 @@ internal sealed class FlightReader(FlightPlan plan, IReadOnlyList<Fault> faults)
     /// <summary>The drones that are lost for good, and where they last were, m.</summary>
     public IEnumerable<(int Drone, Vec3 At)> Lost => PlacesOf(_verdict.Lost);
 
-    /// <summary>The other drones that have left the mission and not come back, and where they last were, m.</summary>
+    /// <summary>
+    /// The drones that have left the mission for good without being lost, and their last positions, m.
+    /// </summary>
     public IEnumerable<(int Drone, Vec3 At)> Left => PlacesOf(_verdict.Left);
 
     /// <summary>The drones that have not restarted when the run ends, and where they last were, m.</summary>
@@ -119,8 +125,10 @@ internal sealed class FlightReader(FlightPlan plan, IReadOnlyList<Fault> faults)
 
     private ClusterSearch Clusters => new(plan.Flock.ClusterRange, plan.Control.Collision, IsDense: !plan.IsFlock);
 
-    /// <summary>A clause if the run has ended before all drones were home: the station waits only for those that it
-    /// hears.</summary>
+    /// <summary>
+    /// A clause for the summary if the run ended with drones still flying home: the station waits only for drones that
+    /// it hears.
+    /// </summary>
     private IEnumerable<string> StillAirborne => _verdict.Returning.Count(IsAirborne) is > 0 and int count
         ? [$"{MissionVerdict.Some(count, "drone")} still in the air, so distance and energy lack the rest of the way"]
         : [];
@@ -132,7 +140,9 @@ internal sealed class FlightReader(FlightPlan plan, IReadOnlyList<Fault> faults)
             ? [Invariant($"without control.pin, the formation ended {last.Error:0} m from its place")]
             : [];
 
-    /// <summary>Refuses a fork that changes what is flown, and settles the past by the plan before it.</summary>
+    /// <summary>
+    /// Rejects a fork that changes the part already flown, and judges that part by the parent run's plan.
+    /// </summary>
     public void TakeOver(FlightPlan old, ForkPoint fork)
     {
         SimTime DepartureIn(MissionLeg leg) => fork.Parent.Cells[^1].Agent switch
@@ -382,7 +392,7 @@ internal sealed class FlightReader(FlightPlan plan, IReadOnlyList<Fault> faults)
                 continue;
             }
 
-            // A drone that the station has given up may still fly in the slot of its successor, who is farther away.
+            // If a drone that the station gave up still flies in the slot, count its successor, which is farther away.
             if (holders[sample.Slot] is not DroneSampled other || ErrorOf(sample) > ErrorOf(other))
             {
                 holders[sample.Slot] = sample;
@@ -413,7 +423,7 @@ internal sealed class FlightReader(FlightPlan plan, IReadOnlyList<Fault> faults)
 /// <param name="Holders">Number of drones flying with a slot of the leg.</param>
 /// <param name="Slots">Number of slots in the leg's formation, without those that it leaves empty.</param>
 /// <param name="Error">Root mean squared distance of the holders from their slots, m.</param>
-/// <param name="ShapeError">The same after the best-fitting translation of the formation, m.</param>
+/// <param name="ShapeError">The RMS error after the best-fitting translation of the formation, m.</param>
 /// <param name="Flock">The order parameters.</param>
 /// <param name="Separation">Smallest distance sensed since the last instant, m; NaN if none was.</param>
 /// <param name="WorstError">Largest distance of a holder from its slot, m.</param>
@@ -447,7 +457,9 @@ internal sealed class ThinnedPath(int most = ThinnedPath.MaxPoints)
     public IReadOnlyList<Vec3> Points =>
         _samples > 0 && (_samples - 1) % _stride != 0 ? [.. _points, _last] : _points;
 
-    /// <summary>The points for each of so many tracks: a quarter of a million in all.</summary>
+    /// <summary>
+    /// The maximum points per track, so that <paramref name="tracks"/> tracks have about 250,000 in all.
+    /// </summary>
     public static int PointsFor(int tracks) => 2 * Math.Clamp(125_000 / tracks, 16, MaxPoints / 2);
 
     public void Add(Vec3 at)

@@ -9,15 +9,18 @@ namespace TaskSwarm.FormationFlight.Metrics;
 /// <summary>Finds the drones that end a <c>land: home</c> away from their starts.</summary>
 internal sealed class HomeLandings(FlightPlan plan)
 {
-    /// <summary>A drone that lands so near to its start, and the error of its GPS, is at home, m.</summary>
+    /// <summary>A drone that lands within this distance of its start, plus its GPS error, is at home, m.</summary>
     private const double PadRadius = 1;
 
     private readonly Dictionary<int, DroneLanded> _last = [];
 
-    /// <summary>The level distance of each such drone from its start, m.</summary>
+    /// <summary>For each drone that landed away from home, its horizontal distance from its start, m.</summary>
     private readonly SortedDictionary<int, double> _away = [];
 
-    /// <summary>A clause that names the farthest; null if there are none. Emergency landings have their own.</summary>
+    /// <summary>
+    /// A clause for the summary that names the farthest drone; null if all landed at home. Emergency landings are
+    /// reported separately.
+    /// </summary>
     public string? Trouble
     {
         get

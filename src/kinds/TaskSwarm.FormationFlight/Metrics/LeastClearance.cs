@@ -14,15 +14,19 @@ namespace TaskSwarm.FormationFlight.Metrics;
 /// </summary>
 internal sealed class LeastClearance(FlightPlan plan)
 {
-    /// <summary>A drone without a slot that sinks straight down faster than this is landing, m/s.</summary>
+    /// <summary>A drone without a slot that descends vertically faster than this counts as landing, m/s.</summary>
     private const double Sinking = 0.2;
 
     private readonly Dictionary<int, HeightTrend> _trends = [];
 
-    /// <summary>The point that each drone is visiting. It may come down to it as to a landing.</summary>
+    /// <summary>
+    /// The point that each drone is visiting. The descent to it looks like a landing, so its height counts separately.
+    /// </summary>
     private readonly Dictionary<int, Vec3> _points = [];
 
-    /// <summary>For each drone a ball without obstacles, which spares most samples the search among them.</summary>
+    /// <summary>
+    /// For each drone, a sphere known to be free of obstacles, which lets most samples skip the search for the nearest.
+    /// </summary>
     [Transient]
     private readonly (Vec3 Centre, double Radius)[] _free = new (Vec3, double)[plan.Drones.Count];
     private double _ground = double.PositiveInfinity;
@@ -79,8 +83,11 @@ internal sealed class LeastClearance(FlightPlan plan)
         metrics.Set(DroneMetrics.ClearanceObstaclesSmallestM, Math.Round(_obstacles, 3));
     }
 
-    /// <summary>Above the spot where a drone has last stood or begun to land, only flight in a slot counts. The climb
-    /// from there lasts until it gains no more height. A descent counts once the drone levels off.</summary>
+    /// <summary>
+    /// Updates a drone's height trend and the least ground clearance. Above the spot where it last stood or began to
+    /// land, only flight in a slot counts. The climb-out is ignored until the drone stops gaining height, and a descent
+    /// counts once it levels off.
+    /// </summary>
     private HeightTrend Follow(HeightTrend before, DroneSampled sample, double height)
     {
         bool isTravelling = VectorMath.Horizontal(sample.Velocity).Length > Terrain.Touchdown;
@@ -106,7 +113,9 @@ internal sealed class LeastClearance(FlightPlan plan)
         return trend with { HasClimbedOut = before.HasClimbedOut || !isDescending || IsAtWork(sample) };
     }
 
-    /// <summary>A flock and a formation that is adrift have no places to be in.</summary>
+    /// <summary>
+    /// Whether a drone is in or near its slot. Flocks and unpinned formations have no target positions to test.
+    /// </summary>
     private bool IsAtWork(DroneSampled sample)
     {
         double reach = Math.Max(plan.Control.Separation, plan.Control.Tolerance);

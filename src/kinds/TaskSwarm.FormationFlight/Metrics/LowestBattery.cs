@@ -2,8 +2,10 @@ using TaskSwarm.FormationFlight.Agents;
 
 namespace TaskSwarm.FormationFlight.Metrics;
 
-/// <summary>Finds the smallest share of a full battery that any drone had left in the air. One that stands on the
-/// ground until the run ends may use up the rest, which says nothing of the flight.</summary>
+/// <summary>
+/// Finds the lowest battery charge that any drone had in the air. Time on the ground is ignored: a parked drone may
+/// drain its battery until the run ends.
+/// </summary>
 internal sealed class LowestBattery(FlightPlan plan)
 {
     /// <summary>The energy that each drone had used when its battery was last renewed, J.</summary>

@@ -13,7 +13,9 @@ internal sealed class MissionProgress(FlightPlan plan)
     private readonly SortedSet<int> _current = [];
     private readonly List<(int Leg, int Slot)> _gaps = [];
 
-    /// <summary>The legs that have begun, and whose drones have begun no other since. Groups have one each.</summary>
+    /// <summary>
+    /// The legs that have begun, and whose drones have not begun a later leg. Each group may have one.
+    /// </summary>
     public IReadOnlyCollection<int> Current => _current;
 
     public IEnumerable<(int Leg, SimTime At)> Beginnings => _legs.Select(leg => (leg.Key, leg.Value.At));
@@ -30,7 +32,7 @@ internal sealed class MissionProgress(FlightPlan plan)
 
     public int SlotsOf(int leg) => _legs.GetValueOrDefault(leg).Slots;
 
-    /// <summary>Those of its slots that a formation leaves empty.</summary>
+    /// <summary>The slots that a leg's formation leaves empty.</summary>
     public IEnumerable<int> GapsOf(int leg) =>
         _gaps.Where(gap => gap.Leg == leg && gap.Slot < SlotsOf(leg)).Select(gap => gap.Slot);
 

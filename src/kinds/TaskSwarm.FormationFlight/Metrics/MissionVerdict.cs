@@ -11,13 +11,18 @@ using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Metrics;
 
-/// <summary>Reads from the events of a flight what went wrong with it, and whether it has failed for good.</summary>
+/// <summary>Judges a flight from its events: what went wrong, and whether the mission has failed.</summary>
 internal sealed class MissionVerdict(FlightPlan plan, IReadOnlyList<Fault> faults, MissionProgress progress)
 {
-    /// <summary>Drones may come this much nearer than the separation: gusts are not known in advance.</summary>
+    /// <summary>
+    /// Drones may come as close as this share of the separation without a warning, since gusts are not known in
+    /// advance.
+    /// </summary>
     public const double Allowance = 0.95;
 
-    /// <summary>So many standard deviations of the GPS explain that a drone is not where it should be.</summary>
+    /// <summary>
+    /// A position error of up to this many standard deviations of the GPS noise is attributed to the GPS.
+    /// </summary>
     public const double GpsDeviations = 5;
 
     /// <summary>How many drones fell, by cause.</summary>
@@ -57,12 +62,14 @@ internal sealed class MissionVerdict(FlightPlan plan, IReadOnlyList<Fault> fault
     private readonly List<GroupGivenUp> _groupsGivenUp = [];
     private MissionGivenUp? _givenUp;
 
-    /// <summary>False if this state was restored from a version that did not have it, and knows nothing.</summary>
+    /// <summary>
+    /// False if this state was restored from an older version that lacked it, and so has seen no events.
+    /// </summary>
     private bool _hasRead;
     private bool _hasLostDrone;
     private bool _isStationLost;
 
-    /// <summary>Whether one of the drones without contact has lost it before the final landing.</summary>
+    /// <summary>Whether any drone that is now out of contact lost its link before the final landing.</summary>
     private bool _isUnlinkedEarly;
     private int _collisions;
     private int _breaches;
@@ -71,7 +78,7 @@ internal sealed class MissionVerdict(FlightPlan plan, IReadOnlyList<Fault> fault
     private double _halted;
     private double _closest = double.PositiveInfinity;
 
-    /// <summary>How drones fell short of the separation before a fork changed it.</summary>
+    /// <summary>The clause on a near miss that happened before a fork changed the separation; else null.</summary>
     private string? _formerNearMiss;
 
     public TimeOnStation Holds { get; } = new(plan, progress);
@@ -96,14 +103,14 @@ internal sealed class MissionVerdict(FlightPlan plan, IReadOnlyList<Fault> fault
         ? [.. Accidents(), .. Omissions(), .. Interruptions(), .. DelaysThatAre(troubles: true), .. plan.Findings]
         : [];
 
-    /// <summary>Clauses on the delays of a flight that went well all the same.</summary>
+    /// <summary>Clauses for the summary on minor delays in a flight that otherwise went well.</summary>
     public IEnumerable<string> MinorDelays => DelaysThatAre(troubles: false);
 
-    /// <summary>The drones that have left a mission which others went on with, and are not lost.</summary>
+    /// <summary>The drones that have left a mission that the others continued, and that are not lost.</summary>
     public IEnumerable<AgentId> Left =>
         _givenUp is null ? _withdrawals.Keys.Union(Dropouts).Except(_lost).Order() : [];
 
-    /// <summary>Whether the drones have landed for want of a station that will never be back.</summary>
+    /// <summary>Whether the drones have landed because the station is lost for good.</summary>
     public bool WaitsInVain => _isStationLost && Unfinished is not null && _unlinked.Count > 0
         && _unlinked.Except(_gone).All(_whereabouts.HasLanded);
 
@@ -298,7 +305,9 @@ internal sealed class MissionVerdict(FlightPlan plan, IReadOnlyList<Fault> fault
     private string LostContact(IReadOnlyCollection<AgentId> drones) =>
         $"{NameOrCount(plan, drones)} lost contact with the station{_whereabouts.Of(drones)}";
 
-    /// <summary>The delays are troubles if one of them is long, or if they belong to a flight that fell short.
+    /// <summary>
+    /// The clauses on either the serious or the minor delays. Delays are serious if one is long, or if the flight left
+    /// something undone.
     /// </summary>
     private IEnumerable<string> DelaysThatAre(bool troubles)
     {
@@ -345,7 +354,9 @@ internal sealed class MissionVerdict(FlightPlan plan, IReadOnlyList<Fault> fault
         }
     }
 
-    /// <summary>A link that came back is no trouble by itself, but may explain what was left out.</summary>
+    /// <summary>
+    /// A clause on links that were lost and restored. It is given only if it may explain why something was left undone.
+    /// </summary>
     private IEnumerable<string> Interruptions()
     {
         int count = _interrupted.Except(_unlinked).Count();

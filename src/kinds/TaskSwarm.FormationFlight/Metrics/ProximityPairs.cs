@@ -3,7 +3,7 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Metrics;
 
-/// <summary>Finds positions that are near each other, without comparing all with all.</summary>
+/// <summary>Finds pairs of nearby positions without comparing every pair.</summary>
 internal static class ProximityPairs
 {
     /// <summary>Pairs of indices, the smaller first, in ascending order, with their distance in metres.</summary>
@@ -76,11 +76,15 @@ internal static class ProximityPairs
         return smallest;
     }
 
-    /// <summary>The margin exceeds rounding errors, so that the exact comparison alone decides.</summary>
+    /// <summary>
+    /// A radius plus a margin above rounding errors, so that only the exact distance test rejects a pair.
+    /// </summary>
     private static double Widened(double radius) => radius * (1 + 1e-9);
 
-    /// <summary>Sorted by band, and within it along the widest axis. The narrowest axis is left out: the height of a
-    /// formation, the depth of an upright text.</summary>
+    /// <summary>
+    /// The positions sorted by band, and within a band along the widest axis. The narrowest axis, such as a flat
+    /// formation's height, is ignored.
+    /// </summary>
     private static Item[] InBands(IReadOnlyList<Vec3> positions, double radius)
     {
         if (positions.Count == 0)

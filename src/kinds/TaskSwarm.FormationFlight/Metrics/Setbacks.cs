@@ -6,7 +6,9 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.FormationFlight.Metrics;
 
-/// <summary>Records what has happened to drones and station, to give the reason for a delay.</summary>
+/// <summary>
+/// Records crashes, lost links and other incidents of drones and station, to explain delays in the summary.
+/// </summary>
 internal sealed class Setbacks(FlightPlan plan, IReadOnlyList<Fault> faults)
 {
     private const string LostContact = "lost contact";
@@ -53,11 +55,13 @@ internal sealed class Setbacks(FlightPlan plan, IReadOnlyList<Fault> faults)
     public IEnumerable<AgentId> Unheard() =>
         _all.Where(static one => one.What == LostContact).Select(static one => one.Agent).Distinct();
 
-    /// <summary>A clause on the first setback of each agent in a time; null without any.</summary>
+    /// <summary>A clause on each agent's first incident in a time span; null if there is none.</summary>
     /// <param name="from">The beginning of a delay. Its cause may lie a link timeout before that.</param>
     /// <param name="until">Its end.</param>
-    /// <param name="only">The drone whose own lag is to be explained; null for all agents. One that leaves for a pad
-    /// gives up its slot, so that explains no lag.</param>
+    /// <param name="only">
+    /// The drone whose own lag is to be explained; null for all agents. Leaving for a pad explains no lag, since the
+    /// drone gives up its slot.
+    /// </param>
     public string? During(SimTime from, SimTime until, AgentId? only = null)
     {
         IEnumerable<Setback> slowed = faults.OfType<Fault.SlowDown>()
@@ -86,11 +90,13 @@ internal sealed class Setbacks(FlightPlan plan, IReadOnlyList<Fault> faults)
 
     private void Add(in EventRecord record, string what) => _all.Add(new Setback(record.Agent, record.Time, what));
 
-    /// <summary><paramref name="What"/> continues the agent's name.</summary>
+    /// <summary>
+    /// An incident. <paramref name="What"/> follows the agent's name in a clause, as in "lost contact".
+    /// </summary>
     private readonly record struct Setback(AgentId Agent, SimTime At, string What);
 }
 
 /// <summary>A clause on a drone that lagged, or on a hold that took longer than planned.</summary>
 /// <param name="Text">The clause, with the reason.</param>
-/// <param name="IsTrouble">Whether it spoils a flight in which all else went well.</param>
+/// <param name="IsTrouble">Whether the summary lists it as a problem even if all else went well.</param>
 internal readonly record struct FlightDelay(string Text, bool IsTrouble);

@@ -12,14 +12,18 @@ using static System.FormattableString;
 namespace TaskSwarm.FormationFlight.Metrics;
 
 /// <summary>Measures on the true tracks how well drones kept their slots once their formation had set off.</summary>
-/// <remarks>A drone lags while it is much farther from its slot than it has been. So one that is on its way to a new
-/// slot does not lag, unless it falls back.</remarks>
+/// <remarks>
+/// A drone lags while it is much farther from its slot than its closest approach so far. So a drone that is flying to a
+/// new slot does not lag, unless it falls back.
+/// </remarks>
 internal sealed class SlotLags(FlightPlan plan)
 {
-    /// <summary>A drone lags if it has fallen back by so many tolerances, beyond the error of its GPS.</summary>
+    /// <summary>
+    /// A drone lags if it has fallen back by this many times <c>control.tolerance</c>, plus its GPS error.
+    /// </summary>
     private const double LagTolerances = 10;
 
-    /// <summary>A shorter lag in one leg is not named, s.</summary>
+    /// <summary>The summary does not mention a shorter lag in one leg, s.</summary>
     private const double NamedSeconds = 10;
 
     private readonly Dictionary<int, Pursuit> _pursuits = [];
@@ -75,7 +79,9 @@ internal sealed class SlotLags(FlightPlan plan)
         }
     }
 
-    /// <summary>The worst lag, with its reason; null without one. A show has its own rule.</summary>
+    /// <summary>
+    /// The worst lag, with its reason; null if there is none. Shows report <see cref="PathLeft"/> instead.
+    /// </summary>
     public FlightDelay? Worst(Setbacks setbacks)
     {
         Lag[] lags = [.. _lags.Where(lag => lag.Time.Seconds >= NamedSeconds && plan.Show is null)];
@@ -84,7 +90,7 @@ internal sealed class SlotLags(FlightPlan plan)
             return null;
         }
 
-        // The followers of a slow leader lag as much as that one.
+        // Prefer a drone with a reason of its own: the followers of a slow leader lag as much as the leader.
         Lag worst = lags.MaxBy(lag => (IsTrouble(lag, setbacks), OwnReason(lag, setbacks) is not null, lag.Time))!;
         int others = lags.Select(lag => lag.Drone).Distinct().Count() - 1;
         string name = FlightPlan.NameOf(worst.Drone.Index, plan.Drones.Count);
@@ -96,7 +102,7 @@ internal sealed class SlotLags(FlightPlan plan)
 
     private static string? OwnReason(Lag lag, Setbacks setbacks) => setbacks.During(lag.From, lag.Until, lag.Drone);
 
-    /// <summary>A detour is part of a flight that goes well.</summary>
+    /// <summary>Whether a lag is serious: it is long, and not explained by a detour alone.</summary>
     private static bool IsTrouble(Lag lag, Setbacks setbacks) => lag.Time.Seconds >= SlotArrivals.MaxStallSeconds
         && (lag.Hazard is null || OwnReason(lag, setbacks) is not null);
 
@@ -131,7 +137,7 @@ internal sealed class SlotLags(FlightPlan plan)
         double noise = MissionVerdict.GpsDeviations * plan.Gps.Noise;
         double reach = TimeOnStation.SlotReach(plan);
 
-        // A slot jumps if the shape is drawn anew, or if the formation goes back along its course.
+        // A slot jumps if the shape is redrawn, or if the formation goes back along its course.
         double moved = sample.Target.DistanceTo(pursuit.Target);
         bool hasJumped = moved > reach + (plan.TopSpeed * (now - pursuit.At).Seconds) && !plan.Ideal;
         pursuit.Nearest = hasJumped ? error : Math.Min(pursuit.Nearest, error);
@@ -180,7 +186,7 @@ internal sealed class SlotLags(FlightPlan plan)
 
         public SimTime At { get; set; }
 
-        /// <summary>What has been in its way since it was last in its slot.</summary>
+        /// <summary>The obstacle or fence that has blocked the drone since it was last in its slot.</summary>
         public string? Hazard { get; set; }
 
         public Lag? Lag { get; set; }

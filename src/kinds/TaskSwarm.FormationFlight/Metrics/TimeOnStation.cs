@@ -13,15 +13,14 @@ namespace TaskSwarm.FormationFlight.Metrics;
 
 /// <summary>Measures on the true tracks for how long each formation had a drone in every slot at the end of its course.
 /// </summary>
-/// <remarks>This can exceed the leg's hold, which the station counts from reports. The station pauses while it takes a
-/// silent drone's slot for vacant, and resumes only when a new drone is within one tolerance of its slot.
-/// <para>It is measured on the true tracks. So it can be longer than the <c>hold</c>, which the ground station counts
-/// from the drones' reports. The time that a hold took runs from its first instant on station to the end of the
-/// leg.</para>
+/// <remarks>
+/// This can exceed the leg's <c>hold</c>, which the ground station counts from the drones' reports. The station stops
+/// counting while it takes a silent drone's slot for vacant, and resumes only when a new drone is within one tolerance
+/// of the slot. The time that a hold took runs from its first instant on station to the end of the leg.
 /// </remarks>
 internal sealed class TimeOnStation(FlightPlan plan, MissionProgress progress)
 {
-    /// <summary>A hold that takes no more than this longer than planned is not named, s.</summary>
+    /// <summary>The summary does not mention a hold that overran by no more than this, s.</summary>
     private const double UsualStretch = 5;
 
     private readonly SortedDictionary<int, LegHold> _holds = [];
@@ -29,7 +28,9 @@ internal sealed class TimeOnStation(FlightPlan plan, MissionProgress progress)
     /// <summary>When the hold of each leg was flown, interruptions included.</summary>
     private readonly SortedDictionary<int, HoldSpan> _spans = [];
 
-    /// <summary>The last slot of each drone in a hold. One whose computer is down may still hover there.</summary>
+    /// <summary>
+    /// The last slot of each drone during a hold. A drone whose computer is down may still hover there.
+    /// </summary>
     private readonly Dictionary<int, (int Leg, int Slot)> _slotOf = [];
 
     /// <summary>A clause on the holds that were not flown in full; null if there are none.</summary>
@@ -48,11 +49,13 @@ internal sealed class TimeOnStation(FlightPlan plan, MissionProgress progress)
         }
     }
 
-    /// <summary>The true distance from its slot up to which a drone that has arrived counts as in it, m.</summary>
+    /// <summary>
+    /// The greatest true distance from its slot at which a drone that has arrived still counts as in it, m.
+    /// </summary>
     public static double SlotReach(FlightPlan plan) =>
         (SlotArrivals.Hysteresis * plan.Control.Tolerance) + (MissionVerdict.GpsDeviations * plan.Gps.Noise);
 
-    /// <summary>The hold that took the most beyond its plan, with the reason; null if all took their time.</summary>
+    /// <summary>The hold that overran most, with the reason; null if none overran.</summary>
     public FlightDelay? Stretch(Setbacks setbacks)
     {
         int[] legs = [.. _spans.Keys.Where(leg => IsStretched(leg) && ReasonFor(leg, setbacks) is not null)];
@@ -98,7 +101,7 @@ internal sealed class TimeOnStation(FlightPlan plan, MissionProgress progress)
             return;
         }
 
-        // A course may pass its own end, or begin there.
+        // Check the time too, since a course may pass through its end point, or begin there.
         var formation = (FormationLeg)plan.Legs[leg];
         if ((at - hold.Began).Seconds >= formation.Course.Seconds && IsComplete(formation, samples))
         {
@@ -124,11 +127,15 @@ internal sealed class TimeOnStation(FlightPlan plan, MissionProgress progress)
     private double StretchOf(int leg) =>
         _spans[leg] is { From: SimTime from, Until: SimTime until } ? (until - from).Seconds - HoldOf(leg) : 0;
 
-    /// <summary>A formation that is adrift holds until it agrees.</summary>
+    /// <summary>
+    /// Whether a hold overran. Unpinned consensus formations are exempt, since they hold until they converge.
+    /// </summary>
     private bool IsStretched(int leg) =>
         !plan.IsAdrift && HoldOf(leg) > 0 && StretchOf(leg) > UsualStretch && !IsShort(leg);
 
-    /// <summary>Null if the formation was complete all along, and only took time to settle.</summary>
+    /// <summary>
+    /// Why a hold overran; null if the formation was complete throughout, and only took time to settle.
+    /// </summary>
     private string? ReasonFor(int leg, Setbacks setbacks)
     {
         HoldSpan span = _spans[leg];
@@ -137,7 +144,9 @@ internal sealed class TimeOnStation(FlightPlan plan, MissionProgress progress)
             ?? (incomplete > UsualStretch ? Invariant($"drones were out of their slots for {incomplete:0} s") : null);
     }
 
-    /// <summary>A flight that ends on the way to a hold is told as an unfinished leg instead.</summary>
+    /// <summary>
+    /// Whether a hold was cut short. A flight that ends before the hold is reported as an unfinished leg instead.
+    /// </summary>
     private bool IsShort(int leg) => _holds[leg] is var hold && (hold.IsOver || hold.Held > SimDuration.Zero)
         && hold.Held.Seconds < HoldOf(leg) - SlotArrivals.HoldAllowance - plan.Control.Sample.Seconds;
 
@@ -179,7 +188,9 @@ internal sealed class TimeOnStation(FlightPlan plan, MissionProgress progress)
         return !stands || plan.Airspace.Terrain.HeightOf(place) < SlotArrivals.Grounded;
     }
 
-    /// <summary>A hold runs from the first instant with all drones in place, once the course can have been flown.
+    /// <summary>
+    /// The time span of a hold. It begins when all drones are first in place, but not before the course could have been
+    /// flown.
     /// </summary>
     private readonly record struct HoldSpan(SimTime Earliest, SimTime? From = null, SimTime? Until = null);
 

@@ -10,10 +10,10 @@ using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Metrics;
 
-/// <summary>Knows which drones have landed and not taken off again, and where.</summary>
+/// <summary>Tracks which drones have landed and not taken off again, and where.</summary>
 internal sealed class Whereabouts(FlightPlan plan)
 {
-    /// <summary>The level distance of each from its start, or from its spot on a pad, m.</summary>
+    /// <summary>The horizontal distance of each landed drone from its start, or from its spot on a pad, m.</summary>
     private readonly Dictionary<int, double> _landed = [];
     private readonly Dictionary<int, Vec3> _places = [];
 
@@ -41,8 +41,10 @@ internal sealed class Whereabouts(FlightPlan plan)
     public bool HasNotMoved(AgentId drone) => !HasLanded(drone) && _places.TryGetValue(drone.Index, out Vec3 place)
         && place.DistanceTo(plan.Pads[drone.Index]) < Airspace.Touching && plan.Airspace.Terrain.HeightOf(place) <= 0;
 
-    /// <summary>Whether a drone is in a spare's place at the end of its last leg. No event tells that a drone
-    /// without a task has its link back.</summary>
+    /// <summary>
+    /// Whether a drone is at a spare's position at the end of its last leg. That is the only sign that a drone without
+    /// a task has regained its link, since no event records it.
+    /// </summary>
     public bool EndsInReserve(AgentId drone, MissionProgress progress)
     {
         if (plan.LegsOf(drone.Index).LastOrDefault() is not FormationLeg leg
@@ -57,7 +59,9 @@ internal sealed class Whereabouts(FlightPlan plan)
             .Any(rank => place.DistanceTo(leg.Course.End.Place(leg.ReservePlace(plan, slots, rank))) <= reach);
     }
 
-    /// <summary>Continues a clause on some drones with where they landed; empty if none has.</summary>
+    /// <summary>
+    /// The end of a clause that says where the given drones landed, such as " and landed at home"; empty if none has.
+    /// </summary>
     public string Of(IReadOnlyCollection<AgentId> drones) => string.Concat(drones.Where(HasLanded).CountBy(LandingOf)
         .OrderBy(place => place.Key, StringComparer.Ordinal)
         .Select(place => place.Value == drones.Count

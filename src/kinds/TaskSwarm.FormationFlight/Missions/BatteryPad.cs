@@ -26,6 +26,6 @@ internal sealed record PadSection(
 /// <summary>A pad on which batteries are swapped or charged, with the spot where each drone lands, m.</summary>
 internal sealed record BatteryPad(PadSection Section, IReadOnlyList<Vec3> Spots)
 {
-    /// <summary>Time to renew a battery of which a share is used.</summary>
+    /// <summary>Seconds to swap or charge a battery of which the share <paramref name="used"/> is spent.</summary>
     public double SecondsFor(double used) => Section.Swap?.Seconds ?? (Section.Charge!.Value.Seconds * used);
 }

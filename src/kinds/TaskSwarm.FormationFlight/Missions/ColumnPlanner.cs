@@ -18,10 +18,10 @@ internal sealed class ColumnPlanner(FlightPlan plan, CoursePlanner courses, Form
     /// </summary>
     private const double LeastShare = 0.25;
 
-    /// <summary>A smaller change of slope is no corner.</summary>
+    /// <summary>A smaller change of slope does not count as a corner.</summary>
     private const double Level = 0.01;
 
-    /// <summary>The most that the pieces of the track, times the square of the slots, may come to.</summary>
+    /// <summary>The limit on planning work, counted as track pieces times the number of slots squared.</summary>
     private const double MaxWork = 3e6;
 
     private const int SamplesInPiece = 4;
@@ -39,8 +39,10 @@ internal sealed class ColumnPlanner(FlightPlan plan, CoursePlanner courses, Form
         .Min(frame => ProximityPairs.SmallestDistance(
             [.. column.Offsets.Select(offset => VectorMath.Horizontal(frame.ArmOf(offset)))]));
 
-    /// <summary>The course through some steps, after another leg if there is one; null if it has no corner, or if the
-    /// slots would come too near to each other or end where no drone can be.</summary>
+    /// <summary>
+    /// The course through the given steps, continuing the previous leg if there is one. Null if it has no corner, or if
+    /// the slots would come too close together or end where no drone can fly.
+    /// </summary>
     public Course? Plan(Reference start, List<Course.Step> steps, FormationLeg? before)
     {
         List<CourseSegment> segments = CourseSegment.Through(start, steps, plan.Control.Tolerance);
@@ -61,7 +63,10 @@ internal sealed class ColumnPlanner(FlightPlan plan, CoursePlanner courses, Form
 
     private static bool IsVertical(CourseSegment segment) => Course.HeadingFor(segment.Direction) is null;
 
-    /// <summary>The slots change direction all at once where the origin enters or leaves the track.</summary>
+    /// <summary>
+    /// The steps with a stop where the origin enters or leaves the track, since all slots change direction at once
+    /// there.
+    /// </summary>
     private static IEnumerable<Course.Step> StoppingAtEnds(List<CourseSegment> segments, LeaderTrack track)
     {
         foreach ((int i, CourseSegment segment) in segments.Index())
@@ -71,7 +76,9 @@ internal sealed class ColumnPlanner(FlightPlan plan, CoursePlanner courses, Form
         }
     }
 
-    /// <summary>What a lone drone keeps to on a piece. On a straight one, it may have had no room for its speed.
+    /// <summary>
+    /// The speed and acceleration limits of a lone drone on a piece. A straight piece uses the leg's speed, since it
+    /// may have been too short for the drone to reach that.
     /// </summary>
     private static SpeedPlanner.Limits LimitsOf(TimedPiece timed) => new(
         timed.Piece.Deviation.Shifts ? timed.Profile.Peak : timed.Piece.Segment.Step.Speed,
@@ -104,8 +111,10 @@ internal sealed class ColumnPlanner(FlightPlan plan, CoursePlanner courses, Form
         return isSmooth ? new LeaderTrack(alone, entry, from, to) : null;
     }
 
-    /// <summary>The ways from the origin back to the corners along which the column lies at the start, m. After a leg
-    /// in column, it lies as that left it.</summary>
+    /// <summary>
+    /// The offsets from the origin to the corners of the line on which the column lies at the start, m. After another
+    /// column leg, that line is the end of the previous track.
+    /// </summary>
     private IEnumerable<Vec3> TailOf(Reference start, FormationLeg? before)
     {
         Course? earlier = before is { Shape.IsColumn: true } ? before.Course : null;
@@ -151,7 +160,9 @@ internal sealed class ColumnPlanner(FlightPlan plan, CoursePlanner courses, Form
         return SpeedPlanner.Time(pieces, [.. limits]);
     }
 
-    /// <summary>The parts of a piece between some knots, m, which it takes from their queue.</summary>
+    /// <summary>
+    /// Splits a piece at the knots (distances along the course, m) that lie on it, and dequeues them.
+    /// </summary>
     private static IEnumerable<CoursePiece> Split(CoursePiece piece, Queue<double> knots)
     {
         double from = piece.Start;

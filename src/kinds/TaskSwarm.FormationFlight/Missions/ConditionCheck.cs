@@ -9,11 +9,13 @@ using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Missions;
 
-/// <summary>Says before take-off where the air, the wind, the ceiling or the GPS leave a mission too little room. These
-/// are notes, since a user may want to see what happens.</summary>
+/// <summary>
+/// Warns before take-off if the air, wind, ceiling or GPS leave a mission too little margin. These are notes and not
+/// errors, since a user may want to see what happens.
+/// </summary>
 internal static class ConditionCheck
 {
-    /// <summary>The share by which a fitted drone may miss a figure of its maker.</summary>
+    /// <summary>The share by which the fitted drone model may deviate from a figure of the data sheet.</summary>
     private const double FitTolerance = 0.03;
 
     public static void Run(ScenarioReading scenario, FlightPlan plan)
@@ -52,7 +54,7 @@ internal static class ConditionCheck
         }
     }
 
-    /// <summary>The strongest wind, gusts included, whose drag leaves the thrust for braking, m/s.</summary>
+    /// <summary>The strongest wind, gusts included, whose drag leaves enough thrust for braking, m/s.</summary>
     public static double GuaranteedWind(DroneModel model) =>
         model.TopAirspeed * Math.Sqrt(1 - (model.Braking / model.LevelAcceleration));
 
@@ -105,7 +107,9 @@ internal static class ConditionCheck
             + $"to keep their separation{carried}";
     }
 
-    /// <summary>What lies above the ceiling itself is an error, or a warning of the report.</summary>
+    /// <summary>
+    /// A note if the planned height is just below the ceiling. Heights above it are reported by other checks.
+    /// </summary>
     private static string? OfCeiling(FlightPlan plan)
     {
         if (plan.Airspace.Fence?.Ceiling is not double ceiling || plan.Show is not null)
@@ -149,7 +153,9 @@ internal static class ConditionCheck
             : null;
     }
 
-    /// <summary>The largest error of n drones is about sqrt(2 ln n) standard deviations more than that of one.
+    /// <summary>
+    /// A note if GPS noise makes the tolerance hard to meet. The largest error among n drones grows as sqrt(2 ln n)
+    /// standard deviations.
     /// </summary>
     private static string? OfTolerance(FlightPlan plan)
     {

@@ -16,10 +16,11 @@ internal sealed class CornerClearance(FlightPlan plan, Formation shape, IReadOnl
     /// <summary>The height that slots keep above uneven ground, m. It covers the slope between two samples.</summary>
     private const double GroundRoom = 3;
 
-    /// <summary>So many pieces share one search for the hazards near them.</summary>
+    /// <summary>This many pieces of the course share one search for nearby hazards.</summary>
     private const int PiecesInGroup = 64;
 
-    /// <summary>After so many distances on one course, whatever is within the formation's radius counts as too near.
+    /// <summary>
+    /// After this many distance tests on one course, every hazard within the formation's radius counts as a conflict.
     /// </summary>
     private const long MaxWork = 3_000_000;
 
@@ -28,7 +29,7 @@ internal sealed class CornerClearance(FlightPlan plan, Formation shape, IReadOnl
     private readonly bool _hasReach = shape.Offsets.Any(offset => offset.X != 0 || offset.Y != 0);
     private readonly double _summit = ground.Select(point => point.Z).Append(0).Max();
 
-    /// <summary>About how many distances a height of the ground costs.</summary>
+    /// <summary>The cost of one lookup of the terrain height, counted in distance tests.</summary>
     private readonly int _groundWork = 20 + ((plan.Pads.Count + ground.Count) / 20);
     private long _work;
 
@@ -116,8 +117,10 @@ internal sealed class CornerClearance(FlightPlan plan, Formation shape, IReadOnl
         return conflict;
     }
 
-    /// <summary>Whether the guard would hold a drone back below the ceiling or above level ground. The blend itself
-    /// stays between the heights of its waypoints.</summary>
+    /// <summary>
+    /// Whether the separation guard would brake a drone for the ceiling or for level ground. The rounded corner itself
+    /// stays between the heights of its waypoints.
+    /// </summary>
     private bool BrakesForHeight(TimedPiece timed)
     {
         CoursePiece piece = timed.Piece;
@@ -169,10 +172,12 @@ internal sealed class CourseConflicts
         }
     }
 
-    /// <summary>Whether a slot lacks its clearance, or room to brake, within some metres of a distance.</summary>
+    /// <summary>
+    /// Whether a slot lacks clearance or braking room within <paramref name="within"/> metres of a distance.
+    /// </summary>
     public bool LacksRoom(double at, double within) => HasAny(_all, at, within);
 
-    /// <summary>Whether a slot there touches what it would pass on the straight line.</summary>
+    /// <summary>Whether a slot near that distance hits a hazard that it would miss on the straight line.</summary>
     public bool Crosses(double at, double within) => HasAny(_crossings, at, within);
 
     private static bool HasAny(List<double> distances, double at, double within)

@@ -15,17 +15,20 @@ internal sealed class CornerPlanner(
     /// <summary>The greatest distance at which the origin passes a waypoint, m.</summary>
     private const double UsualCut = 2;
 
-    /// <summary>The kink of 150 degrees. To round a sharper corner is only to turn back before the waypoint.</summary>
+    /// <summary>
+    /// The length of the change of unit direction in a turn of 150 degrees. Rounding a sharper corner would only mean
+    /// turning back before the waypoint.
+    /// </summary>
     private const double ReversalKink = 1.93;
 
-    /// <summary>A narrower corner changes its neighbours, so the course is checked again, but at most so often.
+    /// <summary>
+    /// The most rounds of narrowing. Narrowing a corner changes its neighbours, so the course is checked again.
     /// </summary>
     private const int MaxRounds = 10;
 
     private readonly SpeedPlanner _speeds = new(plan, turns.Shape);
 
-    /// <summary>How far the origin may be from the lines and pass a waypoint, m; less where slots are kept precisely.
-    /// </summary>
+    /// <summary>How far the origin may cut a corner, m; less if <c>control.tolerance</c> is small.</summary>
     public static double MaxCut(FlightPlan plan) => Math.Min(UsualCut, 2 * plan.Control.Tolerance);
 
     public Course Plan()
@@ -67,8 +70,10 @@ internal sealed class CornerPlanner(
 
     private Course CourseOf(CornerBlend[] blends) => new(start, _speeds.Time(BlendedPath.Of(segments, blends, turns)));
 
-    /// <summary>Narrows the roundings until all have room, and none is slower than a stop of the rival.</summary>
-    /// <returns>Their course; null if they do not settle.</returns>
+    /// <summary>
+    /// Narrows the corners until all have room, and none is slower than the stop there in <paramref name="rival"/>.
+    /// </summary>
+    /// <returns>The course; null if the corners still change after the last round.</returns>
     private Course? Narrowed(CornerRounding[] roundings, Course? rival)
     {
         for (int round = 0; round < MaxRounds; round++)
@@ -78,7 +83,7 @@ internal sealed class CornerPlanner(
             CornerRounding[] before = [.. roundings];
             NarrowAt(clearance.ConflictsOf(course), blends, roundings);
 
-            // The last rounds are kept for what safety demands.
+            // Optimise for time only in the first half of the rounds, and leave the rest for clearance.
             if (rival is not null && round < MaxRounds / 2)
             {
                 StopWhereQuicker(HalfWayTimes(course), HalfWayTimes(rival), roundings);

@@ -8,10 +8,10 @@ namespace TaskSwarm.FormationFlight.Missions;
 /// <summary>What the pre-flight report says of the corners of a mission.</summary>
 internal static class CornerReport
 {
-    /// <summary>A smaller distance from the lines is not worth a mention, m.</summary>
+    /// <summary>The report omits corners that are cut by less than this, m.</summary>
     private const double LeastCut = 0.005;
 
-    /// <summary>So many slots of a formation are followed through its turns, at so many places in all.</summary>
+    /// <summary>The most slots of a formation that are checked in its turns, and the most positions in all.</summary>
     private const int MaxSlots = 32, MaxPlaces = 50_000;
 
     /// <summary>One line; none if the frame neither rounds a corner nor stops within a leg.</summary>
@@ -49,7 +49,7 @@ internal static class CornerReport
         int stride = 1 + (all.Count / MaxSlots);
         Vec3[] offsets = [.. all.Where((_, i) => i % stride == 0).Union(SlotTracks.Outermost(leg))];
 
-        // The report names what a detour passes in a line of its own.
+        // Skip hazards that a detour passes: the report names those in a line of their own.
         HashSet<string> passed =
             [.. leg.Detours.SelectMany(way => plan.Airspace.Blocking(way.From, way.To)).Select(h => h.Solid.Name)];
         return leg.Course.Pieces.Where(timed => timed.Piece.Turns)

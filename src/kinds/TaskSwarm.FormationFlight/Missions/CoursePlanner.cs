@@ -6,24 +6,30 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Missions;
 
-/// <summary>Plans how a formation gets from waypoint to waypoint, and how briskly.</summary>
+/// <summary>Plans a formation's course from waypoint to waypoint, with its speeds and accelerations.</summary>
 /// <remarks>Between corners the frame keeps to the straight line, and drones dodge what is in their way, so that a fork
 /// can add a hazard without moving the frame. It takes the detour itself only if they might miss a waypoint.</remarks>
 internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots, IReadOnlyList<Vec3> ground)
 {
-    /// <summary>How long before a hazard a drone leaves the line, and what it loses at a corner, s.</summary>
+    /// <summary>
+    /// How long before a hazard a drone leaves the line, and the time that it loses at each corner of the detour, s.
+    /// </summary>
     private const double DodgeSeconds = 3;
 
     /// <summary>The share of a drone's braking that its slot may take in a turn.</summary>
     private const double TurnShare = 0.6;
 
-    /// <summary>The share that the course may take of the thrust that drag leaves.</summary>
+    /// <summary>The share of the thrust left after drag that the course may use.</summary>
     private const double SpareShare = 0.7;
 
-    /// <summary>A wide corner would leave ground of a survey unseen.</summary>
+    /// <summary>
+    /// The widest rounding of corners. A leg with a swath gets tight ones, since wide ones would leave ground unseen.
+    /// </summary>
     private CornerRounding Widest => leg.Swath is null ? CornerRounding.Wide : CornerRounding.Tight;
 
-    /// <summary>Plans the leg from a frame at rest, in which the formation of a leg before may have ended.</summary>
+    /// <summary>
+    /// Plans the leg from a frame at rest. <paramref name="before"/> is the leg that ended in that frame, if any.
+    /// </summary>
     public FormationLeg Plan(FormationCache shape, Reference start, FormationLeg? before)
     {
         bool avoids = !plan.Ideal && (plan.Control.Separation > 0 || plan.Airspace.Fence is not null);
@@ -46,7 +52,8 @@ internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots, 
 
             List<Vec3>? way = avoids ? Dodge(from, to, leg.SpeedTo(i)) : [to];
 
-            // A drone chases its slot, so it may enter a pocket or pass on the far side: four times the least detour.
+            // Assume four times the shortest detour: a drone chases its slot, so it may enter a dead end or pass on the
+            // far side.
             bool isLate = way is [var turn, _, ..] && i + 1 < leg.Waypoints.Count
                 && (((4 * PathPlanner.Length(turn, way)) - (3 * turn.DistanceTo(to)))
                         / EnergyBudget.SpeedAlong(plan, (to - turn).Normalized(), plan.CruiseSpeed))
@@ -77,21 +84,24 @@ internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots, 
         return new CornerPlanner(plan, TurnsOf(shape), clearance, start, segments).Plan();
     }
 
-    /// <summary>The steps from the first of some points through the others, at the speed with which the leg begins.
-    /// </summary>
+    /// <summary>The steps from the first point through the others, at the leg's initial speed.</summary>
     public IEnumerable<Course.Step> StepsThrough(List<Vec3> points) =>
         Steps(points[0], points[1..], leg.Waypoints.Count > 0 ? leg.SpeedTo(0) : leg.Fastest.Value, Widest);
 
-    /// <summary>Acceleration at which drones that can brake so hard hold their slots by any law and beside any hazard,
-    /// m/s^2.</summary>
+    /// <summary>
+    /// An acceleration at which drones with this braking hold their slots under any law and beside any hazard, m/s^2.
+    /// </summary>
     private static double Gentle(double braking) => Math.Min(1, 0.4 * braking);
 
-    /// <summary>Leaves a single drone a fifth for corrections; a formation more, for turns and for keeping apart.
+    /// <summary>
+    /// The highest acceleration of a course, m/s^2. A single drone keeps a fifth of its braking for corrections; a
+    /// formation keeps more, for turns and separation.
     /// </summary>
     private double Brisk(double braking) =>
         plan.Control.Law == LawFamily.VirtualStructure ? (slots == 1 ? 0.8 : 0.4) * braking : Gentle(braking);
 
-    /// <summary>The place straight above the start of a line that would climb from the ground at a slant; else null.
+    /// <summary>
+    /// The top of the vertical take-off that precedes a line which would climb from the ground at a slant; else null.
     /// </summary>
     private Vec3? AfterTakeOff(Vec3 from, Vec3 to)
     {
@@ -181,5 +191,8 @@ internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots, 
     }
 }
 
-/// <summary>A blocked line to the waypoint with an index, and the way round; infinite if there is none.</summary>
+/// <summary>
+/// A blocked straight line to a waypoint. <paramref name="Metres"/> is the length of the path round the hazard;
+/// infinite if there is none.
+/// </summary>
 internal sealed record Detour(int Waypoint, Vec3 From, Vec3 To, double Metres);

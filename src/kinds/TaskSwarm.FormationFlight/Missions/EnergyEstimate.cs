@@ -10,30 +10,38 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Missions;
 
-/// <summary>What a mission takes of a drone on its itinerary; in a show, of the drone that needs most. Energies are in
-/// joules, without the reserve.</summary>
+/// <summary>
+/// The energy, distance and time that a drone needs for its itinerary; in a show, those of the drone that needs most.
+/// Energies are in joules, without the reserve.
+/// </summary>
 internal sealed class EnergyEstimate
 {
-    /// <summary>Times of hovering, s: until a formation that has formed sets off and after it has arrived, for
-    /// forming up among other drones, and for the last metres of a landing.</summary>
+    /// <summary>
+    /// Hovering times, s: waiting for the signals to depart and to end a leg, settling into a formation, and the last
+    /// metres of a landing.
+    /// </summary>
     private const double SignalSeconds = 3, SettlingSeconds = 5, FlareSeconds = 1;
 
     /// <summary>What a search allows for giving way, and for flying a gap again, s.</summary>
     private const double GapSeconds = 15;
 
-    /// <summary>What it has used may be more than estimated by this factor.</summary>
+    /// <summary>The actual energy used may exceed the estimate by this factor.</summary>
     private const double Error = 1.05;
 
-    /// <summary>At so many places of a leg at most, a way home or to a pad is planned.</summary>
+    /// <summary>The most places per leg from which a return home or to a pad is planned.</summary>
     private const int MaxPlaces = 40;
 
     private readonly FlightPlan _plan;
     private readonly Vec3 _pad;
 
-    /// <summary>The most that it has used at some place, together with what it must have left there.</summary>
+    /// <summary>
+    /// The maximum, over all places, of the energy used so far plus the energy that must be left there.
+    /// </summary>
     private double _peak;
 
-    /// <summary>The joules of its routes over points. These need no margin, since it takes only what it can fly.
+    /// <summary>
+    /// The joules of its routes in visit legs. These need no margin, since the drone accepts only points that it can
+    /// fly.
     /// </summary>
     private double _chosen;
 
@@ -100,17 +108,19 @@ internal sealed class EnergyEstimate
     /// <summary>The time of the mission's legs, without a way home that is none of them; 0 in a show.</summary>
     public double Seconds { get; private set; }
 
-    /// <summary>What its battery must hold so that it does not turn back.</summary>
+    /// <summary>The usable battery energy that the drone needs so as not to turn back.</summary>
     public double ToFinish => Math.Max(WithMargin, _peak);
 
     public double WithMargin => ((Joules - _chosen) * EnergyBudget.Margin) + _chosen;
 
-    /// <summary>The metres of a one-way flight after which it cannot get home; null if it always can.</summary>
+    /// <summary>
+    /// The distance along a one-way flight after which the drone cannot get home, m; null if it always can.
+    /// </summary>
     public double? PointOfNoReturn { get; private set; }
 
     private double Reserve => _plan.Model.Battery * _plan.Model.Reserve;
 
-    /// <summary>That of the drone of a type that needs most.</summary>
+    /// <summary>The estimate for the drone of a type that needs the most energy.</summary>
     public static EnergyEstimate Of(FlightPlan plan, DroneType type)
     {
         (double, double)[]? times = plan.Groups.Count > 0 ? TimesOfLegs(plan) : null;
@@ -118,7 +128,7 @@ internal sealed class EnergyEstimate
             .MaxBy(need => need.ToFinish)!;
     }
 
-    /// <summary>From the work to the nearest pad and back, on average.</summary>
+    /// <summary>The mean energy for flying from the work to the nearest pad and back.</summary>
     public double RoundTrip(int drone)
     {
         var range = new PadRange(_plan, drone);
@@ -128,7 +138,9 @@ internal sealed class EnergyEstimate
         return places.Where((_, i) => i % (1 + (2 * (places.Length / MaxPlaces))) == 0).Average(ThereAndBack) - Reserve;
     }
 
-    /// <summary>A leg takes as long as its slowest drone. Of two rivals, the one that is listed first flies first.
+    /// <summary>
+    /// When each leg begins and ends, s. A leg takes as long as its slowest drone. Of two legs that need the same
+    /// place, the one listed first flies first.
     /// </summary>
     private static (double Begins, double Ends)[] TimesOfLegs(FlightPlan plan)
     {
@@ -146,7 +158,7 @@ internal sealed class EnergyEstimate
         return times;
     }
 
-    /// <summary>Notes that it must have some joules now, the reserve included.</summary>
+    /// <summary>Records that the drone must have this much energy left at this point, the reserve included.</summary>
     private void Require(double joules) => _peak = Math.Max(_peak, (Error * Joules) + joules - Reserve);
 
     private void Hover(double seconds)
@@ -193,7 +205,10 @@ internal sealed class EnergyEstimate
         Hover(FlareSeconds);
     }
 
-    /// <summary>The way home from a high or far point can take more than the rest of the course does.</summary>
+    /// <summary>
+    /// Adds a formation leg. The return is checked along the course too, since from a high or far point it can take
+    /// more energy than the rest of the course.
+    /// </summary>
     private void AddFormation(FormationLeg leg, Vec3 from, Vec3 to)
     {
         // All wait for the drone with the outermost slot, which may also have the longest way home.
@@ -211,8 +226,8 @@ internal sealed class EnergyEstimate
         {
             if (k % (1 + (lines.Count / MaxPlaces)) == 0)
             {
-                // It gathers speed before it gets any nearer to home. The line's own ramps are fitted to its
-                // duration, and can be almost flat between two rounded corners.
+                // The drone must accelerate before it gets nearer to home. The line's own ramps cannot be used for that
+                // time: they are fitted to its duration, and can be almost flat between two rounded corners.
                 double starting = EnergyBudget.ForHover(_plan, line.Profile.Peak / segments[k].Step.Acceleration);
                 Require(EnergyBudget.ForLanding(_plan, line.From, _pad) + farther + starting);
                 PassOneWay(line, farther, Math.Max(1, MaxPlaces / lines.Count));
@@ -225,8 +240,9 @@ internal sealed class EnergyEstimate
         Require(EnergyBudget.ForLanding(_plan, leg.Course.End.Origin, _pad) + farther);
     }
 
-    /// <summary>What the turns of a course take of a slot beyond what they take of the origin, which is slower than
-    /// those on the outside.</summary>
+    /// <summary>
+    /// The extra energy that a slot needs in the course's turns compared with the origin, since outer slots fly faster.
+    /// </summary>
     private double ForTurns(Course course, Vec3 offset)
     {
         const int Steps = 8;
@@ -248,8 +264,10 @@ internal sealed class EnergyEstimate
         return joules;
     }
 
-    /// <summary>How much longer than the way to the origin that to any slot can take, s. It is known only from the
-    /// pads, and is short if the formation reaches back towards them.</summary>
+    /// <summary>
+    /// How much longer the flight to the farthest slot can take than the flight to the origin, s. It is known only for
+    /// a leg that starts from the pads, and is infinite otherwise.
+    /// </summary>
     private double Lateness(FormationLeg leg)
     {
         Reference start = leg.Course.At(0);
@@ -260,7 +278,8 @@ internal sealed class EnergyEstimate
             : double.PositiveInfinity;
     }
 
-    /// <summary>Checks some places of the next line of a one-way flight, which needs most between its two ends.
+    /// <summary>
+    /// Checks the energy for landing at several places on a line of a one-way flight, since that peaks mid-route.
     /// </summary>
     private void PassOneWay(Course.Line line, double extraJoules, int places)
     {
@@ -302,7 +321,9 @@ internal sealed class EnergyEstimate
         }
     }
 
-    /// <summary>A drone that is done waits in the air for the others, unless it flies home.</summary>
+    /// <summary>
+    /// Adds a visit leg. A drone that is done waits in the air for the others, unless it flies home next.
+    /// </summary>
     private void AddPoints(VisitLeg leg, Vec3 at, IReadOnlyList<VisitPoint> route)
     {
         ForeseenRoute[] all = [.. _plan.VisitForecast!.RoutesOf(leg)];
@@ -325,7 +346,9 @@ internal sealed class EnergyEstimate
         }
     }
 
-    /// <summary>Its share of the visits to finds, each from a place and back.</summary>
+    /// <summary>
+    /// Adds this drone's share of the visits to found targets, each as a round trip from <paramref name="place"/>.
+    /// </summary>
     private void AddVisits(SearchLeg leg, Vec3 place)
     {
         double[] detours =

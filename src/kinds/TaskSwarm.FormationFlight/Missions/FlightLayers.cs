@@ -21,14 +21,18 @@ internal sealed class FlightLayers(FlightPlan plan)
         _ => 0,
     }).DefaultIfEmpty(plan.Flock.Height).Max();
 
-    /// <summary>The highest layer, without giving way.</summary>
+    /// <summary>The highest altitude of the flight, without climbs to avoid other drones.</summary>
     public double Highest => Others().Select(layer => layer.Height).Append(Asked).Max();
 
-    /// <summary>How much higher a drone may climb to get past another one: twice the vertical distance that they keep,
-    /// since that one may be giving way too.</summary>
+    /// <summary>
+    /// How much higher a drone may climb to pass another: twice the vertical separation, since the other may be
+    /// climbing too.
+    /// </summary>
     public double GivingWay => plan.Drones.Count > 1 && plan.Guard is { } guard ? 2 * guard.Downwash : 0;
 
-    /// <summary>The layers in which drones fly when they are not at their work.</summary>
+    /// <summary>
+    /// The altitudes that drones use outside their slots and strips, such as in transit and on the way home.
+    /// </summary>
     public IEnumerable<(string Name, double Height)> Others()
     {
         if (plan.Show is not null || plan.IsFlock)
@@ -78,7 +82,7 @@ internal sealed class FlightLayers(FlightPlan plan)
         return leg.Shape.With(leg.Slots).Offsets.Concat(reserve).MaxBy(offset => offset.Z);
     }
 
-    /// <summary>The highest corner of some ways, with their detours; null for none.</summary>
+    /// <summary>The highest point of the given paths, detours included; null if there are none.</summary>
     private double? TopOf(IEnumerable<Approach> ways) => ways
         .SelectMany(way => (plan.PlansWays ? PathPlanner.Find(plan.Airspace, way.From, way.To) : null)
             ?.Append(way.From) ?? [way.From, way.To])

@@ -9,7 +9,7 @@ using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Missions;
 
-/// <summary>The part of a mission that a fork finds flown, and so cannot change.</summary>
+/// <summary>The part of a mission that is already flown at a fork, and that the fork so must not change.</summary>
 /// <param name="Progress">The legs that have begun, and those that are over.</param>
 /// <param name="Found">The targets that are found.</param>
 /// <param name="DepartureIn">When the frame of a formation that is under way sets off.</param>
@@ -17,7 +17,7 @@ namespace TaskSwarm.FormationFlight.Missions;
 internal sealed record FlownPart(
     MissionProgress Progress, IReadOnlyList<int> Found, Func<MissionLeg, SimTime> DepartureIn, SimTime Now)
 {
-    /// <summary>Places that are nearer are the same, m.</summary>
+    /// <summary>Places closer than this count as equal, m.</summary>
     private const double Rounding = 1e-3;
 
     public void RequireSame(FlightPlan before, FlightPlan after)
@@ -45,7 +45,9 @@ internal sealed record FlownPart(
         }
     }
 
-    /// <summary>Points may be added while the leg is under way.</summary>
+    /// <summary>
+    /// How a fork illegally changes a visit leg; null if it does not. Points may be added while the leg is under way.
+    /// </summary>
     private static string? ChangeOf(VisitLeg old, VisitLeg now, bool isOver)
     {
         if (now.Points.Count < old.Points.Count
@@ -136,7 +138,9 @@ internal sealed record FlownPart(
         return null;
     }
 
-    /// <summary>A frame's place follows from the time since its departure, so on another course it would jump.
+    /// <summary>
+    /// Whether two courses agree up to the fork. The frame's position follows from the time since departure, so on a
+    /// different course it would jump.
     /// </summary>
     private bool IsSameSoFar(Course old, Course now, IReadOnlyList<Vec3> offsets, SimTime departure)
     {
@@ -145,7 +149,9 @@ internal sealed record FlownPart(
             .All(at => at > flown || (IsSame(old.At(at), now.At(at)) && IsBentAlike(old.At(at), now.At(at), offsets)));
     }
 
-    /// <summary>The point that a drone is heading for counts as flown.</summary>
+    /// <summary>
+    /// Whether two show paths agree up to the fork, including the point that the drone is heading for.
+    /// </summary>
     private bool IsSameSoFar(TimedPath old, TimedPath now)
     {
         int flown = 1 + old.Points.Count(point => point.Seconds < Now.Seconds);

@@ -9,12 +9,12 @@ using static System.FormattableString;
 namespace TaskSwarm.FormationFlight.Missions;
 
 /// <summary>The place at which a line of a mission is lowest above the ground, and its height there.</summary>
-/// <param name="Name">Continues "the way".</param>
+/// <param name="Name">The words that follow "the way" in a message, such as "home".</param>
 /// <param name="At">The place.</param>
 /// <param name="Metres">Negative under the ground.</param>
 internal readonly record struct GroundClearance(string Name, Vec3 At, double Metres)
 {
-    /// <summary>What to tell of a line that leads under the ground, with the remedy.</summary>
+    /// <summary>The warning for a line that goes below the ground, with the remedy.</summary>
     public string Warning => Name == Approach.Home
         ? $"the ground at {Place} leaves no way home below the ceiling, so drones land on the way; add waypoints "
             + "round the hill, or raise fence.ceiling"
@@ -25,7 +25,7 @@ internal readonly record struct GroundClearance(string Name, Vec3 At, double Met
 
     private string Place => Invariant($"[{(int)At.X}, {(int)At.Y}]");
 
-    /// <summary>What to tell of the ways home that climb over a hill, which a real autopilot may not know.</summary>
+    /// <summary>Warnings for return flights that climb over a hill, which a real autopilot may not know of.</summary>
     public static IEnumerable<string> ClimbsHome(FlightPlan plan)
     {
         Terrain terrain = plan.Airspace.Terrain;
@@ -37,8 +37,10 @@ internal readonly record struct GroundClearance(string Name, Vec3 At, double Met
                select new GroundClearance(way.Name, summit, way.From.Z - summit.Z).DescribeClimb(way);
     }
 
-    /// <summary>Those of all lines, for the outermost and lowest slots of a formation, the lowest first. As in the
-    /// metric, take-offs and landings do not count. There are none unless the ground is stated.</summary>
+    /// <summary>
+    /// The clearances of all lines, lowest first, for a formation's outermost and lowest slots. As in the metric,
+    /// take-offs and landings do not count. Empty unless the scenario gives the terrain.
+    /// </summary>
     public static IEnumerable<GroundClearance> Of(FlightPlan plan)
     {
         if (!plan.Airspace.Terrain.IsStated || plan.Legs.Count == 0)
@@ -52,7 +54,9 @@ internal readonly record struct GroundClearance(string Name, Vec3 At, double Met
             .OrderBy(lowest => lowest.Metres);
     }
 
-    /// <summary>The ways of one drone, and those to the outermost pads of all that fly the same legs.</summary>
+    /// <summary>
+    /// One drone's approaches, plus the returns to the outermost pads of all drones that fly the same legs.
+    /// </summary>
     private static IEnumerable<Approach> WaysOf(Itinerary first)
     {
         FlightPlan plan = first.Plan;
@@ -79,7 +83,8 @@ internal readonly record struct GroundClearance(string Name, Vec3 At, double Met
         return [.. AfterClimb([.. AfterClimb(track).Reverse()]).Reverse()];
     }
 
-    /// <summary>Places about a metre apart on the way to a leg, and on each of the ways that drones fly in it.
+    /// <summary>
+    /// Clearances about a metre apart along the approach to a leg, and along each track flown in the leg.
     /// </summary>
     private static IEnumerable<IEnumerable<GroundClearance>> TracksOf(FlightPlan plan, Approach way)
     {
@@ -99,7 +104,7 @@ internal readonly record struct GroundClearance(string Name, Vec3 At, double Met
         Vec3 risen = way.From with { Z = way.Leg is LandingLeg ? way.To.Z : way.From.Z + takeOff };
         if (VectorMath.Horizontal(way.To - way.From).Length > Terrain.Room)
         {
-            // The edge of the level ground around the pads is a step, which does not end the climb.
+            // Skip the level ground around the pads: its edge is a step, which would look like the end of the climb.
             IEnumerable<Vec3> line = Terrain.EachMetreOf(risen, way.To);
             IEnumerable<Vec3> beyond = line.SkipWhile(place => terrain.LevelAt(place) == way.From.Z);
             yield return (takesOff ? beyond.Prepend(way.From) : line).Select(place => At(way.Name, place));

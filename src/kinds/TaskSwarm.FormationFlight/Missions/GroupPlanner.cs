@@ -98,7 +98,7 @@ internal sealed class GroupPlanner(FlightPlan plan)
         _ => [],
     };
 
-    /// <summary>The pairs of legs in groups that have places too near to each other, in both orders.</summary>
+    /// <summary>The pairs of group legs with places closer than the safe spacing; each pair in both orders.</summary>
     private HashSet<(int Leg, int Other)> Meetings(MissionLeg[] legs, Func<MissionLeg, IEnumerable<Vec3>> placesOf)
     {
         (int Leg, Vec3 At)[] places =

@@ -7,7 +7,9 @@ using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Missions;
 
-/// <summary>The straight line on which a drone gets to a leg. That to a landing ends above its spot.</summary>
+/// <summary>
+/// The straight line on which a drone gets to a leg. The approach to a landing ends above the landing spot.
+/// </summary>
 internal readonly record struct Approach(MissionLeg Leg, Vec3 From, Vec3 To)
 {
     public const string Home = "home";
@@ -21,13 +23,15 @@ internal readonly record struct Approach(MissionLeg Leg, Vec3 From, Vec3 To)
     public string Name => Leg is LandingLeg ? Home : Invariant($"to the start of leg {Leg.Number + 1}");
 }
 
-/// <summary>One drone's way through the legs of a mission, for all that is worked out before take-off.</summary>
+/// <summary>
+/// One drone's planned path through the legs of a mission, for the estimates and checks before take-off.
+/// </summary>
 /// <param name="Plan">The plan as the drone sees it.</param>
 /// <param name="Drone">Its number.</param>
 /// <param name="Strips">Its route in the search.</param>
 internal sealed record Itinerary(FlightPlan Plan, int Drone, IReadOnlyList<Strip> Strips)
 {
-    /// <summary>Of a type, the longest so many routes are worked out.</summary>
+    /// <summary>The most routes that are evaluated for each drone type; the longest are chosen.</summary>
     private const int MaxRoutes = 12;
 
     /// <summary>Where it starts.</summary>
@@ -40,7 +44,9 @@ internal sealed record Itinerary(FlightPlan Plan, int Drone, IReadOnlyList<Strip
     public Func<VisitLeg, IReadOnlyList<VisitPoint>> PointsIn { get; init; } =
         static leg => [leg.Points.MaxBy(static point => point.At.Z)!];
 
-    /// <summary>As <see cref="Of"/>, with the routes that are foreseen in visits, and the drones that have the longest.
+    /// <summary>
+    /// Like <see cref="Of"/>, but with the forecast routes of visit legs, and adding the drones with the longest of
+    /// those.
     /// </summary>
     public static IEnumerable<Itinerary> WithVisits(FlightPlan plan, DroneType type)
     {
@@ -60,7 +66,8 @@ internal sealed record Itinerary(FlightPlan Plan, int Drone, IReadOnlyList<Strip
         });
     }
 
-    /// <summary>Those of the drones of a type that have most to do, and one for each other sequence of legs.
+    /// <summary>
+    /// The itineraries of a type's drones with the longest search routes, and one for each other sequence of legs.
     /// </summary>
     public static IEnumerable<Itinerary> Of(FlightPlan plan, DroneType type)
     {
@@ -79,7 +86,9 @@ internal sealed record Itinerary(FlightPlan Plan, int Drone, IReadOnlyList<Strip
     public static IEnumerable<Itinerary> OfGroups(FlightPlan plan) =>
         plan.Types.SelectMany(type => Of(plan, type)).DistinctBy(itinerary => plan.GroupsOf(itinerary.Drone));
 
-    /// <summary>A mission that ends in the air gets a way home too, in a leg without tasks.</summary>
+    /// <summary>
+    /// The approach to each leg. A mission that ends in the air gets a return home too, as a leg without tasks.
+    /// </summary>
     public IEnumerable<Approach> Approaches()
     {
         Vec3 at = Pad;
@@ -108,7 +117,9 @@ internal sealed record Itinerary(FlightPlan Plan, int Drone, IReadOnlyList<Strip
         Enumerable.Range(type.First, plan.Drones.Count - type.First)
             .TakeWhile(drone => plan.TypeOf(drone).First == type.First);
 
-    /// <summary>Without planned routes, the drones take the strips in turn.</summary>
+    /// <summary>
+    /// The search routes of a type's drones. Without planned routes, the strips are dealt out in turn.
+    /// </summary>
     private static IEnumerable<IGrouping<int, Strip>> RoutesOf(FlightPlan plan, DroneType type)
     {
         if (plan.Search is not { } leg)

@@ -22,14 +22,15 @@ internal abstract record MissionLeg(string Name, int Tasks)
     /// <summary>The drones that fly it; null for all.</summary>
     public DroneGroup? Group { get; init; }
 
-    /// <summary>0 for all drones.</summary>
+    /// <summary>The number of its group; 0 if all drones fly it.</summary>
     public int GroupNumber => Group?.Number ?? 0;
 
-    /// <summary>The legs that must be over before it begins: of each group that has one of its drones, the last one
-    /// before it.</summary>
+    /// <summary>
+    /// The legs that must end before this one begins: the latest earlier leg of each group that shares a drone with it.
+    /// </summary>
     public IReadOnlyList<int> Awaits { get; init; } = [];
 
-    /// <summary>The leg that all its drones fly next; -1 if there is none, or if they part.</summary>
+    /// <summary>The leg that all its drones fly next; -1 if there is none, or if they split up.</summary>
     public int Next { get; init; } = -1;
 
     /// <summary>The legs of other groups that form up where it does, or come to rest where it does. Drones would block
@@ -46,15 +47,18 @@ internal abstract record MissionLeg(string Name, int Tasks)
 
     public virtual int IndexOf(TaskId task) => PlannedNumberOf(task) - FirstTask;
 
-    /// <summary>The number of a task in the plan, however often it has been opened.</summary>
+    /// <summary>A task's number in the plan, which stays the same when its slot is reopened.</summary>
     public static int PlannedNumberOf(TaskId task) => task.Number % Reopening;
 
     public TaskSpec MakeTask(int index, string what, SimTime now, params Vec3[] places) =>
         new(TaskOf(index), Invariant($"leg-{Number + 1}-{Name}-{what}")) { Release = now, Locations = places };
 }
 
-/// <summary>A formation that is flown along a course; each slot is a task. It has these slots while enough drones are
-/// left; the joules are those of one drone on the course with the detours that it takes on its own.</summary>
+/// <summary>
+/// A formation flown along a course; each slot is a task. <paramref name="Slots"/> holds while enough drones are left.
+/// <paramref name="Detoured"/> is the course with the detours that drones take on their own, and
+/// <paramref name="Joules"/> is one drone's energy for it.
+/// </summary>
 internal sealed record FormationLeg(
     FormationCache Shape, LegSection Route, Course Course, int Slots, double Joules, Course Detoured,
     IReadOnlyList<Detour> Detours) : MissionLeg(Shape.Name, Slots)
@@ -71,7 +75,7 @@ internal sealed record FormationLeg(
     /// <summary>The height for which its swath is given, m: that of its highest waypoint.</summary>
     public double SwathHeight { get; } = Route.Waypoints.DefaultIfEmpty(Course.End.Origin).Max(place => place.Z);
 
-    /// <summary>Where the slots come to rest if only so many are left, m.</summary>
+    /// <summary>Where the slots come to rest if only <paramref name="slots"/> are left, m.</summary>
     public Vec3[] EndPlacesOf(int slots) => [.. EndPlaces.Take(slots)];
 
     public int SparesIn(FlightPlan plan) => plan.DronesOf(this).Count - Slots;
@@ -95,10 +99,13 @@ internal sealed record LandingLeg(LandingPlace Place, int Tasks) : MissionLeg("l
 /// <summary>Each drone flies a timed path, which is its task.</summary>
 internal sealed record ShowLeg(IReadOnlyList<TimedPath> Paths) : MissionLeg("show", Paths.Count);
 
-/// <summary>The formations of a shape for the numbers of slots that were asked for last, shared by all agents: one for
-/// each drone would take memory by the square of their number.</summary>
-/// <remarks>Threads may race for an entry; each writes a complete formation, and equal numbers give equal
-/// ones.</remarks>
+/// <summary>
+/// Caches a shape's formations for recently used slot counts. All agents share it, since a copy per drone would take
+/// quadratic memory.
+/// </summary>
+/// <remarks>
+/// Threads may race for an entry; each writes a complete formation, and equal slot counts give equal formations.
+/// </remarks>
 [Kernel.Codec.Immutable]
 internal sealed class FormationCache(FormationPlan plan, string name, int planned)
 {
@@ -112,8 +119,10 @@ internal sealed class FormationCache(FormationPlan plan, string name, int planne
 
     public bool IsColumn => plan is ColumnPlan;
 
-    /// <summary>The first slots of the shape as it is drawn for the planned number. A slot so keeps its place however
-    /// many drones are left, and the checks before the flight cover every place that is flown.</summary>
+    /// <summary>
+    /// The first slots of the shape as drawn for the planned count. So a slot keeps its position however many drones
+    /// are left, and the pre-flight checks cover every position that is flown.
+    /// </summary>
     public Formation With(int slots)
     {
         slots = Math.Clamp(slots, 1, _whole.Value.Count);

@@ -102,7 +102,7 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
         return found;
     }
 
-    /// <summary>Null after a problem.</summary>
+    /// <summary>Plans one leg; null if a problem was reported.</summary>
     private MissionLeg? LegOf(LegSection leg, DroneGroup? group, List<MissionLeg> earlier)
     {
         if (leg.Land is LandingPlace place)
@@ -136,7 +136,7 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
 
         FormationLeg? continued = leg.At is null && !isRegrouped ? own.LastOrDefault() as FormationLeg : null;
 
-        // Stored runs number the tasks of every leg as if all drones with a slot had one in it.
+        // Stored runs reserve a task number for every slot of the fleet in a leg, even if its shape has fewer slots.
         return new CoursePlanner(flight, leg, slots, Sections.Mission!.Ground).Plan(shape, start, continued) with
         {
             Tasks = group is null ? Sections.Drones.Slots ?? Drones : slots,
@@ -151,8 +151,10 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
             .Distinct().Where(index => index >= 0).Order().Select(index => (FormationLeg)earlier[index]),
     ];
 
-    /// <summary>A formation forms up midway between those that its drones come from. It faces its first line, which is
-    /// quicker than forming and then turning.</summary>
+    /// <summary>
+    /// The frame in which a leg forms up: by default midway between the formations that its drones come from. It faces
+    /// its first line, which is quicker than forming and then turning.
+    /// </summary>
     private Reference StartOf(LegSection leg, FormationLeg[] lasts, bool isFirst)
     {
         MissionSection mission = Sections.Mission!;
@@ -169,15 +171,18 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
         return frame with { Heading = leg.Heading?.Normalized() ?? facing ?? frame.Heading };
     }
 
-    /// <summary>Where the groups form up that set off at the same time as one that has left some formations.
+    /// <summary>
+    /// The start slots of the other groups that set off at the same time as <paramref name="group"/>, which has just
+    /// left the formations <paramref name="left"/>.
     /// </summary>
     private static PointTree OtherStarts(List<MissionLeg> earlier, FormationLeg[] left, DroneGroup? group) => new(
         earlier.Skip(1 + earlier.FindLastIndex(leg => ReferenceEquals(leg, left.LastOrDefault())))
             .OfType<FormationLeg>().Where(leg => group?.Drones.Any(leg.IsFlownBy) == false)
             .DistinctBy(leg => leg.Group).SelectMany(leg => leg.StartPlaces));
 
-    /// <summary>Moves a frame towards the leg's first waypoint until its slots are clear of hazards and of some
-    /// places.</summary>
+    /// <summary>
+    /// Moves a frame towards the leg's first waypoint until its slots are clear of hazards and of the taken places.
+    /// </summary>
     private Reference ClearOf(PointTree taken, Reference start, Formation shape, LegSection leg)
     {
         const int MaxSteps = 1000;

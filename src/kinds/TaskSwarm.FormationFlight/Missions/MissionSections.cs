@@ -121,7 +121,7 @@ internal sealed record LegSection(
 
     public double SpeedTo(int waypoint) => (Speeds.Count > 0 ? Speeds[waypoint] : Speed).Value;
 
-    /// <summary>What the user calls a waypoint; both numbers count from 0.</summary>
+    /// <summary>A waypoint's name in messages; both arguments count from 0.</summary>
     public string NameOf(int waypoint, int leg) =>
         Items.Count > 0 ? Invariant($"item {Items[waypoint]}") : Invariant($"waypoint {waypoint + 1} of leg {leg + 1}");
 
@@ -185,10 +185,10 @@ internal sealed record PointSection(
 
 internal enum LandingPlace
 {
-    /// <summary>Each on its own pad.</summary>
+    /// <summary>Each drone lands on its own pad.</summary>
     Home,
 
-    /// <summary>Each below where it is, or next to that if there is no room.</summary>
+    /// <summary>Each drone lands straight below its position, or nearby if there is no room.</summary>
     Here,
 }
 

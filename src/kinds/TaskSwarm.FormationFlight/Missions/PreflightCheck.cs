@@ -15,14 +15,14 @@ namespace TaskSwarm.FormationFlight.Missions;
 /// </summary>
 internal static class PreflightCheck
 {
-    /// <summary>How many slots or waypoints of a leg are named.</summary>
+    /// <summary>The most faulty slots or waypoints that are reported for a leg.</summary>
     private const int MaxNamed = 5;
 
     public static void Run(ScenarioReading<FormationFlightSections> scenario, FlightPlan plan)
     {
         foreach (FormationLeg leg in plan.Legs.OfType<FormationLeg>().Where(_ => !plan.IsAdrift))
         {
-            // Older versions flew such missions, and their runs must still open.
+            // Reported with Lack instead of Problem: older versions flew such missions, and their runs must still open.
             Problem[] wrong = [.. WrongWaypoints(scenario, plan, leg).Take(MaxNamed)];
             foreach (Problem problem in wrong.Length > 0 ? wrong : [.. WrongSlots(plan, leg).Take(MaxNamed)])
             {
@@ -62,7 +62,7 @@ internal static class PreflightCheck
     /// <summary>Why no drone can be at a place, as a clause; null if one can.</summary>
     public static string? Obstruction(FlightPlan plan, Vec3 place)
     {
-        // Ground that is interpolated gets a warning of the report.
+        // Interpolated terrain is not checked here; the pre-flight report warns of it.
         Terrain terrain = plan.Airspace.Terrain;
         if (!terrain.IsStated && terrain.Roofs.LevelAt(place) is null
             && terrain.HeightOf(place) is < -Airspace.Touching and var height)
@@ -97,13 +97,15 @@ internal static class PreflightCheck
         _ => [],
     });
 
-    /// <summary>A target on the area's edge is within it.</summary>
+    /// <summary>Whether a target lies outside the search area by more than 1 m.</summary>
     private static bool IsOutside(SearchSection search, Vec3 target) =>
         !Polygon.Contains(search.Area, target) && Polygon.Sides(search.Area)
             .All(side => VectorMath.NearestOnSegment(side.From - target, side.To - target).Length > 1);
 
-    /// <summary>An autopilot rejects a waypoint beyond the fence. It knows no obstacles, and a formation may pass on
-    /// both sides of one, so a waypoint in an obstacle is only noted.</summary>
+    /// <summary>
+    /// The problems of waypoints that cannot be reached. As in an autopilot, a waypoint beyond the fence is rejected. A
+    /// waypoint in an obstacle only gets a note, since a formation may pass on both sides of it.
+    /// </summary>
     private static IEnumerable<Problem> WrongWaypoints(ScenarioReading scenario, FlightPlan plan, FormationLeg leg)
     {
         Airspace airspace = plan.Airspace;
@@ -112,7 +114,7 @@ internal static class PreflightCheck
         int noted = 0;
         foreach ((int i, Vec3 waypoint) in leg.Route.Waypoints.Index())
         {
-            // A ring may surround a zone, with its waypoint in the middle.
+            // Test the innermost slot too: a ring may surround a zone, with its waypoint in the middle.
             Vec3 Slot() => leg.Course.At(leg.Course.Lines.Where(line => line.From == waypoint)
                 .Select(line => line.Begins).FirstOrDefault(leg.Course.Seconds)).Place(innermost);
             string name = leg.Route.NameOf(i, leg.Number);
@@ -141,7 +143,9 @@ internal static class PreflightCheck
         }
     }
 
-    /// <summary>What parts a free place from the pads; null if there is a way from the first or the nearest.</summary>
+    /// <summary>
+    /// The hazard that cuts a free place off from the pads; null if the first or the nearest pad has a path to it.
+    /// </summary>
     private static Hazard? WallBefore(FlightPlan plan, Vec3 place) => plan.PlansWays && plan.Airspace.IsFree(place)
         && new[] { plan.Pads[0], plan.Pads.MinBy(place.DistanceTo) }.Distinct()
             .All(pad => plan.Airspace.IsFree(pad) && PathPlanner.Find(plan.Airspace, pad, place) is null)

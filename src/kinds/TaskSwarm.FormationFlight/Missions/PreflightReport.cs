@@ -32,7 +32,9 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
     private IEnumerable<Approach> Approaches => plan.Types.SelectMany(type => Itinerary.WithVisits(plan, type))
         .DistinctBy(one => plan.GroupsOf(one.Drone)).SelectMany(one => one.Approaches());
 
-    /// <summary>Warnings come first. A flock and a formation that is adrift have no plan to report on.</summary>
+    /// <summary>
+    /// The report's lines, warnings first. Flocks and unpinned consensus formations have no plan to report on.
+    /// </summary>
     public IEnumerable<string> Lines()
     {
         if (plan.IsAdrift || plan.Legs.All(leg => leg is LandingLeg))
@@ -210,7 +212,10 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
         }
     }
 
-    /// <summary>A drone that need not fear others still has to get home over the ground.</summary>
+    /// <summary>
+    /// Warnings for flights without a lost-link procedure: a drone with no others to avoid must still get home over the
+    /// terrain.
+    /// </summary>
     private string[] WarningsWithoutProcedure()
     {
         if (plan.Guard is null || !plan.Airspace.Terrain.IsStated)
@@ -251,7 +256,9 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
         return Invariant($"{own}; together {left:0.#} m to the left and {right:0.#} m to the right{sideways}");
     }
 
-    /// <summary>The waypoints are within the fence, but the sides of a wide formation need not be.</summary>
+    /// <summary>
+    /// A warning if a slot passes beyond the fence, as the sides of a wide formation can with all waypoints inside.
+    /// </summary>
     private string? SlotBeyondFence(FormationLeg leg)
     {
         const int MaxLines = 200;
@@ -282,7 +289,9 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
         }
     }
 
-    /// <summary>What the fit has found, and what is left of the maker's time with this payload and air.</summary>
+    /// <summary>
+    /// Adds the figures of the model fitted to the data sheet, and its hover time with this payload and air.
+    /// </summary>
     private void AddAircraft(DroneType type)
     {
         if (type.Figures.Count == 0 && type.Payload == 0)
@@ -338,7 +347,10 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
         .Select(line => Invariant($"to {leg.Route.NameOf(line.i, leg.Number)}: wind, climb or descent allow ")
             + Invariant($"{line.Speed:0.#} of {leg.Route.SpeedTo(line.i):0.#} m/s"));
 
-    /// <summary>Without lines that end in a hazard: a formation may surround that.</summary>
+    /// <summary>
+    /// The detours with their names. Lines that begin or end inside a hazard are left out, since a formation may
+    /// surround the hazard.
+    /// </summary>
     private IEnumerable<(Detour Way, string Name)> Detours() =>
         Approaches
         .SelectMany(line => ((line.Leg as FormationLeg)?.Detours ?? [])
@@ -406,7 +418,7 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
         }
     }
 
-    /// <summary>Why a battery with some usable joules does not last.</summary>
+    /// <summary>The warning that explains why a battery with <paramref name="usable"/> joules does not last.</summary>
     private string Shortage(DroneType type, EnergyEstimate need, double usable)
     {
         double wind = VectorMath.Horizontal(plan.Wind.Mean).Length;

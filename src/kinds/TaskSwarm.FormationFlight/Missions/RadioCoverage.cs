@@ -4,8 +4,10 @@ using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Missions;
 
-/// <summary>Finds the places of a mission that the ground station does not reach, not even by relays. Only a formation
-/// that a group holds is counted on as a relay, whenever it does that.</summary>
+/// <summary>
+/// Finds the places of a mission that the ground station's radio does not reach, even by relays. Only the end positions
+/// of groups' formations count as relays, regardless of when they are held.
+/// </summary>
 internal static class RadioCoverage
 {
     /// <summary>Null if the station reaches all places.</summary>

@@ -48,7 +48,10 @@ internal sealed record SearchLeg(SearchSection Search, Survey Survey, double Spa
     public IEnumerable<TaskSpec> StripTasks(SimTime now) =>
         Strips.Select((strip, i) => MakeTask(i, Invariant($"strip-{i + 1:00}"), now, strip.From, strip.To));
 
-    /// <summary>The visits to a target: places on a ring around it, above the strips so that they go on.</summary>
+    /// <summary>
+    /// The tasks of visiting a found target: places on a ring around it, above the strips so that the search can
+    /// continue.
+    /// </summary>
     public IEnumerable<TaskSpec> VisitsTo(FlightPlan plan, int target, SimTime now)
     {
         double apart = Math.Max(plan.Scale, Math.Max(2 * plan.Control.Separation, Margins.SafeSpacing(plan)));

@@ -22,7 +22,10 @@ internal sealed class ShowCheck(FlightPlan plan, IReadOnlyList<TimedPath> paths,
     private readonly double _step = Math.Max(StepSeconds, paths.Max(path => path.End) / MaxSteps);
     private readonly SortedDictionary<string, Breach> _breaches = new(StringComparer.Ordinal);
 
-    /// <summary>The velocities along a path, m/s, in steps that even out the rounding of its points, s.</summary>
+    /// <summary>
+    /// The velocities along a path, m/s, each with its time step, s. The steps are long enough to smooth the rounding
+    /// of the path's points.
+    /// </summary>
     public static IEnumerable<(Vec3 Velocity, double Step)> Moves(TimedPath path)
     {
         double step = Math.Max(StepSeconds, path.End / MaxSteps);

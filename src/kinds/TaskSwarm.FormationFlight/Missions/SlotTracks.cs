@@ -23,7 +23,7 @@ internal static class SlotTracks
         return outer.Distinct();
     }
 
-    /// <summary>The frames on a piece of a course, without that at its start.</summary>
+    /// <summary>Sampled frames along a piece of a course, without the frame at its start.</summary>
     public static IEnumerable<Reference> FramesOn(Course course, TimedPiece timed)
     {
         double seconds = timed.Profile.Seconds;

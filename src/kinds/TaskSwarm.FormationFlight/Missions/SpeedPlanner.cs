@@ -15,7 +15,7 @@ internal sealed class SpeedPlanner(FlightPlan plan, Formation shape)
     /// <summary>The share of the acceleration that a curve may take; the rest is for changes of speed.</summary>
     public const double CurveShare = 0.9;
 
-    /// <summary>The outermost slots in so many directions stand for all, to about 2 %.</summary>
+    /// <summary>The outermost slots in this many directions represent all slots, to within about 2 %.</summary>
     private const int Directions = 16;
 
     private Vec3[] Outermost => field ??=
@@ -48,7 +48,9 @@ internal sealed class SpeedPlanner(FlightPlan plan, Formation shape)
         return timed;
     }
 
-    /// <summary>A backward pass brakes in time for every limit, and a forward pass gathers speed.</summary>
+    /// <summary>
+    /// The speed profile of each piece: a backward pass brakes in time for every limit, and a forward pass accelerates.
+    /// </summary>
     private static SpeedProfile[] Profiles(List<CoursePiece> pieces, Limits[] limits)
     {
         double Reachable(int i, double speed) =>
@@ -78,7 +80,7 @@ internal sealed class SpeedPlanner(FlightPlan plan, Formation shape)
             return new Limits(piece.SpotTurn is null ? step.Speed : 0, step.Acceleration, Slope: 1);
         }
 
-        // Half of what a drone has to spare stays for keeping its slot.
+        // A turn uses at most half of a drone's spare speed; the rest is for keeping its slot.
         double fastest = step.Speed + Math.Clamp((plan.Model.MaxSpeed - step.Speed) / 2, 0, MaxExtraSpeed);
         double speed = step.Speed;
         double maxSlope = 0;
@@ -109,7 +111,7 @@ internal sealed class SpeedPlanner(FlightPlan plan, Formation shape)
     /// <param name="Acceleration">The greatest a, m/s^2.</param>
     /// <param name="Slope">The longest q' of any slot.</param>
     /// <param name="Bend">The longest q'', 1/m.</param>
-    /// <param name="Product">The greatest size of their dot product, 1/m.</param>
+    /// <param name="Product">The greatest absolute value of the dot product of q' and q'', 1/m.</param>
     internal readonly record struct Limits(
         double Speed, double Acceleration, double Slope, double Bend = 0, double Product = 0)
     {

@@ -11,7 +11,9 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Peers;
 
-/// <summary>A searching drone as a peer. It holds one task at a time, and needs no radio contact to go on.</summary>
+/// <summary>
+/// The work of a peer drone in a search. It holds one task at a time, and needs no radio contact to continue.
+/// </summary>
 internal sealed class DroneWork(SearchPeers plan, int number) : PeerWork(plan, new AgentId(number))
 {
     private readonly DroneAgent _drone = new(plan.Flight, plan.Options, number);
@@ -32,7 +34,7 @@ internal sealed class DroneWork(SearchPeers plan, int number) : PeerWork(plan, n
 
     public override void GoOn(AgentContext context)
     {
-        // What it finds on its way home comes too late for a visit.
+        // Targets found on the way home get no visits.
         for (; _found < _drone.Found.Length && !_isLanding; _found++)
         {
             foreach (TaskSpec visit in plan.Search.VisitsTo(plan.Flight, _drone.Found[_found], context.Now))
@@ -63,7 +65,7 @@ internal sealed class DroneWork(SearchPeers plan, int number) : PeerWork(plan, n
             return BidDecision.Refuse(_isLanding ? "is landing" : Searcher.Unreachable);
         }
 
-        // The promised end tells those who lose contact how long to wait.
+        // The promised end time tells peers that lose contact how long to wait.
         BidDecision bid = _drone.Quote(context, task, isLanding: _isLanding);
         return bid.Refusal is not null ? bid : BidDecision.Propose(bid.Cost, bid.Terms! with
         {
@@ -84,8 +86,10 @@ internal sealed class DroneWork(SearchPeers plan, int number) : PeerWork(plan, n
         }
     }
 
-    /// <summary>Whether every drone that could do a task has refused it or is silent. A drone without a sensor waits
-    /// for those that may only be out of range, since they may find a target for it.</summary>
+    /// <summary>
+    /// Whether every drone that could do a task has refused it or is silent. A drone without a sensor keeps waiting for
+    /// silent drones that may only be out of range, since they may find a target for it to visit.
+    /// </summary>
     private bool IsHopeless(AgentId self, TaskId task)
     {
         bool awaitsSilent = plan.Settings.HasRange && !plan.CanDo(self, task);

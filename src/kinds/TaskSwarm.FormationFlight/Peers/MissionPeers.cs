@@ -9,8 +9,10 @@ using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Peers;
 
-/// <summary>The tasks of a mission with visits that has no ground station. Points appear when they become known. Each
-/// drone comes upon the slots of a formation, and upon its own landing, when it gets to that leg.</summary>
+/// <summary>
+/// The tasks of a mission with visits that has no ground station. Points appear when they become known. Each drone
+/// discovers a formation's slots, and its own landing, when it reaches that leg.
+/// </summary>
 internal sealed class MissionPeers(PeerSettings settings, FlightPlan flight) : SwarmPlan(settings, TasksOf(flight))
 {
     public FlightPlan Flight => flight;
@@ -37,7 +39,9 @@ internal sealed class MissionPeers(PeerSettings settings, FlightPlan flight) : S
         _ => true,
     };
 
-    /// <summary>The numbers of added points have gaps, whose tasks never appear.</summary>
+    /// <summary>
+    /// The tasks by number. Points added by forks leave gaps in the numbers, which get placeholders that never appear.
+    /// </summary>
     private static PeerTask[] TasksOf(FlightPlan flight)
     {
         int[] priorities =

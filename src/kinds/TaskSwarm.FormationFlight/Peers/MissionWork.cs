@@ -12,8 +12,10 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Peers;
 
-/// <summary>A drone as a peer in a mission with visits. It bids for the tasks of its own leg, and goes on to the next
-/// when it believes that leg to be over.</summary>
+/// <summary>
+/// The work of a peer drone in a mission with visits. It bids for the tasks of its current leg, and moves to the next
+/// leg when it believes the current one to be over.
+/// </summary>
 internal sealed class MissionWork : PeerWork
 {
     public static readonly SimDuration NewsEvery = SimDuration.FromMillis(1000);
@@ -26,7 +28,8 @@ internal sealed class MissionWork : PeerWork
     private readonly DroneAgent _drone;
     private readonly PeerFormation _formation;
 
-    /// <summary>The number of its leg; that of all legs when it has flown them, and -1 before its first report.
+    /// <summary>
+    /// The number of its leg: -1 before its first report, and the count of legs once it has flown them all.
     /// </summary>
     private int _leg = -1;
     private int _version;
@@ -51,7 +54,7 @@ internal sealed class MissionWork : PeerWork
 
     private FlightPlan Flight => _plan.Flight;
 
-    /// <summary>Null when it has flown all.</summary>
+    /// <summary>The current leg; null once all are flown.</summary>
     private MissionLeg? Leg => Flight.LegAt(Math.Max(0, _leg));
 
     public override Func<TaskSpec, double?> CostsAfter(AgentContext context, IEnumerable<TaskSpec> taken)
@@ -157,7 +160,8 @@ internal sealed class MissionWork : PeerWork
         }
         else if (_drone.Route.Absence is not null && Leg is FormationLeg)
         {
-            // The frame must not fly on while the drones wait for their turn.
+            // Restart the leg while this drone is absent, so that the frame does not fly on while drones wait for their
+            // turn.
             _formation.Begin(_leg, context.Now);
         }
 
@@ -167,7 +171,9 @@ internal sealed class MissionWork : PeerWork
 
     private static double? CostIn(BidDecision bid) => bid.Refusal is null ? bid.Cost : null;
 
-    /// <summary>Peers share no session, so their prices count the time from the start of the run.</summary>
+    /// <summary>
+    /// The current pricing terms. Peers share no session, so their prices count time from the start of the run.
+    /// </summary>
     private RouteTerms TermsNow(AgentContext context, VisitLeg leg) =>
         _drone.Route.TermsNow(context, leg, SimTime.Zero);
 
@@ -178,7 +184,8 @@ internal sealed class MissionWork : PeerWork
         switch (Leg)
         {
             case VisitLeg visit:
-                // A drone that has just started, or that a point is not given to, may not have heard of it yet.
+                // Wait one lease first: a drone that has just started, or was not given a point, may not have heard of
+                // it yet.
                 return context.Now >= SimTime.Max(visit.LastKnown, Contacts.Own.UpSince) + _plan.Options.Lease
                     && !_drone.HasTask
                     && Board.Unfinished.All(task => Flight.LegOf(task).Number != _leg || IsHopeless(task));
@@ -197,8 +204,10 @@ internal sealed class MissionWork : PeerWork
         }
     }
 
-    /// <summary>Whether every drone that could visit a point has refused it or is silent. A silent one that comes
-    /// back is still in this leg, and takes the point then.</summary>
+    /// <summary>
+    /// Whether every drone that could visit a point has refused it or is silent. A silent drone that returns is still
+    /// in this leg, and takes the point then.
+    /// </summary>
     private bool IsHopeless(TaskId point) => Board.VacancyOf(point) is not null && Flight.Drones.All(drone =>
         !_plan.CanDo(drone, point) || Contacts.HasRefused(drone, point) || !Contacts.IsLive(drone));
 
@@ -219,7 +228,7 @@ internal sealed class MissionWork : PeerWork
 
     private void Proceed(AgentContext context)
     {
-        // After its last leg, a drone stays as that has left it.
+        // After the last leg, a drone keeps the state in which that leg ended.
         MissionLeg leg = Leg ?? Flight.Legs[^1];
         MissionState state = MissionState.None with
         {
@@ -242,7 +251,10 @@ internal sealed class MissionWork : PeerWork
         Tell(context, state);
     }
 
-    /// <summary>A drone whose slot is dropped gives it back, and so bids for the gap.</summary>
+    /// <summary>
+    /// Updates the formation's slots and departure. A drone whose slot is dropped gives it back, and so bids for the
+    /// gap.
+    /// </summary>
     private void KeepFormation(AgentContext context, FormationLeg leg)
     {
         if (_drone.Route.Absence is null && _formation.CountSlots())
@@ -297,7 +309,9 @@ internal sealed class MissionWork : PeerWork
     private bool IsWanted(Vacancy vacancy) => Flight.LegOf(vacancy.Task).Number == _leg
         && _plan.CanDo(new AgentId(_number), vacancy.Task) && !Contacts.HasRefused(new AgentId(_number), vacancy.Task);
 
-    /// <summary>Any change but that of the distance is told at once.</summary>
+    /// <summary>
+    /// Broadcasts this peer's news periodically, and at once if anything but its distance from the slot has changed.
+    /// </summary>
     private void SendNews(AgentContext context, FormationNews news)
     {
         if (_plan.HasFormations && (context.Now >= _nextNews || news with { Error = _sent?.Error ?? 0 } != _sent))

@@ -9,7 +9,7 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.FormationFlight.Peers;
 
-/// <summary>A peer has got to a leg, or has changed its mind about the number of that leg's slots.</summary>
+/// <summary>A peer has reached a leg, or has changed its count of that leg's slots.</summary>
 internal sealed record LegReached(int Leg, int Slots) : Deed;
 
 /// <summary>A peer has decided when a formation sets off, and whether all were in their slots.</summary>
@@ -18,13 +18,13 @@ internal sealed record DepartureSet(int Leg, SimTime Departure, bool IsComplete)
 /// <summary>A peer has left the mission for good.</summary>
 internal sealed record PeerWithdrew(string Reason) : Deed;
 
-/// <summary>Records the legs of a mission among peers, as the foremost peer sees them.</summary>
+/// <summary>Records the legs of a mission among peers, following the peer that is furthest ahead.</summary>
 internal sealed class MissionWorld(MissionPeers plan) : PeerWorld(plan)
 {
     /// <summary>The slots of each leg that has begun.</summary>
     private readonly List<int> _slots = [];
 
-    /// <summary>How many slots each peer in the current leg takes it to have.</summary>
+    /// <summary>The number of slots that each peer in the current leg believes it to have.</summary>
     private readonly SortedDictionary<AgentId, int> _beliefs = [];
     private readonly SortedSet<int> _unended = [];
     private int _departed = -1;
@@ -39,7 +39,7 @@ internal sealed class MissionWorld(MissionPeers plan) : PeerWorld(plan)
 
     private FlightPlan Flight => plan.Flight;
 
-    /// <summary>Whether a drone whose computer is down is in the air, and so still owes its landing.</summary>
+    /// <summary>Whether a drone whose computer is down is in the air, and so has yet to land.</summary>
     public static bool OwesLanding(AgentContext context, FlightPlan flight) => flight.Drones.Any(drone =>
         context.World.HasBody(drone) && context.World.DownSince(drone) < SimTime.Never
         && flight.Airspace.HeightAboveRest(context.World.BodyOf(drone).Position) > 0);
@@ -84,8 +84,10 @@ internal sealed class MissionWorld(MissionPeers plan) : PeerWorld(plan)
         return isAllDone;
     }
 
-    /// <summary>A drone that is lost, or has gone home before, owes no landing. A slot that was empty when its
-    /// formation ended is dropped; a drone that has missed its slot says so itself.</summary>
+    /// <summary>
+    /// The event that closes a task left undone. The landing of a drone that is lost or already home is cancelled, as
+    /// is a slot that was empty when its formation ended. A drone reports a missed slot itself.
+    /// </summary>
     protected override TaskEvent EndOf(TaskId task, Reason reason) => Flight.LegOf(task) switch
     {
         LandingLeg => new TaskCancelled(task, reason),
@@ -95,7 +97,9 @@ internal sealed class MissionWorld(MissionPeers plan) : PeerWorld(plan)
 
     private bool HasEnded(MissionLeg leg) => leg.Number < _slots.Count && !_unended.Contains(leg.Number);
 
-    /// <summary>A formation has as many slots as its largest part believes, and at last those with which it is flown.
+    /// <summary>
+    /// Records a peer's leg and slot count. A formation has the highest count that any running peer believes, and
+    /// finally the count of the first peer to leave it.
     /// </summary>
     private void Note(AgentContext context, AgentId peer, LegReached reached)
     {
@@ -135,7 +139,10 @@ internal sealed class MissionWorld(MissionPeers plan) : PeerWorld(plan)
         }
     }
 
-    /// <summary>A formation ends when the first peer leaves it, another leg when its tasks are closed too.</summary>
+    /// <summary>
+    /// Ends the legs that are over: a formation when the first peer leaves it, other legs once their tasks are closed
+    /// too.
+    /// </summary>
     private void EndLegs(AgentContext context, bool isAllDone)
     {
         bool IsOver(MissionLeg leg) => (_isFlown || leg.Number < _slots.Count - 1) && leg switch
@@ -150,7 +157,7 @@ internal sealed class MissionWorld(MissionPeers plan) : PeerWorld(plan)
             context.Emit(new LegEnded(leg));
         }
 
-        // Once the mission is flown, no peer that still waits for its turn owes an earlier formation.
+        // Once the mission is flown, drop the open slots of earlier formations, even if a peer still waits to fly them.
         bool IsDropped(TaskId task) => Flight.LegOf(task) is FormationLeg leg && HasEnded(leg)
             && (leg.IndexOf(task) >= _slots[leg.Number] || (_isFlown && leg.Number < Flight.Legs.Count - 1));
         foreach (TaskId slot in plan.HasFormations ? OpenTasks.Where(IsDropped).ToArray() : [])

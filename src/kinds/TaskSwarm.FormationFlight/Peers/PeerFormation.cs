@@ -10,7 +10,7 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.FormationFlight.Peers;
 
-/// <summary>What a peer tells those in reach about once a second, in a mission with a formation.</summary>
+/// <summary>The status that a peer broadcasts about once a second, in a mission with a formation.</summary>
 /// <param name="Leg">Its leg.</param>
 /// <param name="IsAvailable">Whether it takes a slot.</param>
 /// <param name="Slot">Its slot; -1 without one.</param>
@@ -27,7 +27,7 @@ internal sealed record FormationNews(
 /// a slot for each peer that is heard, and sets off at the earliest time that any peer has set.</summary>
 internal sealed class PeerFormation(FlightPlan plan, AgentId self, PeerBoard board, PeerContacts contacts)
 {
-    /// <summary>Stands for the way of a drone of which nothing is known, m.</summary>
+    /// <summary>The distance from its slot that is assumed for a drone without news, m.</summary>
     private const double UnknownWay = 1e6;
 
     private readonly SortedDictionary<AgentId, FormationNews> _news = [];
@@ -43,16 +43,18 @@ internal sealed class PeerFormation(FlightPlan plan, AgentId self, PeerBoard boa
 
     public SimTime Departure { get; private set; } = SimTime.Never;
 
-    /// <summary>The peers that fly this leg or are yet to come to it, with this one.</summary>
+    /// <summary>The peers that fly this leg or have yet to reach it, including this peer.</summary>
     private IEnumerable<AgentId> Members => plan.Drones.Where(drone => drone == self || (contacts.IsLive(drone)
         && (_news.GetValueOrDefault(drone) is not { } news || (news.IsAvailable && news.Leg <= _leg))));
 
     private FormationLeg Leg => (FormationLeg)plan.Legs[_leg];
 
-    /// <summary>The time by which every peer has heard of a departure, also if one message is lost.</summary>
+    /// <summary>
+    /// The time that a departure announcement needs to reach every peer, even if one message is lost.
+    /// </summary>
     private SimDuration Notice => MissionWork.NewsEvery + (plan.TalkTime * 3);
 
-    /// <summary>Begins a leg of any sort, or the same one anew.</summary>
+    /// <summary>Begins a leg of any kind, or restarts the current one.</summary>
     public void Begin(int leg, SimTime now)
     {
         _leg = leg;
@@ -65,14 +67,14 @@ internal sealed class PeerFormation(FlightPlan plan, AgentId self, PeerBoard boa
         Departure = plan.LegAt(leg) is FormationLeg { Route.OnTheWay: true } ? now + Notice : SimTime.Never;
     }
 
-    /// <summary>Takes the news of any peer, also the own.</summary>
+    /// <summary>Records the news of any peer, including this one.</summary>
     public void Hear(AgentId peer, FormationNews news)
     {
         _news[peer] = news;
         Departure = news.Leg == _leg ? SimTime.Min(Departure, news.Departure) : Departure;
     }
 
-    /// <summary>What this peer has to tell after a report of its drone.</summary>
+    /// <summary>The news that this peer sends after a status report of its drone.</summary>
     public FormationNews NewsFor(StatusReport report, bool isAvailable)
     {
         var task = new TaskId(report.Task);
@@ -107,8 +109,8 @@ internal sealed class PeerFormation(FlightPlan plan, AgentId self, PeerBoard boa
         };
     }
 
-    /// <summary>Sets the departure when all are in their slots, or have had their time.</summary>
-    /// <returns>Whether all are; null if it has set none now.</returns>
+    /// <summary>Sets the departure once all drones are in their slots, or the time for forming is over.</summary>
+    /// <returns>Whether all drones are in their slots; null if this call set no departure.</returns>
     public bool? TryDepart(SimTime now)
     {
         if (Departure < SimTime.Never)
@@ -133,7 +135,7 @@ internal sealed class PeerFormation(FlightPlan plan, AgentId self, PeerBoard boa
     /// <returns>Whether the leg is over for this peer.</returns>
     public bool IsOver(SimTime now, bool hasSlot)
     {
-        // Others have flown it without this peer.
+        // A slot's task is closed, so the others have flown the formation without this peer.
         if (!hasSlot && Enumerable.Range(0, Slots).Any(slot => board.Find(Leg.TaskOf(slot)) is null))
         {
             return true;
@@ -185,7 +187,10 @@ internal sealed class PeerFormation(FlightPlan plan, AgentId self, PeerBoard boa
             .Where(slot => board.Find(Leg.TaskOf(slot)) is not null && NewsOf(slot)?.HasArrived != true),
     ];
 
-    /// <summary>A member that is yet to come to this leg holds the formation up for a good reason.</summary>
+    /// <summary>
+    /// For how many seconds the drones have come no nearer to their slots. Waiting for a member that is still in an
+    /// earlier leg does not count.
+    /// </summary>
     private double StalledFor(SimTime now, int[] missing)
     {
         bool waits = missing.Length == 0 || Members.Any(drone => _news.GetValueOrDefault(drone)?.Leg < _leg);

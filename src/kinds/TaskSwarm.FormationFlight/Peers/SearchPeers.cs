@@ -7,8 +7,10 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.FormationFlight.Peers;
 
-/// <summary>The tasks of a search without a ground station. The finder of a target comes upon its visits, and each
-/// drone upon its own landing once it knows of nothing left to do.</summary>
+/// <summary>
+/// The tasks of a search without a ground station. The finder of a target discovers the visits to it, and each drone
+/// discovers its own landing once it knows of nothing left to do.
+/// </summary>
 internal sealed class SearchPeers(PeerSettings settings, FlightPlan flight) : SwarmPlan(settings, [.. TasksOf(flight)])
 {
     public FlightPlan Flight => flight;
@@ -27,7 +29,7 @@ internal sealed class SearchPeers(PeerSettings settings, FlightPlan flight) : Sw
         ? Landing!.IndexOf(task) == peer.Index
         : !Search.IsStrip(task) || Search.Detection[peer.Index] > 0;
 
-    /// <summary>Visits come before strips.</summary>
+    /// <summary>All tasks of the search, ranked with visits before strips, and landings last.</summary>
     private static IEnumerable<PeerTask> TasksOf(FlightPlan flight)
     {
         var search = (SearchLeg)flight.Legs[0];
@@ -71,7 +73,9 @@ internal sealed class SearchWorld(SearchPeers plan) : PeerWorld(plan)
         return isAllDone;
     }
 
-    /// <summary>A drone that is lost, or has gone home before, owes no landing.</summary>
+    /// <summary>
+    /// The event that closes a task left undone. The landing of a drone that is lost or already home is cancelled.
+    /// </summary>
     protected override TaskEvent EndOf(TaskId task, Reason reason) =>
         plan.IsLanding(task) ? new TaskCancelled(task, reason) : base.EndOf(task, reason);
 }

@@ -12,17 +12,23 @@ internal sealed class BatteryStops(SurveyTimes drone)
 {
     private const int MaxLabels = 8;
 
-    /// <summary>A piece is interrupted only at so many places, whose ways to the pads are worked out once.</summary>
+    /// <summary>
+    /// A piece can be interrupted only at this many places, so that their costs to the pads can be cached.
+    /// </summary>
     private const int Places = 16;
 
-    /// <summary>A stop is put off unless it saves so many seconds, since the route may yet become shorter.</summary>
+    /// <summary>
+    /// A stop before the first strip must save at least this many seconds, since the route may yet become shorter.
+    /// </summary>
     private const double LeastGain = 5;
 
-    /// <summary>A battery counts for at least so many seconds of work, so that work out of reach is only expensive.
+    /// <summary>
+    /// Each battery is assumed to give at least this many seconds of work, so that work out of reach is expensive but
+    /// not impossible.
     /// </summary>
     private const double LeastWork = 10;
 
-    /// <summary>By ascending time and energy.</summary>
+    /// <summary>The non-dominated labels, by ascending time and energy.</summary>
     private readonly List<Label> _labels = [new(0, drone.Joules, StopsFirst: false)];
     private Vec3? _end;
 
@@ -111,8 +117,10 @@ internal sealed class BatteryStops(SurveyTimes drone)
     private Label After(Label label, PadVisit visit) =>
         new(label.Seconds + Energy.SecondsOf(visit, label.Joules), visit.JoulesLeft, label.StopsFirst);
 
-    /// <summary>A label after a piece that takes some seconds and joules, with the stops that it forces, if some joules
-    /// must be left at its end.</summary>
+    /// <summary>
+    /// Extends a label over a piece of the given seconds and joules, adding the stops needed to have
+    /// <paramref name="atEnd"/> joules left at its end.
+    /// </summary>
     private Label After(Label label, Strip piece, double seconds, double joules, double atEnd)
     {
         double flown = 0;
@@ -136,6 +144,6 @@ internal sealed class BatteryStops(SurveyTimes drone)
             ? After(label, Energy.VisitBetween(end, end)).Seconds
             : label.Seconds;
 
-    /// <summary>The time that its stops have added so far, and the energy that is left.</summary>
+    /// <summary>One choice of stops: the time that they have added so far, and the energy that is left.</summary>
     private readonly record struct Label(double Seconds, double Joules, bool StopsFirst);
 }

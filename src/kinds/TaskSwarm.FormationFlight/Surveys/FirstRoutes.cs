@@ -2,13 +2,15 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Surveys;
 
-/// <summary>Routes to begin with: one tour over all strips, divided into stretches of equal time (Beasley, Omega 11(4),
-/// 1983).</summary>
+/// <summary>
+/// Builds initial routes: one tour over all strips, split into stretches of equal time (route first, cluster second;
+/// Beasley, Omega 11(4), 1983).
+/// </summary>
 internal static class FirstRoutes
 {
     private const int Halvings = 14;
 
-    /// <summary>From a place always to the nearest end of a strip.</summary>
+    /// <summary>A nearest-neighbour tour over the strips, starting from a place.</summary>
     public static IEnumerable<Strip> TourOver(List<Strip> strips, Vec3 place)
     {
         var ends = new PointTree(strips.SelectMany(strip => new[] { strip.From, strip.To }));
@@ -23,7 +25,9 @@ internal static class FirstRoutes
         }
     }
 
-    /// <summary>Finds by halving the least time in which the drones, one after another, use up the tour.</summary>
+    /// <summary>
+    /// Splits the tour among the drones in order, finding the smallest time limit that covers it by bisection.
+    /// </summary>
     public static List<Strip>[] Divide(Strip[] tour, IReadOnlyList<SurveyTimes> drones)
     {
         double tooShort = 0;
@@ -39,7 +43,9 @@ internal static class FirstRoutes
         return Within(enough, tour, drones);
     }
 
-    /// <summary>The last drone takes all that is left.</summary>
+    /// <summary>
+    /// Gives each drone in turn as much of the tour as fits a time limit, s. The last drone takes the rest.
+    /// </summary>
     private static List<Strip>[] Within(double limit, Strip[] tour, IReadOnlyList<SurveyTimes> drones)
     {
         List<Strip>[] routes = [.. drones.Select(_ => new List<Strip>())];

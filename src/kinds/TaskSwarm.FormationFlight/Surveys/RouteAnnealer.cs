@@ -2,11 +2,13 @@ using TaskSwarm.Kernel.Random;
 
 namespace TaskSwarm.FormationFlight.Surveys;
 
-/// <summary>Improves routes with stops on pads by simulated annealing. One changed strip moves all later stops, which
-/// the route search of fleets cannot tell, so each move is judged by the times of whole routes.</summary>
+/// <summary>
+/// Improves routes with pad stops by simulated annealing. Changing one strip moves all later stops, which the vehicle
+/// routing search cannot model, so each move is judged by timing whole routes.
+/// </summary>
 internal sealed class RouteAnnealer(IReadOnlyList<SurveyTimes> drones, RandomStream random)
 {
-    /// <summary>How many pieces of routes a round times: for each piece of the survey, and at most.</summary>
+    /// <summary>The budget of a round, in route pieces timed: for each piece of the survey, and at most.</summary>
     private const int EffortPerPiece = 400, MaxEffort = 12_000;
 
     /// <summary>The most pieces that change their place in one move.</summary>
@@ -47,7 +49,8 @@ internal sealed class RouteAnnealer(IReadOnlyList<SurveyTimes> drones, RandomStr
 
     private bool Toss() => random.NextInt(2) == 0;
 
-    /// <summary>Two routes exchange parts, of which one may be empty. In a single one, a part is moved or turned.
+    /// <summary>
+    /// A random move: two routes exchange parts, one of which may be empty, or one route's part is moved or reversed.
     /// </summary>
     private (int Drone, List<Strip> Route)[] Move(List<Strip>[] routes, int one, int other)
     {
@@ -75,7 +78,8 @@ internal sealed class RouteAnnealer(IReadOnlyList<SurveyTimes> drones, RandomStr
         return start..(start + count);
     }
 
-    /// <summary>A route with other pieces in a place: as they are, backwards, or with each strip turned round.
+    /// <summary>
+    /// A route with a range replaced by other pieces, which are randomly reversed as a whole and strip by strip.
     /// </summary>
     private List<Strip> With(List<Strip> route, Range place, List<Strip> pieces)
     {

@@ -3,10 +3,12 @@ using TaskSwarm.Routing;
 
 namespace TaskSwarm.FormationFlight.Surveys;
 
-/// <summary>Improves routes over pieces of strips, one for each drone, at a speed along the strips in m/s.</summary>
+/// <summary>Improves the drones' routes over pieces of strips, which are flown at the given speed, m/s.</summary>
 internal sealed class RouteImprover(IReadOnlyList<SurveyTimes> drones, double speed)
 {
-    /// <summary>The search keeps a table of the ways between all pieces.</summary>
+    /// <summary>
+    /// The most pieces that are searched, since the search keeps a table of travel times between all of them.
+    /// </summary>
     public const int MaxSearched = 1000;
 
     /// <summary>The effort of a round of the search, for each piece and in all.</summary>
@@ -16,7 +18,7 @@ internal sealed class RouteImprover(IReadOnlyList<SurveyTimes> drones, double sp
 
     private readonly RandomStream _random = new(0, "scenario", "survey");
 
-    /// <summary>The longest time, and of equal ones the lower sum.</summary>
+    /// <summary>The cost of a plan, s: its longest route time, plus a tenth of the mean to break ties.</summary>
     public double CostOf(List<Strip>[] routes)
     {
         const double ShareOfMean = 0.1;
@@ -24,7 +26,9 @@ internal sealed class RouteImprover(IReadOnlyList<SurveyTimes> drones, double sp
         return SurveyTimes.Rounded(seconds.Max() + (ShareOfMean * seconds.Average()));
     }
 
-    /// <summary>The route search turns no piece round, so that is done between its rounds.</summary>
+    /// <summary>
+    /// Runs rounds of route search. That search never reverses a piece, so pieces are reoriented between the rounds.
+    /// </summary>
     public List<Strip>[] Improved(List<Strip>[] routes, int rounds)
     {
         int pieces = routes.Sum(route => route.Count);
@@ -54,7 +58,9 @@ internal sealed class RouteImprover(IReadOnlyList<SurveyTimes> drones, double sp
 
     public bool NeedsStops(List<Strip>[] routes) => drones.Zip(routes, BatteryStops.On).Any(stops => stops.Seconds > 0);
 
-    /// <summary>Pieces that continue each other are turned round together.</summary>
+    /// <summary>
+    /// Gives each strip of a route its quickest direction. Pieces that continue each other are reversed together.
+    /// </summary>
     private static List<Strip> Oriented(SurveyTimes drone, List<Strip> pieces)
     {
         List<Strip> strips = Strip.Join(pieces);

@@ -14,14 +14,18 @@ internal static class SearchPattern
     private const double StepShare = 0.1;
     private const double MaxSteps = 10_000;
 
-    /// <summary>A strip beside a zone lies off the middle of its band by this share of the band's width.</summary>
+    /// <summary>
+    /// An extra strip beside a no-fly zone is offset from the middle of its band by this share of the band's width.
+    /// </summary>
     private const double AsideShare = 0.3;
 
-    /// <summary>It is worth its flight from this length on, in swaths.</summary>
+    /// <summary>The least length of such an extra strip, in swaths.</summary>
     private const double LeastAside = 3;
 
-    /// <summary>Strips along a unit vector, at most some metres apart, without their parts in obstacles or beyond the
-    /// fence; null if there would be more than <see cref="MaxStrips"/>.</summary>
+    /// <summary>
+    /// Strips along a unit vector, at most <paramref name="spacing"/> metres apart, without their parts in obstacles or
+    /// beyond the fence; null if there would be more than <see cref="MaxStrips"/>.
+    /// </summary>
     public static List<Strip>? Strips(SearchSection search, FlightPlan plan, double spacing, Vec3 along)
     {
         Vec3[] corners = [.. search.Area.Select(corner => VectorMath.TurnBack(corner, along))];

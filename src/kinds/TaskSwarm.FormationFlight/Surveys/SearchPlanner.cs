@@ -12,7 +12,9 @@ internal sealed class SearchPlanner(
 {
     private int Drones => plan.Drones.Count;
 
-    /// <summary>The leg that goes at a place among the others; null after a problem.</summary>
+    /// <summary>
+    /// The search leg to insert at index <paramref name="place"/> of the other legs; null if a problem was reported.
+    /// </summary>
     public SearchLeg? Leg(List<MissionLeg> others, int place)
     {
         Vec3 along = StripDirections.OfLongestSide(search.Area, plan);
@@ -41,7 +43,8 @@ internal sealed class SearchPlanner(
             return null;
         }
 
-        // Older runs have these strips. They also tell whether a fork has changed what is to be searched.
+        // Older stored runs have these unoptimised strips. They also show whether a fork has changed the area to
+        // search.
         var plain = new Survey(strips, []);
         double[] detection = Detection();
         string? planned = scenario.PlanOnce(plain.ToText(), () =>
@@ -54,8 +57,10 @@ internal sealed class SearchPlanner(
         return new SearchLeg(search, planned is null ? plain : Survey.Parse(planned), spacing, detection);
     }
 
-    /// <summary>Drones of a type whose pads lie together are planned as if all stood in their middle. Their bids then
-    /// decide which of them flies which route.</summary>
+    /// <summary>
+    /// The timing model of each drone with a sensor. Drones of one type at one launch site are planned as if all
+    /// started from its centre; their bids then decide which flies which route.
+    /// </summary>
     private IEnumerable<(int Drone, SurveyTimes Times)> Searchers(double[] detection, List<MissionLeg> legs, int place)
     {
         Vec3? formation = (legs.ElementAtOrDefault(place - 1) as FormationLeg)?.Course.End.Origin;
@@ -77,7 +82,9 @@ internal sealed class SearchPlanner(
         }
     }
 
-    /// <summary>Whether bids weigh the energy or the sensors of several types. Few strips then go whole to the best.
+    /// <summary>
+    /// Whether the drone types' bids differ by energy or sensors. If there are few strips, each then goes whole to the
+    /// best bidder.
     /// </summary>
     private bool DiffersInMoreThanTime(double[] detection) => plan.Types.Count > 1
         && (plan.Control.Bid == BidMeasure.Energy || detection.Where(chance => chance > 0).Distinct().Count() > 1);

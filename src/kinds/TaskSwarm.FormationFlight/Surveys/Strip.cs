@@ -11,12 +11,12 @@ internal readonly record struct Strip(Vec3 From, Vec3 To)
 
     public Strip Reversed() => this with { From = To, To = From };
 
-    /// <summary>The same, from the end that is nearer to a place.</summary>
+    /// <summary>This strip, starting at the end that is nearer to a place.</summary>
     public Strip SeenFrom(Vec3 place) => place.DistanceTo(From) <= place.DistanceTo(To) ? this : Reversed();
 
     public static List<Strip> Backwards(List<Strip> route) => [.. route.Select(strip => strip.Reversed()).Reverse()];
 
-    /// <summary>Makes one strip of those in a route that continue each other.</summary>
+    /// <summary>Merges consecutive strips of a route where one begins at the end of the other.</summary>
     public static List<Strip> Join(IEnumerable<Strip> route)
     {
         List<Strip> joined = [];

@@ -9,14 +9,18 @@ internal static class StripDirections
 {
     private const int MaxOfSides = 5;
 
-    /// <summary>A corner that is so little off the line through its neighbours is none, m.</summary>
+    /// <summary>A corner closer than this to the line through its neighbours is dropped, m.</summary>
     private const double Straight = 0.1;
 
-    /// <summary>Directions whose cosine is larger are alike; about 8 degrees.</summary>
+    /// <summary>
+    /// Two directions count as the same if the cosine between them is larger than this; about 8 degrees.
+    /// </summary>
     private const double Alike = 0.99;
 
-    /// <summary>Those worth planning for. Fewest strips run along a side of the convex hull (Huang, ICRA 2001), and
-    /// strips that lead away from the launch point use the way out and back.</summary>
+    /// <summary>
+    /// The directions worth planning for. A side of the convex hull gives the fewest strips (Huang, ICRA 2001), and
+    /// strips that lead away from the launch point make use of the flight out and back.
+    /// </summary>
     public static List<Vec3> Candidates(IReadOnlyList<Vec3> area, Vec3 launch)
     {
         Vec3[] hull = HullOf(area);
@@ -29,8 +33,10 @@ internal static class StripDirections
             .ConvertAll(along => along.Dot(outwards) < 0 ? -along : along);
     }
 
-    /// <summary>That of a polygon's longest side. With pads, of those nearly as long the one that points from the first
-    /// pad to the area: the way out and back is then flown along strips.</summary>
+    /// <summary>
+    /// The direction of a polygon's longest side. With pads, it is the nearly longest side that best points from the
+    /// first pad to the area, so that the flight out and back runs along strips.
+    /// </summary>
     public static Vec3 OfLongestSide(IReadOnlyList<Vec3> corners, FlightPlan plan)
     {
         const double Nearly = 0.8;

@@ -2,32 +2,41 @@ using TaskSwarm.FormationFlight.Missions;
 
 namespace TaskSwarm.FormationFlight.Surveys;
 
-/// <summary>How far apart the strips of a search may lie. No drone knows the error of its GPS, so no drone can tell
-/// the gaps that this leaves: only overlap closes them.</summary>
+/// <summary>
+/// Chooses how far apart the strips of a search may lie. A drone does not know its GPS error, so it cannot detect the
+/// gaps that the error leaves; only overlap closes them.
+/// </summary>
 internal static class StripSpacing
 {
-    /// <summary>The share of the ground that may be expected to stay unseen.</summary>
+    /// <summary>The expected share of unseen ground that a tightened spacing aims for.</summary>
     private const double Unseen = 0.002;
 
-    /// <summary>Up to this share the strips stay as they were asked for, since one more may be a long flight.</summary>
+    /// <summary>
+    /// The requested spacing is kept if at most this share would stay unseen, since one more strip may be a long
+    /// flight.
+    /// </summary>
     private const double Tolerated = 0.005;
 
     /// <summary>The outermost strip reaches beyond the area by so many standard deviations, or lies on its edge.
     /// </summary>
     private const double EdgeDeviations = 2.5;
 
-    /// <summary>The part of a normal distribution below zero has this mean and this standard deviation.</summary>
+    /// <summary>The size of the mean, and the standard deviation, of min(0, x) for a standard normal x.</summary>
     private const double LowMean = 0.4, LowDeviation = 0.58;
     private const double Closest = 0.1;
     private const double Tightening = 0.98;
 
-    /// <summary>Places between a strip and the middle to the next at which the chance is worked out.</summary>
+    /// <summary>
+    /// The number of points, from a strip to midway to the next, at which the chance of a miss is computed.
+    /// </summary>
     private const int Places = 64;
 
     /// <summary>The spacing that swath and overlap ask for, m.</summary>
     public static double Asked(SearchSection search) => search.Swath * (1 - search.Overlap);
 
-    /// <summary>That spacing, or less if a noise, m, would leave gaps in it; at least a tenth of the swath.</summary>
+    /// <summary>
+    /// The requested spacing, tightened if the GPS noise (m) would leave gaps, down to about a tenth of the swath.
+    /// </summary>
     public static double For(SearchSection search, double noise)
     {
         double spacing = Asked(search);

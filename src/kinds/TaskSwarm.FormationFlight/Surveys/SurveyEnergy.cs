@@ -6,7 +6,8 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Surveys;
 
-/// <summary>The joules that a drone takes for the parts of a survey with pads, and what a stop on a pad costs.
+/// <summary>
+/// A drone's energy, in joules, for the parts of a survey with pads, and the cost of a stop on a pad.
 /// </summary>
 internal sealed class SurveyEnergy(SurveyTimes times)
 {
@@ -21,7 +22,7 @@ internal sealed class SurveyEnergy(SurveyTimes times)
     private readonly Dictionary<(Vec3, Vec3), PadVisit> _visits = [];
     private readonly Dictionary<(Vec3, Vec3), double> _ways = [];
 
-    /// <summary>Without hazards, since planning a way round them takes too long here.</summary>
+    /// <summary>The plan without hazards, since planning paths round them takes too long here.</summary>
     private readonly FlightPlan _plan = times.Plan with
     {
         Airspace = new Airspace([], 0, null, 0) { Terrain = times.Plan.Airspace.Terrain, Scale = times.Plan.Scale },
@@ -29,7 +30,7 @@ internal sealed class SurveyEnergy(SurveyTimes times)
 
     public double HoverWatts { get; } = EnergyBudget.ForHover(times.Plan, 1);
 
-    /// <summary>To fly along a strip in some seconds.</summary>
+    /// <summary>The energy to fly along a strip in the given time.</summary>
     public double Along(Strip strip, double seconds) => seconds <= 0
         ? 0
         : Margin * seconds * PowerModel.CruiseWatts(_model, (strip.To - strip.From) / seconds, _plan.Wind.Mean);
@@ -50,7 +51,7 @@ internal sealed class SurveyEnergy(SurveyTimes times)
         return joules;
     }
 
-    /// <summary>To land on a spot with the reserve.</summary>
+    /// <summary>The energy to fly from a place to a spot and land there, the reserve included.</summary>
     public double ForLanding(Vec3 place, Vec3 spot) =>
         EnergyBudget.ForHome(_plan, place, spot) + (HoverWatts * times.DetourSeconds(place, spot));
 
@@ -84,8 +85,10 @@ internal sealed class SurveyEnergy(SurveyTimes times)
         return visit;
     }
 
-    /// <summary>The time that a stop adds for a drone that leaves with some joules. Drones that start together come
-    /// together, so some wait for a place.</summary>
+    /// <summary>
+    /// The time that a stop adds for a drone that heads for the pad with <paramref name="joules"/> left. It includes a
+    /// mean wait, since drones that start together also reach the pad together.
+    /// </summary>
     public double SecondsOf(PadVisit visit, double joules)
     {
         double used = Math.Clamp(1 - ((joules - visit.JoulesThere) / _model.Battery), 0, 1);
@@ -108,8 +111,8 @@ internal sealed class SurveyEnergy(SurveyTimes times)
 }
 
 /// <summary>A stop for a fresh battery.</summary>
-/// <param name="Pad">Where.</param>
+/// <param name="Pad">The pad.</param>
 /// <param name="Seconds">What it adds to the flight, without the time on the pad.</param>
-/// <param name="JoulesThere">What the way to the pad takes.</param>
-/// <param name="JoulesLeft">What the drone has when it is back at work.</param>
+/// <param name="JoulesThere">The energy for the flight to the pad.</param>
+/// <param name="JoulesLeft">The energy left when the drone is back at work.</param>
 internal sealed record PadVisit(BatteryPad Pad, double Seconds, double JoulesThere, double JoulesLeft);

@@ -14,7 +14,9 @@ namespace TaskSwarm.FormationFlight.Surveys;
 internal sealed class SurveyPlanner(
     FlightPlan plan, SearchSection search, double spacing, IReadOnlyList<(int Drone, SurveyTimes Times)> searchers)
 {
-    /// <summary>Strips may be split into about so many pieces for each drone, in a large fleet into fewer.</summary>
+    /// <summary>
+    /// The pieces per drone into which strips are split: 8, or as few as 2 to keep a large fleet near 500 in all.
+    /// </summary>
     private const double PiecesPerDrone = 8, LeastPiecesPerDrone = 2, ManyPieces = 500;
 
     private const double LeastPieceSeconds = 4;
@@ -41,7 +43,8 @@ internal sealed class SurveyPlanner(
             return null;
         }
 
-        // Drones that get only part of the way do best on the near ends of long strips, which they win one by one.
+        // If some drones cannot reach all of the area, plan no routes. Those drones do best on the near ends of long
+        // strips, which they win one by one.
         if (plan.HasPads && IsBeyondSome(plans[0]))
         {
             Vec3 along = StripDirections.OfLongestSide(StripDirections.HullOf(search.Area), plan);
@@ -55,14 +58,16 @@ internal sealed class SurveyPlanner(
             plans = [.. plans.Take(kept).Select(routes => Improver.Improved(routes, rounds)).OrderBy(Improver.CostOf)];
         }
 
-        // First routes take no account of where each drone is, which matters little if all return to pads.
+        // Initial routes ignore where each drone starts, which matters little if all return to pads.
         Survey survey = SurveyOf(plans[0]);
         bool suitsAll = isSmall || _drones.Distinct().Count() == 1 || Improver.NeedsStops(plans[0]);
         return hasStation && suitsAll ? survey : survey with { Drones = [] };
     }
 
-    /// <summary>In each stage, how many plans are searched on, and for how many rounds. With many pieces, the first
-    /// routes already tell the best direction.</summary>
+    /// <summary>
+    /// For each stage, how many of the best plans are improved, and for how many rounds. With many pieces, the initial
+    /// routes already show the best direction.
+    /// </summary>
     private static (int Plans, int Rounds)[] StagesFor(int pieces) =>
         pieces < ManyPieces / 2 ? [(5, 1), (2, 3), (1, 8)] : [(2, 1), (1, 4)];
 
@@ -79,7 +84,10 @@ internal sealed class SurveyPlanner(
     private List<Strip>? StripsAlong(Vec3 along) =>
         SearchPattern.Strips(search, plan, spacing, along) is [_, ..] strips ? strips : null;
 
-    /// <summary>Peers take strips one by one, so theirs are split only until each has one.</summary>
+    /// <summary>
+    /// The initial routes for a set of strips. Peers take strips one by one, so for them strips are split only until
+    /// there is one piece per peer.
+    /// </summary>
     private List<Strip>[] FirstPlanOf(List<Strip> strips, bool hasStation)
     {
         double perDrone = hasStation ? Math.Clamp(ManyPieces / _drones.Length, LeastPiecesPerDrone, PiecesPerDrone) : 1;
@@ -91,8 +99,10 @@ internal sealed class SurveyPlanner(
             .Select(tour => Improver.Oriented(FirstRoutes.Divide([.. tour], _drones))).MinBy(Improver.CostOf)!;
     }
 
-    /// <summary>Two drones cannot be at a split together, so both parts end a little before it. What a drone sees
-    /// ahead of itself covers that.</summary>
+    /// <summary>
+    /// Builds the survey from routes. Two drones cannot be at a split point together, so both parts stop a little short
+    /// of it; the sensor's footprint covers the gap.
+    /// </summary>
     private Survey SurveyOf(List<Strip>[] routes)
     {
         const double Separations = 0.75, Swaths = 0.125;

@@ -6,16 +6,20 @@ using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Surveys;
 
-/// <summary>Poses a survey to the route search of fleets. Each piece of a strip is a visit in the direction that it
-/// has, so a trip leads from the end of one piece to the start of the next.</summary>
-/// <remarks>A place's x is the number of a piece, or behind those that of a drone. A vehicle's pace only tells its type
-/// from others, and a trip's length is its milliseconds.</remarks>
+/// <summary>
+/// Translates a survey into a vehicle routing problem for <see cref="RouteSearch"/>. Each piece of a strip is a visit
+/// with a fixed direction, so a trip leads from the end of one piece to the start of the next.
+/// </summary>
+/// <remarks>
+/// The encoding: a place's x is the index of a piece, or the count of pieces plus the index of a drone. A vehicle's
+/// pace only identifies its type, and a trip's length is its time in milliseconds.
+/// </remarks>
 internal sealed class SurveyRouting(IReadOnlyList<SurveyTimes> drones, List<Strip>[] routes, double speed)
     : ITravelModel
 {
     private const long MicrosPerMilli = 1000;
 
-    /// <summary>A second until the last drone is back counts as much as so many milliseconds of any flight.</summary>
+    /// <summary>The cost of one second of makespan, in milliseconds of any drone's flight.</summary>
     private const double MakespanPrice = 30_000;
 
     /// <summary>A year, in microseconds.</summary>

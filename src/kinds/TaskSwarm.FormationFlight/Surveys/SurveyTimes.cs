@@ -7,11 +7,13 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Surveys;
 
-/// <summary>The seconds that a drone takes for the parts of a survey, quickly enough for a table of all ways.</summary>
+/// <summary>
+/// Estimates a drone's flight times, in seconds, for the parts of a survey; fast enough to tabulate all transfers.
+/// </summary>
 /// <param name="plan">The plan as the drone sees it.</param>
 /// <param name="search">How its strips are flown.</param>
-/// <param name="start">Where the drone is before it.</param>
-/// <param name="home">The place above which it ends; null for its last strip.</param>
+/// <param name="start">Where the drone is before the survey.</param>
+/// <param name="home">The place above which the drone ends; null if it ends at its last strip.</param>
 internal sealed class SurveyTimes(FlightPlan plan, SearchSection search, Vec3 start, Vec3? home)
 {
     /// <summary>From the end of a task to the award of the next, s.</summary>
@@ -38,7 +40,7 @@ internal sealed class SurveyTimes(FlightPlan plan, SearchSection search, Vec3 st
 
     public SurveyEnergy Energy => field ??= new SurveyEnergy(this);
 
-    /// <summary>In how many seconds it is at the start.</summary>
+    /// <summary>The seconds until the drone is at <see cref="Start"/>.</summary>
     public double Delay { get; init; }
 
     private (Vec3 Centre, double Radius, Vec3[] Corners)[] Zones => field ??=
@@ -61,7 +63,10 @@ internal sealed class SurveyTimes(FlightPlan plan, SearchSection search, Vec3 st
 
     public double HomeFrom(Vec3 place) => home is { } pad ? Between(place, pad with { Z = place.Z }) : 0;
 
-    /// <summary>What a piece adds to a route that ends at a place; it may continue a strip without a stop.</summary>
+    /// <summary>
+    /// The seconds that a piece adds to a route that ends at a place. A piece that begins there is flown without a
+    /// stop.
+    /// </summary>
     public double Through(Vec3 from, Strip piece) => from == piece.From
         ? piece.Length / EnergyBudget.SpeedAlong(plan, piece.Direction, search.Speed)
         : Between(from, piece.From) + Along(piece);
@@ -86,10 +91,12 @@ internal sealed class SurveyTimes(FlightPlan plan, SearchSection search, Vec3 st
         return [.. best.MinBy(whole => Rounded(whole.Seconds + HomeFrom(whole.End))).Flown.Reverse()];
     }
 
-    /// <summary>Equal times stay equal if a scenario is turned or moved.</summary>
+    /// <summary>Rounds to 0.1 s, so that equal times stay equal if a scenario is rotated or shifted.</summary>
     public static double Rounded(double seconds) => Math.Round(seconds, 1);
 
-    /// <summary>How much longer the way round each zone that a line crosses is, past its farthest corner, m.</summary>
+    /// <summary>
+    /// The extra distance to fly round the no-fly zones that a line crosses, each by its farthest corner, m.
+    /// </summary>
     private double DetourOf(Vec3 from, Vec3 to)
     {
         from = VectorMath.Horizontal(from);

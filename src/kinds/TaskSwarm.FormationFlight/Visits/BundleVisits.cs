@@ -8,11 +8,13 @@ using TaskSwarm.Routing.Lots;
 
 namespace TaskSwarm.FormationFlight.Visits;
 
-/// <summary>An auction or a consensus on the points without a holder. Its awards are final.</summary>
+/// <summary>Allocates the points without a holder by a bundle auction or by consensus. The awards are final.</summary>
 internal sealed class BundleVisits : VisitSession
 {
-    /// <summary>An auction closes after so many round trips, so that its first winners can set out. The next goes on
-    /// with the rest. A consensus cannot be divided so.</summary>
+    /// <summary>
+    /// An auction closes after this many round trips, so that its first winners can set out; the next auction sells the
+    /// rest. A consensus cannot be split in this way.
+    /// </summary>
     private const int StepsOfAuction = 40;
 
     private static readonly SimDuration LongestConsensus = SimDuration.FromMillis(60_000);
@@ -26,7 +28,7 @@ internal sealed class BundleVisits : VisitSession
 
     protected override Market Market => _market;
 
-    /// <summary>What is left when it has sold anything goes into the next session.</summary>
+    /// <summary>True only if no point was sold; otherwise the unsold points go into the next session.</summary>
     protected override bool HasOfferedAll => _market.Allotment.Open.Count == _market.Allotment.Tasks.Count;
 
     public override void OnDroneFree(AgentContext context, bool isBack)

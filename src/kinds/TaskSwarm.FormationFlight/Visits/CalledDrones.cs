@@ -3,15 +3,20 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Visits;
 
-/// <summary>Chooses whom to call for a point. Calling all of a large fleet for each would take messages by the product
-/// of the two numbers.</summary>
+/// <summary>
+/// Chooses which drones are asked to bid for a point. Asking all of a large fleet would take drones times points
+/// messages.
+/// </summary>
 internal static class CalledDrones
 {
-    /// <summary>The drones that are called in a large fleet; up to half of them for the points that they hold.
+    /// <summary>
+    /// How many drones are asked in a large fleet; up to half of them because they hold nearby points.
     /// </summary>
     public const int Most = 8;
 
-    /// <summary>Those that hold the nearest points, and those that could be there first; ascending.</summary>
+    /// <summary>
+    /// The drones that hold the nearest points, and the drones that could arrive first, by ascending number.
+    /// </summary>
     /// <param name="able">The drones that may be called, ascending.</param>
     /// <param name="holders">The holder of each point around it, nearest first.</param>
     /// <param name="secondsOf">About how long a drone needs for its own points, and for the way to this one.</param>
@@ -23,11 +28,13 @@ internal static class CalledDrones
         ];
 }
 
-/// <summary>Points are called for by this key: the urgent ones, then those that are due soon, then the far ones. Near
-/// points then lie on the way to those.</summary>
+/// <summary>
+/// The order in which points are offered: higher priority first, then earlier due time, then farther away. Near points
+/// then lie on the way to far ones.
+/// </summary>
 internal readonly record struct CallKey(int Urgency, SimTime Due, double Nearness, int Point) : IComparable<CallKey>
 {
-    /// <summary>That of a point, for drones that set out from some places.</summary>
+    /// <summary>The key of a point, for drones that set out from the given places.</summary>
     public static CallKey Of(VisitLeg leg, int index, IEnumerable<Vec3> drones)
     {
         VisitPoint point = leg.Points[index];

@@ -13,13 +13,14 @@ namespace TaskSwarm.FormationFlight.Visits;
 /// </summary>
 internal sealed class CentralVisits : VisitSession
 {
-    /// <summary>The rounds of the station's own search: for the first plan and new points, and for a free drone.
+    /// <summary>
+    /// The rounds of the station's own search: when points are unassigned, and when a drone has merely become free.
     /// </summary>
     private const int Rounds = 100, RoundsForFreeDrone = 10;
 
     private readonly CentralMarket _market;
 
-    /// <summary>Null for the station's own search.</summary>
+    /// <summary>The strategy's allocator; null if the station's own search plans.</summary>
     private readonly IAllocator? _allocator;
     private bool _isDue;
     private bool _isPlanned;

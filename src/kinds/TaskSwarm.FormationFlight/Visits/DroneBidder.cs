@@ -9,8 +9,10 @@ using TaskSwarm.Routing.Lots;
 
 namespace TaskSwarm.FormationFlight.Visits;
 
-/// <summary>A drone's side of the station's sessions. It bids on a draft of its route, from where it will be when the
-/// session takes effect. The points that it begins until then are not on offer.</summary>
+/// <summary>
+/// A drone's side of the station's allocation sessions. It bids on a draft of its route, from where it will be when the
+/// session takes effect. Points that it will begin before then are not offered.
+/// </summary>
 internal sealed class DroneBidder : IStrategyPart
 {
     private readonly FlightPlan _plan;
@@ -24,7 +26,7 @@ internal sealed class DroneBidder : IStrategyPart
     private RoundStep _lastAt;
     private RoundReply? _lastAnswer;
 
-    /// <summary>Whether it takes part in that session.</summary>
+    /// <summary>Whether the drone takes part in the current session.</summary>
     private bool _isOpen;
     private double _factor;
 
@@ -46,12 +48,14 @@ internal sealed class DroneBidder : IStrategyPart
 
     private VisitRoute Draft => (VisitRoute)_lots.Plan;
 
-    /// <summary>A checkpoint may lack steps of the session.</summary>
+    /// <summary>Leaves the current session, since the restored checkpoint may lack some of its steps.</summary>
     public void OnRestart() => _isOpen = false;
 
     public void Hear(BeliefsShared shared) => _consensus.Hear(shared);
 
-    /// <summary>Answers a call. The last one gets the same answer again, an older one none.</summary>
+    /// <summary>
+    /// Answers a session call. A repeat of the last call gets the same answer again; older calls are ignored.
+    /// </summary>
     public void Answer(AgentContext context, IParticipantHost drone, AgentId station, SessionCall message)
     {
         (SessionId session, RoundCall call) = message;
@@ -75,8 +79,10 @@ internal sealed class DroneBidder : IStrategyPart
         }
     }
 
-    /// <summary>Bids for all points would mostly be lost, after much computing. What is left goes into the next
-    /// session.</summary>
+    /// <summary>
+    /// Creates the consensus state with a limit on the bundle size, since bids for all points would take long and
+    /// mostly lose. Unsold points go into the next session.
+    /// </summary>
     private static IBundleConsensus BeliefsOf(FlightPlan plan, AgentId self, int points)
     {
         const int LeastLimit = 20, Shares = 3;
@@ -108,7 +114,8 @@ internal sealed class DroneBidder : IStrategyPart
                select (point, reason),
         ];
 
-        // A central plan does not know where a point that is not on offer would be among the others.
+        // For a central plan, fix the route up to the last point that is not offered: the planner cannot place that
+        // point among the others.
         IReadOnlyList<int> waiting = _route.DraftOn(now).Points;
         int least = _plan.Visits.IsCentral ? waiting.Index().Where(one => !call.Held.Contains(one.Item))
             .Select(static one => one.Index + 1).LastOrDefault() : 0;
@@ -118,7 +125,7 @@ internal sealed class DroneBidder : IStrategyPart
         _terms.Begin(leg.Number, start, _session.Began, now);
         _terms.Excluded.UnionWith([.. now.Excluded, .. _fixed, .. refused.Select(static one => one.Point)]);
 
-        // The station may have taken a point back, and its message be on the way.
+        // The station may have taken a point back, with its message still under way.
         _terms.Excluded.UnionWith(waiting.Except(call.Held));
         _terms.IsStrict = Draft.Reset(waiting.Skip(count)).Forecast.Failure is null;
         _isOpen = _route.Absence is null && Draft.Reset(waiting.Skip(count)).Forecast.Failure is null;
@@ -146,7 +153,9 @@ internal sealed class DroneBidder : IStrategyPart
 
     private BundleTaken Taken(RoundStep at, bool fits) => new(at, fits ? _lots.Price : double.PositiveInfinity);
 
-    /// <summary>It keeps a point at which it has arrived sooner than it expected.</summary>
+    /// <summary>
+    /// Accepts the session's plan, unless that takes away a point at which the drone has arrived sooner than expected.
+    /// </summary>
     private PlanAdopted Adopt(AgentContext context, AdoptPlan call)
     {
         _adopted = [.. _fixed.Union(((VisitRoute)_lots.Close(call.Epoch)).Points)];

@@ -9,38 +9,44 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.FormationFlight.Visits;
 
-/// <summary>The points that a drone holds, in the order in which it flies them. It bids for further ones, and gives
-/// back those that no longer fit, and all that it has not begun if it falls far behind its bids.</summary>
+/// <summary>
+/// The points that a drone holds, in flying order. It bids for more points, and gives back those that no longer fit. If
+/// it falls far behind its bids, it gives back all that it has not begun.
+/// </summary>
 internal sealed class DroneRoute(
     FlightPlan plan, int number, DroneBody body, DronePilot pilot, Failsafes failsafes,
     ContractNetParticipant contracts)
 {
-    /// <summary>A drone is delayed if it will end later than it has bid by so many seconds, and by this share of the
-    /// time that it has bid.</summary>
+    /// <summary>
+    /// A drone counts as delayed if it will finish later than it bid by both this many seconds and this share of the
+    /// bid duration.
+    /// </summary>
     private const double DelaySeconds = 10, DelayShare = 0.25;
 
     private static readonly SimDuration ReviewEvery = SimDuration.FromMillis(1000);
 
     private readonly List<int> _points = [];
 
-    /// <summary>The points that it has tried in vain, and how that ended.</summary>
+    /// <summary>The points that the drone failed to visit, with the reasons.</summary>
     private readonly SortedDictionary<TaskId, string> _failed = [];
 
     /// <summary>The position of each point in the route of the last session, whose awards may be on their way.
     /// </summary>
     private readonly Dictionary<int, int> _agreed = [];
 
-    /// <summary>The points that a session is about to pass on. It begins none of them before the instant.</summary>
+    /// <summary>
+    /// The points that a session is about to reassign. The drone begins none of them before <c>Until</c>.
+    /// </summary>
     private (int[] Points, SimTime Until) _promisedAway = ([], SimTime.Zero);
 
-    /// <summary>Keeps its ways for all its terms.</summary>
+    /// <summary>The latest terms, kept so that new terms can share their cache of paths.</summary>
     [Transient]
     private RouteTerms? _lastTerms;
     private int _leg;
     private SimTime _nextReview;
     private bool _wasAway;
 
-    /// <summary>When its route last changed, and when that was then to end, s.</summary>
+    /// <summary>When the route last changed, and its forecast end at that time, s.</summary>
     private (double At, double End) _promise;
 
     public IReadOnlyList<int> Points => _points;
@@ -48,7 +54,7 @@ internal sealed class DroneRoute(
     /// <summary>The point whose stay has begun; null for none.</summary>
     public int? Begun => pilot.Visit is { HasArrived: true, Goal: TaskId goal } ? Leg.IndexOf(goal) : null;
 
-    /// <summary>Whether it takes no points, for now or for good.</summary>
+    /// <summary>Why the drone takes no points, for now or for good; null if it takes them.</summary>
     public string? Absence => failsafes switch
     {
         { HasWithdrawn: true } => failsafes.Withdrawal.Text(),
@@ -92,8 +98,11 @@ internal sealed class DroneRoute(
     public VisitRoute DraftOn(RouteTerms terms) =>
         new VisitRoute(terms).Reset(terms.Leg.Number == _leg ? _points.Skip(Begun is null ? 0 : 1) : []);
 
-    /// <summary>Why it will never visit a point; null if it may. Its battery only drains and time only passes, so a
-    /// point that it could not do next it cannot do later. But a fault that slows it may end.</summary>
+    /// <summary>
+    /// Why the drone will never visit a point; null if it may. A point that it could not do next it cannot do later
+    /// either, since the battery only drains and time only passes. The exception is a fault that slows it, which may
+    /// end.
+    /// </summary>
     public string? Objection(RouteTerms now, int index)
     {
         VisitPoint point = now.Leg.Points[index];
@@ -120,7 +129,9 @@ internal sealed class DroneRoute(
             : reason;
     }
 
-    /// <summary>Its answer to a call for a point, if it had some others too.</summary>
+    /// <summary>
+    /// The drone's bid or refusal for a point, assuming that it holds the points of <paramref name="draft"/>.
+    /// </summary>
     public BidDecision Quote(RouteTerms now, VisitRoute draft, int point)
     {
         if (Absence is string absence)
@@ -167,7 +178,8 @@ internal sealed class DroneRoute(
         return true;
     }
 
-    /// <summary>Takes the order that a session has agreed on. Its other points go last, until they are taken back.
+    /// <summary>
+    /// Adopts the order that a session agreed on. Points outside that order go last, until they are taken back.
     /// </summary>
     public void Follow(AgentContext context, VisitLeg leg, IEnumerable<int> order)
     {
@@ -186,7 +198,9 @@ internal sealed class DroneRoute(
         FollowAgreed(context);
     }
 
-    /// <summary>Leaves all its points but some alone for a while, since a session may pass them on.</summary>
+    /// <summary>
+    /// Postpones all points except <paramref name="kept"/> for a while, since a session may reassign them.
+    /// </summary>
     public void HoldBackAllBut(IReadOnlyCollection<int> kept, SimTime until)
     {
         int[] others = [.. _points.Except(kept)];
@@ -206,8 +220,10 @@ internal sealed class DroneRoute(
     /// <summary>Reports all its points as failed.</summary>
     public void GiveBackAll(AgentContext context, string reason) => GiveBack(context, [.. _points], reason);
 
-    /// <summary>Notes that it has lost the station. A point that may lie beyond the radio is not tried again.</summary>
-    /// <returns>Whether such a point has led it there.</returns>
+    /// <summary>
+    /// Notes that the drone has lost the station. If its last point may lie out of radio range, it is not tried again.
+    /// </summary>
+    /// <returns>Whether the drone's last goal was a point of its current leg.</returns>
     public bool BlamesPointForLostLink()
     {
         if (pilot.Visit.LastGoal is not TaskId goal || plan.LegOf(goal).Number != pilot.Leg?.Number)
@@ -269,7 +285,7 @@ internal sealed class DroneRoute(
         }
     }
 
-    /// <summary>Gives back what it can no longer do as it has bid.</summary>
+    /// <summary>Gives back the points that the drone can no longer do as it bid.</summary>
     public void Review(AgentContext context)
     {
         if (_points.Count == 0)
@@ -280,7 +296,7 @@ internal sealed class DroneRoute(
         // A fork may have taken a skill away.
         GiveBack(context, [.. _points.Where(LacksSkillFor)], PointRefusals.NoSkill);
 
-        // A stop for a battery that its bid has missed is no reason to bid again: it would bid the same.
+        // Accept the delay of an unforeseen battery stop: giving points back would only produce the same bids.
         if (failsafes.Battery.IsAway && !_wasAway)
         {
             Promise(context);
@@ -295,7 +311,7 @@ internal sealed class DroneRoute(
             GiveBack(context, [draft.Points[position]], PointRefusals.NoRoom);
         }
 
-        // Another drone would not be at a near goal sooner, and might meet what holds this one up.
+        // Keep a point that is close: another drone would be no sooner, and might meet the same obstruction.
         double delay = draft.Forecast.End - _promise.End;
         bool keepsGoal = Begun is null && draft.Points is [int goal, ..] && pilot.Visit.Goal is not null
             && terms.WayBetween(null, goal).Seconds < DelaySeconds;
@@ -328,8 +344,10 @@ internal sealed class DroneRoute(
         Promise(context);
     }
 
-    /// <summary>Called when its route has changed by an award. A route with points that are yet to be taken back may
-    /// be too long, so it is reviewed only later.</summary>
+    /// <summary>
+    /// Records the forecast end after the route has changed. The review comes later, since the route may still hold
+    /// points that are about to be taken back.
+    /// </summary>
     private void Promise(AgentContext context)
     {
         if (_points.Count == 0)
@@ -371,7 +389,9 @@ internal sealed class DroneRoute(
         }
     }
 
-    /// <summary>A drone on the ground waits there until it has to leave, and one with pads may need a battery first.
+    /// <summary>
+    /// Starts the flight to a point. A drone on the ground waits there until it must leave, and with pads it may fetch
+    /// a battery first.
     /// </summary>
     private void SetOut(AgentContext context, int point)
     {

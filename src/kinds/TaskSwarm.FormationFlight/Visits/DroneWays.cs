@@ -8,7 +8,7 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Visits;
 
-/// <summary>What a way takes of a drone, from rest to rest. All is infinite if there is none.</summary>
+/// <summary>The time, energy and length of a flight from rest to rest; all infinite if there is no path.</summary>
 internal readonly record struct Way(double Seconds, double Joules, double Metres)
 {
     public static readonly Way None = new(double.PositiveInfinity, double.PositiveInfinity, double.PositiveInfinity);
@@ -17,8 +17,10 @@ internal readonly record struct Way(double Seconds, double Joules, double Metres
         new(one.Seconds + other.Seconds, one.Joules + other.Joules, one.Metres + other.Metres);
 }
 
-/// <summary>A drone's ways in a visit at one speed, in the mean wind and round hazards. It only caches, so it is no
-/// part of any state.</summary>
+/// <summary>
+/// Computes and caches the costs of a drone's flights in a visit leg, at one speed, in the mean wind and round hazards.
+/// It is only a cache, so it is not part of any stored state.
+/// </summary>
 /// <param name="plan">The plan as the drone sees it.</param>
 /// <param name="drone">Its number.</param>
 /// <param name="leg">The visit.</param>
@@ -43,16 +45,18 @@ internal sealed class DroneWays(FlightPlan plan, int drone, VisitLeg leg, double
 
     public double HoverWatts { get; } = EnergyBudget.ForHover(plan, 1);
 
-    /// <summary>Where a landing at home follows the visit; else null.</summary>
+    /// <summary>The drone's home pad, if a landing at home follows the visit; else null.</summary>
     public Vec3? HomePad { get; } = leg.EndsAtHome(plan) ? plan.Airspace.Terrain.Below(plan.Pads[drone]) : null;
 
     /// <summary>The height from which a drone sets off after it has left the ground, m.</summary>
     private double TakeOffHeight => plan.Ideal ? 0 : (plan.HasPads ? Lander.SafeHeight : TakeOff.Height) * plan.Scale;
 
-    /// <summary>What stands for a pad among the indices of points.</summary>
+    /// <summary>
+    /// Encodes a pad's number as a negative index, so that it can be passed in place of a point's index.
+    /// </summary>
     public static int PlaceOfPad(int pad) => ~pad;
 
-    /// <summary>From a point, or from above a pad, to another such place.</summary>
+    /// <summary>The flight between two places, each a point or the position above a pad.</summary>
     public Way Between(int from, int to)
     {
         if (_between.TryGetValue((from, to), out Way way))
@@ -70,7 +74,9 @@ internal sealed class DroneWays(FlightPlan plan, int drone, VisitLeg leg, double
         return way;
     }
 
-    /// <summary>From the ground, or from any motion, to a point or to above a pad.</summary>
+    /// <summary>
+    /// The flight from a drone's state, on the ground or in motion, to a point or the position above a pad.
+    /// </summary>
     public Way From(in DroneStart start, int to)
     {
         Vec3 goal = PlaceOf(to);
@@ -86,7 +92,7 @@ internal sealed class DroneWays(FlightPlan plan, int drone, VisitLeg leg, double
         return Along(from, corners) + Climb(climb) + Hover(-SecondsGained(corners[0] - from, velocity));
     }
 
-    /// <summary>What it needs and takes to leave the visit after a point.</summary>
+    /// <summary>The cost of leaving the visit leg from a point, and the energy needed for that.</summary>
     public Exit ExitFrom(int point)
     {
         if (!_exits.TryGetValue(point, out Exit exit))
@@ -112,7 +118,9 @@ internal sealed class DroneWays(FlightPlan plan, int drone, VisitLeg leg, double
         return level + Descent(above.Z - pad.Z);
     }
 
-    /// <summary>From above a pad, down for a fresh battery with some joules left, and up again.</summary>
+    /// <summary>
+    /// The seconds to descend to a pad with <paramref name="joules"/> left, get a fresh battery, and climb again.
+    /// </summary>
     public double SecondsOfStop(int pad, double joules) =>
         Descent(TakeOffHeight).Seconds + SecondsOfService(pad, joules) + Climb(TakeOffHeight).Seconds;
 
@@ -184,7 +192,8 @@ internal sealed class DroneWays(FlightPlan plan, int drone, VisitLeg leg, double
         return way;
     }
 
-    /// <summary>By how much a straight way is quicker for a drone that moves already; negative if it must turn back.
+    /// <summary>
+    /// The seconds that an initial velocity saves on a straight flight; negative if the drone must turn back.
     /// </summary>
     private double SecondsGained(Vec3 line, Vec3 velocity)
     {

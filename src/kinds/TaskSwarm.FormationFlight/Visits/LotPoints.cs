@@ -15,10 +15,12 @@ internal sealed class LotPoints(FlightPlan plan) : ILotTasks
 
     public ReadOnlySpan<int> Around(int task, RandomStream random) => Leg.Map.Around(task);
 
-    /// <summary>All points take about as much room, so these are the neighbours of any.</summary>
+    /// <summary>
+    /// Points of a similar size. All points take about equal room in a route, so these are a random point's neighbours.
+    /// </summary>
     public ReadOnlySpan<int> Alike(int task, RandomStream random) => Leg.Map.Around(random.NextInt(Leg.Points.Count));
 
-    /// <summary>At random, or the farthest or the nearest first.</summary>
+    /// <summary>Orders points at random, or by distance from the station, farthest or nearest first.</summary>
     public void Sort(Span<int> tasks, RandomStream random)
     {
         random.Shuffle(tasks);

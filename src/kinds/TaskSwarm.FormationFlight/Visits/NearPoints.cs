@@ -7,18 +7,22 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Visits;
 
-/// <summary>Has points that are too near for two drones visited one after the other, by the positions that drones
-/// broadcast anyway. The drone that is nearest to a point goes first, so no two wait for each other.</summary>
+/// <summary>
+/// Makes drones take turns at points that are too close together for two drones, using only the positions that they
+/// broadcast anyway. The drone nearest to a point goes first, so there is no deadlock.
+/// </summary>
 internal sealed class NearPoints(FlightPlan plan)
 {
-    /// <summary>A drone waits so many times the comfortable distance from its point.</summary>
+    /// <summary>A waiting drone keeps this many times the guard's comfort distance from its point.</summary>
     private const double Standoff = 2.2;
 
-    /// <summary>A drone that is slower, m/s, is not on its way to a point.</summary>
+    /// <summary>A drone that approaches a point more slowly than this is taken not to be flying to it, m/s.</summary>
     private const double Approaching = 0.3;
 
-    /// <summary>It waits for one drone for so much longer than the longest stay around, s. That one may be at a point
-    /// only by chance.</summary>
+    /// <summary>
+    /// The wait for another drone ends this long after the longest nearby stay, s. That drone may be at a point only by
+    /// chance.
+    /// </summary>
     private const double PatienceSeconds = 30;
     private const int Directions = 12;
 
@@ -75,7 +79,8 @@ internal sealed class NearPoints(FlightPlan plan)
         return (context.Now - _awaited.Since).Seconds <= longest + PatienceSeconds;
     }
 
-    /// <summary>How far a drone is from a point that is too near; infinite unless it is at one or on its way there.
+    /// <summary>
+    /// Another drone's distance from the goal or a conflicting point; infinite unless it is at or approaching one.
     /// </summary>
     private double MetresToNeighbour(Contact other)
     {

@@ -22,14 +22,15 @@ internal sealed class PointBook(FlightPlan plan, Fleet fleet)
 
     public VisitLeg Leg => (VisitLeg)plan.Legs[LegNumber];
 
-    /// <summary>The points that nobody has taken when they were last offered.</summary>
+    /// <summary>The points that nobody took when they were last offered.</summary>
     public SortedSet<int> PutOff { get; } = [];
 
-    /// <summary>The points that are to be offered, the first first; without those that a silent drone may be at.
+    /// <summary>
+    /// The points to offer, in the order of <see cref="CallKey"/>, except those at which a silent drone may be.
     /// </summary>
     public IEnumerable<int> Waiting => _queue.Select(static key => key.Point).Where(IsClear);
 
-    /// <summary>Those and the ones that were put off.</summary>
+    /// <summary>The waiting points and the postponed ones.</summary>
     public IEnumerable<int> Open => Waiting.Concat(PutOff.Where(IsClear));
 
     public IReadOnlyDictionary<int, AgentId> Holders => _holders;
@@ -82,7 +83,7 @@ internal sealed class PointBook(FlightPlan plan, Fleet fleet)
         _refusals.Remove(point);
     }
 
-    /// <summary>Takes a point from its holder or out of its list, as for a call.</summary>
+    /// <summary>Removes a point from its holder, the queue or the postponed points.</summary>
     public void Take(int point)
     {
         PutOff.Remove(point);

@@ -5,20 +5,22 @@ using TaskSwarm.Kernel.Negotiation;
 
 namespace TaskSwarm.FormationFlight.Visits;
 
-/// <summary>Calls for bids on the waiting points. No drone is in two calls at once, so each bid knows the awards
-/// before it: a small fleet gets one call after the other, and a large one many side by side.</summary>
+/// <summary>
+/// Calls for bids on the waiting points. No drone is in two calls at once, so each bid reflects all earlier awards. A
+/// small fleet gets one call at a time, and a large fleet many in parallel.
+/// </summary>
 internal sealed class PointCalls(FlightPlan plan, Fleet fleet, ContractNetInitiator contracts, PointBook book)
 {
     private const int MaxPassed = 4;
 
-    /// <summary>What the station takes the way between two points for, s.</summary>
+    /// <summary>The flight time that the station assumes between two points, s.</summary>
     private const double UsualWaySeconds = 8;
 
     /// <summary>The drones that are called for each point whose call is pending.</summary>
     private readonly SortedDictionary<int, AgentId[]> _pending = [];
     private readonly SortedSet<AgentId> _called = [];
 
-    /// <summary>The points whose last call has had no winner. The next goes to all.</summary>
+    /// <summary>The points whose last call had no winner. Their next call goes to all drones.</summary>
     private readonly SortedSet<int> _unsold = [];
 
     public bool IsCalling => _pending.Count > 0;
@@ -37,7 +39,9 @@ internal sealed class PointCalls(FlightPlan plan, Fleet fleet, ContractNetInitia
         _unsold.UnionWith(isPutOff ? [point] : []);
     }
 
-    /// <summary>A point whose drones are in other calls lets the next few go first.</summary>
+    /// <summary>
+    /// Starts calls for the waiting points. A point whose bidders are in other calls lets the next few points go first.
+    /// </summary>
     public void CallForWaiting(AgentContext context)
     {
         bool isSmall = plan.DronesOf(book.Leg).Count <= FlightPlanner.MaxCalled;
@@ -48,7 +52,7 @@ internal sealed class PointCalls(FlightPlan plan, Fleet fleet, ContractNetInitia
             AgentId[] bidders = BiddersFor(point);
             if (_called.Overlaps(bidders))
             {
-                // A call to all would never get its turn.
+                // Let nothing overtake a call to all drones, or it would never get its turn.
                 passed = _unsold.Contains(point) ? MaxPassed : passed + 1;
                 continue;
             }

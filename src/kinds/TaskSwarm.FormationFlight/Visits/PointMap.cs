@@ -6,8 +6,10 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Visits;
 
-/// <summary>Which points of a leg are neighbours, and the ways between them round hazards. Any drone could work that
-/// out from its map, so all share it.</summary>
+/// <summary>
+/// Caches which points of a leg are neighbours, and the paths between them round hazards. Any drone could compute that
+/// from its own map, so all share one instance.
+/// </summary>
 /// <remarks>Threads may race for an entry; each writes a complete one, and all write the same.</remarks>
 [Immutable]
 internal sealed class PointMap(IReadOnlyList<Vec3> places, Airspace airspace)
@@ -20,14 +22,14 @@ internal sealed class PointMap(IReadOnlyList<Vec3> places, Airspace airspace)
     private readonly ConcurrentDictionary<(Vec3 From, Vec3 To), Vec3[]?> _detours = [];
     private int _planned;
 
-    /// <summary>The points around one, nearest first; that is the point itself.</summary>
+    /// <summary>The points nearest to a point, nearest first, starting with the point itself.</summary>
     public int[] Around(int point) =>
         _neighbours[point] ??= [.. _tree.Nearest(places[point]).Take(MaxNeighbours).Select(near => near.Point)];
 
     /// <summary>The point that is nearest to a place, with its distance, m.</summary>
     public (int Point, double Distance) NearestTo(Vec3 place) => _tree.Nearest(place).First();
 
-    /// <summary>The other points at which a drone would push one at this point away.</summary>
+    /// <summary>The other points so close to this one that two drones at them would push each other away.</summary>
     public int[] TooNear(int point, GuardParameters? guard) => guard is null ? [] : Array.FindAll(
         Around(point), other => other != point && guard.Flatten(places[other] - places[point]).Length < guard.Comfort);
 

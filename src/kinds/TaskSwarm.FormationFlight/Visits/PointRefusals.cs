@@ -13,20 +13,20 @@ internal static class PointRefusals
     public const string NoSkill = "lacks a skill";
     public const string OutOfRange = "out of radio range";
 
-    /// <summary>It has tried, and lost the link on the way.</summary>
+    /// <summary>The drone tried to get there, and lost the link on the way.</summary>
     public const string LostLink = "the radio link broke off on the way";
 
-    // These hold only for now.
+    // The following refusals are temporary.
     public const string TooEarly = "too little battery to wait for its release";
     public const string NoRoom = "does not fit into its route";
     public const string Delayed = "is delayed";
 
-    /// <summary>Whether a drone that says so will never take the point.</summary>
+    /// <summary>Whether a drone that gives this reason will never take the point.</summary>
     public static bool IsFinal(string reason) =>
         reason is TooFar or TooLong or TooLate or NoWay or NoSkill or OutOfRange or PadRange.Beyond
         || IsFailure(reason);
 
-    /// <summary>Whether it has tried to get there.</summary>
+    /// <summary>Whether the reason means that the drone tried to get there and failed.</summary>
     public static bool IsFailure(string reason) => reason is LostLink or Searcher.Unreachable;
 
     /// <summary>A refusal with the constraint that explanations name.</summary>

@@ -8,14 +8,16 @@ using TaskSwarm.Routing.Lots;
 
 namespace TaskSwarm.FormationFlight.Visits;
 
-/// <summary>The contract net's re-auction: after calls, and when a drone is free, the drones auction lots of the
-/// points that they hold. It holds none under the rule <c>plain</c>.</summary>
+/// <summary>
+/// The contract net's re-auction: after calls for bids, and when a drone becomes free, the drones auction lots of the
+/// points that they hold. Under the rule <c>plain</c> there are no re-auctions.
+/// </summary>
 internal sealed class ReauctionedVisits : VisitSession
 {
     /// <summary>Drones get new routes only if that saves this share of their price.</summary>
     private const double LeastGain = 0.002;
 
-    /// <summary>A drone that is free begins a session at most this often.</summary>
+    /// <summary>The least time between sessions that are started because a drone is free.</summary>
     private static readonly SimDuration Rest = SimDuration.FromMillis(2000);
 
     private readonly LotAuction _auction;
@@ -23,7 +25,10 @@ internal sealed class ReauctionedVisits : VisitSession
     private Step _next;
     private (double Price, int[] Open) _before = (0, []);
 
-    /// <summary>The points that calls have awarded since the last session, and before the present ones.</summary>
+    /// <summary>
+    /// How many points calls have awarded since the last session. The next field counts the new points that the current
+    /// sessions are for.
+    /// </summary>
     private int _awarded;
     private int _fresh;
 
@@ -109,7 +114,7 @@ internal sealed class ReauctionedVisits : VisitSession
         && (!_auction.Allotment.BestOpen.SequenceEqual(_before.Open)
             || _auction.Allotment.BestPrice < _before.Price - (LeastGain * Math.Abs(_before.Price)));
 
-    /// <summary>A session ends early when a point waits for its call.</summary>
+    /// <summary>Whether to hold another round. A session ends early if a point is waiting for its call.</summary>
     private bool HasTimeForRound(SimTime now) => _auction.Counts.Rounds < _rounds!.Rounds
         && (_auction.Counts.Rounds == 0 || now < _rounds.Until) && !Book.Waiting.Any();
 }

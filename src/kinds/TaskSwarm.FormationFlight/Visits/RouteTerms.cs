@@ -25,10 +25,10 @@ internal readonly record struct DroneStart(SimTime At, Vec3 Place, bool IsAirbor
 
 /// <summary>What a drone expects of a route.</summary>
 /// <param name="End">When its last stay ends, s.</param>
-/// <param name="Done">When it is home, if a landing there follows; else the same.</param>
+/// <param name="Done">When the drone is home, if a landing there follows; else equal to <paramref name="End"/>.</param>
 /// <param name="Joules">What its battery holds after the last stay.</param>
 /// <param name="Metres">The length of all its ways.</param>
-/// <param name="Penalty">What the times of its points and the length of its stays add to the objective.</param>
+/// <param name="Penalty">The objective's terms for response time, tardiness, priorities and load imbalance.</param>
 internal readonly record struct RouteForecast(double End, double Done, double Joules, double Metres, double Penalty)
 {
     /// <summary>The position of the first point that it cannot do, and why; null if it can do all.</summary>
@@ -37,34 +37,39 @@ internal readonly record struct RouteForecast(double End, double Done, double Jo
     public static RouteForecast FailsAt(int position, string reason) => new() { Failure = (position, reason) };
 }
 
-/// <summary>What a drone prices its routes by: its state, its ways and the objective. This is all that a flight adds
-/// to the allocation of points.</summary>
+/// <summary>
+/// Forecasts and prices a drone's routes from its state, its flight costs and the objective. This is the only part of
+/// allocating points that is specific to flight.
+/// </summary>
 /// <param name="plan">The plan as the drone sees it.</param>
 /// <param name="drone">Its number.</param>
 internal sealed class RouteTerms(FlightPlan plan, int drone)
 {
-    /// <summary>From the arrival within the tolerance until the drone leaves, beyond the stay, s.</summary>
+    /// <summary>The time at a point beyond the stay, from arriving within the tolerance until leaving, s.</summary>
     public const double SettlingSeconds = 0.1;
 
-    /// <summary>A bid is for a route that is so many seconds early for each window.</summary>
+    /// <summary>To bid, a drone must meet each time limit with this many seconds to spare.</summary>
     public const double EarlyToBid = 1;
 
-    /// <summary>Seconds of hovering that a route must have to spare: to be kept, and to be bid for.</summary>
+    /// <summary>The battery margin, in seconds of hovering, that a route needs to be kept, and to be bid for.</summary>
     private const double SpareToKeep = 3, SpareToBid = 10;
 
-    /// <summary>Routes share the price of the makespan by this power of their ends, up to so many times the target.
-    /// Beyond that the price rises no more steeply, or no honest bid would be below that of a liar.</summary>
+    /// <summary>
+    /// A route's makespan price grows with this power of its end time, up to this multiple of the target. Beyond that
+    /// it grows linearly, or no honest bid would be below a lying drone's.
+    /// </summary>
     private const double MakespanPower = 8, MaxOverTarget = 1.3;
 
-    /// <summary>What each second of any route costs, as a share of the makespan's weight, and at least of the
-    /// greatest weight.</summary>
+    /// <summary>
+    /// The price of each second of a route, as a share of the makespan's weight, or without that of the greatest
+    /// weight.
+    /// </summary>
     private const double ShareOfMakespan = 0.05, LeastShare = 1e-3;
 
-    /// <summary>A second for which a point waits behind a less urgent one counts as so many of the objective's.
-    /// </summary>
+    /// <summary>The penalty factor for each second that a point waits behind a less urgent point.</summary>
     private const double Overtaken = 10;
 
-    /// <summary>Share of a fresh battery that is left above the pad.</summary>
+    /// <summary>The share of a fresh battery that is left after the climb from the pad.</summary>
     private const double Fresh = 0.97;
 
     [Transient]
@@ -79,11 +84,13 @@ internal sealed class RouteTerms(FlightPlan plan, int drone)
     /// <summary>The instant from which a price counts the makespan.</summary>
     public SimTime Origin { get; private set; }
 
-    /// <summary>The seconds after <see cref="Origin"/> by which routes share out the makespan. While this is 0, a bid
-    /// has the drone's whole time, so that the earliest finish wins (Lagoudakis et al., RSS 2005).</summary>
+    /// <summary>
+    /// The reference duration for a route's makespan price, in seconds after <see cref="Origin"/>. While this is 0, a
+    /// bid includes the drone's whole route time, so that the earliest finish wins (Lagoudakis et al., RSS 2005).
+    /// </summary>
     public double Target { get; set; }
 
-    /// <summary>Whether routes need the margins of a bid.</summary>
+    /// <summary>Whether routes must keep the larger time and battery margins of a bid.</summary>
     public bool IsStrict { get; set; }
 
     /// <summary>The points that it neither takes nor offers, though it may be able to.</summary>
@@ -97,7 +104,7 @@ internal sealed class RouteTerms(FlightPlan plan, int drone)
         ? known
         : _ways = new DroneWays(plan, drone, Leg, Start.SpeedFactor);
 
-    /// <summary>The target for routes that are done after so many seconds.</summary>
+    /// <summary>The <see cref="Target"/> for routes with the given durations, s: their power mean.</summary>
     public static double TargetFor(IReadOnlyCollection<double> seconds) => Math.Max(
         1, StableMath.Pow(seconds.Select(Power).DefaultIfEmpty().Average(), 1 / MakespanPower));
 
@@ -122,7 +129,9 @@ internal sealed class RouteTerms(FlightPlan plan, int drone)
     /// <summary>Whether it has the skills for a point, and has not excluded it.</summary>
     public bool MayTake(int point) => Leg.Points[point].LackOf(plan.TypeOf(drone)) is null && !Excluded.Contains(point);
 
-    /// <summary>From a point, or from the start if that is null, to a point or to above a pad.</summary>
+    /// <summary>
+    /// The flight from a point, or from the start if that is null, to a point or the position above a pad.
+    /// </summary>
     public Way WayBetween(int? from, int to)
     {
         if (from is int point)
@@ -150,8 +159,10 @@ internal sealed class RouteTerms(FlightPlan plan, int drone)
         return Start.IsAirborne ? Ways.Home(Start.Place) : default;
     }
 
-    /// <summary>Flies a route in thought. With pads, the drone stops on one whenever its battery would not last for
-    /// the next point, as <see cref="BatteryKeeper"/> has it do.</summary>
+    /// <summary>
+    /// Simulates a route. With pads, the drone stops at one whenever its battery would not last for the next point, as
+    /// <see cref="BatteryKeeper"/> does in flight.
+    /// </summary>
     public RouteForecast Forecast(ReadOnlySpan<int> route)
     {
         DroneWays ways = Ways;
@@ -198,7 +209,7 @@ internal sealed class RouteTerms(FlightPlan plan, int drone)
             + (weights.Makespan * ShareOfEnd(seconds));
     }
 
-    /// <summary>What the time that a route takes already adds to a bid for a further point.</summary>
+    /// <summary>The amount that a route's current duration adds to a bid for one more point.</summary>
     public double BacklogOf(in RouteForecast route) =>
         Target > 0 ? 0 : Leg.Objective.Makespan * (route.Done - Origin.Seconds);
 
@@ -235,8 +246,8 @@ internal sealed class RouteTerms(FlightPlan plan, int drone)
             + (weights.Tardiness * Math.Max(0, end - point.Due.Seconds)) + (Overtaken * pace * overtaken);
     }
 
-    /// <summary>Flies to a point and stays there.</summary>
-    /// <returns>Why it cannot; null if it has.</returns>
+    /// <summary>Extends the simulated flight to a point, including the stay.</summary>
+    /// <returns>Why the drone cannot visit the point; null if it can.</returns>
     private string? TryVisit(DroneWays ways, int? from, int to, ref Flight flight)
     {
         VisitPoint point = ways.Leg.Points[to];
@@ -252,7 +263,7 @@ internal sealed class RouteTerms(FlightPlan plan, int drone)
         double needed = exit.Joules + (EnergyBudget.Margin * stint);
         if (plan.HasPads && flight.Joules < needed + (EnergyBudget.Margin * way.Joules))
         {
-            // A full battery gains only from a pad that is nearer to the point.
+            // Stop only if that leaves more energy at the point: a full battery gains only from a nearer pad.
             Flight stopped = flight;
             Way onward = StopOnPad(ways, from, to, needed, ref stopped);
             if (stopped.Joules - onward.Joules > flight.Joules - way.Joules)
@@ -277,7 +288,10 @@ internal sealed class RouteTerms(FlightPlan plan, int drone)
         return isLate ? PointRefusals.TooLate : null;
     }
 
-    /// <summary>Gets a fresh battery on the pad that is most on the way, of those from which it lasts.</summary>
+    /// <summary>
+    /// Extends the simulated flight by a stop at the pad with the least detour, among those from which a fresh battery
+    /// lasts for the point.
+    /// </summary>
     /// <param name="ways">The drone's ways.</param>
     /// <param name="from">The last point; null for the start.</param>
     /// <param name="to">The next point.</param>
@@ -304,10 +318,14 @@ internal sealed class RouteTerms(FlightPlan plan, int drone)
         return ways.Between(DroneWays.PlaceOfPad(best.Pad), to);
     }
 
-    /// <summary>The seconds of the run, the joules that are left, and the metres that are flown.</summary>
+    /// <summary>
+    /// The state of a simulated flight: the time of the run (s), the energy left and the distance flown.
+    /// </summary>
     private readonly record struct Flight(double Time, double Joules, double Metres);
 
-    /// <summary>Follows the lowest priority of a route so far, and since when the drone works for it.</summary>
+    /// <summary>
+    /// Tracks the lowest priority in a route so far, and when the drone set out for the first such point.
+    /// </summary>
     private struct Urgency()
     {
         private int _lowest = int.MaxValue;

@@ -3,15 +3,17 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Visits;
 
-/// <summary>Works out where a drone that flies on will be when a session takes effect.</summary>
+/// <summary>Predicts where a drone, which keeps flying meanwhile, will be when a session takes effect.</summary>
 internal static class SessionStart
 {
-    /// <summary>A point that it reaches within so many seconds after that counts as begun.</summary>
+    /// <summary>
+    /// A point that the drone reaches within this many seconds after the session takes effect counts as begun.
+    /// </summary>
     private const double Margin = 1;
 
     /// <param name="now">Its terms from its present state.</param>
     /// <param name="route">The points that it has not begun.</param>
-    /// <param name="least">So many of them stay in any case.</param>
+    /// <param name="least">The least number of leading points that stay fixed.</param>
     /// <param name="until">When the session takes effect.</param>
     /// <returns>How many of the points it flies first, and its state after those.</returns>
     public static (int Fixed, DroneStart Start) Of(RouteTerms now, int[] route, int least, SimTime until)
@@ -41,7 +43,9 @@ internal static class SessionStart
         return (count, start.At >= until ? start : Later(now, start, route, count, until));
     }
 
-    /// <summary>Moves a start on to an instant, on the straight line to the next point if there is one.</summary>
+    /// <summary>
+    /// Advances a start state to <paramref name="until"/>, along the straight line to the next point if there is one.
+    /// </summary>
     private static DroneStart Later(RouteTerms now, DroneStart start, int[] route, int next, SimTime until)
     {
         double seconds = (until - start.At).Seconds;

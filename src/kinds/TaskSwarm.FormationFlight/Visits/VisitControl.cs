@@ -14,7 +14,7 @@ namespace TaskSwarm.FormationFlight.Visits;
 /// </summary>
 internal sealed class VisitControl : ILegControl
 {
-    /// <summary>A point is given up when so many drones have tried in vain to get there.</summary>
+    /// <summary>A point is given up when this many drones have failed to get there.</summary>
     private const int MaxFailures = 2;
 
     private readonly FlightPlan _plan;
@@ -27,7 +27,7 @@ internal sealed class VisitControl : ILegControl
     /// <summary>The points that are announced.</summary>
     private readonly SortedSet<int> _known = [];
 
-    /// <summary>The drones that took tasks at the last look, and whether each held none.</summary>
+    /// <summary>The drones that were available at the last check, and whether each held no points.</summary>
     private readonly SortedDictionary<AgentId, bool> _able = [];
     private SimTime _began;
     private bool _isRunning;
@@ -90,7 +90,7 @@ internal sealed class VisitControl : ILegControl
         return !_isRunning;
     }
 
-    /// <summary>Makes the calls and begins the session that are due. To be called after each reaction.</summary>
+    /// <summary>Starts the calls and the session that are due. Call this after each message and timer.</summary>
     public void GoOn(AgentContext context)
     {
         if (!_isRunning || !_hasChanged || _session.IsOpen)
@@ -170,7 +170,9 @@ internal sealed class VisitControl : ILegControl
 
     public void OnRestart() => _session.Abort();
 
-    /// <summary>A drone that is back, or has run out of points, may take one that was put off or that another holds.
+    /// <summary>
+    /// Offers points again when a drone returns or runs out of points: it may take a postponed point or another
+    /// drone's.
     /// </summary>
     private void WatchDrones(AgentContext context)
     {

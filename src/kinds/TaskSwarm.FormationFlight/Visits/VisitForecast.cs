@@ -8,24 +8,30 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Visits;
 
-/// <summary>A drone's part of a visit as it is foreseen before take-off.</summary>
+/// <summary>A drone's route in a visit leg, as forecast before take-off.</summary>
 /// <param name="Terms">Its terms at the start of the leg.</param>
 /// <param name="Points">Its route.</param>
-/// <param name="IsCut">Whether the strategy has planned some route of the leg that no battery lasts for.</param>
+/// <param name="IsCut">
+/// Whether some route of the leg had to be shortened, because the strategy planned more than a battery lasts for.
+/// </param>
 internal sealed record ForeseenRoute(RouteTerms Terms, IReadOnlyList<int> Points, bool IsCut)
 {
     public RouteForecast Forecast { get; } = Terms.Forecast([.. Points]);
 }
 
-/// <summary>Shares out the points of all visits before take-off, about as the strategy will without faults. It is made
-/// at first use, for the pre-flight report, and no agent knows of it.</summary>
+/// <summary>
+/// Allocates the points of all visit legs before take-off, roughly as the strategy will without faults. It is computed
+/// on first use, for the pre-flight report; agents do not use it.
+/// </summary>
 [Immutable]
 internal sealed class VisitForecast
 {
-    /// <summary>The rounds of the search; many points get fewer, so that all have about so many lots.</summary>
+    /// <summary>
+    /// The bounds on the rounds of the search, and the total of lots that the number of rounds aims for.
+    /// </summary>
     private const int MaxRounds = 30, MinRounds = 4, Lots = 3000;
 
-    /// <summary>What a formation is taken to need beyond its course and its hold, s.</summary>
+    /// <summary>The time assumed for a formation leg beyond its course and its hold, s.</summary>
     private const double FormingSeconds = 10;
 
     private readonly FlightPlan _plan;

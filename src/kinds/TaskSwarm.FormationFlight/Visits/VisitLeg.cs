@@ -29,7 +29,7 @@ internal sealed record VisitPoint(Vec3 At, SimDuration Stay)
 
     public IReadOnlyList<string> Skills { get; init; } = [];
 
-    /// <summary>No stay begins earlier.</summary>
+    /// <summary>The earliest time at which the stay may begin.</summary>
     public SimTime Opens => SimTime.Max(Known, Release);
 
     public bool HasTimes =>
@@ -45,15 +45,17 @@ internal sealed record VisitPoint(Vec3 At, SimDuration Stay)
 
 /// <summary>The drones share out some points, and each is visited by one of them.</summary>
 /// <param name="Points">The points; their indices are their numbers in a market.</param>
-/// <param name="Tasks">How many of them the run has started with. Forks have added the others.</param>
+/// <param name="Tasks">How many of the points the run started with. Forks added the others.</param>
 /// <param name="Objective">What their allocation minimises.</param>
 /// <param name="Map">Where they lie.</param>
 internal sealed record VisitLeg(
     IReadOnlyList<VisitPoint> Points, int Tasks, AllocationObjective Objective, PointMap Map)
     : MissionLeg("visit", Tasks)
 {
-    /// <summary>Added points are numbered after all planned tasks, by turns among the visits of the mission, so that
-    /// no other number changes: the first of this leg, and the step to each next.</summary>
+    /// <summary>
+    /// The task numbers for points that forks add: this leg's first, and the step to the next. They follow all planned
+    /// tasks, interleaved among the mission's visit legs, so that no other number changes.
+    /// </summary>
     public (int First, int Step) Added { get; init; } = (int.MaxValue, 1);
 
     public double Height { get; } = Points.Max(point => point.At.Z);
@@ -90,7 +92,7 @@ internal sealed record VisitLeg(
     public override int IndexOf(TaskId task) =>
         task.Number < Added.First ? base.IndexOf(task) : Tasks + ((task.Number - Added.First) / Added.Step);
 
-    /// <summary>What messages call a point.</summary>
+    /// <summary>A point's name in messages.</summary>
     public string LabelOf(int index) => Points[index].Name ?? Invariant($"point {index + 1}");
 
     /// <summary>The task of a point, in a leg that has begun at some time.</summary>

@@ -20,7 +20,7 @@ internal sealed class VisitLog(FlightPlan plan)
     private readonly SortedDictionary<int, int> _givenBack = [];
     private long _messages;
 
-    /// <summary>By their ends.</summary>
+    /// <summary>The stays in the order of their ends.</summary>
     public IEnumerable<Stay> Stays => _stays.OrderBy(static stay => stay.Until);
 
     /// <summary>A clause on the drones that have given points back, if any have.</summary>

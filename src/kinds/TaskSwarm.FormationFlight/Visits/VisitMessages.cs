@@ -8,7 +8,7 @@ using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Visits;
 
-/// <summary>A session of a market is known by its leg and the instant at which it has begun.</summary>
+/// <summary>Identifies an allocation session by its leg and its start time.</summary>
 internal readonly record struct SessionId(int Leg, SimTime Began);
 
 internal sealed record SessionCall(SessionId Session, RoundCall Call) : IUnrecordedMessage, IStrategyPart
@@ -50,11 +50,15 @@ internal sealed record PointsPriced(
 /// <summary>Sets <see cref="RouteTerms.Target"/>; the answer is the new price.</summary>
 internal sealed record SetTarget(RoundStep At, double Seconds) : RoundCall(At);
 
-/// <summary>The station's session on points has ended, and has awarded so many.</summary>
+/// <summary>
+/// A station's allocation session for points has ended, with the number of points awarded and of messages.
+/// </summary>
 internal sealed record PointsNegotiated(SimTime Began, int Awarded, long Messages) : DomainEvent;
 
-/// <summary>A drone expects to end its route so many seconds later than it has bid, and gives back the points that it
-/// has not begun.</summary>
+/// <summary>
+/// A drone expects to finish its route <paramref name="Seconds"/> later than it bid, and gives back the points that it
+/// has not begun.
+/// </summary>
 internal sealed record PointsGivenBack(int Points, double Seconds) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new(

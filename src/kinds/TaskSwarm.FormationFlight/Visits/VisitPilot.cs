@@ -8,8 +8,10 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Visits;
 
-/// <summary>Flies to a point, and stays there. The stay counts only in the ticks in which the drone takes itself to be
-/// within the tolerance, so it pauses while the drone is pushed off, is down, or flies in another mode.</summary>
+/// <summary>
+/// Flies to a point and stays there. The stay counts only in ticks in which the drone's estimated position is within
+/// the tolerance, so it pauses while the drone is pushed away, is down, or flies in another mode.
+/// </summary>
 internal sealed class VisitPilot(FlightPlan plan) : IModePilot, ITrack
 {
     private readonly Progress _progress = new(plan.Scale);
@@ -17,38 +19,40 @@ internal sealed class VisitPilot(FlightPlan plan) : IModePilot, ITrack
     private TaskId? _last;
     private Vec3 _aim;
 
-    /// <summary>Null before its arrival.</summary>
+    /// <summary>How long the drone has stayed at the point; null before it arrives.</summary>
     private SimDuration? _stayed;
 
     /// <summary>The point that it flies to or stays at; null for none.</summary>
     public TaskId? Goal { get; private set; }
 
-    /// <summary>The same, or else the one that it has had last.</summary>
+    /// <summary>The current point, or else the previous one.</summary>
     public TaskId? LastGoal => _last;
 
     public bool HasArrived => Goal is not null && _stayed is not null;
 
-    /// <summary>Null while the visit goes on.</summary>
+    /// <summary>How the visit ended; null while it continues.</summary>
     public TaskOutcome? Outcome { get; private set; }
 
     /// <summary>What is left of the stay.</summary>
     public SimDuration StayLeft => Point.Stay - (_stayed ?? SimDuration.Zero);
 
-    /// <summary>What it reports of its goal; null without one.</summary>
+    /// <summary>The current point as given in status reports; null without one.</summary>
     public StripRest? Rest => Goal is TaskId goal ? new StripRest(goal, _aim, _aim) : null;
 
     bool ITrack.MayBeContested => _stayed is null;
 
     private VisitPoint Point => plan.PointOf(_last!.Value)!;
 
-    /// <summary>The distance within which a drone takes itself to be at its point, m.</summary>
+    /// <summary>The estimated distance within which a drone counts as at its point, m.</summary>
     public static double ReachIn(FlightPlan plan) => Math.Max(plan.Control.Tolerance, 2 * plan.Gps.Noise);
 
     public Body At(double seconds) => Body.At(_aim);
 
     public Vec3? GoalAt(double seconds, DroneBody body) => _aim;
 
-    /// <summary>A drone that gets its last point again, and has not left it, goes on with its stay.</summary>
+    /// <summary>
+    /// Sets the goal. A drone that gets its previous point again, and has not left it, continues its stay.
+    /// </summary>
     public void Take(TaskId point, Vec3 position)
     {
         bool goesOn = point == _last && position.DistanceTo(Point.At) <= SlotArrivals.Hysteresis * ReachIn(plan);
@@ -61,7 +65,8 @@ internal sealed class VisitPilot(FlightPlan plan) : IModePilot, ITrack
         _near.Begin(point);
     }
 
-    /// <returns>Where a drone at a position has to go, so as to leave a neighbouring point to another; else null.
+    /// <returns>
+    /// Where the drone must move to clear a neighbouring point for another drone; null if it need not move.
     /// </returns>
     public Vec3? Drop(Vec3 position)
     {
@@ -84,7 +89,7 @@ internal sealed class VisitPilot(FlightPlan plan) : IModePilot, ITrack
             Stay(context.Now, point);
         }
 
-        // A drone that is down may restart and leave.
+        // Wait longer if a nearby drone is down, since it may restart and leave.
         bool isBlocked = body.Around.Drones.Exists(static other => other.IsDown);
         bool waits = stays || isEarly || waiting is not null || navigator.IsInTraffic(body);
         if (_progress.StalledFor(context.Now, waits ? null : Math.Max(left, navigator.WayLeft(position)))

@@ -65,8 +65,10 @@ internal sealed class VisitPlanner(ScenarioReading scenario, FlightPlan plan)
         };
     }
 
-    /// <summary>As in an assignment: due times come first, and the makespan says little about points that appear one
-    /// by one.</summary>
+    /// <summary>
+    /// The objective if the scenario gives none, as in an assignment: tardiness first, then makespan. If points appear
+    /// over time, response time replaces the makespan, which then says little.
+    /// </summary>
     private static AllocationObjective DefaultObjective(VisitPoint[] points, int planned)
     {
         bool hasDue = Array.Exists(points, point => point.Due < SimTime.Never);

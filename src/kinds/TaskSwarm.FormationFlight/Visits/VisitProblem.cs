@@ -9,20 +9,21 @@ using TaskSwarm.Routing.Lots;
 
 namespace TaskSwarm.FormationFlight.Visits;
 
-/// <summary>Some points and drones as the problem that a central strategy solves for an assignment.</summary>
+/// <summary>Translates points and drones into the assignment problem that a central strategy solves.</summary>
 /// <param name="drones">The terms of each drone, from the state that it has disclosed.</param>
 /// <param name="points">The points to plan.</param>
 /// <param name="now">The instant of planning.</param>
 internal sealed class VisitProblem(IReadOnlyList<RouteTerms> drones, IReadOnlyList<int> points, SimTime now)
 {
-    /// <summary>A plan is made again at most so often, with fewer points for the drones that cannot fly theirs.
+    /// <summary>
+    /// The most planning attempts. Each retry gives fewer points to the drones that could not fly their routes.
     /// </summary>
     private const int MaxPlans = 5;
 
     /// <summary>Times are rounded up to this, which keeps the domains of an exact model small.</summary>
     private const long StepMicros = 10_000;
 
-    /// <summary>What stands for a way that does not exist, s.</summary>
+    /// <summary>The travel time used where there is no path, s.</summary>
     private const double Impassable = 1e6;
 
     /// <summary>Whether <see cref="Solve"/> has had to cut a route that a battery would not last for.</summary>
@@ -43,8 +44,8 @@ internal sealed class VisitProblem(IReadOnlyList<RouteTerms> drones, IReadOnlyLi
 
     /// <summary>The route of each drone. A strategy knows no batteries, so each route is cut to what can be flown.
     /// </summary>
-    /// <param name="settings">Has the strategy.</param>
-    /// <param name="allocator">Its central form.</param>
+    /// <param name="settings">The settings that name the strategy.</param>
+    /// <param name="allocator">The strategy's central allocator.</param>
     /// <param name="holderOf">The index of the drone that has a point; -1 for none.</param>
     /// <param name="random">The strategy's stream.</param>
     public List<int>[] Solve(VisitSettings settings, IAllocator allocator, Func<int, int> holderOf, RandomStream random)
@@ -78,7 +79,7 @@ internal sealed class VisitProblem(IReadOnlyList<RouteTerms> drones, IReadOnlyLi
     private static bool CanDo(RouteTerms drone, int point) =>
         drone.MayTake(point) && drone.Forecast([point]).Failure is null;
 
-    /// <returns>Whether a point had to go.</returns>
+    /// <returns>Whether a point had to be removed to make the route flyable.</returns>
     private bool TryCut(RouteTerms drone, List<int> route)
     {
         int count = route.Count;

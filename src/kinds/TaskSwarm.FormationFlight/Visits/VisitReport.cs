@@ -18,7 +18,9 @@ internal sealed class VisitReport(FlightPlan plan, VisitLeg leg)
     public (double Speed, double Limit) Fastest => Routes.Where(static route => route.Points.Count > 0)
         .Select(route => (PeakOn(route), route.Terms.Ways.Plan.Model.MaxSpeed)).DefaultIfEmpty().Max();
 
-    /// <summary>The points that will be left out, but for those that the scenario was warned of; and the near ones.
+    /// <summary>
+    /// Warnings of points that will be left out, unless the scenario has warned of them already, and of points that are
+    /// too close together.
     /// </summary>
     public IEnumerable<string> Warnings()
     {
@@ -67,7 +69,9 @@ internal sealed class VisitReport(FlightPlan plan, VisitLeg leg)
         return Invariant($"{named}{more} of leg {leg.Number + 1}");
     }
 
-    /// <summary>Null if no drone has the skills.</summary>
+    /// <summary>
+    /// Why the forecast leaves a point out; null if no drone has the skills, or if it is only too early to tell.
+    /// </summary>
     private string? WhyLeftOut(int point)
     {
         if (plan.IsBeyondRadio(leg.Points[point].At))

@@ -8,18 +8,22 @@ using TaskSwarm.Routing.Lots;
 namespace TaskSwarm.FormationFlight.Visits;
 
 /// <summary>A sequence of points on which a drone bids. It bids the marginal price of the cheapest insertion.</summary>
-/// <remarks>The user's own bid is asked about each point that comes or goes. Those that go together share the saving
-/// equally, which is exact for any bid that multiplies the built-in one by a factor and adds an amount.</remarks>
+/// <remarks>
+/// A user-defined bid function is asked about each point that is added or removed. Points removed together share the
+/// saving equally, which is exact for any bid that multiplies the built-in one by a factor and adds an amount.
+/// </remarks>
 internal sealed class VisitRoute(RouteTerms terms) : IPricedPlan
 {
-    /// <summary>Only so many positions are forecast, those with the shortest detours: if just the length of a route
-    /// counts, and if the time of each point does.</summary>
+    /// <summary>
+    /// How many insertion positions are forecast, those with the shortest detours: if only a route's length counts, and
+    /// if each point's time counts.
+    /// </summary>
     private const int Positions = 3, TimedPositions = 32;
 
-    /// <summary>An improvement moves at most so many points, and turns round no longer stretch.</summary>
+    /// <summary>The most points that one improvement moves, and the longest stretch that it reverses.</summary>
     private const int MaxMoved = 100;
 
-    /// <summary>A smaller change of a price is rounding.</summary>
+    /// <summary>A smaller change of price counts as a rounding error.</summary>
     private const double Slight = 1e-9;
 
     private readonly List<int> _points = [];
@@ -112,7 +116,9 @@ internal sealed class VisitRoute(RouteTerms terms) : IPricedPlan
             new BidTerms { Metres = longer.Metres - Forecast.Metres, End = SimTime.FromSeconds(longer.Done) });
     }
 
-    /// <summary>Moves single points, and turns stretches round (2-opt), from a random place on.</summary>
+    /// <summary>
+    /// Local search: relocates single points and reverses stretches (2-opt), in a random window of a long route.
+    /// </summary>
     public void Improve(double effort, RandomStream random)
     {
         int count = _points.Count;
@@ -148,8 +154,10 @@ internal sealed class VisitRoute(RouteTerms terms) : IPricedPlan
     private double MarkupOn(int point, double bid) =>
         terms.OwnBid.MarkupOn(terms.Leg.TaskAt(point), BidDecision.Propose(bid));
 
-    /// <summary>For some points that add a price together. One that the user's bid would now refuse has the built-in
-    /// price.</summary>
+    /// <summary>
+    /// The user-defined markup on points that together add <paramref name="price"/>. A point that the user's bid
+    /// function would now refuse gets no markup.
+    /// </summary>
     private double MarkupOn(ReadOnlySpan<int> points, double price)
     {
         double sum = 0;
@@ -217,10 +225,13 @@ internal sealed class VisitRoute(RouteTerms terms) : IPricedPlan
         }
     }
 
-    /// <summary>Position -1 is the start.</summary>
+    /// <summary>The place of the point at a position of the route; position -1 is the start.</summary>
     private Vec3 PlaceAt(int position) => position < 0 ? terms.Start.Place : terms.Leg.Points[_points[position]].At;
 
-    /// <summary>The straight metres from a place to a position; behind the last, to where the route ends.</summary>
+    /// <summary>
+    /// The straight distance from a place to the point at a position, m. After the last point, it is the distance home,
+    /// or 0.
+    /// </summary>
     private double Onward(Vec3 from, int position)
     {
         if (position < _points.Count)
@@ -256,7 +267,7 @@ internal sealed class VisitRoute(RouteTerms terms) : IPricedPlan
         }
     }
 
-    /// <summary>Takes the forecast of another order of its points, if that is cheaper.</summary>
+    /// <summary>Adopts the forecast of a reordered route, if that is cheaper.</summary>
     private bool TryKeep(in RouteForecast other)
     {
         double price = terms.PriceOf(other);

@@ -8,21 +8,23 @@ namespace TaskSwarm.FormationFlight.Visits;
 /// <summary>Plans the routes of drones whose states are known, as their bids would, but without any message: for
 /// <c>rule: central</c>, and for the pre-flight report.</summary>
 /// <param name="plan">The flight.</param>
-/// <param name="drones">The terms of each drone, with one origin.</param>
+/// <param name="drones">The terms of each drone, all with the same <see cref="RouteTerms.Origin"/>.</param>
 /// <param name="random">The searcher's stream.</param>
 internal sealed class VisitSearch(FlightPlan plan, IReadOnlyList<RouteTerms> drones, RandomStream random)
 {
-    /// <summary>Drones improve their own routes after so many rounds.</summary>
+    /// <summary>Drones improve their own routes once in this many rounds.</summary>
     private const int ImproveEvery = 10;
 
-    /// <summary>The first and the last tolerance, as shares of what a point usually costs.</summary>
+    /// <summary>
+    /// The annealing temperatures of the first and the last round, as shares of a point's usual cost.
+    /// </summary>
     private const double Hot = 1, Cold = 0.02;
 
     private VisitLeg Leg => drones[0].Leg;
 
-    /// <summary>Gives each open point to its lowest bid, and then holds so many rounds of lots.</summary>
+    /// <summary>Gives each open point to its lowest bidder, and then re-auctions lots for some rounds.</summary>
     /// <param name="routes">The first route of each drone.</param>
-    /// <param name="open">The points that are in none.</param>
+    /// <param name="open">The points that are in no route.</param>
     /// <param name="rounds">The rounds.</param>
     public IReadOnlyList<int>[] Plan(IReadOnlyList<IReadOnlyList<int>> routes, IEnumerable<int> open, int rounds)
     {

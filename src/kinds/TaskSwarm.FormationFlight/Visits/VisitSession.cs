@@ -21,7 +21,7 @@ internal sealed record SessionTimer(SessionId Session) : IMessage, IStrategyPart
 internal abstract class VisitSession(FlightPlan plan, Fleet fleet, ContractNetInitiator contracts, PointBook book)
     : IStrategyPart
 {
-    /// <summary>For so long, a drone that has agreed to pass a point on does not begin it.</summary>
+    /// <summary>How long a drone that has agreed to give up a point holds it back, waiting for the award.</summary>
     public static readonly SimDuration AwardsWithin = SimDuration.FromMillis(5000);
 
     /// <summary>The round trips from the last bids until the awards have arrived.</summary>
@@ -60,7 +60,7 @@ internal abstract class VisitSession(FlightPlan plan, Fleet fleet, ContractNetIn
 
     protected abstract Market Market { get; }
 
-    /// <summary>What each drone that takes part has answered to the opening.</summary>
+    /// <summary>Each participating drone's answer to the opening call.</summary>
     protected SortedDictionary<int, PointsPriced> Members { get; } = [];
 
     protected SimTime Began => _id.Began;
@@ -81,7 +81,9 @@ internal abstract class VisitSession(FlightPlan plan, Fleet fleet, ContractNetIn
     {
     }
 
-    /// <summary>Notes that a drone has no more points, or is back. One that is back without any must not stay idle.
+    /// <summary>
+    /// Notes that a drone has run out of points. <paramref name="isBack"/> means that a drone has also just become
+    /// available again, and must not stay idle.
     /// </summary>
     public abstract void OnDroneFree(AgentContext context, bool isBack);
 
@@ -153,15 +155,16 @@ internal abstract class VisitSession(FlightPlan plan, Fleet fleet, ContractNetIn
     /// <summary>Begins the next step of the protocol; false if there is none.</summary>
     protected abstract bool TryStep(AgentContext context);
 
-    /// <summary>Whether the best allocation is to replace the one with which the session has begun.</summary>
+    /// <summary>Whether the best allocation found should replace the one at the start of the session.</summary>
     protected virtual bool IsWanted() => !Market.HasLostAgent;
 
-    /// <summary>The longest time from a call to all drones until its arrival, or from then until the answers'.
-    /// </summary>
+    /// <summary>The longest one-way delay of a call to all drones, or of their answers.</summary>
     protected SimDuration TalkTime(AgentContext context) =>
         RoundInitiator.TalkTimeTo(context, plan.DronesOf(book.Leg), _replyBytes, plan.TalkTime);
 
-    /// <summary>Takes back the points that drones have not set out for, where awards are otherwise final.</summary>
+    /// <summary>
+    /// Takes back the points that drones have not set out for. Used by methods whose awards are otherwise final.
+    /// </summary>
     protected void RecallWaiting(AgentContext context)
     {
         foreach ((int point, AgentId holder) in book.Holders.ToArray())
@@ -173,7 +176,9 @@ internal abstract class VisitSession(FlightPlan plan, Fleet fleet, ContractNetIn
         }
     }
 
-    /// <summary>On a slow radio, calls that are repeated before their answers can be back would choke it.</summary>
+    /// <summary>
+    /// When to resend calls. On a slow radio, resending before the answers can arrive would congest it.
+    /// </summary>
     private ResendPolicy Resends(AgentContext context)
     {
         SimDuration talk = TalkTime(context);

@@ -5,7 +5,7 @@ using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.FormationFlight.Visits;
 
-/// <summary>How a ground station has the points of a visit allocated.</summary>
+/// <summary>How the ground station allocates the points of a visit leg.</summary>
 internal enum VisitMethod
 {
     /// <summary>A call for each point, whose award is final.</summary>
@@ -20,7 +20,7 @@ internal enum VisitMethod
     /// <summary>The drones disclose their states, and the strategy plans all routes.</summary>
     Strategy,
 
-    /// <summary>They disclose their states, and the station's own search plans all routes.</summary>
+    /// <summary>The drones disclose their states, and the station's own search plans all routes.</summary>
     Search,
 }
 
@@ -36,7 +36,8 @@ internal sealed record VisitSettings(VisitMethod Method, AllocationSettings Allo
 
     public double Effort => Allocation.Options.Effort;
 
-    /// <summary>The settings of a flight that has a visit. A strategy that cannot plan it gives way, with a warning.
+    /// <summary>
+    /// The settings of a flight with a visit leg. If the strategy cannot plan it, contract net is used, with a warning.
     /// </summary>
     public static VisitSettings Of(ScenarioReading scenario, FlightPlan plan)
     {
@@ -74,7 +75,10 @@ internal sealed record VisitSettings(VisitMethod Method, AllocationSettings Allo
 
     public IAllocator NewAllocator() => Strategies.CreateAllocator(Allocation.Strategy.Name, Allocation.Options);
 
-    /// <summary>Each answer of a program outside the run is awaited and stored, so it is asked only in calls.</summary>
+    /// <summary>
+    /// The method for a scenario. An external program is asked only in calls, since each of its answers is awaited and
+    /// stored.
+    /// </summary>
     private static VisitMethod MethodOf(ScenarioReading scenario) => scenario switch
     {
         { HasOutsideProgram: true } or { HasPeers: true } => VisitMethod.Calls,
