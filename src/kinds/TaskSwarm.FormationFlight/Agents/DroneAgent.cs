@@ -121,7 +121,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
     public void OnTimerWhileDown(AgentContext context, IMessage tag)
     {
         _nextTick = context.Now + _plan.Tick;
-        if (_controller.Fly(context, _body) || MustSayItIsDown(context))
+        if (_controller.Fly(context, _body) || MustBroadcastDown(context))
         {
             context.Schedule(_plan.Tick, tag);
         }
@@ -449,6 +449,6 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
     /// Whether a peer that is lost on the ground must keep broadcasting for a while, as it does while it descends.
     /// Otherwise the other peers would expect it to take off, and would wait for their turn.
     /// </summary>
-    private bool MustSayItIsDown(AgentContext context) => IsLost && _plan.LostLink is { Turns: not null }
+    private bool MustBroadcastDown(AgentContext context) => IsLost && _plan.LostLink is { Turns: not null }
         && context.Now < context.World.DownSince(context.Self) + _plan.Control.LinkTimeout;
 }

@@ -21,7 +21,7 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
     /// <summary>
     /// Extra time that a search waits for a lost drone before giving up tasks that only it can do, s.
     /// </summary>
-    private const double SearchPatience = 120;
+    private const double SearchGraceSeconds = 120;
 
     private readonly StatusReport?[] _reports = new StatusReport?[plan.Drones.Count];
     private readonly bool[] _isBusy = new bool[plan.Drones.Count];
@@ -76,11 +76,11 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
     /// <summary>Whether a drone takes tasks, now or when it is heard again. One that has been silent for long is
     /// written off.</summary>
     public bool MayFly(AgentId drone) =>
-        WithdrawalOf(drone) == Withdrawal.None && _silence[drone.Index] <= PatienceWith(drone);
+        WithdrawalOf(drone) == Withdrawal.None && _silence[drone.Index] <= TimeoutOf(drone);
 
     /// <summary>Like <see cref="MayFly"/> with a longer timeout, since a task that is given up stays undone.</summary>
     public bool MaySearch(AgentId drone) =>
-        WithdrawalOf(drone) == Withdrawal.None && _silence[drone.Index] <= PatienceWith(drone) + SearchPatience;
+        WithdrawalOf(drone) == Withdrawal.None && _silence[drone.Index] <= TimeoutOf(drone) + SearchGraceSeconds;
 
     /// <summary>
     /// Listens for position broadcasts of the drones that count as failed. A drone whose computer is down still
@@ -150,7 +150,7 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
     /// <summary>
     /// How long to wait for a silent drone, s: the time for it to notice the lost link and fly back into radio range.
     /// </summary>
-    private double PatienceWith(AgentId drone)
+    private double TimeoutOf(AgentId drone)
     {
         const double Detours = 2;
         double metres = plan.RadioRange > 0 ? PositionOf(drone).DistanceTo(plan.Pads[drone.Index]) : 0;

@@ -145,7 +145,7 @@ internal sealed class FormationControl : ILegControl
     public void OnCallEnded(TaskId task, Reason? putOffFor) => _slots.OnCallEnded(task, putOffFor);
 
     /// <summary>Restarts the timeout for arrivals, because a slot has a new holder or the station was down.</summary>
-    public void Excuse() => _arrivals.ResetStall();
+    public void RestartArrivalTimeout() => _arrivals.ResetStall();
 
     public bool Proceed(AgentContext context)
     {

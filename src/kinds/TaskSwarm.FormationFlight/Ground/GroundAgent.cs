@@ -85,7 +85,7 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
     {
         _groups.ForEach(group => group.Visit.OnRestart());
         _contracts.OnRestart(context);
-        _groups.ForEach(group => group.Formation.Excuse());
+        _groups.ForEach(group => group.Formation.RestartArrivalTimeout());
         context.Schedule(BroadcastEvery, new ReportTick());
     }
 
@@ -168,7 +168,7 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
         GroupControl group = GroupOf(task.Id);
         group.Search.OnAwarded(task.Id, winner.Bidder);
         group.Formation.OnCallEnded(task.Id, putOffFor: null);
-        group.Formation.Excuse();
+        group.Formation.RestartArrivalTimeout();
     }
 
     public void OnPutOff(AgentContext context, TaskSpec task, Reason reason)
@@ -227,7 +227,7 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
     {
         for (int group = 0; _plan.Visits is not null && group < _groups.Count; group++)
         {
-            _groups[group].Visit.GoOn(context);
+            _groups[group].Visit.Advance(context);
         }
     }
 
@@ -309,7 +309,7 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
 
     private void GiveUpWithoutDrones(AgentContext context)
     {
-        if (!IsOver && _wholeFleet.IsSpent)
+        if (!IsOver && _wholeFleet.HasNoDronesLeft)
         {
             string reason = _fleet.MainWithdrawalOf(_plan.Drones);
             context.Emit(new MissionGivenUp(_groups.Min(group => group.Unflown?.Number)!.Value, reason));
@@ -319,7 +319,7 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
         // Give a group up only when its leg is due: a drone that was written off may return before then.
         foreach (GroupControl group in _groups.Skip(1))
         {
-            if ((group.IsClosing ? DueLegOf(group) : group.Leg) is { } leg && group.IsSpent)
+            if ((group.IsClosing ? DueLegOf(group) : group.Leg) is { } leg && group.HasNoDronesLeft)
             {
                 string reason = _fleet.MainWithdrawalOf(group.Drones);
                 context.Emit(new GroupGivenUp(leg.Number, leg.Group!.Name, reason));

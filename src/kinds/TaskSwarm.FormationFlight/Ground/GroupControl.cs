@@ -68,7 +68,7 @@ internal sealed class GroupControl(FlightPlan plan, int number, Fleet fleet, Con
     public bool IsBusy => !IsClosing || OpenTasks.Any();
 
     /// <summary>Whether every drone has withdrawn, or has been silent for so long that it is written off.</summary>
-    public bool IsSpent => !Drones.Any(fleet.MaySearch);
+    public bool HasNoDronesLeft => !Drones.Any(fleet.MaySearch);
 
     public ILegControl Control => Leg switch
     {

@@ -100,7 +100,8 @@ internal sealed class OpenRoutes
         SurveyTimes times = TimesOf(helper);
         double EndFrom(int k) => Math.Max(
             ends[k].WithStops,
-            times.Through(times.Start, _waiting[route[k]].SeenFrom(times.Start)) + ends[^1].Flying - ends[k + 1].Flying
+            times.Through(times.Start, _waiting[route[k]].FromNearerEnd(times.Start))
+                + ends[^1].Flying - ends[k + 1].Flying
                 + BatteryStops.On(times, FlownFrom(times.Start, route.Skip(k))).Seconds);
         int[] paying =
         [
@@ -199,7 +200,7 @@ internal sealed class OpenRoutes
 
         Strip left = _fleet.ReportOf(drone)?.Rest is { } rest && rest.Task == task.Id
             ? new Strip(times.Start, rest.To)
-            : LineOf(task).SeenFrom(times.Start);
+            : LineOf(task).FromNearerEnd(times.Start);
         double delay = times.Through(times.Start, left) + task.Duration.Seconds;
         return From(left.To, delay, battery.ChargeAfter(delay));
     }
@@ -241,7 +242,7 @@ internal sealed class OpenRoutes
     {
         foreach (int number in route)
         {
-            Strip strip = _waiting[number].SeenFrom(place);
+            Strip strip = _waiting[number].FromNearerEnd(place);
             place = strip.To;
             yield return strip;
         }

@@ -21,7 +21,7 @@ namespace TaskSwarm.FormationFlight.Metrics;
 internal sealed class TimeOnStation(FlightPlan plan, MissionProgress progress)
 {
     /// <summary>The summary does not mention a hold that overran by no more than this, s.</summary>
-    private const double UsualStretch = 5;
+    private const double ToleratedOverrun = 5;
 
     private readonly SortedDictionary<int, LegHold> _holds = [];
 
@@ -131,7 +131,7 @@ internal sealed class TimeOnStation(FlightPlan plan, MissionProgress progress)
     /// Whether a hold overran. Unpinned consensus formations are exempt, since they hold until they converge.
     /// </summary>
     private bool IsStretched(int leg) =>
-        !plan.IsAdrift && HoldOf(leg) > 0 && StretchOf(leg) > UsualStretch && !IsShort(leg);
+        !plan.IsAdrift && HoldOf(leg) > 0 && StretchOf(leg) > ToleratedOverrun && !IsShort(leg);
 
     /// <summary>
     /// Why a hold overran; null if the formation was complete throughout, and only took time to settle.
@@ -141,7 +141,9 @@ internal sealed class TimeOnStation(FlightPlan plan, MissionProgress progress)
         HoldSpan span = _spans[leg];
         double incomplete = HoldOf(leg) + StretchOf(leg) - _holds[leg].Held.Seconds;
         return setbacks.During(span.From!.Value, span.Until!.Value)
-            ?? (incomplete > UsualStretch ? Invariant($"drones were out of their slots for {incomplete:0} s") : null);
+            ?? (incomplete > ToleratedOverrun
+                ? Invariant($"drones were out of their slots for {incomplete:0} s")
+                : null);
     }
 
     /// <summary>

@@ -28,7 +28,7 @@ internal sealed class RouteAnnealer(IReadOnlyList<SurveyTimes> drones, RandomStr
         double CostOf(double time) => StableMath.Pow(SurveyTimes.Rounded(time) / longest, 8) / 8;
         for (int left = effort; left > 0; left--)
         {
-            int one = Toss() ? Array.IndexOf(seconds, seconds.Max()) : random.NextInt(routes.Length);
+            int one = FlipCoin() ? Array.IndexOf(seconds, seconds.Max()) : random.NextInt(routes.Length);
             (int Drone, List<Strip> Route)[] changes = Move(routes, one, random.NextInt(routes.Length));
             double[] times = Array.ConvertAll(changes, change => drones[change.Drone].Of(change.Route));
             double loss = times.Sum(CostOf) - changes.Sum(change => CostOf(seconds[change.Drone]));
@@ -47,7 +47,7 @@ internal sealed class RouteAnnealer(IReadOnlyList<SurveyTimes> drones, RandomStr
         return routes;
     }
 
-    private bool Toss() => random.NextInt(2) == 0;
+    private bool FlipCoin() => random.NextInt(2) == 0;
 
     /// <summary>
     /// A random move: two routes exchange parts, one of which may be empty, or one route's part is moved or reversed.
@@ -55,14 +55,14 @@ internal sealed class RouteAnnealer(IReadOnlyList<SurveyTimes> drones, RandomStr
     private (int Drone, List<Strip> Route)[] Move(List<Strip>[] routes, int one, int other)
     {
         List<Strip> route = routes[one];
-        Range part = PartOf(route, Toss() ? MaxMoved : route.Count);
-        if (one != other && Toss())
+        Range part = PartOf(route, FlipCoin() ? MaxMoved : route.Count);
+        if (one != other && FlipCoin())
         {
-            Range taken = PartOf(routes[other], Toss() ? 0 : route[part].Count + 1);
+            Range taken = PartOf(routes[other], FlipCoin() ? 0 : route[part].Count + 1);
             return [(one, With(route, part, routes[other][taken])), (other, With(routes[other], taken, route[part]))];
         }
 
-        if (Toss())
+        if (FlipCoin())
         {
             return [(one, With(route, part, route[part]))];
         }
@@ -83,8 +83,8 @@ internal sealed class RouteAnnealer(IReadOnlyList<SurveyTimes> drones, RandomStr
     /// </summary>
     private List<Strip> With(List<Strip> route, Range place, List<Strip> pieces)
     {
-        pieces = Toss() ? Strip.Backwards(pieces) : pieces;
-        pieces = Toss() ? Turned(pieces) : pieces;
+        pieces = FlipCoin() ? Strip.Backwards(pieces) : pieces;
+        pieces = FlipCoin() ? Turned(pieces) : pieces;
         return [.. route[..place.Start], .. pieces, .. route[place.End..]];
     }
 

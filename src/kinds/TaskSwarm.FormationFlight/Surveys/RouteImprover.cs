@@ -44,7 +44,7 @@ internal sealed class RouteImprover(IReadOnlyList<SurveyTimes> drones, double sp
             if (NeedsStops(found))
             {
                 // The route search knows no batteries, so its routes are also divided again with their stops.
-                List<Strip>[] divided = Oriented(FirstRoutes.Divide([.. found.SelectMany(route => route)], drones));
+                List<Strip>[] divided = Oriented(InitialRoutes.Divide([.. found.SelectMany(route => route)], drones));
                 found = new RouteAnnealer(drones, _random).Improve(new[] { routes, found, divided }.MinBy(CostOf)!);
             }
 

@@ -12,7 +12,7 @@ internal readonly record struct Strip(Vec3 From, Vec3 To)
     public Strip Reversed() => this with { From = To, To = From };
 
     /// <summary>This strip, starting at the end that is nearer to a place.</summary>
-    public Strip SeenFrom(Vec3 place) => place.DistanceTo(From) <= place.DistanceTo(To) ? this : Reversed();
+    public Strip FromNearerEnd(Vec3 place) => place.DistanceTo(From) <= place.DistanceTo(To) ? this : Reversed();
 
     public static List<Strip> Backwards(List<Strip> route) => [.. route.Select(strip => strip.Reversed()).Reverse()];
 

@@ -95,8 +95,8 @@ internal sealed class SurveyPlanner(
             ? double.PositiveInfinity
             : Math.Max(LeastPieceSeconds * search.Speed, strips.Sum(strip => strip.Length) / perDrone / _drones.Length);
         Vec3[] corners = [strips[0].From, strips[0].To, strips[^1].From, strips[^1].To];
-        return corners.Select(corner => FirstRoutes.TourOver(strips, corner).SelectMany(one => PiecesOf(one, length)))
-            .Select(tour => Improver.Oriented(FirstRoutes.Divide([.. tour], _drones))).MinBy(Improver.CostOf)!;
+        return corners.Select(corner => InitialRoutes.TourOver(strips, corner).SelectMany(one => PiecesOf(one, length)))
+            .Select(tour => Improver.Oriented(InitialRoutes.Divide([.. tour], _drones))).MinBy(Improver.CostOf)!;
     }
 
     /// <summary>

@@ -23,7 +23,7 @@ internal sealed class NearPoints(FlightPlan plan)
     /// The wait for another drone ends this long after the longest nearby stay, s. That drone may be at a point only by
     /// chance.
     /// </summary>
-    private const double PatienceSeconds = 30;
+    private const double ExtraWaitSeconds = 30;
     private const int Directions = 12;
 
     private TaskId _goal;
@@ -76,7 +76,7 @@ internal sealed class NearPoints(FlightPlan plan)
 
         _awaited = first.Drone == _awaited.Drone ? _awaited : (first.Drone, context.Now);
         double longest = _others.Max(other => Leg.Points[other].Stay.Seconds);
-        return (context.Now - _awaited.Since).Seconds <= longest + PatienceSeconds;
+        return (context.Now - _awaited.Since).Seconds <= longest + ExtraWaitSeconds;
     }
 
     /// <summary>

@@ -73,7 +73,7 @@ internal sealed class PointCalls(FlightPlan plan, Fleet fleet, ContractNetInitia
         double SecondsOf(int drone) => (secondsPerPoint * book.LoadOf(plan.Drones[drone]))
             + (fleet.PositionOf(plan.Drones[drone]).DistanceTo(leg.Points[point].At) / plan.CruiseSpeed);
         IEnumerable<int> holders = leg.Map.Around(point).Select(near => book.HolderOf(near).Index);
-        return [.. (_unsold.Contains(point) ? able : CalledDrones.Of(able, holders, SecondsOf))
+        return [.. (_unsold.Contains(point) ? able : BidderShortlist.Of(able, holders, SecondsOf))
             .Select(drone => plan.Drones[drone])];
     }
 }

@@ -91,7 +91,7 @@ internal sealed class VisitControl : ILegControl
     }
 
     /// <summary>Starts the calls and the session that are due. Call this after each message and timer.</summary>
-    public void GoOn(AgentContext context)
+    public void Advance(AgentContext context)
     {
         if (!_isRunning || !_hasChanged || _session.IsOpen)
         {

@@ -44,7 +44,7 @@ internal sealed class VisitPlanner(ScenarioReading scenario, FlightPlan plan)
             points, planned, scenario.Allocation.Objective ?? DefaultObjective(points, planned),
             new PointMap([.. points.Select(point => point.At)], plan.Airspace));
         scenario.Warn(written.Select((point, i) =>
-            (new Located<string>(visit.LabelOf(i), point.Place, point.Path), Misfit(points[i], types, group))));
+            (new Located<string>(visit.LabelOf(i), point.Place, point.Path), WhyUnvisitable(points[i], types, group))));
         return visit;
     }
 
@@ -80,7 +80,7 @@ internal sealed class VisitPlanner(ScenarioReading scenario, FlightPlan plan)
     }
 
     /// <summary>A clause on why a point will not be visited; null if it may be.</summary>
-    private string? Misfit(VisitPoint point, DroneType[] types, DroneGroup? group)
+    private string? WhyUnvisitable(VisitPoint point, DroneType[] types, DroneGroup? group)
     {
         if (Array.TrueForAll(types, type => point.LackOf(type) is not null))
         {

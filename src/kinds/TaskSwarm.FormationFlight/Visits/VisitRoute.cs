@@ -129,7 +129,7 @@ internal sealed class VisitRoute(RouteTerms terms) : IPricedPlan
             Move(first);
             for (int last = first + 1; last < until; last++)
             {
-                TurnRound(first, last);
+                ReverseStretch(first, last);
             }
         }
     }
@@ -250,7 +250,7 @@ internal sealed class VisitRoute(RouteTerms terms) : IPricedPlan
         _points.Insert(TryKeep(moved) ? other : position, point);
     }
 
-    private void TurnRound(int first, int last)
+    private void ReverseStretch(int first, int last)
     {
         Vec3 before = PlaceAt(first - 1);
         double longer = before.DistanceTo(PlaceAt(last)) + Onward(PlaceAt(first), last + 1)

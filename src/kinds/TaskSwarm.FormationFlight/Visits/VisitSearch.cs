@@ -75,7 +75,7 @@ internal sealed class VisitSearch(FlightPlan plan, IReadOnlyList<RouteTerms> dro
         foreach (int point in open.OrderBy(point => CallKey.Of(Leg, point, starts)))
         {
             int[] able = Array.FindAll(all, drone => drones[drone].MayTake(point));
-            int[] some = CalledDrones.Of(
+            int[] some = BidderShortlist.Of(
                 able, Leg.Map.Around(point).Select(near => holders.GetValueOrDefault(near, -1)),
                 drone =>
                     drafts[drone].Forecast.End + (starts[drone].DistanceTo(Leg.Points[point].At) / plan.CruiseSpeed));

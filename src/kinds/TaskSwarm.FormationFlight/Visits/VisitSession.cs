@@ -106,7 +106,7 @@ internal abstract class VisitSession(FlightPlan plan, Fleet fleet, ContractNetIn
         SimTime closed = until + (TalkTime(context) * (2 * StepsToClose));
         Market.Open(drones, open, (drone, at) => new OpenPoints(at, [.. held[drone]], open, closed));
         Market.WatchProgress();
-        GoOn(context);
+        Advance(context);
         context.Schedule(Resends(context).Timeout, new SessionTimer(_id));
     }
 
@@ -129,7 +129,7 @@ internal abstract class VisitSession(FlightPlan plan, Fleet fleet, ContractNetIn
         }
 
         Market.Receive(drone.Index, message.Reply, context.Stream(StreamPurposes.Market));
-        GoOn(context);
+        Advance(context);
     }
 
     public void OnTimer(AgentContext context, SessionTimer timer)
@@ -137,7 +137,7 @@ internal abstract class VisitSession(FlightPlan plan, Fleet fleet, ContractNetIn
         if (IsOpen && timer.Session == _id)
         {
             Market.CheckProgress(Resends(context));
-            GoOn(context);
+            Advance(context);
             context.Schedule(Resends(context).Timeout, timer);
         }
     }
@@ -189,7 +189,7 @@ internal abstract class VisitSession(FlightPlan plan, Fleet fleet, ContractNetIn
     private bool IsOpenTask(int point) =>
         book.LegNumber == _id.Leg && contracts.Find(book.Leg.TaskOf(point)) is not null;
 
-    private void GoOn(AgentContext context)
+    private void Advance(AgentContext context)
     {
         while (IsOpen && Market.IsIdle)
         {

@@ -7,7 +7,7 @@ namespace TaskSwarm.FormationFlight.Visits;
 /// Chooses which drones are asked to bid for a point. Asking all of a large fleet would take drones times points
 /// messages.
 /// </summary>
-internal static class CalledDrones
+internal static class BidderShortlist
 {
     /// <summary>
     /// How many drones are asked in a large fleet; up to half of them because they hold nearby points.

@@ -6,9 +6,9 @@ namespace TaskSwarm.FormationFlight.Surveys;
 /// Builds initial routes: one tour over all strips, split into stretches of equal time (route first, cluster second;
 /// Beasley, Omega 11(4), 1983).
 /// </summary>
-internal static class FirstRoutes
+internal static class InitialRoutes
 {
-    private const int Halvings = 14;
+    private const int BisectionSteps = 14;
 
     /// <summary>A nearest-neighbour tour over the strips, starting from a place.</summary>
     public static IEnumerable<Strip> TourOver(List<Strip> strips, Vec3 place)
@@ -32,7 +32,7 @@ internal static class FirstRoutes
     {
         double tooShort = 0;
         double enough = drones[0].Of(tour);
-        for (int step = 0; step < Halvings; step++)
+        for (int step = 0; step < BisectionSteps; step++)
         {
             double limit = (tooShort + enough) / 2;
             bool fits = drones[^1].Of(Within(limit, tour, drones)[^1]) <= limit;
