@@ -13,6 +13,9 @@ namespace TaskSwarm.Crews;
 
 internal sealed class CrewWordingAttribute : EventWordingAttribute
 {
+    /// <summary>The story of a whole run tells transfers from this length on, since they explain its pauses.</summary>
+    private const long LongTransferMicros = 60_000_000;
+
     public override FormattableString? Tell(DomainEvent domainEvent) => domainEvent switch
     {
         WorkBegan { Team.Count: > 1 } e => $"starts work on {e.Task} in a team of {AgentsOf(e.Team)}",
@@ -44,6 +47,7 @@ internal sealed class CrewWordingAttribute : EventWordingAttribute
         CheckpointRestored or StragglerTakenBack => EventImportance.Recovery,
         AuctionRoundDecided or AuctionBidCameLate or ConsensusReached or ReauctionOvertaken
             or ReauctionDecided { Moved: > 0 } or WorkStopped => EventImportance.Negotiation,
+        InputMoved { Micros: >= LongTransferMicros } => EventImportance.Negotiation,
 
         // For a single worker this only repeats the task's start event.
         WorkBegan { Team.Count: <= 1 } => EventImportance.Sample,

@@ -29,7 +29,7 @@ internal static class RunStories
 
         IEnumerable<(string, Story)> Stories(bool wentWrong) => Enumerable.Concat(
             from agent in agents
-            where (explainer.Outages.Find(agent).Count > 0) == wentWrong
+            where explainer.WasDown(agent) == wentWrong
             select ($"agent:{facts.NameOf(agent)}", Story.Of(facts, explainer.Explain(agent))),
             from task in tasks
             where (Urgency(task) != default) == wentWrong

@@ -14,10 +14,10 @@ public sealed partial class LayerTests
     private static readonly string[] ThinForms =
     [
         "RunCore..ctor", "RunCore.Branch", "RunCore.Finish", "RunCore.ResultAt", "SequentialHost.Run",
-        "Simulation..ctor", "Simulation.CreateAudits", "Simulation.CreateReferee", "Simulation.Days",
-        "Simulation.Exports", "Simulation.Facts", "Simulation.Forks", "Simulation.KeyFigures", "Simulation.MetricGoals",
-        "Simulation.Safeguard", "Simulation.Scene", "Simulation.Unannounced", "Simulation.Vocabulary",
-        "Strategy.AwardRule", "StrategyCatalog.CreateAwardRule",
+        "Simulation..ctor", "Simulation.CreateAccount", "Simulation.CreateAudits", "Simulation.CreateReferee",
+        "Simulation.Days", "Simulation.Exports", "Simulation.Facts", "Simulation.Forks", "Simulation.KeyFigures",
+        "Simulation.MetricGoals", "Simulation.Safeguard", "Simulation.Scene", "Simulation.Unannounced",
+        "Simulation.Vocabulary", "Strategy.AwardRule", "StrategyCatalog.CreateAwardRule",
     ];
 
     private static readonly ILookup<string, int> LayerOf = (

@@ -87,12 +87,19 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
             terminal.Error.WriteLine($"warning: {written.Given} is after the end of the run; this is its last state");
         }
 
-        var state = ReplayState.Of(facts, archive.WindowsWithoutMessages(run), at);
+        var state = ReplayState.Of(facts, WindowsForState(archive, run), at);
         terminal.Out.WriteLines(parsed.GetValue(_format) == "json"
             ? [RunJson.Text(new StateReport(state).Json())]
             : new StateReport(state).Lines());
         return ExitCode.Done;
     }
+
+    /// <summary>Decoding messages takes long. Only agents that share data, and no tasks, show their work by them.
+    /// </summary>
+    private static IEnumerable<WindowRecord> WindowsForState(RunArchive archive, PersistedRun run) =>
+        run.Ending?.Result.Ledger.Count == 0
+            ? new StoredHistory(archive, run).Windows(SimTime.Zero, SimTime.Never)
+            : archive.WindowsWithoutMessages(run);
 
     private int Replay(RunArchive archive, PersistedRun run, ParseResult parsed)
     {
@@ -113,7 +120,9 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
                 StoryScope scope = _story.ScopeOf(parsed, history, run.Ending?.Result.Ledger, from, to);
                 if (from > SimTime.Zero && from <= history.Facts.SimulatedTime)
                 {
-                    var state = ReplayState.WithoutPositions(history, from, signals.Token);
+                    IEnumerable<WindowRecord> windows =
+                        WindowsForState(archive, run).TakeWhile(_ => !signals.Token.IsCancellationRequested);
+                    var state = ReplayState.Of(history.Facts, windows, from);
                     terminal.Out.WriteLines(signals.Token.IsCancellationRequested
                         ? []
                         : [.. new StateReport(state).Overview(), ""]);

@@ -5,7 +5,7 @@ using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Reports.Accounts;
 using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;
@@ -18,9 +18,6 @@ internal static class RunJson
         WriteIndented = true,
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
-
-    private static readonly TaskState[] FinalStates =
-        [TaskState.Done, TaskState.Failed, TaskState.Expired, TaskState.Cancelled];
 
     public static string Text(object json) => JsonSerializer.Serialize(json, Indented);
 
@@ -58,7 +55,7 @@ internal static class RunJson
             ["events"] = result.Events,
             ["messages"] = result.Messages,
             ["windows"] = result.Windows,
-            ["tasks"] = Tasks(result.Ledger),
+            ["tasks"] = Tasks(TaskCounts.Of(result)),
             ["metrics"] = result.Metrics.Values,
             ["violations"] = result.Violations.Select(v => v.ToText(result.AgentNames)),
         };
@@ -134,15 +131,14 @@ internal static class RunJson
         alternatives = assumption.Alternatives,
     };
 
-    private static Dictionary<string, int> Tasks(TaskLedger ledger)
+    private static object Tasks(TaskCounts counts) => new
     {
-        var tasks = new Dictionary<string, int> { ["total"] = ledger.Count };
-        foreach (TaskState state in FinalStates)
-        {
-            tasks[state.ToString().ToLowerInvariant()] = ledger.CountOf(state);
-        }
-
-        tasks["open"] = ledger.Tasks.Count(t => !t.IsFinal);
-        return tasks;
-    }
+        total = counts.Total,
+        done = counts[ReportedState.Done],
+        failed = counts[ReportedState.Failed],
+        expired = counts[ReportedState.Expired],
+        cancelled = counts[ReportedState.Cancelled],
+        dropped = counts[ReportedState.Dropped],
+        open = counts.Open,
+    };
 }

@@ -3,6 +3,7 @@ using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Reports;
+using TaskSwarm.Reports.Accounts;
 using TaskSwarm.Reports.Pictures;
 
 namespace TaskSwarm.App.Runs;
@@ -14,6 +15,7 @@ internal static class RunPicture
     public static Figure Of(RunResult result)
     {
         RunPlot plot = result.Reader<IPlotSource>()?.Plot(result.AgentNames) ?? TaskChart.Of(result);
+        plot = ActivityBars.AddTo(plot, result);
         return new Figure(plot with { Title = TitleOf(result, plot.Title) })
         {
             Clock = LocalClock.Of(result.Simulation, result.SimulatedTime),

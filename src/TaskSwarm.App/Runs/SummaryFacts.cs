@@ -7,6 +7,7 @@ using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports;
+using TaskSwarm.Reports.Accounts;
 
 namespace TaskSwarm.App.Runs;
 
@@ -86,31 +87,20 @@ internal static class SummaryFacts
             return;
         }
 
-        long done = ledger.Done - RulesOf(result).Dropped(result.Metrics, TaskState.Done);
-        string text = $"{Readable.Count(done)} of {Readable.Count(ledger.Count)} done";
-        facts.Add(new Fact(task + "s", text + OtherStates(result), ledger.IsAllDone ? Ink.Good : Ink.Warning));
+        var counts = TaskCounts.Of(result);
+        IEnumerable<string> others =
+            from state in Enum.GetValues<ReportedState>()
+            where state != ReportedState.Done && counts[state] > 0
+            select $", {Readable.Count(counts[state])} {Word(state)}";
+        string text = $"{Readable.Count(counts[ReportedState.Done])} of {Readable.Count(counts.Total)} done";
+        facts.Add(new Fact(task + "s", text + string.Concat(others), ledger.IsAllDone ? Ink.Good : Ink.Warning));
     }
 
-    private static string OtherStates(RunResult result)
+    private static string Word(ReportedState state) => state switch
     {
-        string text = "";
-        long allDropped = 0;
-        foreach (TaskState state in Enum.GetValues<TaskState>())
-        {
-            long dropped = RulesOf(result).Dropped(result.Metrics, state);
-            long count = result.Ledger.CountOf(state) - dropped;
-            allDropped += dropped;
-            text += count == 0 || state == TaskState.Done ? "" : $", {Readable.Count(count)} {Word(state)}";
-        }
-
-        return allDropped == 0 ? text : $"{text}, {Readable.Count(allDropped)} dropped";
-    }
-
-    private static string Word(TaskState state) => state switch
-    {
-        TaskState.Announced => "not assigned",
-        TaskState.Awarded => "assigned but not begun",
-        TaskState.Started => "under way",
+        ReportedState.Announced => "not assigned",
+        ReportedState.Awarded => "assigned but not begun",
+        ReportedState.Started => "under way",
         _ => state.Word(),
     };
 

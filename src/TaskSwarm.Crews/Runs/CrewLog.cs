@@ -224,7 +224,10 @@ public sealed class CrewLog(CrewPlan plan, string name) : IRunReader, IPlotSourc
     }
 
     /// <inheritdoc/>
-    public IEnumerable<GanttBar> Activities() => Bars().Select(OfAgent);
+    public IEnumerable<GanttBar> Activities() => Bars().Select(OfAgent).Concat(Transfers());
+
+    /// <inheritdoc cref="TransferLog.Bars"/>
+    internal IEnumerable<GanttBar> Transfers() => _transfers.Bars();
 
     /// <summary>A bar whose row is an index in the plan, with the number of that agent as its row.</summary>
     public static GanttBar OfAgent(GanttBar bar) => bar with { Row = CrewAgents.AgentOf(bar.Row).Index };

@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Crews.Runs;
@@ -8,6 +9,9 @@ namespace TaskSwarm.Crews.Runs;
 internal sealed class TransferLog
 {
     private readonly SortedDictionary<(int Receiver, int Item), Passage> _latest = [];
+
+    /// <summary>The transfers of data that a later one of the same item has replaced; null for none.</summary>
+    private List<(int Receiver, Passage Passage)>? _earlier;
     private long _count;
     private long _breaks;
     private double _bytes;
@@ -26,6 +30,11 @@ internal sealed class TransferLog
         _micros += moved.Micros;
         if (isData && moved.Micros > 0)
         {
+            if (_latest.TryGetValue((receiver, moved.Item), out Passage earlier))
+            {
+                (_earlier ??= []).Add((receiver, earlier));
+            }
+
             _latest[(receiver, moved.Item)] = new Passage(moved.Since, moved.Micros, moved.Bytes, IsBroken: false);
         }
     }
@@ -37,6 +46,14 @@ internal sealed class TransferLog
             Stop(transfer, at);
         }
     }
+
+    /// <summary>When data were on their way to each agent. A row is the number of the receiving agent.</summary>
+    public IEnumerable<GanttBar> Bars() =>
+        from transfer in _latest.Select(one => (one.Key.Receiver, Passage: one.Value)).Concat(_earlier ?? [])
+        let since = transfer.Passage.Since
+        where transfer.Passage.Micros > 0
+        select new GanttBar(
+            transfer.Receiver, since.Seconds, (since + new SimDuration(transfer.Passage.Micros)).Seconds, "transfer");
 
     public void Report(MetricSet metrics, bool isData)
     {

@@ -236,7 +236,7 @@ internal static class StoredComparison
             var log = new AwardLog();
             IEnumerable<EventRecord> events = archive.WindowsAsync(run, SimTime.Zero, SimTime.Never)
                 .ToBlockingEnumerable().SelectMany(window => window.Events);
-            foreach (EventRecord record in new TaskHistory().Of(events))
+            foreach (EventRecord record in new TaskHistory(result.Simulation).Of(events))
             {
                 log.OnEvent(record);
             }

@@ -38,6 +38,9 @@ internal sealed record RunFacts
     /// <summary>Whether the run is still going on; its time is then that of its last committed epoch.</summary>
     public bool IsRunning { get; init; }
 
+    /// <summary>Whether the run has ended for good, and was not only interrupted.</summary>
+    public bool IsOver { get; init; }
+
     /// <summary>The metrics by name; empty if the run has not ended.</summary>
     public IReadOnlyDictionary<string, double> Metrics { get; init; } = new SortedDictionary<string, double>();
 
@@ -63,6 +66,7 @@ internal sealed record RunFacts
         AgentNames = result.AgentNames,
         SimulatedTime = result.SimulatedTime,
         EndReason = result.EndReason,
+        IsOver = result.Outcome != RunOutcome.Interrupted,
         Metrics = result.Metrics.Values,
         Digest = result.Digest,
         Audit = result.Audit,

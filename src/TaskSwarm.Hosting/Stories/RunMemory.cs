@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Elections;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Metrics;
@@ -10,19 +9,14 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Hosting.Stories;
 
-/// <summary>What the sentences of later events need to know of earlier ones. It grows with the agents and the open
-/// tasks, and not with the events.</summary>
+/// <summary>What the sentences of later events need to know of earlier ones. It grows with the agents, the open
+/// tasks and the crashes, and not with other events.</summary>
 internal sealed class RunMemory
 {
     private readonly Dictionary<TaskId, Holding> _open = [];
-
-    /// <summary>The last outage of each agent, which lasts until <see cref="SimTime.Never"/> while it is down.
-    /// </summary>
-    private readonly Dictionary<AgentId, (SimTime From, SimTime Until)> _outages = [];
+    private readonly Outages _outages = new();
     private readonly Detections _detections = new();
-    private readonly Dictionary<AgentId, AgentId> _successors = [];
     private readonly Dictionary<AgentId, SimTime> _lastAwards = [];
-    private readonly HashSet<AgentId> _vacating = [];
 
     /// <summary>Begins with the state of a run that is resumed or forked.</summary>
     public void Restore(RunCore run, TaskLedger ledger)
@@ -36,7 +30,7 @@ internal sealed class RunMemory
         {
             if (run.World.HasLeft(agent) || run.World.DownSince(agent) < SimTime.Never)
             {
-                _outages[agent] = (SimTime.Zero, SimTime.Never);
+                _outages.OnEvent(new EventRecord(SimTime.Zero, agent, Ordinal: 0, new AgentStopped("down")));
             }
         }
     }
@@ -71,6 +65,8 @@ internal sealed class RunMemory
     public EventCircumstances Read(in EventRecord record, in EventCircumstances known)
     {
         AgentId agent = record.Agent;
+        Outage? before = record.Event is AgentStopped or AgentRestarted ? _outages.Current(agent) : null;
+        _outages.OnEvent(record);
         switch (record.Event)
         {
             case TaskAnnounced announced:
@@ -87,24 +83,14 @@ internal sealed class RunMemory
             case ITeamEvent work when _open.TryGetValue(work.Task, out Holding? task):
                 task.Members = [.. work.Members];
                 return known;
-            case RoleVacated:
-                _vacating.Add(agent);
-                return known;
-            case RoleTakenOver taken when taken.Holder != agent:
-                _successors[agent] = taken.Holder;
-                return known;
             case AgentCrashed:
-                _outages[agent] = (record.Time, SimTime.Never);
-                return known with { IsVacancy = _vacating.Remove(agent) };
+                return known with { IsVacancy = _outages.Current(agent)!.IsVacancy };
             case AgentStopped:
-                (SimTime from, SimTime until) = _outages.GetValueOrDefault(agent);
-                _outages[agent] = (record.Time, SimTime.Never);
-                return known with { FollowsFailure = until == SimTime.Never && from < record.Time };
+                return known with { FollowsFailure = before?.From < record.Time };
             case AgentRestarted:
-                _outages[agent] = (_outages.GetValueOrDefault(agent).From, record.Time);
-                return known with { Holder = _successors.Remove(agent, out AgentId holder) ? holder : null };
+                return known with { Holder = before?.Successor };
             case FailureDetected { Failed: AgentId failed }:
-                (SimTime, SimTime)? outage = _outages.TryGetValue(failed, out (SimTime, SimTime) last) ? last : null;
+                (SimTime, SimTime)? outage = _outages.Find(failed) is [.., var last] ? (last.From, last.Until) : null;
                 return known with { IsFalseAlarm = _detections.Add(agent, failed, record.Time, outage) };
             default:
                 return known;
@@ -168,7 +154,7 @@ internal sealed class RunMemory
         return others.Length == proposals - 1 ? others.MinBy(static bid => bid.Cost) : null;
     }
 
-    private bool IsDown(AgentId agent) => _outages.GetValueOrDefault(agent).Until == SimTime.Never;
+    private bool IsDown(AgentId agent) => _outages.Current(agent) is not null;
 
     /// <summary>An open task since its last award.</summary>
     private sealed class Holding

@@ -92,6 +92,7 @@ internal sealed class KernelWordingAttribute : EventWordingAttribute
 
             // Another contractor may still need it.
             TaskCancelled { Reason.Detail: Reason.ParentEnded } e => $"{agent} no longer needs {e.Task}",
+            TaskCancelled { Reason.DropCause: string cause } e => $"{e.Task} is dropped: {(Reason)cause}",
             TaskCancelled e => $"{e.Task} is cancelled: {e.Reason}",
             FailureDetected e when known.IsFalseAlarm => $"{agent} suspects that {e.Failed} has failed, but it is up",
             AgentCrashed e when known.IsVacancy => $"{agent} stops leading{Aside(e.Cause)}",

@@ -3,6 +3,7 @@ using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Hosting.Stories;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -175,7 +176,7 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
         if (exchange.Call.IsLost)
         {
             SimTime sent = exchange.Call.SentAt;
-            (Cause cause, Sentence fate) = times.Outages.FateOf(facts, exchange.Round.Initiator, agent, sent);
+            (Cause cause, Sentence fate) = times.Account.Fates.Explain(facts, exchange.Round.Initiator, agent, sent);
             _timeline.Add(sent, EntryKind.Loss, agent, $"is called for {name}, but the call was {fate}", fate);
             return cause;
         }
@@ -211,7 +212,7 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
 
     private Cause AddLoss(Sentence what, AgentId from, AgentId to, Passage message)
     {
-        Diagnosis fate = times.Outages.FateOf(facts, what, from, to, message.SentAt);
+        Diagnosis fate = times.Account.Fates.Explain(facts, what, from, to, message.SentAt);
         _timeline.Add(message.SentAt, EntryKind.Loss, agent, fate.Clause);
         return fate.Cause;
     }

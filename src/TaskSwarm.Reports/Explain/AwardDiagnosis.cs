@@ -1,6 +1,7 @@
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using static TaskSwarm.Reports.Explain.ExplanationText;
@@ -8,7 +9,7 @@ using static TaskSwarm.Reports.Explain.ExplanationText;
 namespace TaskSwarm.Reports.Explain;
 
 /// <summary>Finds why an award failed.</summary>
-internal sealed class AwardDiagnosis(RunFacts facts, Outages outages)
+internal sealed class AwardDiagnosis(RunFacts facts, RunAccount account)
 {
     /// <summary>When a failed award began to cost time: at the start of its work, if that was lost, or else when its
     /// holder failed.</summary>
@@ -36,7 +37,7 @@ internal sealed class AwardDiagnosis(RunFacts facts, Outages outages)
         Mention name = facts.Mention(award.Winner);
         if (award.Message.IsLost && award.StartedAt == SimTime.Never)
         {
-            return outages.FateOf(
+            return account.Fates.Explain(
                 facts, $"the {Term.Award} to {name} at {award.At}", award.Initiator, award.Winner,
                 award.Message.SentAt);
         }
@@ -49,10 +50,11 @@ internal sealed class AwardDiagnosis(RunFacts facts, Outages outages)
                 ? (Sentence)$" and is down until {Ahead(facts, up)}"
                 : null;
             return new Diagnosis(
-                Cause.Crash, $"{Term.ItsHolder}{name} {failed} at {outage.From}{outage.Aside}{repair}");
+                Cause.Crash, $"{Term.ItsHolder}{name} {failed} at {outage.From}{outage.Aside()}{repair}");
         }
 
-        AgentId[] down = [.. award.Partners.Where(agent => outages.Within(agent, award.At, award.OverAt) is not null)];
+        AgentId[] down =
+            [.. award.Partners.Where(agent => account.Outages.Within(agent, award.At, award.OverAt) is not null)];
         if (award.HasFailed && down is [AgentId partner, ..])
         {
             return new Diagnosis(Cause.Crash, $"its team member {facts.Mention(partner)} was down");
@@ -60,7 +62,7 @@ internal sealed class AwardDiagnosis(RunFacts facts, Outages outages)
 
         if (award.Report.IsLost && award.Report.SentAt <= award.OverAt)
         {
-            return outages.FateOf(
+            return account.Fates.Explain(
                 facts, $"the report of {name} that it was done", award.Winner, award.Initiator, award.Report.SentAt);
         }
 
@@ -81,7 +83,7 @@ internal sealed class AwardDiagnosis(RunFacts facts, Outages outages)
 
     /// <summary>The holder's last outage during an award, which has outlasted any earlier ones.</summary>
     public Outage? LastOutage(AwardRecord award) =>
-        outages.Find(award.Winner).LastOrDefault(o => o.From <= award.OverAt && o.Until > award.At);
+        account.Outages.Find(award.Winner).LastOrDefault(o => o.From <= award.OverAt && o.Until > award.At);
 
     /// <summary>For a holder that was up but was considered failed: its messages were lost.</summary>
     private static Diagnosis Unheard(AwardRecord award, Mention name, Reason reason) => reason.Code switch

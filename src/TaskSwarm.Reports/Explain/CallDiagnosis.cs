@@ -1,5 +1,6 @@
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
@@ -16,7 +17,7 @@ internal readonly record struct Diagnosis(Cause Cause, Sentence Clause)
 }
 
 /// <summary>Finds why no call for proposals led to an award.</summary>
-internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
+internal sealed class CallDiagnosis(RunFacts facts, RunAccount account)
 {
     /// <summary>Why some rounds led to no award; the reason is the initiator's, if it gave one.</summary>
     public Diagnosis Of(TaskLife task, IReadOnlyList<CallRound> rounds, Reason? reason)
@@ -61,8 +62,8 @@ internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
 
         bool IsCutOff(AgentId agent, SimTime at) =>
             facts.Simulation.Network.Cuts.Any(cut => cut.Stops(agent, task.Announcer, at));
-        bool IsSilent(AgentId agent, SimTime at) => Outages.IsSilent(facts, agent, at);
-        return Those(Cause.Crash, "down", (agent, at) => outages.Within(agent, at, at) is not null)
+        bool IsSilent(AgentId agent, SimTime at) => account.Fates.IsSilent(agent, at);
+        return Those(Cause.Crash, "down", (agent, at) => account.Outages.Within(agent, at, at) is not null)
             ?? Those(Cause.MessageLost, $"cut off from {facts.Mention(task.Announcer)}", IsCutOff)
             ?? Those(Cause.MessageLost, "silent", IsSilent);
     }
@@ -104,11 +105,11 @@ internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
         {
             // Without separators of thousands: route sheets export this sentence.
             Sentence bid = $"the bid of {facts.Mention(lost.Agent)} ({lost.Answer!.Cost:0.###})";
-            return outages.FateOf(facts, bid, lost.Agent, lost.Round.Initiator, lost.Answered.SentAt);
+            return account.Fates.Explain(facts, bid, lost.Agent, lost.Round.Initiator, lost.Answered.SentAt);
         }
 
         IGrouping<Diagnosis, AgentId>? unheard = furthest.Where(e => e.Call.IsLost)
-            .GroupBy(e => outages.FateOf(facts, e.Round.Initiator, e.Agent, e.Call.SentAt), e => e.Agent)
+            .GroupBy(e => account.Fates.Explain(facts, e.Round.Initiator, e.Agent, e.Call.SentAt), e => e.Agent)
             .MaxBy(sameFate => sameFate.Count());
         return unheard is null
             ? null
@@ -165,11 +166,11 @@ internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
 
         AgentId[] able = [.. agents.Where(a => a.Lack is null).Select(a => a.Agent)];
         SimTime until = task.EndedAt < SimTime.Never ? task.EndedAt : facts.SimulatedTime;
-        if (able.Length > 0 && able.All(a => outages.Within(a, task.AnnouncedAt, until) is not null))
+        if (able.Length > 0 && able.All(a => account.Outages.Within(a, task.AnnouncedAt, until) is not null))
         {
-            Outage outage = outages.Within(able[0], task.AnnouncedAt, until)!;
+            Outage outage = account.Outages.Within(able[0], task.AnnouncedAt, until)!;
             return new Diagnosis(
-                Cause.Crash, $"all that can do it were down: {facts.Mention(able)}{outage.Aside}");
+                Cause.Crash, $"all that can do it were down: {facts.Mention(able)}{outage.Aside()}");
         }
 
         if (reason?.Code is ReasonCode.NobodyToCall or ReasonCode.NobodyUp
@@ -178,9 +179,10 @@ internal sealed class CallDiagnosis(RunFacts facts, Outages outages)
             return absent;
         }
 
-        if (task is { End: null, Awards: [] } && outages.Within(task.Announcer, until, until) is Outage leaderless)
+        if (task is { End: null, Awards: [] }
+            && account.Outages.Within(task.Announcer, until, until) is Outage leaderless)
         {
-            return new Diagnosis(Cause.Crash, $"{facts.Mention(task.Announcer)} was down{leaderless.Aside}");
+            return new Diagnosis(Cause.Crash, $"{facts.Mention(task.Announcer)} was down{leaderless.Aside()}");
         }
 
         return reason is not Reason given

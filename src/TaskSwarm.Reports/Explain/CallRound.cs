@@ -200,6 +200,12 @@ internal sealed record AwardRecord(int Attempt, SimTime At, AgentId Winner, doub
     /// valid until the end of the run.</summary>
     public SimTime OverAt { get; set; } = SimTime.Never;
 
+    /// <summary>The agent whose event ended the award; none while it is valid.</summary>
+    public AgentId EndedBy { get; set; } = AgentId.None;
+
+    /// <summary>The end of the last work that events state for the winner since it began under this award.</summary>
+    public SimTime WorkedUntil { get; set; }
+
     /// <summary>Why the task was announced again; null if it was not.</summary>
     public Reason? Reason { get; set; }
 

@@ -1,4 +1,5 @@
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Tasks;
@@ -23,7 +24,7 @@ internal sealed class DelayDiagnosis(RunFacts facts, RunTimes times)
     /// <summary>What no plan provides for.</summary>
     private static readonly TimeUse[] Disturbances = [TimeUse.Lost, TimeUse.Repair, TimeUse.Traffic];
 
-    private readonly AwardDiagnosis _awards = new(facts, times.Outages);
+    private readonly AwardDiagnosis _awards = new(facts, times.Account);
     private readonly PartDiagnosis _parts = new(facts, times);
 
     public TimeDivision Divide(TaskLife task, SimTime? until = null) => new(task, times, facts, _awards, until);
@@ -109,13 +110,13 @@ internal sealed class DelayDiagnosis(RunFacts facts, RunTimes times)
     /// of the task's time.</summary>
     private Diagnosis? AnnouncedLate(TaskLife task)
     {
-        if (times.Outages.BeforeAnnouncement(task) is not Outage outage)
+        if (task.OutageBeforeAnnouncement(times.Outages) is not Outage outage)
         {
             return null;
         }
 
         SimDuration delay = task.AnnouncedAt - SimTime.Max(outage.From, task.Release);
-        Sentence clause = $"{facts.Mention(task.Announcer)} was down{outage.Aside}: that delayed the call by {delay}";
+        Sentence clause = $"{facts.Mention(task.Announcer)} was down{outage.Aside()}: that delayed the call by {delay}";
         return delay * 2 >= task.Late ? new Diagnosis(Cause.Crash, clause) : null;
     }
 
@@ -278,6 +279,6 @@ internal sealed class DelayDiagnosis(RunFacts facts, RunTimes times)
 
         return best.IsLate
             ? new Diagnosis(Cause.BidTooLate, $"{bid} came after the reply-by time {round.ReplyBy}")
-            : times.Outages.FateOf(facts, bid, best.Agent, round.Initiator, best.Answered.SentAt);
+            : times.Account.Fates.Explain(facts, bid, best.Agent, round.Initiator, best.Answered.SentAt);
     }
 }

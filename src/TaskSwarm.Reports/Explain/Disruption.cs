@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 

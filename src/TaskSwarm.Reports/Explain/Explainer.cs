@@ -25,7 +25,6 @@ internal sealed class Explainer
     private readonly FaultEntries _faults;
     private readonly HashSet<TaskId> _tasks;
     private readonly Dictionary<AgentId, AgentHistory> _agents;
-    private readonly TaskLedger _ledger = new();
     private readonly Dictionary<TaskId, Payload> _inputs = [];
     private readonly PartTrees _trees;
 
@@ -44,19 +43,15 @@ internal sealed class Explainer
     {
         _facts = run.Facts;
         _tasks = [.. tasks];
-        _account = new RunAccount(_facts.Simulation.Facts);
+        _account = new RunAccount(_facts.Simulation);
         _times = new RunTimes(_facts, _account);
         _faults = new FaultEntries(_facts);
         _agents = agents.ToDictionary(a => a, a => new AgentHistory(_facts, _times, a));
         foreach (WindowRecord window in run.Windows(SimTime.Zero, SimTime.Never))
         {
-            foreach (EventRecord said in window.Events)
+            foreach (EventRecord record in window.Events)
             {
-                if (_ledger.Reconcile(said) is EventRecord record)
-                {
-                    _ledger.OnEvent(record);
-                    OnEvent(record, name);
-                }
+                OnEvent(record, name);
             }
 
             foreach (MessageRecord record in window.Messages)
@@ -65,11 +60,11 @@ internal sealed class Explainer
             }
         }
 
-        _ledger.FailOrphans(agent => _facts.Simulation.Agents.ElementAtOrDefault(agent.Index)?.IsLeader == true);
-        _trees = new PartTrees(_facts, _ledger, _inputs);
+        _account.Close(_facts);
+        _trees = new PartTrees(_facts, _account.Ledger, _inputs);
     }
 
-    public Outages Outages => _account.Outages;
+    public bool WasDown(AgentId agent) => _account.Outages.Find(agent).Count > 0;
 
     public static Explanation Task(IRunHistory run, string task)
     {
@@ -78,7 +73,7 @@ internal sealed class Explainer
         if (explainer._tasks.Count > 0)
         {
             TaskRecord? part = PartTrees.MeantAmong(
-                explainer._ledger.Tasks.Where(record => record.Parent is not null && record.Name == task));
+                explainer._account.Ledger.Tasks.Where(record => record.Parent is not null && record.Name == task));
             return explainer.Explain(part?.Id ?? explainer._tasks.First(), task);
         }
 
@@ -118,7 +113,7 @@ internal sealed class Explainer
             return new Explanation(name, life.Notes, Unannounced(life, name));
         }
 
-        IReadOnlyList<HistoryEntry> history = new TaskTimeline(_facts, life, Outages).Entries(_faults.Of(life));
+        IReadOnlyList<HistoryEntry> history = new TaskTimeline(_facts, life, _account).Entries(_faults.Of(life));
         Conclusion conclusion = new TaskDiagnosis(_facts, _times).Conclude(life);
         return new Explanation(name, history, conclusion)
         {
@@ -137,20 +132,25 @@ internal sealed class Explainer
             && last.At <= _plan?.At;
     }
 
-    private void OnEvent(in EventRecord record, string? name)
+    private void OnEvent(in EventRecord stored, string? name)
     {
-        if (record.Event is TaskEvent step && FollowsPlan(step))
+        bool followsPlan = stored.Event is TaskEvent next && FollowsPlan(next);
+        if (_account.OnEvent(stored) is not EventRecord record)
+        {
+            return;
+        }
+
+        if (followsPlan && record.Event is TaskEvent step)
         {
             Note(step.Task, _plan);
         }
 
         if (record.Event is TaskAwarded moved && (_decision?.At, _decision?.Agent) == (record.Time, record.Agent)
-            && _account.Find(moved.Task)?.Awards.Count > 0)
+            && _account.Find(moved.Task)?.Awards.Count > 1)
         {
             Note(moved.Task, _decision);
         }
 
-        _account.OnEvent(record);
         _times.OnEvent(record);
         switch (record.Event)
         {

@@ -2,6 +2,7 @@ using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -15,8 +16,8 @@ internal sealed class PartDiagnosis(RunFacts facts, RunTimes times)
     /// <summary>A straggler takes at least this multiple of the longest duration that was bid for it.</summary>
     private const int StragglerFactor = 2;
 
-    private readonly CallDiagnosis _calls = new(facts, times.Outages);
-    private readonly AwardDiagnosis _awards = new(facts, times.Outages);
+    private readonly CallDiagnosis _calls = new(facts, times.Account);
+    private readonly AwardDiagnosis _awards = new(facts, times.Account);
 
     /// <summary>The cause, and how long it took.</summary>
     public Diagnosis Measured(TaskLife task, TimeDivision time, TimeUse use)
@@ -72,7 +73,7 @@ internal sealed class PartDiagnosis(RunFacts facts, RunTimes times)
                 Cause.Input, $"it waited for its parts, last for {times.Mention(time.Spans(use).Last().Task!.Value)}"),
             TimeUse.Input => new(Cause.Input, $"it needs the output of {other}, which was there at {longest.Until}"),
             TimeUse.Repair => times.Outages.Within(holder, longest.From, longest.Until) is Outage outage
-                ? new Diagnosis(Cause.Crash, $"{name} was down{outage.Aside}")
+                ? new Diagnosis(Cause.Crash, $"{name} was down{outage.Aside()}")
                 : new Diagnosis(Cause.Maintenance, $"{name} was in maintenance"),
             TimeUse.Busy => TasksAhead(task, holder, time, use, time.Spans(use)) is [_, ..] ahead
                 ? new Diagnosis(Cause.Queue, $"{name} was at {times.Mention(ahead)} first{Straggler(holder, ahead)}")
@@ -278,7 +279,7 @@ internal sealed class PartDiagnosis(RunFacts facts, RunTimes times)
         if (times.Outages.Within(task.Announcer, task.AnnouncedAt, first.At) is Outage outage
             && (SimTime.Min(outage.Until, first.At) - outage.From) * 2 > first.At - task.AnnouncedAt)
         {
-            return new Diagnosis(Cause.Crash, $"{facts.Mention(task.Announcer)} was down{outage.Aside}");
+            return new Diagnosis(Cause.Crash, $"{facts.Mention(task.Announcer)} was down{outage.Aside()}");
         }
 
         return IsInVain(task, first)

@@ -5,46 +5,149 @@ using TaskSwarm.Kernel.Elections;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Peers;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Accounts;
 
 namespace TaskSwarm.Reports.Explain;
 
 /// <summary>
-/// The lives of a run's tasks and the outages of its agents, read once from its committed events: for explanations,
-/// traces and the page.
+/// What happened in a run, read once from its stored events and messages: the state and holder of each task, the work
+/// and outages of agents, the leaders, and the fate of messages. Every view looks its facts up here.
 /// </summary>
-internal sealed class RunAccount(IScenarioFacts? facts = null)
+internal sealed class RunAccount
 {
+    private readonly Simulation _simulation;
+    private readonly TaskHistory _history;
     private readonly SortedDictionary<int, TaskLife> _lives = [];
     private readonly HashSet<AgentId> _interims = [];
 
     /// <summary>The first number of each part by its key, and its life by each later number.</summary>
     private readonly Dictionary<long, TaskId> _parts = [];
     private readonly Dictionary<TaskId, TaskLife> _renumbered = [];
+    private bool _isClosed;
+
+    public RunAccount(Simulation simulation)
+    {
+        _simulation = simulation;
+        _history = new TaskHistory(simulation);
+        Leaders = new LeaderLog(simulation, _history.Kind);
+        Fates = new MessageFates(simulation, Outages);
+    }
 
     /// <summary>The lives by the tasks' numbers, ascending. A part has one, under its first number.</summary>
     public IReadOnlyDictionary<int, TaskLife> Lives => _lives;
 
+    /// <summary>The ledger after the events so far. It has a dropped task as cancelled.</summary>
+    public TaskLedger Ledger => _history.Ledger;
+
+    /// <summary>The number of tasks, with those of the scenario that are not announced yet.</summary>
+    public int TaskTotal => Ledger.Count + RunResults.Unannounced(Ledger, _simulation).Count();
+
     public Outages Outages { get; } = new();
 
-    /// <summary>Reads all stored events of a run.</summary>
+    public LeaderLog Leaders { get; }
+
+    public MessageFates Fates { get; }
+
+    /// <summary>Reads all stored events of a run, without its messages.</summary>
     public static RunAccount Of(IRunHistory history, CancellationToken cancellation)
     {
-        var account = new RunAccount(history.Facts.Simulation.Facts);
-        foreach (EventRecord record in
-            new TaskHistory().Of(history.Events()).TakeWhile(_ => !cancellation.IsCancellationRequested))
+        var account = new RunAccount(history.Facts.Simulation);
+        foreach (EventRecord record in history.Events().TakeWhile(_ => !cancellation.IsCancellationRequested))
         {
             account.OnEvent(record);
         }
 
+        account.Close(history.Facts);
         return account;
     }
 
-    /// <summary>Reads the next event. The life of a task begins with its announcement.</summary>
-    public void OnEvent(in EventRecord record)
+    /// <summary>Reads the next stored event, and returns it as it counts; null if it does not count.</summary>
+    public EventRecord? OnEvent(in EventRecord stored)
     {
-        Outages.OnEvent(record);
+        EventRecord? counted = _history.Read(stored);
+        if (counted is EventRecord record)
+        {
+            Outages.OnEvent(record);
+            Leaders.OnEvent(record);
+            FollowTasks(record);
+        }
+
+        return counted;
+    }
+
+    public void OnMessage(in MessageRecord record)
+    {
+        if (!record.IsSent)
+        {
+            return;
+        }
+
+        Fates.OnSent(record.Time, record.Agent, record.Peer, record.Message);
+        if (_parts.Count > 0 && record.Message is InformDone done)
+        {
+            Find(done.Conversation.Task)?.AsPart?.OnReport(record.Agent, done.CompletedAt);
+        }
+    }
+
+    /// <summary>After the last event of a run that is over, ends the tasks that no initiator is left to close, as the
+    /// run's own ledger did. It does nothing for other runs, or the second time.</summary>
+    public void Close(RunFacts facts)
+    {
+        if (_isClosed || !facts.IsOver)
+        {
+            return;
+        }
+
+        _isClosed = true;
+        RunResults.Close(Ledger, _simulation, facts.SimulatedTime, facts.EndReason);
+        foreach (TaskRecord task in Ledger.Tasks.Where(task => task.State == TaskState.Failed))
+        {
+            if (Find(task.Id) is { End: null } orphan)
+            {
+                var end = new TaskFailed(task.Id, Reason.InitiatorLost);
+                OnStep(new EventRecord(task.EndedAt, orphan.Announcer, Ordinal: 0, end), end);
+            }
+        }
+    }
+
+    /// <summary>The leaders at an instant: roles that are up, and interim leaders of sides that do not reach them.
+    /// </summary>
+    public IEnumerable<LeaderTerm> LeadersAt(SimTime at) => Leaders.All.Where(
+        term => term.From <= at && at < term.Until && (term.IsInterim || Outages.Within(term.Role, at, at) is null));
+
+    public TaskLife? Find(TaskId task) => _lives.GetValueOrDefault(task.Number) ?? _renumbered.GetValueOrDefault(task);
+
+    /// <summary>The life of a task, which may not have begun.</summary>
+    public TaskLife Of(TaskId task) =>
+        Find(task) ?? _lives.GetOrAdd(task.Number, _ => new TaskLife(task, _simulation.Facts));
+
+    public void Forget(TaskId task) => _lives.Remove(task.Number);
+
+    /// <summary>The parts of a task on all levels.</summary>
+    public IEnumerable<TaskLife> PartsBelow(TaskLife task) => task.Waits is null
+        ? []
+        : task.Waits.Parts.Select(Find).OfType<TaskLife>().Distinct().SelectMany(p => PartsBelow(p).Prepend(p));
+
+    /// <summary>The life of a task begins with its announcement.</summary>
+    private void FollowTasks(in EventRecord record)
+    {
+        if (record.Event is IExplainedEvent stated && stated.Work() is { Task: TaskId worked } interval)
+        {
+            foreach (AgentId agent in interval.Agents ?? [record.Agent])
+            {
+                Find(worked)?.OnWork(agent, interval.From, interval.Until ?? record.Time);
+            }
+        }
+
+        if (record.Event is TaskStalled { Obstacle: not null } stalled)
+        {
+            Find(stalled.Task)?.OnStalled(record.Time);
+        }
+
         if (record.Event is TaskEvent step)
         {
             OnStep(record, step);
@@ -75,32 +178,12 @@ internal sealed class RunAccount(IScenarioFacts? facts = null)
             && Find(task) is { } life)
         {
             life.OnNote(record.Time, told);
-            if ((facts as IServiceLevels)?.MissedBy(record.Event, life.Release) is { } missed)
+            if ((_simulation.Facts as IServiceLevels)?.MissedBy(record.Event, life.Release) is { } missed)
             {
                 life.OnMiss(record.Agent, missed);
             }
         }
     }
-
-    public void OnMessage(in MessageRecord record)
-    {
-        if (_parts.Count > 0 && record is { IsSent: true, Message: InformDone done })
-        {
-            Find(done.Conversation.Task)?.AsPart?.OnReport(record.Agent, done.CompletedAt);
-        }
-    }
-
-    public TaskLife? Find(TaskId task) => _lives.GetValueOrDefault(task.Number) ?? _renumbered.GetValueOrDefault(task);
-
-    /// <summary>The life of a task, which may not have begun.</summary>
-    public TaskLife Of(TaskId task) => Find(task) ?? _lives.GetOrAdd(task.Number, _ => new TaskLife(task, facts));
-
-    public void Forget(TaskId task) => _lives.Remove(task.Number);
-
-    /// <summary>The parts of a task on all levels.</summary>
-    public IEnumerable<TaskLife> PartsBelow(TaskLife task) => task.Waits is null
-        ? []
-        : task.Waits.Parts.Select(Find).OfType<TaskLife>().Distinct().SelectMany(p => PartsBelow(p).Prepend(p));
 
     private void OnStep(in EventRecord record, TaskEvent step)
     {

@@ -2,6 +2,7 @@ using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -17,6 +18,8 @@ internal sealed class RunTimes(RunFacts facts, RunAccount account)
 
     /// <summary>From when on the events of an agent say when it works.</summary>
     private readonly Dictionary<AgentId, SimTime> _stated = [];
+
+    public RunAccount Account => account;
 
     public Outages Outages => account.Outages;
 

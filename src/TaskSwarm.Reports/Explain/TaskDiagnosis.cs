@@ -9,8 +9,8 @@ namespace TaskSwarm.Reports.Explain;
 /// <summary>Says how a task ended, and why it was late, waited long or was not completed.</summary>
 internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
 {
-    private readonly CallDiagnosis _calls = new(facts, times.Outages);
-    private readonly AwardDiagnosis _awards = new(facts, times.Outages);
+    private readonly CallDiagnosis _calls = new(facts, times.Account);
+    private readonly AwardDiagnosis _awards = new(facts, times.Account);
     private readonly PartDiagnosis _parts = new(facts, times);
     private readonly DelayDiagnosis _delays = new(facts, times);
 
@@ -109,6 +109,7 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
         {
             TaskFailed => $"was given up at {task.EndedAt}",
             TaskExpired => $"expired at {task.EndedAt}",
+            TaskCancelled when task.IsDropped => $"was dropped at {task.EndedAt}",
             TaskCancelled => $"was cancelled at {task.EndedAt}",
             _ when facts.IsRunning => $"is not done yet at {facts.SimulatedTime}",
             _ => $"was not done when the run ended at {facts.SimulatedTime}",
@@ -126,6 +127,11 @@ internal sealed class TaskDiagnosis(RunFacts facts, RunTimes times)
     private Diagnosis NotDone(TaskLife task)
     {
         Reason? reason = (task.End as TaskFailed)?.Reason;
+        if (task.End is TaskCancelled { Reason.DropCause: string dropped })
+        {
+            return new Diagnosis(Cause.Cancelled, $"{(Reason)dropped}");
+        }
+
         if (task.End is TaskCancelled cancelled)
         {
             return new Diagnosis(Cause.Cancelled, $"it was no longer wanted: {cancelled.Reason}");

@@ -1,13 +1,31 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Accounts;
 
 namespace TaskSwarm.Reports.Explain;
 
 /// <summary>A change of a task's state, with the agent that holds, does or has done it, if any.</summary>
-internal readonly record struct TaskChange(SimTime At, TaskChangeKind Kind, AgentId Agent);
+internal readonly record struct TaskChange(SimTime At, TaskChangeKind Kind, AgentId Agent)
+{
+    /// <summary>The state of the task from this change on.</summary>
+    public ReportedState State => Kind switch
+    {
+        TaskChangeKind.Awarded => ReportedState.Awarded,
+        TaskChangeKind.Started => ReportedState.Started,
+        TaskChangeKind.Completed => ReportedState.Done,
+        TaskChangeKind.Failed => ReportedState.Failed,
+        TaskChangeKind.Expired => ReportedState.Expired,
+        TaskChangeKind.Cancelled => ReportedState.Cancelled,
+        TaskChangeKind.Dropped => ReportedState.Dropped,
+        _ => ReportedState.Announced,
+    };
+
+    public bool IsFinal => State >= ReportedState.Done;
+}
 
 /// <summary>Kinds of changes, in the order of the words in the file of a playback.</summary>
 internal enum TaskChangeKind : byte
@@ -20,6 +38,7 @@ internal enum TaskChangeKind : byte
     Expired,
     Cancelled,
     Reannounced,
+    Dropped,
 }
 
 /// <summary>The life of one task as its events tell it, and the negotiations for it as its messages do.</summary>
@@ -50,6 +69,8 @@ internal sealed partial class TaskLife(TaskId id, IScenarioFacts? scenario)
 
     /// <summary>The event that ended it; null while it is open.</summary>
     public TaskEvent? End { get; private set; }
+
+    public bool IsDropped => End is TaskCancelled { Reason.DropCause: not null };
 
     /// <summary>When the task ended; for a completed task, when the work ended.</summary>
     public SimTime EndedAt { get; private set; } = SimTime.Never;
@@ -93,6 +114,25 @@ internal sealed partial class TaskLife(TaskId id, IScenarioFacts? scenario)
         ? CountedAwards.FindLast(a => a.Winner == final.Winner && a.BegunAt < SimTime.Never)?.BegunAt ?? SimTime.Never
         : SimTime.Never;
 
+    /// <summary>The changes that views show. A task is done from the end of its work, so they leave out what its leader
+    /// did with it before hearing of that.</summary>
+    public List<TaskChange> ShownChanges()
+    {
+        int first = Changes.FindIndex(change => change.Kind == TaskChangeKind.Completed);
+        if (End is not TaskCompleted || first < 0)
+        {
+            return Changes;
+        }
+
+        var at = SimTime.Max(AnnouncedAt, SimTime.Min(EndedAt, Changes[first].At));
+        return [.. Changes.Take(first).Where(change => change.At <= at), Changes[first] with { At = at }];
+    }
+
+    /// <summary>The last shown change up to an instant, which has the state and the holder; null before the
+    /// announcement.</summary>
+    public TaskChange? At(SimTime at) =>
+        ShownChanges().Where(change => change.At <= at).Select(change => (TaskChange?)change).LastOrDefault();
+
     public AwardRecord? Find(int attempt) => Awards.FindLast(a => a.Attempt == attempt);
 
     /// <summary>Peers that do not hear each other can take a task under the same number.</summary>
@@ -108,6 +148,10 @@ internal sealed partial class TaskLife(TaskId id, IScenarioFacts? scenario)
     /// <summary>Why the task was last announced again up to an instant; null if it was not.</summary>
     public Reason? LastReason(SimTime until) =>
         Reannouncements.Where(r => r.At <= until).Select(r => (Reason?)r.Reason).LastOrDefault();
+
+    /// <summary>The outage of its announcer for whose end the released task has had to wait; null for none.</summary>
+    public Outage? OutageBeforeAnnouncement(Outages outages) =>
+        outages.Find(Announcer).FirstOrDefault(outage => outage.Until == AnnouncedAt && outage.Until > Release);
 
     /// <summary>When agents held the task: from each award to the next change, but for starts.</summary>
     public IEnumerable<(AgentId Agent, SimTime From, SimTime Until)> Held => Since(TaskChangeKind.Awarded);
@@ -170,7 +214,7 @@ internal sealed partial class TaskLife(TaskId id, IScenarioFacts? scenario)
                 });
                 break;
             case TaskAwarded awarded:
-                CloseAward(record.Time, null);
+                CloseAward(record, null);
                 Awards.Add(new(awarded.Attempt, record.Time, awarded.Winner, awarded.Cost)
                 {
                     Initiator = record.Agent,
@@ -196,12 +240,12 @@ internal sealed partial class TaskLife(TaskId id, IScenarioFacts? scenario)
                 break;
             case TaskReannounced again:
                 _isResuming = again.Reason == Reason.WorkResumed;
-                CloseAward(record.Time, again.Reason);
+                CloseAward(record, again.Reason);
                 Reannouncements.Add((record.Time, again.Reason));
                 Change(record.Time, TaskChangeKind.Reannounced);
                 break;
             default:
-                CloseAward(record.Time, null);
+                CloseAward(record, null);
                 End = step;
                 EndedAt = (step as TaskCompleted)?.CompletedAt ?? record.Time;
                 Changes.Add(step switch
@@ -211,9 +255,35 @@ internal sealed partial class TaskLife(TaskId id, IScenarioFacts? scenario)
                         TaskChangeKind.Completed, completed.By),
                     TaskFailed => new(record.Time, TaskChangeKind.Failed, AgentId.None),
                     TaskExpired => new(record.Time, TaskChangeKind.Expired, AgentId.None),
+                    _ when IsDropped => new(record.Time, TaskChangeKind.Dropped, AgentId.None),
                     _ => new(record.Time, TaskChangeKind.Cancelled, AgentId.None),
                 });
                 break;
+        }
+    }
+
+    /// <summary>Notes the work that an event states for an agent which has begun the task.</summary>
+    public void OnWork(AgentId agent, SimTime from, SimTime until)
+    {
+        if (Awards.FindLast(award => award.Winner == agent && award.StartedAt <= until) is not AwardRecord begun)
+        {
+            return;
+        }
+
+        begun.WorkedUntil = SimTime.Max(begun.WorkedUntil, until);
+        if (Changes[^1] is { Kind: TaskChangeKind.Awarded } again && again.Agent == agent && again.At <= from)
+        {
+            // A vehicle that gets an order again with the load aboard does not report another start.
+            Change(again.At, TaskChangeKind.Started, agent);
+        }
+    }
+
+    /// <summary>Notes that peers cannot go on with the task, so that nobody holds it.</summary>
+    public void OnStalled(SimTime at)
+    {
+        if (End is null && Changes is [.., { State: not ReportedState.Announced }])
+        {
+            Change(at, TaskChangeKind.Announced);
         }
     }
 
@@ -251,11 +321,12 @@ internal sealed partial class TaskLife(TaskId id, IScenarioFacts? scenario)
     private void Change(SimTime at, TaskChangeKind kind, AgentId? agent = null) =>
         Changes.Add(new TaskChange(at, kind, agent ?? AgentId.None));
 
-    private void CloseAward(SimTime at, Reason? reason)
+    private void CloseAward(in EventRecord record, Reason? reason)
     {
         if (LastAward is AwardRecord last && last.OverAt == SimTime.Never)
         {
-            last.OverAt = at;
+            last.OverAt = record.Time;
+            last.EndedBy = record.Agent;
             last.Reason = reason;
         }
     }

@@ -2,6 +2,7 @@ using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Hosting.Stories;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -10,7 +11,7 @@ using static TaskSwarm.Reports.Explain.ExplanationText;
 namespace TaskSwarm.Reports.Explain;
 
 /// <summary>The history of one task: calls, replies, awards, failures and its end.</summary>
-internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outages)
+internal sealed class TaskTimeline(RunFacts facts, TaskLife task, RunAccount account)
 {
     // For a call to thousands of agents, list only the best bids and count the others.
     private const int MaxBids = 12;
@@ -91,7 +92,7 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
             ? (Sentence)$"{facts.Mention(round.Initiator)} has nobody to call{what}"
             : $"{facts.Mention(round.Initiator)} calls {facts.Mention(called)} for bids{what}{until}");
         foreach (IGrouping<Sentence, Exchange> lost in round.Exchanges.Where(e => e.Call.IsLost)
-            .GroupBy(e => outages.FateOf(facts, round.Initiator, e.Agent, e.Call.SentAt).Clause))
+            .GroupBy(e => account.Fates.Explain(facts, round.Initiator, e.Agent, e.Call.SentAt).Clause))
         {
             AgentId[] agents = [.. lost.Select(e => e.Agent)];
             _timeline.Add(lost.First().Call.SentAt, EntryKind.Loss, agents[0],
@@ -150,7 +151,8 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
     {
         if (message is { IsLost: true, SentAt: var at })
         {
-            _timeline.Add(at, EntryKind.Loss, concerned ?? from, outages.FateOf(facts, what, from, to, at).Clause);
+            Diagnosis fate = account.Fates.Explain(facts, what, from, to, at);
+            _timeline.Add(at, EntryKind.Loss, concerned ?? from, fate.Clause);
         }
     }
 
@@ -267,10 +269,10 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
         IEnumerable<(AgentId, Outage)> struck =
             from award in task.Awards
             from agent in award.Team
-            from outage in outages.Find(agent)
+            from outage in account.Outages.Find(agent)
             where outage.Until > award.At && outage.From <= (award == final ? task.EndedAt : award.OverAt)
             select (agent, outage);
-        if (outages.BeforeAnnouncement(task) is Outage delay)
+        if (task.OutageBeforeAnnouncement(account.Outages) is Outage delay)
         {
             struck = struck.Prepend((task.Announcer, delay));
         }
@@ -291,6 +293,7 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, Outages outage
             TaskCompleted => $"done by {facts.Mention(by)}{late}",
             TaskFailed failed => $"not done: {Plainly(failed.Reason, holder)}",
             TaskExpired => $"not done: {PlainWords.Expired}",
+            TaskCancelled { Reason.DropCause: string cause } => $"dropped: {(Reason)cause}",
             TaskCancelled cancelled => $"cancelled: {Plainly(cancelled.Reason, holder)}",
             _ => facts.IsRunning ? (Sentence)$"the run goes on" : $"the run ends ({EndOf(facts)})",
         };

@@ -29,7 +29,7 @@ internal sealed class EstimatedPaths
         var playback = new PlaybackBuilder(simulation);
         foreach (WindowRecord window in windows)
         {
-            playback.AddMovements(window);
+            playback.AddState(window);
         }
 
         // Where radios have a range, agents publish their bodies, which are exact.

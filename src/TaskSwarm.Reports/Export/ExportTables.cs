@@ -6,6 +6,7 @@ using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Accounts;
 
 namespace TaskSwarm.Reports.Export;
 
@@ -105,14 +106,14 @@ internal static class ExportTables
         new ExportTable<ExportRow<ExportedTask>>("tasks", "One row per announced task, with its state at the end.")
             .Column("task", "Task number.", r => r.Value.Task.Id.Number)
             .Column("task_name", "Task name, unique in the run.", r => r.Value.Task.Name)
-            .Column("state", "State at the end of the run: " + States() + ".", r => r.Value.Task.State.Word())
+            .Column("state", "State at the end of the run: " + States() + ".", r => r.Value.State.Word())
             .Column("release_s", "When it may begin at the earliest.", r => r.Value.Task.Release.Seconds, "s")
             .Column("announced_s", "When it was first announced.", r => r.Value.Task.AnnouncedAt.Seconds, "s")
             .Optional("awarded_s", "When it was first awarded.", r => Seconds(r.Value.Task.FirstAwardAt), "s")
             .Optional("started_s", "When the attempt of this row began.", r => Seconds(r.Value.StartedAt), "s")
             .Optional(
                 "ended_s", "When it reached a final state; for a done task, when the work ended.",
-                r => Seconds(r.Value.Task.EndedAt), "s")
+                r => Seconds(r.Value.EndedAt), "s")
             .Optional("due_s", "Due time.", r => Seconds(r.Value.Task.Due), "s")
             .Optional(
                 "agent", "The agent that did it, or held it at the end.",
@@ -123,7 +124,7 @@ internal static class ExportTables
             .Column("reannouncements", "Number of re-announcements.", r => r.Value.Task.Reannouncements)
             .Optional(
                 "reason", "Why the task ended undone, or else why it last had to be offered again.",
-                r => r.Value.Task.Reason)
+                r => r.Value.Why)
             .Optional(
                 "parent", "Number of the task that it is a subcontracted part of.", r => r.Value.Task.Parent?.Number)
             .Optional("result", "Its result, as JSON.", r => r.Value.Task.Result?.Json)
@@ -147,12 +148,12 @@ internal static class ExportTables
                 r => Seconds(r.Value.EndedAt), "s")
             .Column(
                 "outcome", "done, taken back, moved (to another agent), overtaken (another attempt did the task), "
-                + "failed, expired, cancelled, or open.", r => r.Value.Outcome)
+                + "failed, expired, cancelled, dropped, or open.", r => r.Value.Outcome)
             .Optional(
                 "reason", "Why the task was taken back, even if this attempt did it in the end.",
                 r => r.Value.Award.Reason?.Text);
 
-    private static string States() => string.Join(", ", Enum.GetValues<TaskState>().Select(s => s.Word()));
+    private static string States() => string.Join(", ", Enum.GetValues<ReportedState>().Select(s => s.Word()));
 
     private static double? Seconds(SimTime time) => time < SimTime.Never ? time.Seconds : null;
 }

@@ -2,6 +2,7 @@ using TaskSwarm.Hosting;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Accounts;
 using TaskSwarm.Reports.Explain;
 
 namespace TaskSwarm.Reports.Export;
@@ -22,6 +23,10 @@ internal sealed class ExportedTask
     public ExportedTask(TaskRecord task, TaskLife? life)
     {
         Task = task;
+        string? dropCause = (life?.End as TaskCancelled)?.Reason.DropCause;
+        State = dropCause is null ? (ReportedState)task.State : ReportedState.Dropped;
+        EndedAt = dropCause is null ? task.EndedAt : life!.EndedAt;
+        Why = dropCause ?? task.Reason;
 
         // An award that was answered with a new bid is no attempt.
         _awards = life?.Awards.FindAll(static award => award.Reason?.Detail != Reason.StaleBid) ?? [];
@@ -33,6 +38,13 @@ internal sealed class ExportedTask
     }
 
     public TaskRecord Task { get; }
+
+    public ReportedState State { get; }
+
+    public SimTime EndedAt { get; }
+
+    /// <summary>Why the task ended undone, or else why it was last offered again; null if neither happened.</summary>
+    public string? Why { get; }
 
     public TaskAttempt[] Attempts { get; }
 
@@ -46,14 +58,14 @@ internal sealed class ExportedTask
         bool isDescribed = ReferenceEquals(award, _described);
         string outcome = award switch
         {
-            _ when isDescribed && Task.State == TaskState.Done => Task.State.Word(),
+            _ when isDescribed && Task.State == TaskState.Done => State.Word(),
             { Reason: not null } => "taken back",
             _ when !isDescribed && index < _awards.Count - 1 => "moved",
-            _ when Task.State == TaskState.Done => "overtaken",
-            _ => Task.IsFinal ? Task.State.Word() : "open",
+            _ when State == ReportedState.Done => "overtaken",
+            _ => Task.IsFinal ? State.Word() : "open",
         };
         bool endsWithTask = award.OverAt == SimTime.Never || (isDescribed && Task.State == TaskState.Done);
-        SimTime end = endsWithTask ? Task.EndedAt : award.OverAt;
+        SimTime end = endsWithTask ? EndedAt : award.OverAt;
 
         // A vehicle that gets an order again with the load aboard does not begin again.
         AwardRecord? begun = isDescribed

@@ -4,6 +4,7 @@ using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -28,19 +29,17 @@ internal sealed class RunTrace(IRunHistory history)
         var run = new ExportedRun(facts, ledger: null);
         using var writer = new TraceWriter(output, from, end);
         var tracks = new TraceTracks(run, writer);
-        var account = new RunAccount(facts.Simulation.Facts);
+        var account = new RunAccount(facts.Simulation);
         var work = new TracedWork(account, run, tracks, writer);
-        var messages = new TracedMessages(facts, run, account.Outages, tracks, writer);
+        var messages = new TracedMessages(facts, run, account.Fates, tracks, writer);
         writer.Begin($"{facts.Simulation.Name} ({facts.Name})");
         work.AddFaults(facts.Simulation);
-
-        var counted = new TaskHistory();
 
         // What is open at the start of the interval follows from the events before it.
         foreach (WindowRecord window in history.Windows(SimTime.Zero, end))
         {
             cancellation.ThrowIfCancellationRequested();
-            foreach (EventRecord record in counted.Of(window.Events))
+            foreach (EventRecord record in window.Events)
             {
                 work.OnEvent(record);
             }
@@ -88,11 +87,15 @@ internal sealed class TracedWork(RunAccount account, ExportedRun run, TraceTrack
         }
     }
 
-    public void OnEvent(in EventRecord record)
+    public void OnEvent(in EventRecord stored)
     {
+        Count(stored.Time);
+        if (account.OnEvent(stored) is not EventRecord record)
+        {
+            return;
+        }
+
         AgentId agent = record.Agent;
-        Count(record.Time);
-        account.OnEvent(record);
         TaskLife? task = record.Event is TaskEvent step ? account.Find(step.Task) : null;
         switch (record.Event)
         {
@@ -111,8 +114,9 @@ internal sealed class TracedWork(RunAccount account, ExportedRun run, TraceTrack
                 OnCompleted(task, completed);
                 break;
             case TaskFailed or TaskExpired or TaskCancelled or TaskReannounced when task is not null:
-                End(a => a.Task == task.Id, record.Time, Words(record.Event));
-                Mark(record, $"{run.NameOf(task.Id)} {Words(record.Event)}");
+                string how = task.IsDropped ? "dropped" : Words(record.Event);
+                End(a => a.Task == task.Id, record.Time, how);
+                Mark(record, $"{run.NameOf(task.Id)} {how}");
                 break;
             case AgentCrashed or AgentStopped:
                 End(a => a.Agent == agent, record.Time, "interrupted by a crash");

@@ -4,6 +4,7 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Accounts;
 using TaskSwarm.Reports.Explain;
 using TaskSwarm.Reports.Playback;
 
@@ -14,7 +15,7 @@ namespace TaskSwarm.Reports.Export;
 /// the sender's slice to the receiver's, lost messages as instants.
 /// </summary>
 internal sealed class TracedMessages(
-    RunFacts facts, ExportedRun run, Outages outages, TraceTracks tracks, TraceWriter writer)
+    RunFacts facts, ExportedRun run, MessageFates fates, TraceTracks tracks, TraceWriter writer)
 {
     private const int MaxDescribed = 20;
 
@@ -22,7 +23,8 @@ internal sealed class TracedMessages(
     private readonly SimDuration _shownLength =
         new(Math.Max(1, facts.Simulation.Network.Lookahead.Micros / 2));
 
-    private readonly MessageMatcher _underWay = new(facts.Simulation.Network);
+    private readonly MessageMatcher _underWay = new(facts.Simulation.Network, fates);
+    private readonly SimDuration _usualDelay = MessageFates.UsualDelayOn(facts.Simulation.Network);
     private readonly WordTable _names = new(byte.MaxValue);
     private SimTime _writtenUntil;
 
@@ -46,15 +48,15 @@ internal sealed class TracedMessages(
             Match(message);
         }
 
-        if (window.Window.Start > _writtenUntil + _underWay.Slowest)
+        if (window.Window.Start > _writtenUntil + _usualDelay)
         {
             _writtenUntil = window.Window.Start;
             WriteLost(_writtenUntil);
         }
     }
 
-    /// <summary>Writes the messages that have not arrived by the end.</summary>
-    public void Complete() => WriteLost(SimTime.Never);
+    /// <summary>Writes the messages that are lost by the end.</summary>
+    public void Complete() => WriteLost(facts.SimulatedTime);
 
     /// <summary>Divides messages into runs of those that belong together.</summary>
     private static IEnumerable<MessageRecord[]> Adjacent(
@@ -80,6 +82,7 @@ internal sealed class TracedMessages(
         string name = FormerRecord.NameOf(record.Message);
         if (record.IsSent)
         {
+            fates.OnSent(record.Time, record.Agent, record.Peer, record.Message);
             _underWay.Send(record, (byte)_names.Of(name));
         }
         else if (_underWay.Receive(record) is MatchedMessage sent)
@@ -92,13 +95,10 @@ internal sealed class TracedMessages(
     {
         foreach (MatchedMessage sent in _underWay.Lost(now, forget: true))
         {
-            Diagnosis fate = outages.FateOf(facts, sent.From, sent.To, sent.Sent);
-            if (fate.Cause != Cause.RunEnded)
-            {
-                writer.WriteInstant(
-                    tracks.First(sent.From, TrackContent.Work), $"{_names.Words[sent.Kind]} lost", sent.Sent,
-                    JsonSerializer.Serialize(new { to = run.NameOf(sent.To), reason = fate.Clause.ToText() }));
-            }
+            string reason = fates.Explain(facts, sent.From, sent.To, sent.Sent).Clause.ToText();
+            writer.WriteInstant(
+                tracks.First(sent.From, TrackContent.Work), $"{_names.Words[sent.Kind]} lost", sent.Sent,
+                JsonSerializer.Serialize(new { to = run.NameOf(sent.To), reason }));
         }
     }
 

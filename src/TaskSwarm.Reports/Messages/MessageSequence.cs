@@ -32,7 +32,7 @@ internal sealed record SequenceLine(double At, int From, int To, string Text, st
             };
         }
 
-        Diagnosis fate = trace.Outages.FateOf(trace.Facts, machine, to, sent);
+        Diagnosis fate = trace.Fates.Explain(trace.Facts, machine, to, sent);
         return line with
         {
             Text = $"{text}; {fate.Clause.ToText(isPlain: true)}",
@@ -60,7 +60,7 @@ internal sealed record MessageSequence(
             ? agent is null || trace.Facts.NameOf(message.From) == agent || trace.Facts.NameOf(message.To) == agent
             : Array.Exists(message.Tasks, named => trace.NameOf(named) == task);
         bool IsLost(TracedMessage one) => one.Received == SimTime.Never
-            && trace.Outages.FateOf(trace.Facts, one.Machine, one.To, one.Sent).Cause != Cause.RunEnded;
+            && trace.Fates.Explain(trace.Facts, one.Machine, one.To, one.Sent).Cause != Cause.RunEnded;
         HashSet<(AgentId, AgentId, IMessage, bool)> reports = [];
         bool IsRepeated(TracedMessage one) => one.Content is InformDone or InformFailure or RelayedResult or Acknowledge
             && !reports.Add((one.From, one.To, one.Content, one.Received == SimTime.Never));

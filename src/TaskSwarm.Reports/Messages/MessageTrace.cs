@@ -9,8 +9,8 @@ using TaskSwarm.Kernel.Peers;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Accounts;
 using TaskSwarm.Reports.Explain;
-using TaskSwarm.Reports.Playback;
 
 namespace TaskSwarm.Reports.Messages;
 
@@ -51,7 +51,8 @@ internal sealed class MessageTrace : IMessageTap
     {
         Facts = facts;
         _wanted = wanted;
-        _slowest = MessageMatcher.SlowestOf(facts.Simulation.Network);
+        _slowest = MessageFates.UsualDelayOn(facts.Simulation.Network);
+        Fates = new MessageFates(facts.Simulation, Outages);
         _stop = stop;
     }
 
@@ -69,6 +70,9 @@ internal sealed class MessageTrace : IMessageTap
     public List<EventRecord> Events { get; } = [];
 
     public Outages Outages { get; } = new();
+
+    /// <summary>It knows all messages of the stretch, also those that the store does not have.</summary>
+    public MessageFates Fates { get; }
 
     /// <summary>The whole run, or a stretch around an instant if that has too many messages.</summary>
     /// <exception cref="RunArchiveException">This version does not make the same run.</exception>
@@ -154,6 +158,11 @@ internal sealed class MessageTrace : IMessageTap
         From = SimTime.Max(From, begun);
         _messages = [.. _messages.OrderBy(message => message.Sent)];
         _onTheWay.Clear();
+        foreach (TracedMessage message in _messages)
+        {
+            Fates.OnSent(message.Sent, message.Machine, message.To, message.Payload);
+        }
+
         foreach (EventRecord record in history.Windows(SimTime.Zero, Until).SelectMany(window => window.Events))
         {
             Outages.OnEvent(record);

@@ -1,6 +1,7 @@
 using ScottPlot;
 using SkiaSharp;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Reports.Accounts;
 using TaskSwarm.Reports.Playback;
 
 namespace TaskSwarm.Reports.Pictures;
@@ -125,12 +126,12 @@ internal sealed class GanttDrawing(
         return look.Role == ActivityRole.Down ? LeastDownWidth : LeastWidth;
     }
 
-    /// <summary>Short bars lie on long ones, and times down on all.</summary>
+    /// <summary>Transfers lie below work, short bars on long ones, and outages on all.</summary>
     private void DrawBars(SKCanvas canvas, IAxes axes, float rowHeight)
     {
         float half = rowHeight < LeastSpacedRow ? rowHeight / 2 : Math.Min(0.4f * rowHeight, ThickestBar / 2);
         foreach (GanttBar bar in panel.Bars.Where(IsSeen).OrderBy(bar => LeastWidthOf(LookOf(bar)))
-            .ThenBy(bar => bar.FromSeconds - bar.ToSeconds))
+            .ThenBy(bar => bar.What != ActivityBars.Transfer).ThenBy(bar => bar.FromSeconds - bar.ToSeconds))
         {
             ActivityLook look = LookOf(bar);
             float middle = axes.GetPixelY(bar.Row);

@@ -17,7 +17,7 @@ internal sealed class StoredReaders(RunArchive archive, PersistedRun run, Cancel
     /// </exception>
     public RunResult Result(Action<string> notice)
     {
-        IReadOnlyList<IRunReader> readers = run.Simulation.CreateReaders();
+        IReadOnlyList<IRunReader> readers = [.. run.Simulation.CreateReaders(), new FailureMetrics()];
         if (run.Ending?.Result is not RunResult stored)
         {
             return SoFar(readers);

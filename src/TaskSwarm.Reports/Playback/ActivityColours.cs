@@ -55,6 +55,7 @@ internal sealed class ActivityColours
         new("work", Blue), new("busy", Blue), new("done", Blue), new("driving", Blue), new("service", Orange),
         new("late service", Wine), new("charging", Green), new("break", Sky, ActivityRole.Pause),
         new("set-up", Slate, ActivityRole.Pause), new("loading", Slate, ActivityRole.Pause),
+        new("transfer", Sky, ActivityRole.Pause, ActivityPattern.Hatched),
         new("blocked", Slate, ActivityRole.Pause, ActivityPattern.Dotted),
         new("queueing", Pink, ActivityRole.Pause, ActivityPattern.Dotted),
         new("standing", Silver, ActivityRole.Pause), new("idle", Silver, ActivityRole.Pause),

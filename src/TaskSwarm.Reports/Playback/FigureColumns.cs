@@ -47,7 +47,7 @@ internal static class FigureColumns
             IEnumerable<SimTime> instants =
                 InstantsOf(figure.Role, figure.Role == FigureRole.Late ? late : tasks, run);
             Count(file, column, [.. instants.Select(run.Clock.Of).Order()]);
-            return In($"{column}.time", column, figure.Role == FigureRole.Done ? tasks.Length : null);
+            return In($"{column}.time", column, figure.Role == FigureRole.Done ? run.Account.TaskTotal : null);
         }
 
         return KeyFigureRules.Shown(run.Simulation, [.. tasks.Select(task => task.Due)], late.Length, Of);
@@ -57,7 +57,7 @@ internal static class FigureColumns
         role == FigureRole.Faults
             ? run.Account.Outages.All.Where(one => one.Outage is { Start: AgentCrashed, IsVacancy: false })
                 .Select(one => one.Outage.From).Concat(SupervisionLog.FaultsOf(run.Simulation, run.Now))
-            : tasks.Where(task => task.End is TaskCompleted).Select(task => task.Changes[^1].At);
+            : tasks.Where(task => task.End is TaskCompleted).Select(task => task.ShownChanges()[^1].At);
 
     /// <summary>Writes how many instants have passed: 0 at the start, and a step for each, or for every few.</summary>
     private static void Count(PlaybackFile file, string column, uint[] ticks)

@@ -5,11 +5,20 @@ using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
+using TaskSwarm.Reports.Accounts;
 
 namespace TaskSwarm.Reports.Playback;
 
+/// <summary>The values of the column <c>message.fate</c>.</summary>
+internal enum PlaybackFate : byte
+{
+    Received,
+    Lost,
+    OnItsWay,
+}
+
 /// <summary>A selection of the messages of a run: awards, losses, and others.</summary>
-internal sealed class MessageLog(NetworkModel network)
+internal sealed class MessageLog(NetworkModel network, MessageFates fates)
 {
     private const int MaxKept = 60_000;
     private const int FirstSweep = 20_000;
@@ -20,7 +29,8 @@ internal sealed class MessageLog(NetworkModel network)
 
     private readonly WordTable _kinds = new(byte.MaxValue);
     private readonly Dictionary<string, string> _names = [];
-    private readonly MessageMatcher _open = new(network);
+    private readonly MessageMatcher _open = new(network, fates);
+    private readonly long _intervalMicros = LatenciesPerInterval * MessageFates.UsualDelayOn(network).Micros;
     private readonly Thinned<MatchedMessage> _awards = new(MaxKept);
     private readonly Thinned<MatchedMessage> _lost = new(MaxKept);
     private readonly Thinned<MatchedMessage> _others = new(MaxKept);
@@ -34,8 +44,7 @@ internal sealed class MessageLog(NetworkModel network)
 
     /// <summary>Whether the messages of the next window are needed: a file shows only a small part of very
     /// many.</summary>
-    public bool Wants(SimTime start) =>
-        start.Micros / (LatenciesPerInterval * _open.Slowest.Micros) % (1 + (Total / ManyMessages)) == 0;
+    public bool Wants(SimTime start) => start.Micros / _intervalMicros % (1 + (Total / ManyMessages)) == 0;
 
     /// <summary>Leaves out some messages, sent and received. What is on its way by then has an unknown fate.</summary>
     public void Skip(int messages, SimTime start)
@@ -85,14 +94,19 @@ internal sealed class MessageLog(NetworkModel network)
     public IEnumerable<MatchedMessage> Lost(SimTime now, int limit) => new Thinned<MatchedMessage>(Math.Max(1, limit))
         .AddRange(_lost.Kept).AddRange(_open.Lost(now, forget: false)).Kept;
 
-    /// <summary>A selection of all messages in the order of sending: first awards and losses, then as many others as a
-    /// limit allows. Messages on their way are left out.</summary>
-    public MatchedMessage[] Take(SimTime now, int limit)
+    /// <summary>A selection of all messages in the order of sending: first awards, losses and those on their way, then
+    /// as many others as a limit allows.</summary>
+    public (MatchedMessage Message, PlaybackFate Fate)[] Take(SimTime now, int limit)
     {
         static bool HasArrived(MatchedMessage message) => message.Received < SimTime.Never;
-        List<MatchedMessage> taken = [.. _awards.Take(limit / 3).Where(HasArrived), .. Lost(now, limit / 3)];
-        taken.AddRange(_others.Take(limit - taken.Count).Where(HasArrived));
-        return [.. taken.OrderBy(m => m.Sent).ThenBy(m => m.From)];
+        List<(MatchedMessage Message, PlaybackFate Fate)> taken =
+        [
+            .. _awards.Take(limit / 3).Where(HasArrived).Select(m => (m, PlaybackFate.Received)),
+            .. Lost(now, limit / 3).Select(m => (m, PlaybackFate.Lost)),
+            .. _open.OnTheirWay(now).Take(limit / 10).Select(m => (m, PlaybackFate.OnItsWay)),
+        ];
+        taken.AddRange(_others.Take(limit - taken.Count).Where(HasArrived).Select(m => (m, PlaybackFate.Received)));
+        return [.. taken.OrderBy(one => one.Message.Sent).ThenBy(one => one.Message.From)];
     }
 
     private void SetLostAside(SimTime now)

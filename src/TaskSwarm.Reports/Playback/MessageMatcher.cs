@@ -4,6 +4,7 @@ using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
+using TaskSwarm.Reports.Accounts;
 
 namespace TaskSwarm.Reports.Playback;
 
@@ -19,13 +20,11 @@ internal sealed record MatchedMessage(SimTime Sent, AgentId From, AgentId To, by
 }
 
 /// <summary>Matches sent negotiation messages with their receipts. Messages of one conversation, or of one type if they
-/// have none, are told apart only by time: a receipt belongs to the last of them that can have arrived.</summary>
-internal sealed class MessageMatcher(NetworkModel network)
+/// have none, are told apart only by time: a receipt belongs to the first of them that is not overdue, or else to the
+/// last that can have arrived.</summary>
+internal sealed class MessageMatcher(NetworkModel network, MessageFates fates)
 {
     private readonly Dictionary<Key, List<MatchedMessage>> _open = [];
-
-    /// <summary>The longest time from sending to receipt.</summary>
-    public SimDuration Slowest { get; } = SlowestOf(network);
 
     /// <summary>The number of conversations with messages on their way.</summary>
     public int Open => _open.Count;
@@ -46,7 +45,10 @@ internal sealed class MessageMatcher(NetworkModel network)
     {
         var key = Key.Of(record);
         SimTime at = record.Time;
-        MatchedMessage? message = _open.GetValueOrDefault(key)?.FindLast(m => m.Sent + network.Lookahead <= at);
+        List<MatchedMessage>? sent = _open.GetValueOrDefault(key);
+        bool CanHaveArrived(MatchedMessage one) => one.Sent + network.Lookahead <= at;
+        MatchedMessage? message = sent?.Count > 1 ? sent.Find(one => CanHaveArrived(one) && !IsLost(one, at)) : null;
+        message ??= sent?.FindLast(CanHaveArrived);
         message?.Received = at;
         Forget(key, m => ReferenceEquals(m, message));
         return message;
@@ -55,24 +57,35 @@ internal sealed class MessageMatcher(NetworkModel network)
     /// <summary>The messages that can no longer arrive, in the order of sending.</summary>
     public MatchedMessage[] Lost(SimTime now, bool forget)
     {
-        bool IsLost(MatchedMessage message) => message.Sent + Slowest < now;
-        MatchedMessage[] lost =
-        [
-            .. _open.Values.SelectMany(sent => sent).Where(IsLost)
-                .OrderBy(m => m.Sent).ThenBy(m => m.From).ThenBy(m => m.To).ThenBy(m => m.Task),
-        ];
+        MatchedMessage[] lost = [.. InOrder(message => IsLost(message, now))];
         if (forget)
         {
             foreach (Key key in _open.Keys.ToArray())
             {
-                Forget(key, IsLost);
+                Forget(key, message => IsLost(message, now));
             }
         }
 
         return lost;
     }
 
+    /// <summary>The messages that may still arrive, in the order of sending.</summary>
+    public IEnumerable<MatchedMessage> OnTheirWay(SimTime now) => InOrder(message => !IsLost(message, now));
+
     public void Clear() => _open.Clear();
+
+    /// <summary>A message to an agent that is down still arrives if the agent is up again in time.</summary>
+    private bool IsLost(MatchedMessage message, SimTime now) =>
+        fates.Of(message.From, message.To, message.Sent, now) switch
+        {
+            MessageFate.OnItsWay => false,
+            MessageFate.ReceiverDown => fates.DueOf(message.From, message.To, message.Sent) < now,
+            _ => true,
+        };
+
+    private IEnumerable<MatchedMessage> InOrder(Func<MatchedMessage, bool> which) => _open.Values
+        .SelectMany(sent => sent).Where(which)
+        .OrderBy(m => m.Sent).ThenBy(m => m.From).ThenBy(m => m.To).ThenBy(m => m.Task);
 
     private void Forget(in Key key, Predicate<MatchedMessage> which)
     {
@@ -80,16 +93,6 @@ internal sealed class MessageMatcher(NetworkModel network)
         {
             _open.Remove(key);
         }
-    }
-
-    /// <summary>The longest time from sending to receipt, with a megabyte waiting before the message.</summary>
-    public static SimDuration SlowestOf(NetworkModel network)
-    {
-        const double Queue = 8e6;
-        IEnumerable<LinkSpec> links = Enumerable.Range(0, network.Groups).SelectMany(
-            from => Enumerable.Range(0, network.Groups).Select(to => network.Link(from, to)));
-        return new SimDuration(links.Max(l => l.Latency.Micros + l.Jitter.Micros
-            + (l.BitsPerSecond > 0 ? SimDuration.FromSeconds(Queue / l.BitsPerSecond).Micros : 0)));
     }
 
     /// <summary>What a sent message and its receipt have in common.</summary>

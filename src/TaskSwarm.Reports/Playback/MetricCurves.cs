@@ -40,27 +40,18 @@ internal sealed class MetricCurves(Simulation simulation)
     public GanttBar[] Activities(int agents) =>
         [.. _replay.Activities().Where(b => b.Row >= 0 && b.Row < agents).Distinct()];
 
+    /// <summary>In place of <see cref="Add"/>, reads the next window only for <see cref="Activities"/>.</summary>
+    public void AddActivities(WindowRecord window)
+    {
+        if (_replay.HasActivities)
+        {
+            Replay(window);
+        }
+    }
+
     public void Add(WindowRecord window)
     {
-        foreach (EventRecord record in window.Events)
-        {
-            _replay.OnEvent(record);
-        }
-
-        if (NeedMessages)
-        {
-            foreach (MessageRecord message in window.Messages)
-            {
-                _replay.OnMessage(message);
-            }
-        }
-
-        foreach (BodySample body in window.Bodies)
-        {
-            _replay.Place(body.Agent, body.Position);
-        }
-
-        _replay.OnWindow(window.Window);
+        Replay(window);
         _events += window.Events.Count;
         SimTime end = window.Window.End;
         if (end.Micros / _period > _now.Micros / _period)
@@ -107,5 +98,28 @@ internal sealed class MetricCurves(Simulation simulation)
             var label = MetricLabel.Of(simulation.Vocabulary, name);
             yield return new PlaybackMetric(name, label.Title, label.Unit, column);
         }
+    }
+
+    private void Replay(WindowRecord window)
+    {
+        foreach (EventRecord record in window.Events)
+        {
+            _replay.OnEvent(record);
+        }
+
+        if (NeedMessages)
+        {
+            foreach (MessageRecord message in window.Messages)
+            {
+                _replay.OnMessage(message);
+            }
+        }
+
+        foreach (BodySample body in window.Bodies)
+        {
+            _replay.Place(body.Agent, body.Position);
+        }
+
+        _replay.OnWindow(window.Window);
     }
 }

@@ -68,7 +68,7 @@ internal sealed class MomentLog(RunAccount account, RunClock clock)
             TaskExpired expired => Setback(at, "loss", expired.Task, Reason.DeadlinePassed, null),
             TaskCompleted completed when account.Find(completed.Task) is { Late.Micros: > 0 } late
                 && late.End == completed =>
-                new(late.Changes[^1].At, "late", -1, late.Id, Readable.Span(late.Late.Seconds)),
+                new(late.ShownChanges()[^1].At, "late", -1, late.Id, Readable.Span(late.Late.Seconds)),
             INotableEvent { Note: EventNote note } =>
                 new(at, note.IsFault ? "fault" : "note", agent, note.Task, RecordedText.Spans(note.Text, clock)),
             _ => null,

@@ -4,6 +4,7 @@ using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Accounts;
 using TaskSwarm.Reports.Explain;
 
 namespace TaskSwarm.Reports.Playback;
@@ -16,7 +17,6 @@ internal sealed class PlaybackBuilder
 {
     private const int MaxInstants = 200_000;
 
-    private readonly TaskHistory _history = new();
     private readonly HashSet<AgentId> _coordinators;
 
     public PlaybackBuilder(Simulation simulation)
@@ -25,11 +25,11 @@ internal sealed class PlaybackBuilder
         Scene = simulation.Scene();
         Clock = new PlaybackClock(simulation.End);
         Changes = new SceneLog(Scene, Clock);
-        Account = new RunAccount(simulation.Facts);
+        Account = new RunAccount(simulation);
         Work = new WorkLog(Account);
         Moments = new MomentLog(Account, RunClock.Of(simulation));
         Supervision = new SupervisionLog(simulation);
-        Messages = new MessageLog(simulation.Network);
+        Messages = new MessageLog(simulation.Network, Account.Fates);
         Curves = new MetricCurves(simulation);
         AgentCount = simulation.Agents.Count;
         Movement.OnBodies(SimTime.Zero,
@@ -89,16 +89,15 @@ internal sealed class PlaybackBuilder
 
     public void Add(WindowRecord window)
     {
-        foreach (EventRecord record in _history.Of(window.Events))
+        foreach (EventRecord stored in window.Events)
         {
-            AgentCount = Math.Max(AgentCount, record.Agent.Index + 1);
+            if (AddToState(stored) is not EventRecord record)
+            {
+                continue;
+            }
+
             AddInstant(Clock.Of(record.Time));
-            Movement.OnEvent(record, Scene);
-            Changes.OnEvent(record);
-            Account.OnEvent(record);
-            Work.OnEvent(record);
             Moments.OnEvent(record);
-            Supervision.OnEvent(record);
             Messages.OnEvent(record);
             Tasks.OnEvent(record);
         }
@@ -122,23 +121,51 @@ internal sealed class PlaybackBuilder
         Curves.Add(window);
     }
 
-    /// <summary>Adds only what the paths of agents need of the next window, in place of <c>Add</c>.</summary>
-    public void AddMovements(WindowRecord window)
+    /// <summary>In place of <c>Add</c>, adds only what the state of tasks and agents needs of the next window.
+    /// </summary>
+    public void AddState(WindowRecord window)
     {
-        foreach (EventRecord record in window.Events)
+        foreach (EventRecord stored in window.Events)
         {
-            Movement.OnEvent(record, Scene);
+            AddToState(stored);
         }
 
-        // The paths of the agents that the scene places follow from their work.
-        foreach (EventRecord record in Scene.Agents.Count > 0 ? _history.Of(window.Events) : [])
+        foreach (MessageRecord message in window.Messages)
         {
-            Account.OnEvent(record);
-            Work.OnEvent(record);
+            Changes.OnMessage(message);
         }
 
         Now = SimTime.Max(Now, window.Window.End);
         Movement.OnBodies(window.BodiesAt, window.Bodies);
+        Curves.AddActivities(window);
+    }
+
+    /// <summary>What each agent does when, given the bars of its work.</summary>
+    public ActivityTimeline Activities(WorkBar[] bars, GanttBar[] described)
+    {
+        IEnumerable<(SimTime, bool)> BusyInScene(int agent) =>
+            Changes.Work.Of(agent).Select(step => (Clock.InstantOf(step.Tick), step.Value > 0));
+        bool hasWork = Account.Lives.Count > 0 || !Changes.Work.IsEmpty;
+        return new ActivityTimeline(Account, Work, bars, described)
+        {
+            BusyInScene = BusyInScene,
+            Coordinates = agent => hasWork && Coordinates(agent),
+        };
+    }
+
+    /// <returns>The event as it counts; null if it does not.</returns>
+    private EventRecord? AddToState(in EventRecord stored)
+    {
+        if (Account.OnEvent(stored) is not EventRecord record)
+        {
+            return null;
+        }
+
+        AgentCount = Math.Max(AgentCount, record.Agent.Index + 1);
+        Movement.OnEvent(record, Scene);
+        Changes.OnEvent(record);
+        Work.OnEvent(record);
+        return record;
     }
 
     private void AddInstant(uint tick)

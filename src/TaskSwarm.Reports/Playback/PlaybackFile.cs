@@ -187,6 +187,9 @@ internal readonly struct PlaybackClock(SimTime planned)
     /// <summary>The tick of an instant; instants far beyond the planned end share the last one.</summary>
     public uint Of(SimTime at) =>
         at == SimTime.Never ? Never : (uint)Math.Clamp(Math.Floor(at.Seconds / Tick), 0, Never - 1);
+
+    /// <summary>The first instant of a tick.</summary>
+    public SimTime InstantOf(uint tick) => new((long)Math.Ceiling(tick * Tick * 1e6));
 }
 
 /// <summary>Numbers words in the order of their first use. Those beyond the maximum become the first.</summary>

@@ -27,6 +27,7 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunFacts facts, Playba
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(
             limits.PackedBytes ?? int.MaxValue, PlaybackLimits.LeastPackedBytes);
+        run.Account.Close(facts);
         var now = SimTime.Max(run.Now, facts.SimulatedTime);
         byte[] file = new PlaybackWriter(run, facts, limits, now).Write(state);
         while (limits.PackedBytes is int max && PlaybackFile.Pack(file).Length is var length && length > max)
@@ -48,9 +49,10 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunFacts facts, Playba
         PlaybackDensity? density = _isCrowd ? DensityColumns.Write(_file, run, stage, limits.Cells) : null;
         if (!_isCrowd)
         {
+            GanttBar[] described = run.Curves.Activities(run.AgentCount);
             WriteAgents(stage);
-            new ActivityColumns(run, run.Curves.Activities(run.AgentCount))
-                .Write(_file, _bars, now, NumberOf, limits.Bars);
+            StatusColumns.Write(_file, run, run.Activities(_bars, described), 4 * limits.Bars);
+            new ActivityColumns(run, described).Write(_file, _bars, now, NumberOf, limits.Bars);
         }
 
         WriteTasks(stage);
@@ -79,7 +81,7 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunFacts facts, Playba
             run.Work.Kinds, momentKinds.Words, run.Messages.Kinds, texts.Words, run.Messages.Total, metrics, figures,
             density, Columns: [])
         {
-            Mechanics = _isCrowd ? null : run.Supervision.Take(run.Account.Outages, now, limits.Faults),
+            Mechanics = _isCrowd ? null : run.Supervision.Take(run.Account, now, limits.Faults),
         });
     }
 
@@ -97,9 +99,7 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunFacts facts, Playba
         Noun = simulation.Vocabulary.TaskNoun,
     };
 
-    private bool IsAllDone(PlaybackState state) =>
-        state.Shortfall is { Count: 0 }
-        && run.Account.Lives.Values.All(life => life.End is TaskCompleted || life.AsPart is not null);
+    private bool IsAllDone(PlaybackState state) => state.Shortfall is { Count: 0 } && run.Account.Ledger.IsAllDone;
 
     private static PlaybackArea AreaOf(SceneArea a) => new(
         a.Name, a.Form.Word(), Numbers(a.Low), Numbers(a.High), a.IsObstacle,
@@ -132,7 +132,6 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunFacts facts, Playba
             _file.Add("path.z", points.Select(p => p.Z));
         }
 
-        StatusColumns.Write(_file, run, _bars, 4 * limits.Bars);
         run.Changes.WriteAgents(_file, run.AgentCount, 4 * limits.Bars);
     }
 
@@ -182,7 +181,7 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunFacts facts, Playba
         _file.Add("task.due", tasks.Select(task => run.Clock.Of(task.Due)));
         _file.Add("task.late", tasks.Select(task => (float)LateBy(task).Seconds));
 
-        List<TaskChange> changes = _file.AddGroups("change", tasks.Select(task => task.Changes));
+        List<TaskChange> changes = _file.AddGroups("change", tasks.Select(task => task.ShownChanges()));
         _file.Add("change.time", changes.Select(c => run.Clock.Of(c.At)));
         _file.Add("change.kind", changes.Select(c => (byte)c.Kind));
         _file.Add("change.agent", changes.Select(c => Math.Max(-1, c.Agent.Index)));
@@ -232,7 +231,9 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunFacts facts, Playba
 
     private void WriteMessages()
     {
-        MatchedMessage[] messages = run.Messages.Take(now, limits.Messages);
+        (MatchedMessage Message, PlaybackFate Fate)[] taken = run.Messages.Take(now, limits.Messages);
+        MatchedMessage[] messages = Array.ConvertAll(taken, one => one.Message);
+        _file.Add("message.fate", taken.Select(one => (byte)one.Fate));
         _file.Add("message.sent", messages.Select(m => run.Clock.Of(m.Sent)));
         _file.Add("message.received", messages.Select(m => run.Clock.Of(m.Received)));
         AddPairs("message", messages.Select(m => (Math.Max(-1, m.From.Index), Math.Max(-1, m.To.Index))));

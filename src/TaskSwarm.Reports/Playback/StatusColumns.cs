@@ -1,6 +1,4 @@
-using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Time;
-using Change = (uint At, int Busy, int Down, int Held, int Gone);
+using TaskSwarm.Reports.Accounts;
 using Row = (uint At, TaskSwarm.Reports.Playback.PlaybackStatus Status, ushort Held);
 
 namespace TaskSwarm.Reports.Playback;
@@ -12,17 +10,22 @@ internal enum PlaybackStatus : byte
     Busy,
     Down,
     Gone,
+    Transferring,
+    Loading,
+    Waiting,
 }
 
-/// <summary>Whether agents work, wait, are down or have left, and how many tasks they hold.</summary>
+/// <summary>Writes what agents do, and how many tasks they hold.</summary>
 internal static class StatusColumns
 {
     /// <summary>Writes at most a number of changes, the times of which are rounded if necessary.</summary>
-    public static void Write(PlaybackFile file, PlaybackBuilder run, WorkBar[] bars, int limit)
+    public static void Write(PlaybackFile file, PlaybackBuilder run, ActivityTimeline activities, int limit)
     {
         const uint Pixels = 16_000;
-        Change[][] changes = [.. ChangesOf(run, bars.ToLookup(bar => bar.Agent))];
-        Row[][] RowsWith(uint step) => Array.ConvertAll(changes, own => RowsOf(own, step).ToArray());
+        Row RowOf(ActivityChange change) =>
+            (run.Clock.Of(change.At), StatusOf(change.Activity), (ushort)Math.Clamp(change.Held, 0, ushort.MaxValue));
+        Row[][] all = [.. Enumerable.Range(0, run.AgentCount).Select(a => activities.Of(a).Select(RowOf).ToArray())];
+        Row[][] RowsWith(uint step) => Array.ConvertAll(all, own => Thinned(own, step).ToArray());
 
         Row[][] byAgent = RowsWith(1);
         uint end = run.Clock.Of(run.Now);
@@ -37,65 +40,27 @@ internal static class StatusColumns
         file.Add("status.held", rows.Select(row => row.Held));
     }
 
-    /// <summary>The changes of each agent, in order of time.</summary>
-    private static IEnumerable<Change[]> ChangesOf(PlaybackBuilder run, ILookup<int, WorkBar> bars)
+    private static PlaybackStatus StatusOf(ReportedActivity activity) => activity switch
     {
-        ILookup<int, (AgentId Agent, SimTime From, SimTime Until)> held =
-            run.Account.Lives.Values.SelectMany(task => task.Held).ToLookup(h => h.Agent.Index);
-        bool hasWork = run.Account.Lives.Count > 0 || !run.Changes.Work.IsEmpty;
-        Change[] During(WorkBar bar, int busy, int down) =>
-            [(run.Clock.Of(bar.From), busy, down, 0, 0), (run.Clock.Of(bar.To), -busy, -down, 0, 0)];
+        ReportedActivity.Working or ReportedActivity.Coordinating => PlaybackStatus.Busy,
+        ReportedActivity.Transferring => PlaybackStatus.Transferring,
+        ReportedActivity.Loading => PlaybackStatus.Loading,
+        ReportedActivity.Waiting => PlaybackStatus.Waiting,
+        ReportedActivity.Down => PlaybackStatus.Down,
+        ReportedActivity.Gone => PlaybackStatus.Gone,
+        _ => PlaybackStatus.Idle,
+    };
 
-        for (int agent = 0; agent < run.AgentCount; agent++)
-        {
-            IReadOnlyList<(uint Tick, int Value)> work = run.Changes.Work.Of(agent);
-            Change[] changes =
-            [
-                (0, hasWork && run.Coordinates(agent) ? 1 : 0, 0, 0, 0),
-                .. bars[agent].SelectMany(bar => bar.Kind == WorkLog.Down ? During(bar, 0, 1) : During(bar, 1, 0)),
-                .. work.Select((w, i) => (w.Tick, w.Value - (i == 0 ? 0 : work[i - 1].Value), 0, 0, 0)),
-                .. held[agent].Select(h => (run.Clock.Of(h.From), 0, 0, 1, 0)),
-                .. held[agent].Where(h => h.Until < SimTime.Never).Select(h => (run.Clock.Of(h.Until), 0, 0, -1, 0)),
-                run.Work.Gone.TryGetValue(agent, out SimTime gone) ? (run.Clock.Of(gone), 0, 0, 0, 1) : default,
-            ];
-            Array.Sort(changes, static (a, b) => a.At.CompareTo(b.At));
-            yield return changes;
-        }
-    }
-
-    /// <summary>Changes within <paramref name="step"/> ticks become one.</summary>
-    private static IEnumerable<Row> RowsOf(Change[] changes, uint step)
+    /// <summary>Keeps the last row within each <paramref name="step"/> ticks, if it changes anything.</summary>
+    private static IEnumerable<Row> Thinned(Row[] rows, uint step)
     {
-        int busy = 0;
-        int down = 0;
-        int held = 0;
-        int gone = 0;
         Row before = default;
-        foreach ((int i, Change change) in changes.Index())
+        foreach ((int i, Row row) in rows.Index())
         {
-            busy += change.Busy;
-            down += change.Down;
-            held += change.Held;
-            gone += change.Gone;
-            PlaybackStatus status = PlaybackStatus.Idle;
-            if (gone > 0)
+            bool endsStep = i == rows.Length - 1 || rows[i + 1].At / step != row.At / step;
+            if (endsStep && (row.Status, row.Held) != (before.Status, before.Held))
             {
-                status = PlaybackStatus.Gone;
-            }
-            else if (down > 0)
-            {
-                status = PlaybackStatus.Down;
-            }
-            else if (busy > 0)
-            {
-                status = PlaybackStatus.Busy;
-            }
-
-            Row now = (change.At, status, (ushort)Math.Clamp(held, 0, ushort.MaxValue));
-            bool endsStep = i == changes.Length - 1 || changes[i + 1].At / step != change.At / step;
-            if (endsStep && (now.Status, now.Held) != (before.Status, before.Held))
-            {
-                yield return before = now;
+                yield return before = row;
             }
         }
     }

@@ -2,9 +2,8 @@ using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Hosting.Stories;
 using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Elections;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
@@ -21,11 +20,9 @@ internal sealed record PlaybackMechanics(
 /// <summary>Some agents are cut off from others; from all others if those are null.</summary>
 internal sealed record PlaybackCut(double From, double? Until, int[] Side, int[]? Others, bool IsOneWay);
 
-/// <summary>The machine of an agent holds the role of a leader.</summary>
-internal sealed record PlaybackLead(int Role, int Holder, int Term, double From, bool IsInterim)
-{
-    public double? Until { get; set; }
-}
+/// <summary>The machine of an agent holds the role of a leader, or the agent leads the group <c>Of</c>.</summary>
+internal sealed record PlaybackLead(
+    int Role, int Holder, int Term, double From, bool IsInterim, double? Until, string? Of);
 
 /// <summary>What a supervisor does if a member fails, and if that is escalated; null if that is unknown.</summary>
 internal sealed record PlaybackSquad(string? Parent, string? Directive, string? OnEscalation);
@@ -34,15 +31,9 @@ internal sealed record PlaybackSquad(string? Parent, string? Directive, string? 
 internal sealed record PlaybackCrash(
     int Agent, double At, double? Until, string Directive, string Cause, int? Successor);
 
-/// <summary>Follows who leads in which term.</summary>
+/// <summary>Gives the page the cuts, leaders, supervisors and crashes of a run.</summary>
 internal sealed class SupervisionLog(Simulation simulation)
 {
-    private readonly List<PlaybackLead> _leads =
-    [
-        .. simulation.Agents.Index().Where(agent => agent.Item.IsLeader)
-            .Select(agent => new PlaybackLead(agent.Index, agent.Index, Term: 1, From: 0, IsInterim: false)),
-    ];
-
     /// <summary>The cuts that begin up to a time. A silent agent is cut off in one direction.</summary>
     public static IEnumerable<LinkCut> CutsOf(Simulation simulation, SimTime until) => simulation.Faults
         .OfType<Fault.Silence>()
@@ -53,46 +44,20 @@ internal sealed class SupervisionLog(Simulation simulation)
     public static IEnumerable<SimTime> FaultsOf(Simulation simulation, SimTime until) =>
         CutsOf(simulation, until).DistinctBy(cut => (cut.From, cut.Until)).Select(cut => cut.From);
 
-    public void OnEvent(in EventRecord record)
-    {
-        int agent = record.Agent.Index;
-        SimTime at = record.Time;
-        switch (record.Event)
-        {
-            case RoleTakenOver taken:
-                Begin(agent, taken.Holder.Index, taken.Term, at);
-                break;
-            case TermRaised raised:
-                Begin(agent, HolderOf(agent), raised.Term, at);
-                break;
-            case InterimBegan interim:
-                End(lead => lead.IsInterim && lead.Holder == agent, at);
-                _leads.Add(new PlaybackLead(interim.Leader.Index, agent, interim.Term, at.Seconds, IsInterim: true)
-                {
-                    // No event tells that it steps down, which it does once it hears its leader.
-                    Until = EndOf(ReunionOf(agent, HolderOf(interim.Leader.Index), at) ?? SimTime.Never),
-                });
-                break;
-            case AgentCrashed:
-                End(lead => lead.IsInterim && lead.Holder == agent, at);
-                break;
-        }
-    }
-
-    /// <summary>The terms that last at an instant, also those of a role that is down.</summary>
-    public IEnumerable<PlaybackLead> LeadsAt(SimTime at) =>
-        _leads.Where(lead => lead.From <= at.Seconds && !(lead.Until <= at.Seconds));
-
-    public PlaybackMechanics Take(Outages outages, SimTime now, int limit) => new(
+    public PlaybackMechanics Take(RunAccount account, SimTime now, int limit) => new(
         [
             .. CutsOf(simulation, now).Take(limit).Select(cut => new PlaybackCut(
                 cut.From.Seconds, EndOf(cut.Until), Numbers(cut.SideA), cut.SideB is null ? null : Numbers(cut.SideB),
                 cut.IsOneWay)),
         ],
-        [.. _leads.Take(limit)],
+        [
+            .. account.Leaders.All.Take(limit).Select(term => new PlaybackLead(
+                term.Role.Index, term.Holder.Index, term.Term, term.From.Seconds, term.IsInterim, EndOf(term.Until),
+                term.Group)),
+        ],
         [.. simulation.Squads.Select(SquadOf)],
         [
-            .. outages.All.Where(one => one.Outage is { Start: AgentCrashed, IsVacancy: false })
+            .. account.Outages.All.Where(one => one.Outage is { Start: AgentCrashed, IsVacancy: false })
                 .OrderBy(one => one.Outage.From).Take(limit).Select(one => CrashOf(one.Agent, one.Outage)),
         ]);
 
@@ -114,25 +79,4 @@ internal sealed class SupervisionLog(Simulation simulation)
     private static double? EndOf(SimTime until) => until == SimTime.Never ? null : until.Seconds;
 
     private static int[] Numbers(IEnumerable<AgentId> agents) => [.. agents.Select(agent => agent.Index).Order()];
-
-    private int HolderOf(int role) => _leads.FindLast(lead => lead.Role == role && !lead.IsInterim)?.Holder ?? role;
-
-    /// <summary>The end of the cuts between two agents at an instant; null if there are none.</summary>
-    private SimTime? ReunionOf(int one, int other, SimTime at) => CutsOf(simulation, at)
-        .Where(cut => cut.Stops(new(one), new(other), at) || cut.Stops(new(other), new(one), at))
-        .Max(cut => (SimTime?)cut.Until);
-
-    private void Begin(int role, int holder, int term, SimTime at)
-    {
-        End(lead => lead.Role == role && (!lead.IsInterim || ReunionOf(lead.Holder, holder, at) is null), at);
-        _leads.Add(new PlaybackLead(role, holder, term, at.Seconds, IsInterim: false));
-    }
-
-    private void End(Func<PlaybackLead, bool> ends, SimTime at)
-    {
-        foreach (PlaybackLead lead in _leads.Where(lead => !(lead.Until <= at.Seconds)).Where(ends))
-        {
-            lead.Until = at.Seconds;
-        }
-    }
 }

@@ -17,6 +17,7 @@ internal readonly record struct WorkBar(int Agent, SimTime From, SimTime To, int
 internal sealed class WorkLog(RunAccount account)
 {
     public const byte Down = 1;
+    public const string WaitingForParts = "waiting for parts";
 
     private readonly WordTable _kinds = new(byte.MaxValue, "work", "down");
     private readonly List<WorkBar> _stated = [];
@@ -53,7 +54,7 @@ internal sealed class WorkLog(RunAccount account)
         IEnumerable<WorkBar> begun = account.Lives.Values.SelectMany(
             task => task.Work(account.Outages).Select(
                 w => new WorkBar(w.Agent.Index, w.From, SimTime.Min(w.Until, now), task.Id.Number, 0)));
-        IEnumerable<WorkBar> work = _stated.Count > 0 ? _stated.Concat(CutShort(begun)) : begun;
+        IEnumerable<WorkBar> work = _stated.Count > 0 ? _stated.Concat(Unstated(begun)) : begun;
         WorkBar[] bars =
         [
             .. work, .. OfPartners(), .. WaitsForParts(now),
@@ -86,21 +87,30 @@ internal sealed class WorkLog(RunAccount account)
         from wait in task.Waits!.Of(held.Agent, held.From, SimTime.Min(held.Until, now))
         let until = account.Outages.Within(held.Agent, wait.From, wait.Until)?.From ?? wait.Until
         where until > wait.From
-        select new WorkBar(held.Agent.Index, wait.From, until, task.Id.Number, (byte)_kinds.Of("waiting for parts"));
+        select new WorkBar(held.Agent.Index, wait.From, until, task.Id.Number, (byte)_kinds.Of(WaitingForParts));
 
-    /// <summary>The work that a crash has ended before any event stated it.</summary>
-    private IEnumerable<WorkBar> CutShort(IEnumerable<WorkBar> begun)
+    /// <summary>The begun work that no event has stated, since a crash, another agent's result or the end of the run
+    /// came first.</summary>
+    private IEnumerable<WorkBar> Unstated(IEnumerable<WorkBar> begun)
     {
-        HashSet<(int, SimTime)> crashes =
-            [.. account.Outages.All.Where(o => o.Outage.Start is AgentCrashed)
-                .Select(o => (o.Agent.Index, o.Outage.From))];
-        if (crashes.Count == 0)
-        {
-            return [];
-        }
-
         ILookup<int, WorkBar> stated = _stated.ToLookup(bar => bar.Agent);
-        return begun.Where(bar => bar.From < bar.To && crashes.Contains((bar.Agent, bar.To))
-            && !stated[bar.Agent].Any(other => other.From < bar.To && other.To > bar.From));
+        foreach (IGrouping<int, WorkBar> own in begun.Where(bar => bar.From < bar.To).GroupBy(bar => bar.Agent))
+        {
+            // Bars come by their ends, so the stated ones that begin before an end only become more.
+            var ahead = new Queue<WorkBar>(stated[own.Key].OrderBy(bar => bar.From));
+            SimTime statedUntil = SimTime.Zero;
+            foreach (WorkBar bar in own.OrderBy(bar => bar.To))
+            {
+                while (ahead.TryPeek(out WorkBar next) && next.From < bar.To)
+                {
+                    statedUntil = SimTime.Max(statedUntil, ahead.Dequeue().To);
+                }
+
+                if (statedUntil <= bar.From)
+                {
+                    yield return bar;
+                }
+            }
+        }
     }
 }

@@ -1,146 +1,132 @@
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Hosting.Stories;
 using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
+using TaskSwarm.Reports.Accounts;
 using TaskSwarm.Reports.Explain;
 using TaskSwarm.Reports.Playback;
 
 namespace TaskSwarm.Reports.States;
 
+/// <summary>An announced task at an instant, with its last change up to then.</summary>
+internal sealed record TaskAtInstant(TaskLife Life, TaskChange Change)
+{
+    public string Name => Life.Name!;
+
+    public ReportedState State => Change.State;
+
+    /// <summary>The agent that has the task; none unless it is awarded or started.</summary>
+    public AgentId Holder => State is ReportedState.Awarded or ReportedState.Started ? Change.Agent : AgentId.None;
+}
+
 /// <summary>An agent at an instant. It has no outage while it is up, and a position in metres if it has a body.
 /// </summary>
-internal sealed record AgentAtInstant(string Name, Outage? Outage, bool IsCutOff, Vec3? Position, TaskRecord[] Holds)
+internal sealed record AgentAtInstant(
+    string Name, Outage? Outage, bool IsCutOff, Vec3? Position, TaskAtInstant[] Holds)
 {
+    public required ReportedActivity Activity { get; init; }
+
     /// <summary>The open tasks that an agent on the far side of a cut has taken from it, unknown to it.</summary>
-    public required TaskRecord[] TakenBack { get; init; }
+    public required TaskAtInstant[] TakenBack { get; init; }
 
     /// <summary>Whether it is a leader whose role another agent has taken over.</summary>
     public required bool IsTakenOver { get; init; }
 
-    /// <summary>The tasks that it has begun and not ended. Across a partition, the ledger may have given one to
-    /// another agent, or count it as done.</summary>
-    public required TaskRecord[] WorksOn { get; init; }
+    /// <summary>The tasks that it has begun and not ended. Across a partition, one may have gone to another agent, or
+    /// count as done.</summary>
+    public required TaskAtInstant[] WorksOn { get; init; }
 }
 
-/// <summary>The state of a stored run after the events of an instant.</summary>
+/// <summary>Looks up the state at an instant in the account of a stored run.</summary>
 internal sealed class ReplayState
 {
-    private readonly Outages _outages = new();
-    private readonly RunMemory _memory = new();
-    private readonly SupervisionLog _supervision;
+    private readonly PlaybackBuilder _run;
 
     /// <summary>The cuts and silences in force, each as a cut in both directions.</summary>
     private readonly LinkCut[] _cuts;
-    private readonly HashSet<AgentId> _cutOff;
-    private readonly HashSet<(AgentId Agent, TaskRecord Task)> _takenBack = [];
-    private readonly HashSet<(AgentId Agent, TaskId Task)> _begun = [];
-
-    /// <summary>Begun tasks that are started anew after the instant: later work belongs to that attempt.</summary>
-    private readonly HashSet<(AgentId Agent, TaskId Task)> _begunAgain = [];
-
-    /// <summary>The work that goes on after the instant, as events state it. Most do so at its end.</summary>
-    private readonly HashSet<(AgentId Agent, TaskId Task)> _statedWork = [];
 
     /// <summary>No event tells of a spawned agent's start, so it counts from its own first event, or a later agent's.
     /// </summary>
     private int _agentCount;
-    private Vec3?[] _positions = [];
 
     private ReplayState(RunFacts facts, SimTime at)
     {
         Facts = facts;
         At = at;
-        Ledger = new TaskLedger
-        {
-            HasRivalInitiators = facts.Simulation.HasPeers,
-            IsOfFork = facts.Simulation.Past.Count > 0,
-        };
         Faults = [.. ScenarioFaults.Of(new SentenceWriter(facts)).Where(fault => fault.Time <= at && at < fault.Until)];
-        _supervision = new SupervisionLog(facts.Simulation);
+        _run = new PlaybackBuilder(facts.Simulation);
         _agentCount = facts.Simulation.Agents.Count;
         _cuts =
         [
             .. from cut in Faults.Where(IsCut)
                select new LinkCut(cut.Time, cut.Until, cut.Fault!.Agents.ToHashSet(), cut.Fault.Others?.ToHashSet()),
         ];
-        _cutOff = [.. Faults.Where(IsCut).SelectMany(CutOffBy)];
     }
 
     public RunFacts Facts { get; }
 
     public SimTime At { get; }
 
-    public TaskLedger Ledger { get; }
-
     /// <summary>Whether positions follow from the agents' work and usual speed, and are not recorded.</summary>
-    public bool HasEstimatedPositions { get; private set; }
+    public bool HasEstimatedPositions => _run.Scene.Agents.Any(place => place.Speed is not null);
 
     /// <summary>The cuts, silences and other faults without an event that are in force.</summary>
     public ToldEvent[] Faults { get; }
 
-    /// <summary>The roles that are up, and the interim leaders of sides that do not reach them.</summary>
-    public IEnumerable<PlaybackLead> Leaders => _supervision.LeadsAt(At)
-        .Where(lead => lead.IsInterim || IsUp(new AgentId(lead.Role)));
+    public IEnumerable<LeaderTerm> Leaders => _run.Account.LeadersAt(At);
+
+    /// <summary>The tasks that are announced, by number.</summary>
+    public TaskAtInstant[] Tasks => field ??=
+    [
+        .. from life in _run.Account.Lives.Values
+           let change = life.At(At)
+           where change is not null
+           select new TaskAtInstant(life, change.Value),
+    ];
 
     /// <summary>The tasks that are released, and that nobody holds.</summary>
-    public IEnumerable<TaskRecord> Waiting =>
-        Ledger.Tasks.Where(task => task.State == TaskState.Announced && task.Release <= At);
+    public IEnumerable<TaskAtInstant> Waiting =>
+        Tasks.Where(task => task.State == ReportedState.Announced && task.Life.Release <= At);
 
-    /// <summary>Reads the later windows too, since the events of a drive may be recorded only at its end.</summary>
+    /// <summary>Reads the later windows too, since work and drives may be recorded only at their end.</summary>
     public static ReplayState Of(RunFacts facts, IEnumerable<WindowRecord> windows, SimTime at)
     {
         var state = new ReplayState(facts, at);
-        var playback = new PlaybackBuilder(facts.Simulation);
         foreach (WindowRecord window in windows)
         {
-            playback.AddMovements(window);
-            foreach (EventRecord record in window.Events)
-            {
-                state.OnEvent(record);
-            }
+            state._run.AddState(window);
+            state._agentCount = window.Events.Where(record => record.Time <= at)
+                .Select(record => record.Agent.Index + 1).Append(state._agentCount).Max();
         }
 
-        var stage = new PlaybackStage(playback, playback.Work.Bars(playback.Now));
-        state._positions = [.. Enumerable.Range(0, state._agentCount).Select(agent => stage.PositionAt(agent, at))];
-        state.HasEstimatedPositions = playback.Scene.Agents.Any(place => place.Speed is not null);
+        state._run.Account.Close(facts);
         return state;
     }
 
-    /// <summary>Reads the later events too, since they say which work was under way.</summary>
-    public static ReplayState WithoutPositions(IRunHistory history, SimTime at, CancellationToken cancellation)
-    {
-        var state = new ReplayState(history.Facts, at);
-        foreach (EventRecord record in history.Events().TakeWhile(_ => !cancellation.IsCancellationRequested))
-        {
-            state.OnEvent(record);
-        }
-
-        return state;
-    }
-
-    /// <summary>Without the parts of the simulated world, such as roads.</summary>
+    /// <summary>The agents without the parts of the simulated world, such as roads.</summary>
     public AgentAtInstant[] Agents()
     {
-        ILookup<AgentId, TaskRecord> held = Ledger.Tasks.Where(t => t.State is TaskState.Awarded or TaskState.Started)
-            .SelectMany(TeamOf, (task, agent) => (task, agent)).ToLookup(one => one.agent, one => one.task);
-        ILookup<AgentId, TaskRecord> takenBack = _takenBack.Where(one => !one.Task.IsFinal && IsUp(one.Agent))
-            .OrderBy(one => one.Task.Id.Number).ToLookup(one => one.Agent, one => one.Task);
-        ILookup<AgentId, TaskRecord?> atWork = _statedWork.Where(one => _begun.Contains(one) && IsUp(one.Agent))
-            .OrderBy(one => one.Task.Number).ToLookup(one => one.Agent, one => Ledger.Find(one.Task));
-        HashSet<int> takenOver =
+        WorkBar[] bars = _run.Work.Bars(SimTime.Max(_run.Now, Facts.SimulatedTime));
+        var stage = new PlaybackStage(_run, bars);
+        ActivityTimeline activities = _run.Activities(bars, _run.Curves.Activities(_run.AgentCount));
+        HashSet<AgentId> cutOff = [.. Faults.Where(IsCut).SelectMany(CutOffBy)];
+        HashSet<AgentId> takenOver =
             [.. Leaders.Where(lead => !lead.IsInterim && lead.Holder != lead.Role).Select(lead => lead.Role)];
+        ILookup<AgentId, TaskAtInstant> held = ByAgent(TeamOf);
+        ILookup<AgentId, TaskAtInstant> takenBack = ByAgent(UnawareLosersOf);
+        ILookup<AgentId, TaskAtInstant> atWork = ByAgent(WorkersOf);
         AgentAtInstant Describe(AgentId agent) => new(
-            Facts.NameOf(agent), _outages.Within(agent, At, At), _cutOff.Contains(agent),
-            _positions.ElementAtOrDefault(agent.Index), [.. held[agent]])
+            Facts.NameOf(agent), OutageOf(agent), cutOff.Contains(agent), stage.PositionAt(agent.Index, At),
+            [.. held[agent]])
         {
-            TakenBack = [.. takenBack[agent].Except(held[agent].Where(task => IsLastWinner(agent, task)))],
-            IsTakenOver = takenOver.Contains(agent.Index),
-            WorksOn = [.. held[agent].Where(task => HasBegun(agent, task)).Union(atWork[agent].OfType<TaskRecord>())],
+            Activity = activities.At(agent.Index, At),
+            TakenBack = [.. takenBack[agent]],
+            IsTakenOver = takenOver.Contains(agent),
+            WorksOn = [.. atWork[agent]],
         };
         return
         [
@@ -162,58 +148,35 @@ internal sealed class ReplayState
         var fault => fault.Agents,
     };
 
-    private bool IsUp(AgentId agent) => _outages.Within(agent, At, At) is null;
+    private Outage? OutageOf(AgentId agent) => _run.Account.Outages.Within(agent, At, At);
 
-    /// <summary>One member of a team starts its task for all.</summary>
-    private bool HasBegun(AgentId agent, TaskRecord task) => task.State == TaskState.Started
-        && (_begun.Contains((agent, task.Id)) || _memory.TeamOf(task.Id).Skip(1).Contains(agent));
+    private ILookup<AgentId, TaskAtInstant> ByAgent(Func<TaskAtInstant, IEnumerable<AgentId>> agentsOf) =>
+        Tasks.SelectMany(task => agentsOf(task).Distinct(), (task, agent) => (task, agent))
+            .ToLookup(one => one.agent, one => one.task);
 
-    /// <summary>Behind a cut, the ledger also takes an agent for the holder that begins a task which it has lost.
-    /// </summary>
-    private bool IsLastWinner(AgentId agent, TaskRecord task) => _memory.TeamOf(task.Id).Take(1).Contains(agent);
-
-    private IEnumerable<AgentId> TeamOf(TaskRecord task) =>
-        _memory.TeamOf(task.Id).Contains(task.Holder) ? _memory.TeamOf(task.Id).Distinct() : [task.Holder];
-
-    /// <summary>Goes by each agent's own events, which the ledger may overrule.</summary>
-    private void NoteWork(in EventRecord said)
+    /// <summary>The holder of a task, and its partners once the work has begun.</summary>
+    private IEnumerable<AgentId> TeamOf(TaskAtInstant task) => task.State switch
     {
-        if (said.Event is TaskStarted started && said.Time <= At)
-        {
-            _begun.Add((said.Agent, started.Task));
-        }
-        else if (said.Event is TaskStarted again && _begun.Contains((said.Agent, again.Task)))
-        {
-            _begunAgain.Add((said.Agent, again.Task));
-        }
-        else if ((said.Event as IExplainedEvent)?.Work() is { Task: TaskId task } work
-            && At < (work.Until ?? said.Time))
-        {
-            // A load is aboard from its pickup on, though the next work on it is only its delivery.
-            _statedWork.UnionWith((work.Agents ?? [said.Agent]).Select(agent => (agent, task))
-                .Where(one => work.From <= At || (_begun.Contains(one) && !_begunAgain.Contains(one))));
-        }
-    }
+        ReportedState.Awarded => [task.Holder],
+        ReportedState.Started =>
+            task.Life.Awards.FindLast(award => award.At <= At && award.Winner == task.Holder)?.Team ?? [task.Holder],
+        _ => [],
+    };
 
-    private void OnEvent(in EventRecord said)
-    {
-        NoteWork(said);
-        if (said.Time > At || Ledger.Reconcile(said) is not EventRecord record)
-        {
-            return;
-        }
+    /// <summary>The agents that are up, and from which an open task was taken across a cut that still lasts.</summary>
+    private IEnumerable<AgentId> UnawareLosersOf(TaskAtInstant task) =>
+        from award in task.Life.Awards
+        where !task.Change.IsFinal && award.OverAt <= At && award.Winner != task.Holder
+            && OutageOf(award.Winner) is null
+            && Array.Exists(_cuts, cut => cut.Stops(award.EndedBy, award.Winner, award.OverAt))
+        select award.Winner;
 
-        if (record.Event is TaskEvent step and (TaskReannounced or TaskAwarded)
-            && Ledger.Find(step.Task) is TaskRecord task && task.Holder != AgentId.None
-            && Array.Exists(_cuts, cut => cut.Stops(record.Agent, task.Holder, record.Time)))
-        {
-            _takenBack.Add((task.Holder, task));
-        }
-
-        _agentCount = Math.Max(_agentCount, record.Agent.Index + 1);
-        Ledger.OnEvent(record);
-        _outages.OnEvent(record);
-        _memory.Read(record, default);
-        _supervision.OnEvent(record);
-    }
+    /// <summary>The team of a started task, and the agents whose own events say that they are still at it.</summary>
+    private IEnumerable<AgentId> WorkersOf(TaskAtInstant task) =>
+    [
+        .. task.State == ReportedState.Started ? TeamOf(task) : [],
+        .. from award in task.Life.Awards
+           where award.StartedAt <= At && At < award.WorkedUntil && OutageOf(award.Winner) is null
+           select award.Winner,
+    ];
 }

@@ -3,16 +3,15 @@ using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Hosting.Stories;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Faults;
-using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
-using TaskSwarm.Reports.Playback;
+using TaskSwarm.Reports.Accounts;
 using static System.FormattableString;
 
 namespace TaskSwarm.Reports.States;
 
 /// <summary>The state of a run as text and as JSON. The text shortens long lists; the JSON has them whole.</summary>
-/// <remarks>An agent holds a task until it is taken back or its result arrives. Of two sides that do not hear each
+/// <remarks>An agent holds a task until it is taken back or its work has ended. Of two sides that do not hear each
 /// other, the smaller counts as cut off, or both if they are equal. Positions are interpolated between the recorded
 /// ones, as in the browser.</remarks>
 internal sealed class StateReport(ReplayState state)
@@ -21,23 +20,23 @@ internal sealed class StateReport(ReplayState state)
 
     private readonly RunClock _clock = RunClock.Of(state.Facts.Simulation);
     private readonly AgentAtInstant[] _agents = state.Agents();
+    private readonly TaskCounts _counts = new(state.Tasks.Select(task => task.State));
 
     /// <summary>Behind a cut, an agent may work on a task that its leader offers again.</summary>
     private IEnumerable<string> Waiting =>
         state.Waiting.Except(_agents.SelectMany(agent => agent.WorksOn)).Select(task => task.Name);
-
-    private (TaskRecord Task, TaskState State)[] Tasks => field ??= StatesOfTasks();
 
     /// <summary>The overview, and a line for each agent.</summary>
     public IEnumerable<string> Lines()
     {
         IEnumerable<string[]> rows = _agents.Select(agent => new[]
         {
-            agent.Name, StateOf(agent) + (agent.IsCutOff ? ", cut off" : ""), PlaceOf(agent.Position),
+            agent.Name, StateOf(agent) + (agent.IsCutOff ? ", cut off" : ""),
+            agent.Outage is null ? agent.Activity.Word() : "", PlaceOf(agent.Position),
             ListOf(agent.WorksOn.Union(agent.Holds).Union(agent.TakenBack).Select(task => HeldBy(agent, task))),
         });
         string position = state.HasEstimatedPositions ? "estimated position" : "position";
-        return [.. Overview(), "", .. Aligned([["agent", "state", position, "holds"], .. rows])];
+        return [.. Overview(), "", .. Aligned([["agent", "state", "activity", position, "holds"], .. rows])];
     }
 
     /// <summary>A few lines, however large the run is.</summary>
@@ -56,7 +55,7 @@ internal sealed class StateReport(ReplayState state)
             ["down", ListOf(down)],
             .. state.Faults.Take(MaxFaultLines).Select(fault => new[] { "fault", fault.Text }),
             ["fault", moreFaults > 0 ? $"and {Readable.Count(moreFaults)} more" : ""],
-            ["tasks", Tally(Tasks.Select(task => task.State).Order().Select(one => one.Word()))],
+            ["tasks", Tally(state.Tasks.Select(task => task.State).Order().Select(one => one.Word()))],
             ["working", ListOf(working)],
             ["waiting", ListOf(Waiting)],
         ];
@@ -73,12 +72,14 @@ internal sealed class StateReport(ReplayState state)
             agent = NameOf(lead.Holder),
             term = lead.Term,
             interim = lead.IsInterim,
+            of = lead.Group,
         }),
         faults = state.Faults.Select(JsonOf),
         agents = _agents.Select(agent => new
         {
             name = agent.Name,
             state = StateOf(agent),
+            activity = agent.Activity.Word(),
             downSinceSeconds = agent.Outage?.From.Seconds,
             cutOff = agent.IsCutOff,
             position = agent.Position is Vec3 { IsFinite: true } at ? new[] { at.X, at.Y, at.Z } : null,
@@ -86,23 +87,15 @@ internal sealed class StateReport(ReplayState state)
             worksOn = agent.WorksOn.Select(task => task.Name),
             takenBack = agent.TakenBack.Select(task => task.Name),
         }),
-        taskCounts = Enum.GetValues<TaskState>()
-            .ToDictionary(one => one.Word(), one => Tasks.Count(task => task.State == one)),
-        openTasks = Tasks.Where(one => !one.Task.IsFinal).Select(one => new
+        taskCounts = Enum.GetValues<ReportedState>().ToDictionary(one => one.Word(), one => _counts[one]),
+        openTasks = state.Tasks.Where(task => !task.Change.IsFinal).Select(task => new
         {
-            name = one.Task.Name,
-            state = one.State.Word(),
-            agent = one.Task.Holder == AgentId.None ? null : state.Facts.NameOf(one.Task.Holder),
+            name = task.Name,
+            state = task.State.Word(),
+            agent = task.Holder == AgentId.None ? null : NameOf(task.Holder),
         }),
         waiting = Waiting,
     };
-
-    /// <summary>A vehicle that gets an order again with the load aboard does not report another start.</summary>
-    private (TaskRecord Task, TaskState State)[] StatesOfTasks()
-    {
-        HashSet<TaskRecord> begun = [.. _agents.SelectMany(agent => agent.Holds.Intersect(agent.WorksOn))];
-        return [.. state.Ledger.Tasks.Select(task => (task, begun.Contains(task) ? TaskState.Started : task.State))];
-    }
 
     private object JsonOf(ToldEvent told) => new
     {
@@ -115,20 +108,21 @@ internal sealed class StateReport(ReplayState state)
         factor = told.Fault.Factor,
     };
 
-    private string LeadOf(PlaybackLead lead) => lead switch
+    private string LeadOf(LeaderTerm lead) => lead switch
     {
+        { Group: string group } => $"{NameOf(lead.Holder)} ({group})",
         { IsInterim: true } => $"{NameOf(lead.Holder)} (on its side, in place of {NameOf(lead.Role)})",
         _ when lead.Holder != lead.Role => $"{NameOf(lead.Holder)} (as {NameOf(lead.Role)})",
         _ => NameOf(lead.Role),
     };
 
-    private string NameOf(int agent) => state.Facts.NameOf(new AgentId(agent));
+    private string NameOf(AgentId agent) => state.Facts.NameOf(agent);
 
-    private static string HeldBy(AgentAtInstant agent, TaskRecord task)
+    private static string HeldBy(AgentAtInstant agent, TaskAtInstant task)
     {
         string state = task switch
         {
-            { State: TaskState.Done } => "done by another",
+            { State: ReportedState.Done } => "done by another",
             _ when agent.TakenBack.Contains(task) || !agent.Holds.Contains(task) => "taken back",
             _ => agent.WorksOn.Contains(task) ? "started" : "awarded",
         };

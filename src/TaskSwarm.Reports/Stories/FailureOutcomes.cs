@@ -19,7 +19,7 @@ internal sealed class FailureOutcomes(RunFacts facts, StoryScope scope)
     private static readonly SimDuration ReportDelay = SimDuration.FromSeconds(1);
 
     private readonly RunClock _clock = RunClock.Of(facts.Simulation);
-    private readonly RunAccount _account = new(facts.Simulation.Facts);
+    private readonly RunAccount _account = new(facts.Simulation);
 
     /// <summary>The open tasks that each agent has or has had.</summary>
     private readonly Dictionary<AgentId, HashSet<TaskLife>> _open = [];
@@ -28,9 +28,13 @@ internal sealed class FailureOutcomes(RunFacts facts, StoryScope scope)
     private readonly Dictionary<Failure, List<TaskLife>> _ended = [];
 
     /// <summary>Reads the next event, and returns a line for each failure whose last task it ends.</summary>
-    public List<PassageLine> OnEvent(in EventRecord record)
+    public List<PassageLine> OnEvent(in EventRecord stored)
     {
-        _account.OnEvent(record);
+        if (_account.OnEvent(stored) is not EventRecord record)
+        {
+            return [];
+        }
+
         switch (record.Event)
         {
             case TaskEvent step when _account.Find(step.Task) is { End: not null } life:
@@ -144,6 +148,7 @@ internal sealed class FailureOutcomes(RunFacts facts, StoryScope scope)
         {
             TaskCompleted when DoersOf(alike[0]) is [_, _, ..] team => $"{NamesOf(team)} have done {names}",
             TaskCompleted done => $"{facts.NameOf(done.By)} has done {names}",
+            TaskCancelled when alike[0].IsDropped => $"{names} {are} dropped",
             TaskCancelled => $"{names} {are} cancelled",
             null => $"{names} {are} not done when the run ends",
             _ => $"{names} {are} given up",

@@ -4,6 +4,7 @@ using TaskSwarm.Hosting.Stories;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 
@@ -52,7 +53,7 @@ internal sealed class ReplayStory(IRunHistory history, StoryScope scope)
         var outcomes = new FailureOutcomes(history.Facts, scope);
         using IEnumerator<PassageLine> line = lines.GetEnumerator();
         bool hasLine = line.MoveNext();
-        foreach (EventRecord record in new TaskHistory().Of(history.Events())
+        foreach (EventRecord record in history.Events()
             .TakeWhile(e => e.Time <= scope.To && !cancellation.IsCancellationRequested))
         {
             for (; hasLine && line.Current.Time <= record.Time; hasLine = line.MoveNext())
@@ -113,17 +114,18 @@ internal sealed class ReplayStory(IRunHistory history, StoryScope scope)
     {
         var narrator = new RunNarrator(
             _writer, scope.IsNarrowed ? EventImportance.Routine : EventImportance.Negotiation, scope.From);
+        KindAccount kind = history.Facts.Simulation.CreateAccount();
         IEnumerable<EventRecord> past = scope.From == SimTime.Zero ? [] : history.Events();
         foreach (EventRecord record in
             past.TakeWhile(e => e.Time < scope.From && !cancellation.IsCancellationRequested))
         {
-            narrator.Remember(record);
+            narrator.Remember(kind.Read(record));
         }
 
-        return Tell(narrator, cancellation).Where(told => IsInScope(told, narrator.Memory));
+        return Tell(narrator, kind, cancellation).Where(told => IsInScope(told, narrator.Memory));
     }
 
-    private IEnumerable<ToldEvent> Tell(RunNarrator narrator, CancellationToken cancellation)
+    private IEnumerable<ToldEvent> Tell(RunNarrator narrator, KindAccount kind, CancellationToken cancellation)
     {
         foreach (WindowRecord window in history.Windows(scope.From, scope.To))
         {
@@ -132,7 +134,13 @@ internal sealed class ReplayStory(IRunHistory history, StoryScope scope)
                 yield break;
             }
 
-            foreach (ToldEvent told in narrator.Tell(window.Events, window.Messages))
+            List<EventRecord> events = [];
+            foreach (EventRecord record in window.Events.Where(record => record.Time >= scope.From))
+            {
+                events.Add(kind.Read(record));
+            }
+
+            foreach (ToldEvent told in narrator.Tell(events, window.Messages))
             {
                 yield return told;
             }

@@ -5,6 +5,7 @@ using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Reports;
+using TaskSwarm.Reports.Accounts;
 using TaskSwarm.Reports.Playback;
 
 namespace TaskSwarm.Web.Start;
@@ -50,7 +51,7 @@ internal sealed class RunOutcomes(RunArchive archive)
             { Role: FigureRole.Faults } => (result.Metrics.Find(CommonMetrics.FailuresTotal) ?? 0)
                 + SupervisionLog.FaultsOf(result.Simulation, result.SimulatedTime).Count(),
             { Role: FigureRole.Late } => late,
-            _ => tasks.Count(task => task.State == TaskState.Done),
+            _ => TaskCounts.Of(result)[ReportedState.Done],
         };
         FinalFigure? Final(KeyFigure figure) => ValueOf(figure) is double value && double.IsFinite(value)
             ? new FinalFigure(

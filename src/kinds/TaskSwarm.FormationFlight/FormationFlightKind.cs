@@ -128,6 +128,7 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
             CreateReaders = () => [new FlightReader(plan, simulation.Faults)],
             CreateAudits = () =>
                 [new WaypointAudit(plan), new TrackAudit(plan), new SeparationAudit(plan), new GroundAudit(plan)],
+            CreateAccount = () => new FlightAccount(plan, simulation.Network.Cuts),
             CreateReferee = () => new FlightStormReferee(plan, simulation),
             Forks = new FlightForks(scenario.Sections),
             Safeguard = FlightStrains.Of(scenario, plan),

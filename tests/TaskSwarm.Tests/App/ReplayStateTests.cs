@@ -17,7 +17,7 @@ public sealed class ReplayStateTests : TwoRobotsTest
 
         StateAt("14s")["agents"]![1]!["position"]![0]!.GetValue<double>().ShouldBe(6, tolerance: 0.05);
         string state = Do("replay", "last", "--at", "55s");
-        state.ShouldMatch(@"anna +down +\[0m, 0m\] +pump \(started\)\n +ben +up +\[30m, 0m\]\n");
+        state.ShouldMatch(@"anna +down +\[0m, 0m\] +pump \(started\)\n +ben +up +idle +\[30m, 0m\]\n");
         state.ShouldContain("leading  dispatcher\n");
         state.ShouldContain("estimated position");
         StateAt("90s")["agents"]!.AsArray().Select(agent => agent!["holds"]!.AsArray().Count).ShouldBe([0, 0, 1]);
@@ -28,7 +28,8 @@ public sealed class ReplayStateTests : TwoRobotsTest
     {
         Run("--set", Partition);
 
-        Do("replay", "last", "--at", "100s").ShouldMatch(@"anna +up, cut off +\[0m, 0m\] +pump \(taken back\)");
+        Do("replay", "last", "--at", "100s")
+            .ShouldMatch(@"anna +up, cut off +working +\[0m, 0m\] +pump \(taken back\)");
         StateAt("49s")["faults"]!.AsArray().ShouldBeEmpty();
     }
 
@@ -171,7 +172,7 @@ public sealed class ReplayStateTests : TwoRobotsTest
         string state = Do("replay", "last", "--at", "150s");
 
         state.ShouldContain("working  anna on job-3 and ben on job-4\n");
-        state.ShouldMatch(@"anna .*job-4 \(awarded\)\n +ben +up, cut off +job-4 \(taken back\)");
+        state.ShouldMatch(@"anna .*job-4 \(awarded\)\n +ben +up, cut off +working +job-4 \(taken back\)");
     }
 
     /// <summary>Positions are sampled every 7.2 s. Anna walks from x = 10 m at 10 s to the pump at x = 0.</summary>

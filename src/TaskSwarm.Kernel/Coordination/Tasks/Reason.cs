@@ -120,6 +120,7 @@ public readonly record struct Reason(ReasonCode Code, string? Detail = null) : I
 
     internal const string ParentEnded = "its contractor no longer needs it";
 
+    private const string DropPrefix = "dropped: ";
     private const string PartPrefix = "the part ";
     private const string PartFailed = " has failed: ";
 
@@ -143,6 +144,13 @@ public readonly record struct Reason(ReasonCode Code, string? Detail = null) : I
     /// given at <see cref="LoadMissing"/>.</summary>
     internal bool IsOfPart => Code == ReasonCode.Other && Text.StartsWith(PartPrefix, StringComparison.Ordinal)
         && Text.Contains(PartFailed, StringComparison.Ordinal);
+
+    /// <summary>Why a task was dropped from the plan; null for other reasons. No stored event has such a reason: only
+    /// reports do.</summary>
+    internal string? DropCause =>
+        Detail?.StartsWith(DropPrefix, StringComparison.Ordinal) == true ? Detail[DropPrefix.Length..] : null;
+
+    internal static Reason OfDrop(string cause) => DropPrefix + cause;
 
     /// <summary>Why a task fails with one of its parts; it names the lowest part that has failed.</summary>
     internal static Reason OfPart(string name, Reason cause) =>

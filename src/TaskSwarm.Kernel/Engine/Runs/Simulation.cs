@@ -210,6 +210,10 @@ public sealed record Simulation
     [EditorBrowsable(EditorBrowsableState.Never)]
     public Func<IReadOnlyList<RunAudit>> CreateAudits { get; init; } = static () => [];
 
+    /// <summary>Makes the kind's part of the account of a stored run.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public Func<KindAccount> CreateAccount { get; init; } = static () => new KindAccount();
+
     /// <summary>Makes the kind's referee for one run of <c>stress --storms</c>.</summary>
     public Func<StormReferee> CreateReferee { get; init; } = static () => new StormReferee();
 

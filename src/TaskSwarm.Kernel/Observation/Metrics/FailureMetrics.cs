@@ -18,6 +18,7 @@ internal sealed class FailureMetrics : IRunReader
     private readonly HashSet<int> _vacant = [];
     private readonly Distribution _detection = new();
     private readonly Distribution _down = new();
+    private Outages? _outages;
     private long _crashes;
     private long _stopped;
     private long _detected;
@@ -29,10 +30,14 @@ internal sealed class FailureMetrics : IRunReader
 
     public AgentError? FirstError { get; private set; }
 
+    /// <summary>For the run's plot. After a snapshot of an older version, it lacks the earlier outages.</summary>
+    public Outages Outages => _outages ??= new Outages();
+
     public void OnEvent(in EventRecord record)
     {
         FirstError ??= AgentError.Of(record);
         _recoveries.OnEvent(record);
+        Outages.OnEvent(record);
         switch (record.Event)
         {
             case RoleVacated:

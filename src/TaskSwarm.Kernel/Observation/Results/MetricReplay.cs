@@ -24,6 +24,8 @@ public sealed class MetricReplay(Simulation simulation)
     /// <summary>Whether a reader needs the negotiation messages.</summary>
     public bool ReadsMessages => Array.Exists(_readers, static r => r is IMessageReader);
 
+    internal bool HasActivities => Array.Exists(_readers, static r => r is IActivitySource);
+
     /// <summary>Reads the next event.</summary>
     public void OnEvent(in EventRecord record)
     {

@@ -2,6 +2,7 @@ using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Runs;
 
@@ -11,22 +12,38 @@ internal static class RunResults
     /// <summary>The readers of a run, always in the same order.</summary>
     public static IRunReader[] ReadersOf(Simulation simulation) =>
     [
-        new TaskLedger
-        {
-            HasRivalInitiators = simulation.HasPeers,
-            Workers = WorkersOf(simulation),
-            IsOfFork = simulation.Past.Count > 0,
-        },
-        new FailureMetrics(), new NegotiationMetrics { HasPeers = simulation.HasPeers },
+        LedgerOf(simulation), new FailureMetrics(), new NegotiationMetrics { HasPeers = simulation.HasPeers },
         .. simulation.CreateReaders(), .. simulation.CreateMonitors(),
         .. simulation.CreateAudits(),
     ];
+
+    public static TaskLedger LedgerOf(Simulation simulation) => new()
+    {
+        HasRivalInitiators = simulation.HasPeers,
+        Workers = WorkersOf(simulation),
+        IsOfFork = simulation.Past.Count > 0,
+    };
+
+    /// <summary>The tasks of the scenario that a ledger does not have yet.</summary>
+    public static IEnumerable<TaskSpec> Unannounced(TaskLedger ledger, Simulation simulation)
+    {
+        bool IsAnnounced(TaskId task) => ledger.Find(task) is not null;
+        return simulation.Facts?.Unannounced(IsAnnounced) ?? simulation.Unannounced?.Invoke(IsAnnounced) ?? [];
+    }
+
+    /// <summary>Completes the ledger of a run that has ended, and was not only interrupted.</summary>
+    public static void Close(TaskLedger ledger, Simulation simulation, SimTime end, string endReason)
+    {
+        ledger.IsHopeless = endReason == LostAgents.EndReason;
+        ledger.FailOrphans(agent => simulation.Agents.ElementAtOrDefault(agent.Index)?.IsLeader == true);
+        ledger.AddUnannounced(Unannounced(ledger, simulation), end);
+    }
 
     public static RunResult Of(RunCore run, RunStop stop)
     {
         if (!stop.IsInterrupted)
         {
-            Close((TaskLedger)run.Readers.All[0], run.Simulation, stop);
+            Close((TaskLedger)run.Readers.All[0], run.Simulation, stop.At, stop.Reason);
         }
 
         RunResult result = new RunResult
@@ -62,16 +79,6 @@ internal static class RunResults
         simulation.Facts?.Workers.Count ?? (simulation.Agents.Any(static agent => agent.IsLeader)
             ? simulation.Agents.Count(static agent => !agent.IsLeader && !agent.IsEnvironment)
             : simulation.Workers);
-
-    private static void Close(TaskLedger ledger, Simulation simulation, RunStop stop)
-    {
-        bool IsAnnounced(TaskId task) => ledger.Find(task) is not null;
-
-        ledger.IsHopeless = stop.Reason == LostAgents.EndReason;
-        ledger.FailOrphans(agent => simulation.Agents.ElementAtOrDefault(agent.Index)?.IsLeader == true);
-        ledger.AddUnannounced(
-            simulation.Facts?.Unannounced(IsAnnounced) ?? simulation.Unannounced?.Invoke(IsAnnounced) ?? [], stop.At);
-    }
 
     private static MetricSet MetricsOf(RunCore run, RunStop stop)
     {

@@ -522,21 +522,8 @@ internal sealed class LogisticsPicture(
         [.. _used.SelectMany(BarsOf)],
         [.. failures.Select(f => new Moment(f.Seconds, Breakdown(f.Vehicle)))]);
 
-    /// <summary>A span with a breakdown is divided at its time.</summary>
-    private IEnumerable<GanttBar> BarsOf(int vehicle, int row)
-    {
-        double[] breakdowns = [.. failures.Where(f => f.Vehicle == vehicle).Select(f => f.Seconds)];
-        foreach ((double from, double to, string what) in logs[vehicle].Bars())
-        {
-            bool mayBeDown = what is VehicleLog.Driving or VehicleLog.Standing;
-            double stopped = mayBeDown ? breakdowns.FirstOrDefault(at => at >= from, to) : to;
-            yield return new GanttBar(row, from, Math.Min(stopped, to), what);
-            if (stopped < to)
-            {
-                yield return new GanttBar(row, stopped, to, "down");
-            }
-        }
-    }
+    private IEnumerable<GanttBar> BarsOf(int vehicle, int row) =>
+        logs[vehicle].Bars().Select(span => new GanttBar(row, span.From, span.To, span.What));
 
     private string Breakdown(int vehicle) => fleet[vehicle].Name + " broke down";
 

@@ -60,7 +60,8 @@ internal sealed class WorkflowLog(CrewLog crew, WorkflowPlans plans, IReadOnlyLi
     public IEnumerable<GanttBar> Activities()
     {
         var picture = new WorkflowPicture(_tasks, _jobs);
-        return Executed().Concat(Other()).Select(work => CrewLog.OfAgent(picture.BarOf(work, work.Unit)));
+        return Executed().Concat(Other()).Select(work => CrewLog.OfAgent(picture.BarOf(work, work.Unit)))
+            .Concat(_crew.Transfers());
     }
 
     public string PlanJson() => CheckerPlan.Write(_crew.Plan, _tasks, Executed());

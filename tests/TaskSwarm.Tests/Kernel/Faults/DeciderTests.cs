@@ -170,7 +170,7 @@ public sealed class DeciderTests
         SquadSpec stored = new StateReader(writer.ToArray()).Read<SquadSpec>();
         Simulation simulation = SimulationOf(new Stage { Agents = [], Squads = [stored] });
 
-        new SupervisionLog(simulation).Take(new Outages(), SimTime.Zero, limit: 1).Squads
+        new SupervisionLog(simulation).Take(new RunAccount(simulation), SimTime.Zero, limit: 1).Squads
             .ShouldBe([new(null, "restartThenEscalate", "decider")]);
     }
 

@@ -16,7 +16,7 @@ public sealed class BidOrderTests
     private static readonly AgentId Office = new(0), Winner = new(7);
     private static readonly TaskId Job = new(0);
 
-    private readonly RunAccount _account = new();
+    private readonly RunAccount _account;
     private readonly RunFacts _facts = new()
     {
         Name = "run",
@@ -25,11 +25,13 @@ public sealed class BidOrderTests
         SimulatedTime = SimTime.FromSeconds(100),
     };
 
+    public BidOrderTests() => _account = new RunAccount(_facts.Simulation);
+
     [Theory]
     [InlineData(true, "14 13 12 11 10 9 8 7 6 5 4 3")]
     [InlineData(false, "1 2 3 4 5 6 7 8 9 10 11 12")]
     public void A_history_lists_the_twelve_best_bids(bool highestWins, string bidders) => string.Join(
-        ' ', new TaskTimeline(_facts, Auction(highestWins), _account.Outages).Entries([])
+        ' ', new TaskTimeline(_facts, Auction(highestWins), _account).Entries([])
             .Where(e => e.Kind == EntryKind.Bid && e.Agent != AgentId.None).Select(e => e.Agent.Index))
         .ShouldBe(bidders);
 

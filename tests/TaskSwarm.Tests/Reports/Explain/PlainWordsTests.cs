@@ -56,9 +56,9 @@ public sealed class PlainWordsTests
     public void A_conclusion_has_no_terms_of_the_protocol()
     {
         var at = SimTime.FromSeconds(8);
-        var outages = new Outages();
-        outages.OnEvent(new EventRecord(at, Van, 0, new AgentCrashed("crash in the scenario", default, SimTime.Never)));
-        Diagnosis why = new AwardDiagnosis(Facts() with { SimulatedTime = at }, outages)
+        var account = new RunAccount(Facts().Simulation);
+        account.OnEvent(new EventRecord(at, Van, 0, new AgentCrashed("crash in the scenario", default, SimTime.Never)));
+        Diagnosis why = new AwardDiagnosis(Facts() with { SimulatedTime = at }, account)
             .Of(new AwardRecord(1, SimTime.Zero, Van, 0));
         Sentence conclusion = $"a was done; it was {Term.Announced} 2 times because {why.Clause}.";
 

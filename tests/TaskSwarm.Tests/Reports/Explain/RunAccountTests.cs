@@ -17,7 +17,7 @@ public sealed class RunAccountTests
 
     private static readonly AgentCrashed Crash = new("fault", SupervisionDirective.Restart, SimTime.Never);
 
-    private readonly RunAccount _account = new();
+    private readonly RunAccount _account = new(Shipped.LoadTemplate("assignment", "contract-net").Simulation!);
 
     [Fact]
     public void A_task_is_held_until_it_is_announced_again_and_worked_on_until_its_agent_crashes()

@@ -115,7 +115,7 @@ public sealed class TimeDivisionTests
     {
         Simulation simulation = ShippedRuns.Load($"scenarios/{scenario}");
         var history = LiveHistory.Of(simulation with { End = SimTime.Min(end, simulation.End) });
-        var account = new RunAccount();
+        var account = new RunAccount(simulation);
         var times = new RunTimes(history.Facts, account);
         foreach (EventRecord record in history.Windows(SimTime.Zero, SimTime.Never).SelectMany(w => w.Events))
         {
@@ -127,7 +127,7 @@ public sealed class TimeDivisionTests
         foreach (TaskLife task in account.Lives.Values.Take(MaxTasks))
         {
             var time = new TimeDivision(
-                task, times, history.Facts, new AwardDiagnosis(history.Facts, account.Outages));
+                task, times, history.Facts, new AwardDiagnosis(history.Facts, account));
             time.Parts.Sum(p => p.Took.Micros).ShouldBe((time.Until - time.From).Micros, task.Name);
             time.Until.ShouldBe(SimTime.Max(
                 time.From, SimTime.Min(task.EndedAt, history.Facts.SimulatedTime)), task.Name);

@@ -109,7 +109,7 @@ internal sealed class PlaybackReader
         ShouldBeBelow("moment.kind", Header.MomentKinds.Count);
         ShouldBeBelow("message.kind", Header.MessageKinds.Count);
         ShouldBeBelow("change.kind", Header.ChangeKinds.Count);
-        ShouldBeBelow("status.value", 4);
+        ShouldBeBelow("status.value", Enum.GetValues<PlaybackStatus>().Length);
         Column<uint>("moment.text").Max(text => (int?)text).GetValueOrDefault().ShouldBeLessThan(Header.Texts.Count);
         Column<uint>("bar.from").Zip(Column<uint>("bar.to")).All(bar => bar.First <= bar.Second).ShouldBeTrue();
         Column<uint>("message.sent").Zip(Column<uint>("message.received")).All(m => m.First <= m.Second).ShouldBeTrue();

@@ -18,7 +18,7 @@ internal static class Phrases
         new(", (but picked up )?{span} late(?=, because)", IsLate),
         new("{span} after its release", s => s.Span.Is(s.Run.EndOf(s.Task) - s.Run.Seconds(s.Task, "release_s"))),
         new("{span} to spare", s => s.Run.EndOf(s.Task) + s.Span.Earliest <= s.Run.Seconds(s.Task, "due_s")),
-        new("{task} (was given up|expired|was cancelled) at {at}", EndsUndone),
+        new("{task} (was given up|expired|was cancelled|was dropped) at {at}", EndsUndone),
         new("{task} was not done when the run ended at {at}", EndsUndone),
         new("^{agent} was asked about .* won {number}", s => s.Number <= Won(s) && (s.Number > 0 || !HasDoneAny(s))),
         new("It waited {span} for {agent} to begin", s => s.IsHolder && Starts(s).Any(
@@ -129,7 +129,8 @@ internal static class Phrases
         new("^{agent} reports it done|^has done {task}, but", s => s.SentBy(s.Agent).Any(m => m.Name == "InformDone")),
         new("^(done by {agent}|has done {task})(, {span} late)?", s => IsDone(s) && (!s.Has("span") || IsLate(s))),
         new("^its team has done {task}", s => s.Run.IsDone(s.Task) && s.Now.Is(s.Run.EndOf(s.Task))),
-        new("^(not done|cancelled): ({agent})?|^the run ends.*", s => EndsUndone(s) && (!s.Has("agent") || s.HasHeld)),
+        new("^(not done|cancelled|dropped): ({agent})?|^the run ends.*",
+            s => EndsUndone(s) && (!s.Has("agent") || s.HasHeld)),
         Outage("is down until {until}, after the run's end", IsRepairedAfterEnd),
         Outage("is down until {until}", s => Outages(s).Any(o => s.Until.Is(o.Until))),
         Outage("is succeeded by {other} at {until}", s => TakesOver(s, s.Other, s.Agent, s.Until)),

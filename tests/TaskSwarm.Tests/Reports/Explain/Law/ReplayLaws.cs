@@ -28,6 +28,8 @@ public sealed class ReplayLaws : DispatcherTest
 
         events.Select(e => e.Time).ShouldBeInOrder();
         CheckAttempts(events);
+        HashSet<string?> dropped =
+            [.. Rows("tasks").Where(row => (string)row["state"]! == "dropped").Select(r => (string?)r["task_name"])];
         var random = new Random(seed);
         for (int i = 0; i < Instants; i++)
         {
@@ -41,9 +43,13 @@ public sealed class ReplayLaws : DispatcherTest
             ExportedLine[] past = [.. events.TakeWhile(e => e.Time <= at)];
             CheckAgents(state, past);
             CheckFaults(state, [.. past.Where(e => e.IsFault && at < e.Seconds("until_s"))]);
-            CheckTasks(state, past);
+            CheckTasks(state, [.. events.Where(e => CountsFrom(e, dropped) <= at)], dropped);
         }
     }
+
+    /// <summary>A task is done when its work ends, which its leader may hear later.</summary>
+    private static double CountsFrom(ExportedLine e, HashSet<string?> dropped) =>
+        e.Name == "TaskCompleted" && !dropped.Contains(e.Task) ? Math.Min(e.Time, e.Seconds("completed_at_s")) : e.Time;
 
     private static void CheckAgents(JsonNode state, ExportedLine[] past)
     {
@@ -64,6 +70,11 @@ public sealed class ReplayLaws : DispatcherTest
         {
             string role = (string)leader["role"]!;
             string agent = (string)leader["agent"]!;
+            if (leader["of"] is not null)
+            {
+                past.ShouldContain(e => e.Name == "LeadershipTaken" && e.Agent == agent);
+            }
+
             if ((bool)leader["interim"]!)
             {
                 past.ShouldContain(e => e.Name == "InterimBegan" && e.Agent == agent);
@@ -88,14 +99,15 @@ public sealed class ReplayLaws : DispatcherTest
             .ShouldBeEmpty();
     }
 
-    private static void CheckTasks(JsonNode state, ExportedLine[] past)
+    private static void CheckTasks(JsonNode state, ExportedLine[] past, HashSet<string?> dropped)
     {
         var open = Items(state["openTasks"]).ToDictionary(task => (string)task["name"]!);
         IGrouping<string, ExportedLine>[] tasks = [.. past.Where(e => e.Task is not null).GroupBy(e => e.Task!)
             .Where(task => task.Any(e => e.Name == "TaskAnnounced"))];
         open.Keys.ShouldBe(
             tasks.Where(task => !task.Any(e => Ends.Contains(e.Name))).Select(task => task.Key), ignoreOrder: true);
-        ((int)state["taskCounts"]!["done"]!).ShouldBe(tasks.Count(task => task.Any(e => e.Name == "TaskCompleted")));
+        ((int)state["taskCounts"]!["done"]!).ShouldBe(
+            tasks.Count(task => task.Any(e => e.Name == "TaskCompleted") && !dropped.Contains(task.Key)));
 
         // Where two award a task, its start says more than the last award; and a leader may not undo the other's.
         bool hasRivals = past.Any(e => e.Name == "InterimBegan")

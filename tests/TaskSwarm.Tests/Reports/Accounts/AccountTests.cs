@@ -1,0 +1,124 @@
+using System.Text.Json.Nodes;
+using Shouldly;
+using TaskSwarm.App.Runs;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Tests.Hosting;
+using TaskSwarm.Tests.Kinds.Logistics;
+using TaskSwarm.Tests.Reports.Playback;
+using Xunit;
+
+namespace TaskSwarm.Tests.Reports.Accounts;
+
+public sealed class AccountTests : DispatcherTest
+{
+    /// <summary>Work opens at 10 s. The output of 10 MB is ready at 12 s, and takes 80 s at 1 Mbit/s.</summary>
+    private const string Transfer = """
+        taskswarm: 1
+        kind: workflow
+        name: copy
+        duration: 1h
+        units: [{ name: left, bandwidth: 1Mbit/s }, { name: right, bandwidth: 1Mbit/s }]
+        tasks:
+          - { name: write, work: 2, only: [left] }
+          - { name: read, work: 3, only: [right], inputs: [{ from: write, bytes: 10MB }] }
+        """;
+
+    [Fact]
+    public void A_transfer_is_in_the_state_the_story_the_page_and_the_plot()
+    {
+        Do("run", Save("copy.yaml", Transfer), "--host", "sequential");
+        LiveHistory run = Live(Transfer);
+
+        AgentAt("right", "50s")["activity"]!.ToString().ShouldBe("transferring");
+        AgentAt("right", "93s")["activity"]!.ToString().ShouldBe("working");
+        Printed("replay", "last", "--story").ShouldContain("right gets the output of write, which takes 80 s");
+        new PageData(PlaybackReader.Of(run)).ActivityAt("right", 50).ShouldBe("transferring");
+        GanttBar bar = BarsOf(run.Result, "transfer").ShouldHaveSingleItem();
+        bar.Row.ShouldBe(1);
+        bar.FromSeconds.ShouldBe(12, tolerance: 0.1);
+        bar.ToSeconds.ShouldBe(92, tolerance: 0.1);
+    }
+
+    [Fact]
+    public void A_plot_has_every_outage_also_of_an_agent_without_work()
+    {
+        const string Faults = "[{ at: 11s, crash: left, repair: 4s }, { at: 30s, crash: dispatcher, repair: 1s }]";
+
+        RunResult result = Live($"{Transfer}\nfaults: {Faults}").Result;
+
+        IReadOnlyList<string> rows = ChartOf(result).Rows;
+        BarsOf(result, "down").Select(bar => (rows[bar.Row], bar.FromSeconds, bar.ToSeconds))
+            .ShouldBe([("left", 11, 15), ("dispatcher", 30, 31)], ignoreOrder: true);
+    }
+
+    [Fact]
+    public void A_task_that_was_split_is_counted_by_its_parts_alone()
+    {
+        LiveHistory run = Live("""
+            taskswarm: 1
+            kind: workflow
+            name: halves
+            duration: 1h
+            units: [{ name: one }, { name: two }]
+            tasks: [{ name: sum, work: 100, divisible: { greatest: 2 } }]
+            """);
+
+        new PageData(PlaybackReader.Of(run)).Done.ShouldBe((2, 2));
+    }
+
+    [Fact]
+    public void A_task_is_done_from_the_end_of_its_work_although_its_leader_hears_of_that_later()
+    {
+        string file = Save("late.yaml", """
+            taskswarm: 1
+            kind: assignment
+            name: unheard
+            duration: 1h
+            agents: [{ name: ada }]
+            tasks: [{ name: job, duration: 60s }]
+            faults: [{ at: 65s, cut: { between: [ada] }, for: 10s }]
+            """);
+        Do("run", file, "--host", "sequential");
+
+        // The work lasts from the opening at 10 s until 70 s, and the cut until 75 s.
+        StateAt("69s")["taskCounts"]!["started"]!.ToString().ShouldBe("1");
+        StateAt("72s")["taskCounts"]!["done"]!.ToString().ShouldBe("1");
+    }
+
+    /// <summary>Twelve drones fly eleven slots. Two are lost, so ten slots are left.</summary>
+    [Fact]
+    [Trait("Category", "Long")]
+    public void A_dropped_slot_is_dropped_in_every_view_and_the_new_leader_is_named()
+    {
+        string flight = WorkingCopy.PathOf("scenarios/formation-flight/v-formation.yaml");
+        JsonNode tasks = JsonNode.Parse(Printed("run", flight, "--host", "sequential", "--format", "json"))!["tasks"]!;
+        const string Slot = "leg-1-vee-slot-10";
+
+        ((int)tasks["done"]!, (int)tasks["dropped"]!, (int)tasks["total"]!).ShouldBe((10, 1, 11));
+        Printed("explain", "last", Slot).ShouldContain($"{Slot} was dropped at");
+        Printed("replay", "last", "--story", "--task", Slot).ShouldContain($"{Slot} is dropped: too few drones");
+        Printed("replay", "last", "--at", "90s").ShouldContain("drone-03 (the formation)");
+    }
+
+    private static LiveHistory Live(string scenario) =>
+        LiveHistory.Of(Shipped.Loader.LoadText("scenario.yaml", scenario, new()).Simulation.ShouldNotBeNull());
+
+    private static GanttPanel ChartOf(RunResult result) =>
+        RunPicture.Of(result).Plot.Panels.OfType<GanttPanel>().Single();
+
+    private static GanttBar[] BarsOf(RunResult result, string activity) =>
+        [.. ChartOf(result).Bars.Where(bar => bar.What == activity)];
+
+    private JsonNode StateAt(string instant) =>
+        JsonNode.Parse(Printed("replay", "last", "--at", instant, "--format", "json"))!;
+
+    private JsonNode AgentAt(string name, string instant) =>
+        StateAt(instant)["agents"]!.AsArray().Single(agent => (string)agent!["name"]! == name)!;
+
+    private string Printed(params string[] arguments)
+    {
+        _out.GetStringBuilder().Clear();
+        Do(arguments);
+        return _out.ToString();
+    }
+}
