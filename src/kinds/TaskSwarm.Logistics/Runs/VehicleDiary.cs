@@ -236,7 +236,6 @@ internal sealed class VehicleDiary(VehicleSpec vehicle)
         Add(new DiaryStop(kind, stop.Request, stop.At, arrived, stop.Began, ended, late) { TakenFrom = takenFrom });
     }
 
-    /// <summary>Makes the stop that was served last at least so late.</summary>
     public void Fail(StopFailed stop, SimTime ended) =>
         Add(new DiaryStop(RouteStopKind.Failed, stop.Request, _position, stop.Arrived, stop.Arrived, ended, default)
         {
