@@ -43,6 +43,9 @@ internal sealed class BandDrawing(BandPanel panel) : PanelDrawing
     /// <summary>The share of a category's room over which the bars of several bands are spread.</summary>
     private const double Spread = 0.5;
 
+    /// <summary>Metrics can have long numbers.</summary>
+    public override int LeftMargin => 108;
+
     private bool IsJoined => panel.Categories.Count == 0;
 
     private BandPoint[] All => field ??= [.. panel.Bands.SelectMany(band => band.Points), .. panel.Dots];

@@ -80,13 +80,8 @@ internal sealed class MapDrawing(MapPanel map, MapPanel[] peers, bool isOfFleet)
         double bottom = (Bounds.Centre.Y - (scale * size.Height / 2)) / unit;
         double top = (Bounds.Centre.Y + (scale * size.Height / 2)) / unit;
         plot.Axes.SetLimits(left, right, bottom, top);
-
-        // One step on both axes, so that the grid is square.
-        double step = Math.Max(
-            RoundTicks.StepOf(right - left, RoundTicks.Across(size.Width)),
-            RoundTicks.StepOf(top - bottom, RoundTicks.Up(size.Height)));
-        plot.Axes.Bottom.TickGenerator = Ticks(RoundTicks.Within(left, right, RoundTicks.Across(size.Width), step));
-        plot.Axes.Left.TickGenerator = Ticks(RoundTicks.Within(bottom, top, RoundTicks.Up(size.Height), step));
+        plot.Axes.Bottom.TickGenerator = Ticks(RoundTicks.Within(left, right, RoundTicks.Across(size.Width)));
+        plot.Axes.Left.TickGenerator = Ticks(RoundTicks.Within(bottom, top, RoundTicks.Up(size.Height)));
         plot.XLabel($"{map.SideAxis ?? "east"} ({name})");
         plot.YLabel($"{(map.SideAxis is null ? "north" : "altitude")} ({name})");
         plot.Grid.IsVisible = map.Ground?.Credit is null;

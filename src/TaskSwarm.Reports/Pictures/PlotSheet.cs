@@ -21,9 +21,6 @@ internal sealed class PlotSheet
     private const int Top = 34;
     private const int Bottom = 60;
     private const int Edge = 14;
-
-    /// <summary>From the data to the middle of the vertical axis' label.</summary>
-    private const int LabelOffset = 76;
     private const int LeastDataWidth = 160;
     private const int LeastDataHeight = 60;
 
@@ -150,7 +147,8 @@ internal sealed class PlotSheet
             using Plot plot = PanelDrawing.NewPlot();
             cell.Drawing.Draw(plot, new PixelSize(DataWidth, height));
             plot.Layout.Fixed(new PixelPadding(_left, _right, Bottom, Top));
-            MoveLabelAside(canvas, plot, (column * ColumnWidth) + _left - LabelOffset, top + Top, height);
+            int margin = (column * ColumnWidth) + _left - cell.Drawing.LeftMargin;
+            MoveLabelAside(canvas, plot, margin + Edge + 6, top + Top, height);
             Render(plot, new PixelRect(column * ColumnWidth, (column + 1) * ColumnWidth, bottom, top));
         }
 

@@ -14,7 +14,7 @@ internal static class RoundTicks
     public static int Across(float width) => Math.Clamp((int)(width / 80), 3, MostSteps);
 
     /// <summary>The most steps on a vertical axis of some pixels.</summary>
-    public static int Up(float height) => Math.Clamp((int)(height / 36), 3, MostSteps);
+    public static int Up(float height) => Math.Clamp((int)(height / 36), 4, MostSteps);
 
     /// <summary>The ticks in a range, at least <paramref name="leastStep"/> apart, such as 1 for counts.</summary>
     public static IEnumerable<(double At, string Label)> Within(

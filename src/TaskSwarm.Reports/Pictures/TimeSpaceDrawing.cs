@@ -25,7 +25,7 @@ internal sealed class TimeSpaceDrawing(TimeSpacePanel panel, TimeSpacePanel[] pe
         foreach (Series path in panel.Paths)
         {
             ScottPlot.Plottables.Scatter line = AddLine(plot, time.PointsOf(path), 0);
-            line.Color = line.Color.WithAlpha(0.6);
+            line.Color = line.Color.WithAlpha(0.85);
             line.LineWidth = 0.8f;
         }
 
