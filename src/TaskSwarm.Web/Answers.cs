@@ -4,6 +4,7 @@ using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Reports.Differences;
 using TaskSwarm.Reports.Explain;
+using TaskSwarm.Reports.Playback;
 
 namespace TaskSwarm.Web;
 
@@ -23,7 +24,7 @@ internal sealed record ForkRequest(double At, IReadOnlyList<string> Set);
 /// <summary>The history of an agent or a task.</summary>
 internal sealed record Story(
     string Subject, IEnumerable<StoryLine> Lines, string Outcome, string Conclusion, IEnumerable<TimePart> Parts,
-    StoryTree? Tree)
+    StoryTree? Tree, IReadOnlyList<TaskCall> Calls)
 {
     public static Story Of(RunFacts facts, Explanation explanation) => new(
         explanation.Subject,
@@ -31,7 +32,8 @@ internal sealed record Story(
             line.At.Seconds, Word(line.Kind), line.Agent == AgentId.None ? null : facts.NameOf(line.Agent),
             line.Sentence.ToText(isPlain: true))),
         Word(explanation.Conclusion.Outcome), explanation.Conclusion.Sentence.ToText(isPlain: true),
-        explanation.Conclusion.Parts, explanation.Tree is PartTree tree ? StoryTree.Of(tree) : null);
+        explanation.Conclusion.Parts, explanation.Tree is PartTree tree ? StoryTree.Of(tree) : null,
+        explanation.Calls?.List() ?? []);
 
     /// <summary>An enumeration's value as the page writes it, such as <c>not-done</c>.</summary>
     private static string Word(Enum value) => JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());

@@ -120,7 +120,7 @@ public sealed partial class StartPageTests(WatchedStore store) : PageTest(store)
         await Expect(rows.Last).ToContainTextAsync("15 s");
         // Runs that tie would keep their order.
         await Expect(rows.First).Not.ToContainTextAsync("15 s");
-        await PressAsync(page, "time to finish");
+        await PressAsync(page, "total time (makespan)");
         await Expect(rows).ToContainTextAsync(["seed 1", "seed 183"]);
 
         // Links to the last run name none.

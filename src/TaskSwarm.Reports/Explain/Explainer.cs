@@ -8,6 +8,7 @@ using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Playback;
 using TaskSwarm.Scenarios.Format;
 using static TaskSwarm.Reports.Explain.ExplanationText;
 
@@ -119,6 +120,7 @@ internal sealed class Explainer
         {
             Shown = FoldedAttempts.Of(_facts, history, conclusion),
             Tree = _trees.Of(task),
+            Calls = new TaskCalls(_facts, life, _account),
         };
     }
 

@@ -3,6 +3,7 @@ using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Playback;
 
 namespace TaskSwarm.Reports.Explain;
 
@@ -14,6 +15,9 @@ internal sealed record Explanation(string Subject, IReadOnlyList<HistoryEntry> L
 
     /// <summary>Null unless the subject is a typed task, a part, or has parts.</summary>
     public PartTree? Tree { get; init; }
+
+    /// <summary>Null unless the subject is a task that was announced.</summary>
+    public TaskCalls? Calls { get; init; }
 
     /// <summary>The explanation as text: the conclusion, where the time went, and the history.</summary>
     /// <param name="clock">Labels instants; null for the time since the start of the run.</param>

@@ -196,7 +196,8 @@ internal sealed class TaskTimeline(RunFacts facts, TaskLife task, RunAccount acc
         AddIfLost($"{name} reports it done; the report", award.Winner, award.Initiator, award.Report);
     }
 
-    private string Margin(AwardRecord award, CallRound? round)
+    /// <summary>Why the winner has won, as the end of a sentence with its punctuation; empty if unknown.</summary>
+    public string Margin(AwardRecord award, CallRound? round)
     {
         if (round is null)
         {

@@ -16,7 +16,11 @@ namespace TaskSwarm.Reports.Playback;
 /// <param name="Better">The direction of improvement, <c>lower</c> or <c>higher</c>; null if it is unknown.</param>
 /// <param name="Total">The number of all tasks, for the figure of those that are done; otherwise null.</param>
 internal sealed record PlaybackFigure(
-    string Label, string Role, string Unit, string Times, string Values, string? Better, int? Total);
+    string Label, string Role, string Unit, string Times, string Values, string? Better, int? Total)
+{
+    /// <summary>A measure as the run's summary writes it; null while the run goes on, and for a count.</summary>
+    public string? Final { get; init; }
+}
 
 /// <summary>Writes the key figures of a run. They count all its tasks, also those that the file leaves out.</summary>
 internal static class FigureColumns
@@ -25,7 +29,8 @@ internal static class FigureColumns
 
     /// <summary>The first figures of the run's kind that apply to it.</summary>
     public static PlaybackFigure[] Write(
-        PlaybackFile file, PlaybackBuilder run, PlaybackMetric[] metrics, Func<TaskLife, SimDuration> lateBy)
+        PlaybackFile file, PlaybackBuilder run, PlaybackMetric[] metrics, IReadOnlyDictionary<string, double> results,
+        Func<TaskLife, SimDuration> lateBy)
     {
         KindVocabulary vocabulary = run.Simulation.Vocabulary;
         var goals = new MetricCatalog(run.Simulation.MetricGoals);
@@ -39,7 +44,7 @@ internal static class FigureColumns
             if (figure.Metric is string name)
             {
                 return Array.Find(metrics, metric => metric.Name == name) is { } curve
-                    ? In(MetricCurves.Times, curve.Column)
+                    ? In(MetricCurves.Times, curve.Column) with { Final = figure.Final(vocabulary, results) }
                     : null;
             }
 
@@ -50,7 +55,7 @@ internal static class FigureColumns
             return In($"{column}.time", column, figure.Role == FigureRole.Done ? run.Account.TaskTotal : null);
         }
 
-        return KeyFigureRules.Shown(run.Simulation, [.. tasks.Select(task => task.Due)], late.Length, Of);
+        return KeyFigureRules.Shown(run.Simulation, results, [.. tasks.Select(task => task.Due)], late.Length, Of);
     }
 
     private static IEnumerable<SimTime> InstantsOf(FigureRole role, TaskLife[] tasks, PlaybackBuilder run) =>

@@ -133,6 +133,8 @@ internal sealed record PlaybackHeader(
 {
     /// <summary>Null if the agents are too many to be shown singly.</summary>
     public PlaybackMechanics? Mechanics { get; init; }
+
+    public IReadOnlyList<PlaybackFailure> Failures { get; init; } = [];
 }
 
 /// <summary>A run's identity and state: what its scenario is about, what it did not achieve in a few words, the first

@@ -38,7 +38,8 @@ internal sealed class PlaybackStage
         int[] homeless =
         [
             .. Enumerable.Range(0, run.AgentCount).Where(
-                a => !_places.ContainsKey(a) && !run.Movement.Has(a) && !run.Changes.ComesAndGoes(a)),
+                a => !_places.ContainsKey(a) && !run.Movement.Has(a) && !run.Changes.ComesAndGoes(a)
+                    && !IsEnvironment(a)),
         ];
         _layout = new SceneLayout(homeless, run.Scene, taken);
         Areas = [.. run.Scene.Areas, .. run.Changes.Areas, .. _layout.Areas];
@@ -60,6 +61,11 @@ internal sealed class PlaybackStage
     public IReadOnlyList<Keyframe> PathOf(int agent)
     {
         _path.Clear();
+        if (IsEnvironment(agent))
+        {
+            return _path;
+        }
+
         if (_places.TryGetValue(agent, out AgentPlace place))
         {
             _path.Add(new Keyframe(SimTime.Zero, place.At));
@@ -103,6 +109,9 @@ internal sealed class PlaybackStage
         double share = (at - from.At).Seconds / (path[next].At - from.At).Seconds;
         return from.Position + ((path[next].Position - from.Position) * share);
     }
+
+    /// <summary>A part of the simulated world has no place, so that no view draws it.</summary>
+    private bool IsEnvironment(int agent) => _run.Simulation.Agents.ElementAtOrDefault(agent)?.IsEnvironment == true;
 
     /// <summary>An agent with a speed sets out to its next task when it is free and has the task, but does not arrive
     /// early for one that is released later.</summary>

@@ -56,6 +56,7 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunFacts facts, Playba
         }
 
         WriteTasks(stage);
+        WriteUndone(state);
         WordTable momentKinds = new(byte.MaxValue);
         WordTable texts = new(int.MaxValue, "");
         WriteMoments(momentKinds, texts);
@@ -66,7 +67,7 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunFacts facts, Playba
         }
 
         PlaybackMetric[] metrics = [.. run.Curves.Write(_file, run.Clock, (now, facts.Metrics), limits.Metrics)];
-        PlaybackFigure[] figures = FigureColumns.Write(_file, run, metrics, LateBy);
+        PlaybackFigure[] figures = FigureColumns.Write(_file, run, metrics, facts.Metrics, LateBy);
         Simulation simulation = run.Simulation;
         LocalClock? clock = LocalClock.Of(simulation, simulation.End) ?? LocalClock.Of(simulation, now);
         return _file.ToBytes(new PlaybackHeader(
@@ -82,6 +83,7 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunFacts facts, Playba
             density, Columns: [])
         {
             Mechanics = _isCrowd ? null : run.Supervision.Take(run.Account, now, limits.Faults),
+            Failures = _isCrowd ? [] : new SupervisorDecisions(simulation, run.Account.Outages).Take(limits.Awards),
         });
     }
 
@@ -122,6 +124,7 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunFacts facts, Playba
         var squads = run.Simulation.Squads.Index().ToDictionary(s => s.Item.Name, s => s.Index);
         _file.Add("squad", Enumerable.Range(0, run.AgentCount).Select(run.Simulation.Agents.ElementAtOrDefault)
             .Select(agent => (ushort)(agent is null ? 0 : Math.Min(ushort.MaxValue, squads[agent.Squad]))));
+        _file.Add("environment", run.Simulation.Agents.Select(agent => (byte)(agent.IsEnvironment ? 1 : 0)));
         List<(uint Time, ushort X, ushort Y, ushort Z)> points =
             _file.AddGroups("path", Enumerable.Range(0, run.AgentCount).Select(agent => CornersOf(stage, agent)));
         _file.Add("path.time", points.Select(p => p.Time));
@@ -189,6 +192,12 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunFacts facts, Playba
             .Where(edge => edge is ( >= 0, >= 0)));
         AddPairs("link", _isCrowd ? [] : run.Scene.Links.Select(l => (l.First.Index, l.Second.Index)));
     }
+
+    /// <summary>No event closes the tasks for which time ran out, but the verdict counts them as not done.</summary>
+    private void WriteUndone(PlaybackState state) => _file.Add(
+        "task.undone",
+        (state.Shortfall?.Undone ?? []).SelectMany(undone => undone.Tasks).Select(task => NumberOf(task.Id.Number))
+            .Where(task => task >= 0));
 
     private void AddPairs(string name, IEnumerable<(int From, int To)> pairs)
     {

@@ -15,6 +15,8 @@ const TABLES = Object.entries({
   'vans.csv': 'vehicle,lat,lon,shift,max_kg\nvan,48.15,11.55,08:00-17:00,100\n',
 }).map(([name, text]) => ({ name, mimeType: 'text/csv', buffer: Buffer.from(text) }));
 
+/** Names of files after `--` restrict it to these. */
+const isWanted = (name) => process.argv.length < 3 || process.argv.includes(name);
 const folder = mkdtempSync(join(tmpdir(), 'taskswarm-pictures-'));
 const store = ['--store', join(folder, 'runs.db')];
 const image = (name) => join(ROOT, 'docs/images', name);
@@ -28,6 +30,7 @@ function make(...words) {
 const ridge = join(folder, 'ridge.yaml');
 writeFileSync(ridge, /^# ridge.yaml[^`]*/m.exec(readFileSync(join(ROOT, 'docs/experiments/leaders.md'), 'utf8'))[0]);
 const couriers = make('run', 'city-couriers');
+const halls = make('run', 'two-halls');
 const fork = make('fork', couriers, '--at', '3h', '--set', 'faults[]={ at: 3h, crash: van-2, repair: 3h }');
 
 /** File, address after `#` or null for the start page, the screen if it is no laptop, and files to drop. */
@@ -35,6 +38,7 @@ const PICTURES = [
   ['start.png', null],
   ['drop.png', null, LAPTOP, TABLES],
   ['messages.png', `run=${make('run', ridge)}&t=50.01&task=repair-2&panel=messages`],
+  ['bids.png', `run=${halls}&t=200.1&task=north-10&panel=supervisors`],
   ['what-if.png', `run=${couriers}&with=${fork}&t=16200&panel=difference`],
   ['logistics.png', `run=${couriers}&t=6000&task=order-12`],
   ['traffic.png', `run=${make('run', 'ambulance')}&t=600`],
@@ -61,9 +65,9 @@ try {
     await page.waitForLoadState('networkidle');
     return page;
   };
-  for (const [name, hash, viewport, files] of PICTURES) {
+  for (const [name, hash, viewport, files] of PICTURES.filter(([one]) => isWanted(one))) {
     const page = await open(hash, viewport);
-    await page.waitForFunction(() => !/Simulating|Comparing the two/.test(document.body.innerText));
+    await page.waitForFunction(() => !/Simulating|Comparing the two|Reading the history/.test(document.body.innerText));
     if (files !== undefined) {
       await page.locator('[type=file]').setInputFiles(files);
       await page.locator('#own footer').waitFor();
@@ -74,16 +78,18 @@ try {
     ffmpeg('-i', join(folder, name), '-vf', 'split[a][b];[a]palettegen[p];[b][p]paletteuse=dither=none', image(name));
   }
 
-  const page = await open(`run=${couriers}`);
-  for (let frame = 0; frame <= FRAMES; frame++) {
-    await page.evaluate((share) => taskswarm.session.seek(share * taskswarm.session.end), frame / FRAMES);
-    await page.screenshot({ path: join(folder, `frame-${frame}.png`) });
-  }
+  if (isWanted('watching.gif')) {
+    const page = await open(`run=${couriers}`);
+    for (let frame = 0; frame <= FRAMES; frame++) {
+      await page.evaluate((share) => taskswarm.session.seek(share * taskswarm.session.end), frame / FRAMES);
+      await page.screenshot({ path: join(folder, `frame-${frame}.png`) });
+    }
 
-  ffmpeg(
-    '-framerate', '6', '-i', join(folder, 'frame-%d.png'), '-final_delay', '300', '-vf',
-    'split[a][b];[a]palettegen=max_colors=96[p];[b][p]paletteuse=dither=none:diff_mode=rectangle',
-    image('watching.gif'));
+    ffmpeg(
+      '-framerate', '6', '-i', join(folder, 'frame-%d.png'), '-final_delay', '300', '-vf',
+      'split[a][b];[a]palettegen=max_colors=96[p];[b][p]paletteuse=dither=none:diff_mode=rectangle',
+      image('watching.gif'));
+  }
 } finally {
   await browser.close();
   server.kill();

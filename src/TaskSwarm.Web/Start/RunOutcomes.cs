@@ -59,6 +59,7 @@ internal sealed class RunOutcomes(RunArchive archive)
             : null;
         return new FinalOutcome(
             shortfall.TextWith(vocabulary.TaskNoun), shortfall.Count,
-            KeyFigureRules.Shown(result.Simulation, [.. tasks.Select(t => t.Due)], late, (f, _) => Final(f)));
+            KeyFigureRules.Shown(
+                result.Simulation, result.Metrics.Values, [.. tasks.Select(t => t.Due)], late, (f, _) => Final(f)));
     }
 }

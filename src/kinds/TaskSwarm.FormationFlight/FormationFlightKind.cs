@@ -52,10 +52,10 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
     public IReadOnlyList<KeyFigure> KeyFigures => field ??=
     [
         KeyFigure.Of(DroneMetrics.SearchTargetsFound), KeyFigure.Of(DroneMetrics.SearchCoverage),
-        KeyFigure.Of(DroneMetrics.FormationCoverage), KeyFigure.Of(DroneMetrics.FormationRmseM.Mean),
+        KeyFigure.Of(DroneMetrics.FormationCoverage), KeyFigure.Of(DroneMetrics.FormationErrorMeanM),
         KeyFigure.Of(DroneMetrics.Collisions), KeyFigure.Of(DroneMetrics.OrderPhiCorrFinal),
         KeyFigure.Of(DroneMetrics.SeparationSmallestM), KeyFigure.Faults, KeyFigure.Of(DroneMetrics.BatterySwaps),
-        KeyFigure.Of(DroneMetrics.PadsWaitingSeconds), KeyFigure.Of(CommonMetrics.DistanceKm),
+        KeyFigure.Of(CommonMetrics.DistanceKm),
     ];
 
     /// <inheritdoc/>

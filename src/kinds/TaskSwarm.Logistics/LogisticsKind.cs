@@ -71,7 +71,7 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
     /// <inheritdoc/>
     public IReadOnlyList<KeyFigure> KeyFigures => field ??=
     [
-        KeyFigure.Done("orders"), KeyFigure.Late("orders"), KeyFigure.Delay, KeyFigure.Of(CommonMetrics.CostTotal),
+        KeyFigure.Done("orders"), KeyFigure.Late("orders"), KeyFigure.Of(CommonMetrics.CostTotal),
         KeyFigure.Faults, KeyFigure.Of(CommonMetrics.DistanceKm),
     ];
 

@@ -32,8 +32,7 @@ public sealed class ManufacturingKind : IScenarioKind<ManufacturingSections>
     public IReadOnlyList<KeyFigure> KeyFigures => field ??=
     [
         KeyFigure.Done("jobs") with { Metric = CrewKindMetrics.JobsDone }, KeyFigure.Late("jobs"),
-        KeyFigure.Of(ShopMetrics.JobsFlowSeconds.Mean), KeyFigure.Of(ShopMetrics.MachinesBusyShare), KeyFigure.Faults,
-        KeyFigure.Of(CommonMetrics.TasksMakespanSeconds),
+        KeyFigure.Of(CrewMetrics.MakespanSeconds), KeyFigure.Of(ShopMetrics.MachinesBusyShare), KeyFigure.Faults,
     ];
 
     /// <inheritdoc/>

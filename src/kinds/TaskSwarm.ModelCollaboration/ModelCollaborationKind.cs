@@ -36,11 +36,11 @@ public sealed class ModelCollaborationKind : IScenarioKind<CollaborationSections
     [
         KeyFigure.Of(ModelMetrics.ModelAccuracy), KeyFigure.Of(ModelMetrics.ModelAccuracyMean),
         KeyFigure.Of(ModelMetrics.ModelAccuracyAloneMean), KeyFigure.Of(ModelMetrics.ServingAccuracy),
-        KeyFigure.Of(ModelMetrics.ServingCasesDecided), KeyFigure.Of(ModelMetrics.ServingLatencySeconds.Mean),
+        KeyFigure.Of(ModelMetrics.ServingLatencySeconds.Mean),
         KeyFigure.Of(ModelMetrics.ModelLoss), KeyFigure.Of(ModelMetrics.LearningRounds),
         KeyFigure.Of(ModelMetrics.FusionRounds), KeyFigure.Of(ModelMetrics.GossipExchanges),
         KeyFigure.Of(ModelMetrics.ConsensusSteps), KeyFigure.Of(ModelMetrics.SharingTaken), KeyFigure.Faults,
-        KeyFigure.Of(ModelMetrics.LearningDropouts), KeyFigure.Of(ModelMetrics.ServingOffloadedRatio),
+        KeyFigure.Of(ModelMetrics.ServingOffloadedRatio),
     ];
 
     /// <inheritdoc/>

@@ -44,8 +44,8 @@ public sealed class ServingKind : IScenarioKind<ServingSections>
     /// <inheritdoc/>
     public IReadOnlyList<KeyFigure> KeyFigures => field ??=
     [
-        KeyFigure.Done("requests"), KeyFigure.Late("requests"), KeyFigure.Of(ServingMetrics.TtftSeconds.Mean),
-        KeyFigure.Of(ServingMetrics.CostUsd),
+        KeyFigure.Done("requests"), KeyFigure.Late("requests"), KeyFigure.Of(ServingMetrics.TtftSeconds.Median),
+        KeyFigure.Of(ServingMetrics.CostPerThousandUsd),
 
         // While a run plays, they count the tasks that are closed. The endings of older runs have only the totals.
         KeyFigure.Of(TeamMetrics.CorrectShare) with { Metric = TeamMetrics.AnsweredCorrectShare },

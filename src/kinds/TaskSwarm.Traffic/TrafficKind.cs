@@ -53,7 +53,6 @@ public sealed class TrafficKind : IScenarioKind<TrafficSections>
     [
         KeyFigure.Done("trips"), KeyFigure.Of(TrafficMetrics.TravelSeconds.Mean),
         KeyFigure.Of(TrafficMetrics.DelaySeconds.Mean), KeyFigure.Of(TrafficMetrics.StopsMean),
-        KeyFigure.Of(TrafficMetrics.Co2Kg),
     ];
 
     /// <inheritdoc/>

@@ -88,19 +88,19 @@ test('An order that is loaded in a depot is at its customer from the start', () 
 });
 
 test('A task is late once it is done, and undone at the end if the verdict counts it', () => {
-  const statesAt = (time, state, count) => {
-    const world = worldOf({ tasks: ['a', 'b', 'c'], run: { state, undone: [{ count }] } }, {
-      'task.placed': [1, 1, 1], 'task.late': [7, 0, 0],
+  const statesAt = (time, state, undone) => {
+    const world = worldOf({ tasks: ['a', 'b', 'c'], run: { state } }, {
+      'task.placed': [1, 1, 1], 'task.late': [7, 0, 0], 'task.undone': undone,
       'change.first': [0, 1, 2, 2], 'change.time': [50, 10], 'change.kind': [2, 0], 'change.agent': [0, 0],
     });
     world.moveTo(time);
     return world.taskStates.map((one, task) => world.isLate(task) ? 'late' : one).join(' ');
   };
-  assert.equal(statesAt(20, 'completed', 2), 'future awarded future');
-  assert.equal(statesAt(100, 'completed', 2), 'late lost lost');
-  assert.equal(statesAt(100, 'completed', 1), 'late lost future');
-  assert.equal(statesAt(100, 'completed', 0), 'late awarded future');
-  assert.equal(statesAt(100, 'running', 2), 'late awarded future');
+  assert.equal(statesAt(20, 'completed', [1, 2]), 'future awarded future');
+  assert.equal(statesAt(100, 'completed', [1, 2]), 'late lost lost');
+  assert.equal(statesAt(100, 'completed', [1]), 'late lost future');
+  assert.equal(statesAt(100, 'completed', []), 'late awarded future');
+  assert.equal(statesAt(100, 'running', [1, 2]), 'late awarded future');
 });
 
 test('A permanent crash is down in the Gantt chart, and is found as what a fork adds', () => {

@@ -24,7 +24,7 @@ export function listRows(runs: Playback[]): Row[] {
   const [first, second] = runs as [Playback, Playback | undefined];
   const isShown = (run: Playback, agent: number) => {
     const { first: bars } = barsOf(run);
-    return run.agentCount <= MOST_ROWS || bars[agent + 1]! > bars[agent]!;
+    return !run.isEnvironment(agent) && (run.agentCount <= MOST_ROWS || bars[agent + 1]! > bars[agent]!);
   };
   const rows: Row[] = [];
   const taken = new Set<number>();

@@ -4,7 +4,7 @@ import { linkedText, subjectLink } from '../panels/links';
 import { type Contact, isUp, isWrongAbout, leadsAt, machineOf, mechanicsOf, type TaskBelief } from '../run/mechanics';
 import type { Playback } from '../run/playback';
 import type { Panel, Session } from '../run/session';
-import { agentName, selectedSubject } from '../run/subjects';
+import { agentName, listedAgents, selectedSubject } from '../run/subjects';
 import { focusOf, inRun, type Inspector, listAgents, remark, renew } from './parts';
 
 const MOST_OFFERED = 24;
@@ -35,7 +35,8 @@ export class BeliefsPanel implements Panel {
     const { session, inspector } = this;
     const selected = selectedSubject(session);
     if (selected?.selection.kind !== 'agent') {
-      const links = run.header.agents.slice(0, MOST_OFFERED).map((name) => subjectLink(session, number, name));
+      const links = listedAgents(run).slice(0, MOST_OFFERED)
+        .map((agent) => subjectLink(session, number, agentName(run, agent)));
       return [remark('Select an agent to see what it believes, beside what is so.'), create('nav', {}, ...links)];
     }
 
@@ -68,12 +69,13 @@ export class BeliefsPanel implements Panel {
 }
 
 function ofLeader(run: Playback, self: number, leaders: number[], time: number): Belief[] {
-  const leads = leadsAt(run, time, leaders);
+  const leads = leadsAt(run, time).filter(({ of }) => !of);
+  const all = mechanicsOf(run).leads.filter(({ of }) => !of);
   const own = leads.find(({ role, holder, isInterim }) => self === (isInterim ? holder : role));
   const leader = own?.holder ?? leaders[self] ?? -1;
-  const role = mechanicsOf(run).leads.find(({ holder }) => holder === leader)?.role;
+  const role = all.find(({ holder }) => holder === leader)?.role;
   const holders = leads.filter((lead) => lead.role === (role ?? lead.role)).map(({ holder }) => holder);
-  return mechanicsOf(run).leads.length === 0 ? [] : [{
+  return all.length === 0 ? [] : [{
     about: 'leader',
     believed: leader < 0 ? 'has heard of none' : agentName(run, leader),
     truth: listAgents(run, holders),

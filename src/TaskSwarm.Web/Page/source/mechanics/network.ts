@@ -29,7 +29,7 @@ export class NetworkPanel implements Panel {
     const item = (text: string, ...lead: (Node | string)[]): HTMLElement =>
       create('li', {}, ...lead, ...linkedText(session, number, text));
     const now = [
-      ...leadsAt(run, time, instant?.leaders).map((lead) => tellLead(run, lead, time, instant?.leaders)),
+      ...leadsAt(run, time).map((lead) => tellLead(run, lead, time, instant?.leaders)),
       ...cutsAt(run, time).map((cut) => tellCut(run, cut)),
     ];
     const flying = (session.isPlaying ? [] : instant?.flying ?? [])
@@ -54,7 +54,12 @@ function block<T>(title: string, all: T[], show: (one: T) => HTMLElement, otherw
   return create('div', {}, create('h3', {}, title), all.length === 0 ? remark(otherwise) : list);
 }
 
-function tellLead(run: Playback, { role, holder, term, isInterim }: Lead, time: number, leaders?: number[]): string {
+function tellLead(run: Playback, lead: Lead, time: number, leaders?: number[]): string {
+  const { role, holder, term, isInterim, of } = lead;
+  if (of) {
+    return `${agentName(run, holder)} leads ${of}.`;
+  }
+
   const followers = [...(leaders ?? []).keys()]
     .filter((agent) => agent !== holder && leaders![agent] === holder && isUp(run, agent, time));
   const whom = followers.length === 0 ? '' : ` ${listAgents(run, followers)}`;
@@ -80,6 +85,6 @@ function changesOf(run: Playback): { at: number; text: string }[] {
     ...crashes
       .filter(({ agent, at }) => leads.some((one) => one.holder === agent && one.from <= at && at <= (one.until ?? at)))
       .map(({ agent, at }) => ({ at, text: `The leader ${agentName(run, agent)} crashes.` })),
-    ...leads.filter(({ term }) => term > 1).map((lead) => ({ at: lead.from, text: tellElection(lead) })),
+    ...leads.filter(({ term, of }) => term > 1 || of).map((lead) => ({ at: lead.from, text: tellElection(lead) })),
   ].filter(({ at }) => at <= run.header.end).sort((a, b) => a.at - b.at);
 }

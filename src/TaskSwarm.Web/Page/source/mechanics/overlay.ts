@@ -2,12 +2,13 @@ import { formatSpan } from '../common/format';
 import { between, circle, draw, line, type Point } from '../common/svg';
 import {
   type Cut, cutsAt, type Instant, isUp, isWrongAbout, leadsAt, machineOf, mechanicsOf, othersOf,
+  type SequenceLine,
 } from '../run/mechanics';
 import type { Playback } from '../run/playback';
 import type { Session } from '../run/session';
 import { agentName } from '../run/subjects';
 import type { Picture } from '../world/picture';
-import { project, type View } from '../world/view';
+import { type Item, project, type View } from '../world/view';
 import { focusOf, type Inspector } from './parts';
 
 /** So many lines or signs of one sort are drawn, and so many get a text. */
@@ -39,8 +40,8 @@ export class Overlay {
     const instant = showsBeliefs || showsFlight || isOpen('network') ? inspector.look(run) : null;
     const drawing = new Drawing(picture, view);
     cutsAt(run, view.time).slice(0, MOST_SIGNS).forEach((cut) => drawing.addCut(cut));
-    if (isOpen('network') || mechanicsOf(run).leads.some(({ term }) => term > 1)) {
-      drawing.addLeaders(instant?.leaders);
+    if (isOpen('network') || mechanicsOf(run).leads.some(({ term, of }) => term > 1 || of)) {
+      drawing.addLeaders();
     }
 
     if (instant !== null && isOpen('network')) {
@@ -48,7 +49,7 @@ export class Overlay {
     }
 
     if (instant?.time === view.time && showsFlight) {
-      drawing.addFlying(instant);
+      drawing.addFlying(flyingFor(run, view.selected, instant));
     }
 
     if (instant !== null && showsBeliefs && isUp(run, view.selected!.index, view.time)) {
@@ -74,10 +75,8 @@ class Drawing {
 
   /** Rings the smaller side, and breaks the link from each of its agents to the nearest of the other. */
   addCut(cut: Cut): void {
-    // The parts of the world that are agents have no links to cut.
-    const hasLinks = (agent: number): boolean => !agentName(this.run, agent).startsWith('(');
     const [few, many] = [othersOf(this.run, cut), cut.side].sort((a, b) => a.length - b.length)
-      .map((side) => side.filter(hasLinks).flatMap((agent) => this.placeOf(agent) ?? []));
+      .map((side) => side.flatMap((agent) => this.placeOf(agent) ?? []));
     for (const at of few.slice(0, MOST_SIGNS)) {
       const distance = ({ x, y }: Point): number => Math.hypot(x - at.x, y - at.y);
       const nearest = many.reduce((best, one) => distance(one) < distance(best) ? one : best, many[0] ?? at);
@@ -85,12 +84,13 @@ class Drawing {
     }
   }
 
-  addLeaders(leaders?: number[]): void {
-    for (const { role, holder, term, isInterim } of leadsAt(this.run, this.view.time, leaders)) {
+  addLeaders(): void {
+    for (const { role, holder, term, isInterim, of } of leadsAt(this.run, this.view.time)) {
       const at = this.placeOf(holder);
       if (at !== null) {
         this.parts.push(circle(at, RING, 'leader'));
-        this.addText(at, `${agentName(this.run, holder)}: ${isInterim ? 'interim ' : ''}leader, term ${term}`, 'leader');
+        const office = of ? `leads ${of}` : `${isInterim ? 'interim ' : ''}leader, term ${term}`;
+        this.addText(at, `${agentName(this.run, holder)}: ${office}`, 'leader');
       }
 
       const former = isInterim || role === holder ? null : this.placeOf(role);
@@ -109,7 +109,7 @@ class Drawing {
   }
 
   /** A message keeps off both ends, where it would hide an agent. */
-  addFlying({ flying }: Instant): void {
+  addFlying(flying: SequenceLine[]): void {
     for (const { at, from, to, text, kind, received } of flying.slice(0, MOST_SIGNS)) {
       const [start, end] = [from, to].map((agent) => this.placeOf(machineOf(this.run, agent, at)));
       if (start !== null && end !== null) {
@@ -179,6 +179,12 @@ class Drawing {
     this.texts.push({ x, y, half });
     this.parts.push(draw('text', { x, y, class: kind }, text));
   }
+}
+
+/** The messages in flight; with a selected task, only those that name it. */
+function flyingFor(run: Playback, selected: Item | null, { flying }: Instant): SequenceLine[] {
+  const name = selected?.kind === 'task' ? run.header.tasks[selected.index] : null;
+  return flying.filter(({ text }) => name === null || ` ${text} `.replace(/[,;:] /g, ' ').includes(` ${name} `));
 }
 
 function cross({ x, y }: Point): SVGElement {

@@ -67,7 +67,7 @@ export function renew(parent: HTMLElement, children: HTMLElement[]): void {
 /** The network and the beliefs at the cursor, for the views that are open and for the map. */
 export class Inspector {
   /** The elements of the views, which are hidden while they are closed. */
-  readonly views: Partial<Record<'messages' | 'network' | 'beliefs', HTMLElement>> = {};
+  readonly views: Partial<Record<'messages' | 'network' | 'beliefs' | 'supervisors', HTMLElement>> = {};
 
   private readonly question = new Question<Instant>('instant', () => this.session.changed('time'));
 

@@ -3,7 +3,7 @@
 import { formatNumber } from '../common/format';
 import type { Sequence, SequenceLine } from '../run/mechanics';
 import { momentsOf } from '../run/moments';
-import { lastUpTo, NEVER, type Playback } from '../run/playback';
+import { Fate, lastUpTo, type Playback } from '../run/playback';
 import { tellMoment } from '../run/troubles';
 import type { Item } from '../world/view';
 
@@ -36,9 +36,11 @@ export function storedSequence(run: Playback, subject: Item | null, time: number
     const what = Number.isFinite(bid) ? `bid of ${formatNumber(bid)} for` : WORDS[type] ?? type;
     const text = `${what} ${run.header.tasks[cell('task', row)] ?? ''}`.trim();
     const ends = { at: run.seconds(cell('sent', row)), from: cell('from', row), to: cell('to', row) };
-    return cell('received', row) === NEVER
+    const fate = run.fateOf(row);
+    const told = fate === Fate.OnItsWay ? `${text}; still on its way at the end` : text;
+    return fate === Fate.Lost
       ? { ...ends, text: `${text}; lost`, kind: 'lost' }
-      : { ...ends, text, kind: type === 'accept proposal' ? 'award' : 'message' };
+      : { ...ends, text: told, kind: type === 'accept proposal' ? 'award' : 'message' };
   });
   const until = times[first + 2 * SIDE] ?? null;
   return { from: first === 0 ? 0 : times[first], until, lines, folded: 0, foldedLost: 0 };

@@ -2,7 +2,7 @@ import { barsOf, isWork } from '../charts/bars';
 import { marksOf } from '../run/moments';
 import type { Playback } from '../run/playback';
 import { stateWord } from '../run/states';
-import { agentName } from '../run/subjects';
+import { agentName, listedAgents } from '../run/subjects';
 
 /** A text, a number in the unit of its column, or nothing. */
 export type Cell = string | number | null;
@@ -13,6 +13,8 @@ export interface Sheet {
   columns: { title: string; label?: string; type: 'text' | 'count' | 'share' | 'span' | 'instant' }[];
   /** In the order of their numbers in the run. */
   rows: Cell[][];
+  /** Those numbers. */
+  numbers: number[];
 }
 
 export function taskSheet(run: Playback): Sheet {
@@ -43,6 +45,7 @@ export function taskSheet(run: Playback): Sheet {
       { title: 'taken back', type: 'count' }, { title: 'reason', type: 'text' },
     ],
     rows,
+    numbers: [...rows.keys()],
   };
 }
 
@@ -56,7 +59,7 @@ export function agentSheet(run: Playback): Sheet {
     }
   });
   const bars = barsOf(run);
-  const rows = agents.map((name, agent) => {
+  const rows = listedAgents(run).map((agent) => {
     let [busy, down, faults, until] = [0, 0, 0, 0];
     for (let bar = bars.first[agent]!; bar < bars.first[agent + 1]!; bar++) {
       const [from, to] = [run.seconds(bars.from[bar]!), Math.min(run.seconds(bars.to[bar]!), end)];
@@ -70,7 +73,7 @@ export function agentSheet(run: Playback): Sheet {
     }
 
     const squad = squads[run.column('squad')[agent]!] ?? null;
-    return [name, squad, done[agent]!, busy, end > 0 ? busy / end : 0, faults, down];
+    return [agents[agent], squad, done[agent]!, busy, end > 0 ? busy / end : 0, faults, down];
   });
   return {
     columns: [
@@ -80,6 +83,7 @@ export function agentSheet(run: Playback): Sheet {
       { title: 'faults', label: 'failures', type: 'count' }, { title: 'down', type: 'span' },
     ],
     rows,
+    numbers: listedAgents(run),
   };
 }
 

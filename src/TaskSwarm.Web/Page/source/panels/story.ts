@@ -1,4 +1,6 @@
 import type { Story } from '../run/backend';
+import { type Call, callAt } from '../run/calls';
+import { callCard, hasRoomForCards } from '../mechanics/cards';
 import { button, create } from '../common/dom';
 import { formatCount, formatInstant, formatNumber, formatSpan } from '../common/format';
 import { fitTimes, linkedText, runChoice, subjectLink } from './links';
@@ -7,7 +9,7 @@ import { Status, type Playback } from '../run/playback';
 import type { Change, Panel, Session } from '../run/session';
 import { hasWork } from '../world/snapshot';
 import { AGENT_WORDS, stateWord, TASK_WORDS } from '../run/states';
-import { agentName, indexIn, LETTERS, selectedSubject } from '../run/subjects';
+import { agentName, indexIn, LETTERS, listedAgents, selectedSubject } from '../run/subjects';
 import { taskTree } from './tasktree';
 import { Timeline } from './timeline';
 import { partsOf, troublesOf, type Trouble } from '../run/troubles';
@@ -30,6 +32,8 @@ export class StoryPanel implements Panel {
   private readonly found = create('ul', { class: 'found', 'aria-label': 'Found' });
   private readonly head = create('header', { class: 'story-head' });
   private readonly state = create('p', { class: 'story-state' });
+  /** The call at the cursor, if the map has no room for it. */
+  private readonly card = create('div', { class: 'story-card' });
   /** The conclusion, or what to do as long as nothing is selected. */
   private readonly top = create('div', { class: 'story-top' });
   private readonly brief = button('Bids', () => this.toggleBids(), {
@@ -37,9 +41,10 @@ export class StoryPanel implements Panel {
   });
   private readonly timeline: Timeline;
 
-  /** What is shown or asked for: run, its length, and name. */
+  /** What is shown or asked for: run and name, and the answer. */
   private key = '';
-  private askedAt = 0;
+  private asked: Promise<Story> | null = null;
+  private call: Call | undefined;
   private story: { story: Story; run: number } | null = null;
   private isBrief = false;
 
@@ -47,8 +52,8 @@ export class StoryPanel implements Panel {
     this.timeline = new Timeline(session);
     this.element = create(
       'section', { class: 'story', 'aria-label': 'Story' },
-      create('div', { class: 'bar-of-tools' }, this.search), this.found, this.head, this.state, this.top,
-      this.timeline.element);
+      create('div', { class: 'bar-of-tools' }, this.search), this.found, this.head, this.state, this.card,
+      this.top, this.timeline.element);
     this.search.addEventListener('input', () => this.find());
     this.search.addEventListener(
       'keydown', ({ key }) => key === 'Enter' && this.found.querySelector('button')?.click());
@@ -67,13 +72,28 @@ export class StoryPanel implements Panel {
       this.showState();
       this.timeline.follow();
     }
+
+    this.showCall();
+  }
+
+  private showCall(): void {
+    const { session, story } = this;
+    const run = story === null || hasRoomForCards(session) ? undefined : session.runs.at(story.run);
+    const calls = run === undefined ? [] : story!.story.calls ?? [];
+    const index = callAt(calls, session.time, run?.header.tick ?? 0);
+    if (calls.at(index) !== this.call) {
+      this.call = calls.at(index);
+      this.card.replaceChildren(
+        ...(this.call === undefined ? [] : [callCard(session, story!.run, story!.story.subject, calls, index)]));
+    }
   }
 
   private find(): void {
     const wanted = this.search.value.trim().toLowerCase();
     const run = this.session.runs[0];
     const names = wanted === '' || run === undefined ? []
-      : [...run.header.agents, ...run.header.tasks].filter((name) => name.toLowerCase().includes(wanted));
+      : [...listedAgents(run).map((agent) => agentName(run, agent)), ...run.header.tasks]
+        .filter((name) => name.toLowerCase().includes(wanted));
     names.sort((a, b) => Number(b.toLowerCase().startsWith(wanted)) - Number(a.toLowerCase().startsWith(wanted)));
     const note = names.length > MOST_FOUND ? `and ${formatNumber(names.length - MOST_FOUND)} more`
       : wanted !== '' && names.length === 0 ? 'Nothing has this name.' : null;
@@ -86,6 +106,7 @@ export class StoryPanel implements Panel {
     const selected = selectedSubject(this.session);
     if (selected === null) {
       this.key = '';
+      this.asked = null;
       this.head.replaceChildren();
       this.showTroubles();
       return;
@@ -93,15 +114,14 @@ export class StoryPanel implements Panel {
 
     const { run, selection: { kind, run: number }, name } = selected;
     const subject = `${run.header.run.id} ${kind} ${name} ${this.session.runs.length}`;
-    const key = `${subject} ${run.header.end}`;
-    const isSame = this.key.startsWith(`${subject} `);
-    // The story of a run that goes on is told again now and then, not with each second that arrives.
-    if (key === this.key || (isSame && run.header.run.state === 'running' && performance.now() < this.askedAt + 3000)) {
+    const isSame = subject === this.key;
+    const asked = this.session.stories.ask(run, selected.selection);
+    if (isSame && asked === this.asked) {
       return;
     }
 
-    this.key = key;
-    this.askedAt = performance.now();
+    this.key = subject;
+    this.asked = asked;
     this.head.replaceChildren(
       create('h2', {}, name), create('span', { class: 'faint' }, kind), this.choice(number), this.brief,
       button('Close', () => this.session.select(null), { class: 'link quiet' }));
@@ -111,14 +131,15 @@ export class StoryPanel implements Panel {
       this.say('Reading the history…');
     }
 
-    this.session.backend.story(run.header.run.id, kind, name).then(
+    asked.then(
       (story) => {
-        if (key === this.key) {
+        if (asked === this.asked) {
           this.story = { story, run: number };
           this.show();
+          this.showCall();
         }
       },
-      (error: unknown) => key === this.key && this.say(messagesOf(error).join(' ')));
+      (error: unknown) => asked === this.asked && this.say(messagesOf(error).join(' ')));
   }
 
   private say(text: string): void {

@@ -29,14 +29,15 @@ function localTimes(clock: Clock, { begin, end }: Header): string {
   return `${formatDate(clock, begin)} to ${formatInstant({ clock }, end)}`;
 }
 
-function describeRun({ header }: Playback, prefix: string): HTMLElement {
+function describeRun(playback: Playback, prefix: string): HTMLElement {
+  const { header } = playback;
   const { run, end } = header;
   const facts: [string, string][] = [
     ['run', run.id], ['kind', run.kind], ['strategy', run.strategy], ['seed', run.seed],
     ...(header.clock === undefined ? [] : [['local time', localTimes(header.clock, header)] as [string, string]]),
     ['simulated', `${formatSpan(end)} of ${formatSpan(header.planned)}`],
     [run.state === 'completed' && run.shortfall !== '' ? 'ended' : run.state, run.endReason || 'so far'],
-    ['agents', formatNumber(header.agentCount)],
+    ['agents', formatNumber(header.agentCount - playback.column('environment').filter(Boolean).length)],
   ];
   return create(
     'div', { class: 'facts' }, create('h3', {}, prefix + run.name),

@@ -29,7 +29,7 @@ export class TablePanel implements Panel {
 
   private chosen: Kind | null = null;
   private run = 0;
-  private sheet: Sheet = { columns: [], rows: [] };
+  private sheet: Sheet = { columns: [], rows: [], numbers: [] };
   private order = { column: -1, sign: 1 };
 
   constructor(private readonly session: Session) {
@@ -87,14 +87,14 @@ export class TablePanel implements Panel {
   }
 
   private show(): void {
-    const { columns, rows } = this.sheet;
+    const { columns, rows, numbers } = this.sheet;
     const found = this.select();
     const used = [...columns.keys()].filter((column) => rows.some((row) => row[column] !== null));
     this.table.replaceChildren(
       create('thead', {}, create('tr', {}, ...used.map((column) => this.makeTitle(column)))),
       create('tbody', {}, ...found.slice(0, MOST_ROWS).map((index) => create(
         'tr', {}, create('th', { scope: 'row' }, button(
-          String(rows[index]![0]), () => this.session.select({ run: this.run, kind: this.kind, index }),
+          String(rows[index]![0]), () => this.session.select({ run: this.run, kind: this.kind, index: numbers[index] }),
           { class: 'link' })),
         ...used.slice(1).map((column) => create(
           'td', { class: columns[column]!.type }, this.format(rows[index]![column] ?? null, column)))))));

@@ -9,7 +9,7 @@ import { messagesOf } from '../run/loader';
 import { isUp } from '../run/mechanics';
 import type { Playback } from '../run/playback';
 import { ALL_CHANGES, type Change, type Panel, type Selection, type Session } from '../run/session';
-import { selectedSubject } from '../run/subjects';
+import { listedAgents, selectedSubject } from '../run/subjects';
 
 /** Names beyond these are not listed, but can be written. */
 const MOST_NAMES = 2000;
@@ -143,7 +143,8 @@ export class WhatIfPanel implements Panel {
     const selected = selectedSubject(this.session);
     const isUsable = selected?.selection.kind === 'agent' && !isDown(run, selected.name, this.at);
     const agent = isUsable ? selected.name : busiest(run, this.at);
-    const names = run.header.agents.slice(0, MOST_NAMES).filter((name) => !isDown(run, name, this.at));
+    const names = listedAgents(run).slice(0, MOST_NAMES).map((agent) => run.header.agents[agent])
+      .filter((name) => !isDown(run, name, this.at));
     this.names.replaceChildren(...names.map((name) => create('option', { value: name })));
     return {
       ...this.scenario,
@@ -290,6 +291,6 @@ function isDown(run: Playback, name: string, at: number): boolean {
 function busiest(run: Playback, at: number): string {
   const { load } = barsOf(run);
   const held = (agent: number) => isUp(run, agent, at) ? run.statusAt(agent, at).held : -1;
-  const [first] = [...run.header.agents.keys()].sort((a, b) => held(b) - held(a) || load[b]! - load[a]!);
+  const [first] = listedAgents(run).sort((a, b) => held(b) - held(a) || load[b]! - load[a]!);
   return run.header.agents[first ?? 0] ?? '';
 }

@@ -1,3 +1,4 @@
+import type { Call } from './calls';
 import { lastUpTo, Playback } from './playback';
 
 /** A run in the list of the store. */
@@ -22,6 +23,8 @@ export interface Story {
   /** Where the time of a late task went, the longest part first. */
   parts?: { use: string; seconds: number }[];
   tree?: TaskTree | null;
+  /** The calls for a task, by time. */
+  calls?: Call[];
 }
 
 /** A task and its parts, each behind its parent. A line without a task counts the parts that are left out. */

@@ -16,6 +16,11 @@ export function valueOf(run: Playback, figure: Figure, time = Infinity): number 
   return run.column(figure.values)[stepAt(run, run.column(figure.times), time)] ?? NaN;
 }
 
+/** The same as text; at the end of the run, that of its summary in the terminal. */
+export function textOf(run: Playback, figure: Figure, time = Infinity): string {
+  return (time >= run.header.end ? figure.final : null) ?? formatValue(valueOf(run, figure, time), figure.unit);
+}
+
 /** The index of the last of some ticks that has passed at a second; at the end of the run, all have. */
 export function stepAt(run: Playback, times: ArrayLike<number>, time: number): number {
   return time >= run.header.end ? times.length - 1 : lastUpTo(times, 0, times.length, time / run.header.tick);
@@ -46,7 +51,7 @@ export function verdictOf(run: Playback): Verdict | null {
   const known = figures.filter((figure) => !Number.isNaN(valueOf(run, figure)));
   const [done, late, faults] = ['done', 'late', 'faults'].map((role) => known.find((figure) => figure.role === role));
   const count = (figure?: Figure) => figure === undefined ? 0 : valueOf(run, figure);
-  const say = (figure: Figure) => `${formatValue(count(figure), figure.unit)} ${labelFor(figure, count(figure))}`;
+  const say = (figure: Figure) => `${textOf(run, figure)} ${labelFor(figure, count(figure))}`;
   const measures = known.filter(({ role }) => role === 'measure');
   const told = done === undefined ? measures.slice(0, 3) : [done];
   const facts = listOf([...told, ...[late, faults].filter((figure) => count(figure) > 0) as Figure[]].map(say));

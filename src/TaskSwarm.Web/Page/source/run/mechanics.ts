@@ -1,6 +1,7 @@
 /** Cuts, leaders, supervisors and messages. Agents are numbers, times are seconds, and an end of null is never. */
 
-import { type Playback, Status } from './playback';
+import { isUpIn, type Playback } from './playback';
+import { listedAgents } from './subjects';
 
 export interface Cut {
   from: number;
@@ -18,6 +19,8 @@ export interface Lead {
   from: number;
   until: number | null;
   isInterim: boolean;
+  /** What it leads, if that is not the swarm: `the formation`. Its role is then its holder. */
+  of?: string | null;
 }
 
 export type Directive = 'restart' | 'stop' | 'escalate';
@@ -105,28 +108,25 @@ export function cutsAt(run: Playback, time: number): Cut[] {
 }
 
 export function isUp(run: Playback, agent: number, time: number): boolean {
-  return run.statusAt(agent, time).status < Status.Down;
+  return isUpIn(run.statusAt(agent, time).status);
 }
 
-/** Who leads. If it is known whom each agent follows, that tells exactly when an interim leader has stepped down. */
-export function leadsAt(run: Playback, time: number, leaders?: number[]): Lead[] {
-  const begun = mechanicsOf(run).leads.filter(({ from }) => from <= time + SAME_INSTANT);
-  const latest = new Map(begun.map((lead) => [lead.holder, lead]));
-  return begun.filter((lead) => isUp(run, lead.isInterim ? lead.holder : lead.role, time)
-    && (lead.isInterim && leaders !== undefined
-      ? leaders[lead.holder] === lead.holder && latest.get(lead.holder) === lead
-      : holdsAt(lead, time)));
+/** Who leads, and is up. */
+export function leadsAt(run: Playback, time: number): Lead[] {
+  return mechanicsOf(run).leads
+    .filter((lead) => holdsAt(lead, time) && isUp(run, lead.isInterim ? lead.holder : lead.role, time));
 }
 
 /** The agent on whose machine another runs: the holder of a role, and else that agent itself. */
 export function machineOf(run: Playback, agent: number, time: number): number {
-  const own = mechanicsOf(run).leads.find((lead) => lead.role === agent && !lead.isInterim && holdsAt(lead, time));
+  const own = mechanicsOf(run).leads.find((lead) => lead.role === agent && !lead.isInterim && !lead.of
+    && holdsAt(lead, time));
   return own?.holder ?? agent;
 }
 
 export function othersOf(run: Playback, { side, others }: Cut): number[] {
   const inside = new Set(side);
-  return others ?? [...run.header.agents.keys()].filter((agent) => !inside.has(agent));
+  return others ?? listedAgents(run).filter((agent) => !inside.has(agent));
 }
 
 export function isWrongAbout(run: Playback, { agent, isSuspected }: Contact, time: number): boolean {

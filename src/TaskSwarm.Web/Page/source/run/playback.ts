@@ -5,6 +5,7 @@
  */
 
 import type { Clock } from '../common/clock';
+import type { Failure } from './failures';
 import type { Mechanics } from './mechanics';
 
 /** The tick that means "never". */
@@ -31,6 +32,8 @@ export interface Figure {
   better: 'lower' | 'higher' | null;
   /** All tasks, for the figure of those that are done. */
   total: number | null;
+  /** A measure as the run's summary writes it; null while the run goes on. */
+  final?: string | null;
 }
 
 export interface Header {
@@ -117,6 +120,7 @@ export interface Header {
   metrics: { name: string; label: string; unit: string; column: string }[];
   figures: Figure[];
   mechanics?: Mechanics | null;
+  failures?: Failure[];
   /** Grids that show how many agents are where, if they are too many to show singly. */
   density: { width: number; height: number; most: number } | null;
   columns: Record<string, { type: keyof typeof TYPES; offset: number; length: number }>;
@@ -128,6 +132,27 @@ export enum Status {
   Busy = 1,
   Down = 2,
   Gone = 3,
+  Transferring = 4,
+  Loading = 5,
+  /** As for parts, or in a queue. */
+  Waiting = 6,
+}
+
+/** What has become of a message; the values of the column `message.fate`. */
+export enum Fate {
+  Received = 0,
+  Lost = 1,
+  OnItsWay = 2,
+}
+
+/** Whether an agent with a status is neither down nor gone. */
+export function isUpIn(status: Status): boolean {
+  return status !== Status.Down && status !== Status.Gone;
+}
+
+/** Whether an agent with a status is up and not idle. */
+export function isOccupiedIn(status: Status): boolean {
+  return status !== Status.Idle && isUpIn(status);
 }
 
 /** The file is damaged or of another version. */
@@ -325,6 +350,17 @@ export class Playback {
   /** Whether an agent only directs others, as a dispatcher does. It is never idle, and not one of those that work. */
   coordinates(agent: number): boolean {
     return this.columns.get('coordinates')?.[agent] === 1;
+  }
+
+  /** Whether an agent is a part of the simulated world, such as the queues at docks. No view shows it. */
+  isEnvironment(agent: number): boolean {
+    return this.columns.get('environment')?.[agent] === 1;
+  }
+
+  /** What has become of the message in a row. */
+  fateOf(row: number): Fate {
+    const fate = this.columns.get('message.fate')?.[row];
+    return fate ?? (this.column('message.received')[row] === NEVER ? Fate.Lost : Fate.Received);
   }
 
   /** The last value of an agent, a road or a lane up to a time; 0 before the first. */

@@ -2,6 +2,7 @@ import type { Backend, Difference } from './backend';
 import { type Clock, commonClock } from '../common/clock';
 import { beginOf } from './opening';
 import type { Playback } from './playback';
+import { Stories } from './stories';
 
 /** What the user has selected: an agent or a task of one of the runs. */
 export interface Selection {
@@ -53,6 +54,7 @@ export class Session {
   span: [from: number, to: number] | null = null;
   /** How the two runs differ, as far as it is known. */
   difference: Difference | null = null;
+  readonly stories: Stories;
 
   private readonly changes = new Set<Change>();
   private readonly listeners: ((changes: ReadonlySet<Change>) => void)[] = [];
@@ -60,7 +62,9 @@ export class Session {
   private followSpeed = 0;
   private lastFrame = 0;
 
-  constructor(readonly backend: Backend) {}
+  constructor(readonly backend: Backend) {
+    this.stories = new Stories(backend, () => this.changed('time'));
+  }
 
   /** Where playing and the axis of time begin, in simulated seconds. */
   get begin(): number {

@@ -4,13 +4,18 @@ import type { Selection, Session } from './session';
 /** What the runs beside each other are called. */
 export const LETTERS = ['A', 'B'];
 
-type Subject = Pick<Selection, 'kind' | 'index'>;
+export type Subject = Pick<Selection, 'kind' | 'index'>;
 
 const subjects = new WeakMap<Playback, Map<string, Subject>>();
 
 /** An agent's name; runs with very many agents have none. */
 export function agentName(run: Playback, agent: number): string {
   return run.header.agents[agent] ?? `agent ${agent + 1}`;
+}
+
+/** The numbers of the agents that are listed: all that have names, but for the parts of the simulated world. */
+export function listedAgents(run: Playback): number[] {
+  return [...run.header.agents.keys()].filter((agent) => !run.isEnvironment(agent));
 }
 
 export function nameOf(run: Playback, { kind, index }: Subject): string {

@@ -2,7 +2,7 @@ import type { PanelEntry } from './panels';
 import { ALL_CHANGES, type Change } from '../run/session';
 
 /** Screens that have room for one row of tabs only; as in layout.css. */
-const PHONE = '(max-width: 700px)';
+export const PHONE = '(max-width: 700px)';
 
 /** The places of panels: tabs below and at the side, and dialogs. Tells only visible panels of changes. */
 export class Docks {

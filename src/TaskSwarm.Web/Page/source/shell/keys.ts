@@ -1,5 +1,6 @@
 import { makeDialog } from './docks';
 import type { Session } from '../run/session';
+import { listedAgents } from '../run/subjects';
 import type { TimeBar } from './timebar';
 import type { World } from '../world/world';
 
@@ -16,9 +17,9 @@ export class Keys {
         act: ({ key }) => jump(key === 'ArrowLeft' ? -1 : 1) },
       { keys: 'J L', text: 'Back or on by ten seconds of playing', on: ['j', 'l'],
         act: ({ key }) => jump(key === 'j' ? -10 : 10) },
-      { keys: ', .', text: 'Previous or next event', on: [',', '.'],
+      { keys: ', .', text: 'Previous or next event, of the selection if there is one', on: [',', '.'],
         act: ({ key }) => void bar.step(key === ',' ? -1 : 1) },
-      { keys: '[ ]', text: 'Previous or next fault or loss', on: ['[', ']'],
+      { keys: '[ ]', text: 'Previous or next fault or loss, likewise', on: ['[', ']'],
         act: ({ key }) => bar.stepMark(key === '[' ? -1 : 1) },
       { keys: 'Home End', text: 'Start or end of the run', on: ['Home', 'End'],
         act: ({ key }) => key === 'End' && session.isLive ? session.follow()
@@ -28,16 +29,18 @@ export class Keys {
       { keys: '< >', text: 'Slower or faster', on: ['<', '>'],
         act: ({ key }) => bar.changeSpeed(key === '<' ? -1 : 1) },
       { keys: 'C', text: 'Follow the agents, or the selected one', on: ['c'], act: () => world.toggleFollow() },
+      { keys: 'Z', text: 'Zoom to the selection', on: ['z'], act: () => world.zoomToSelection() },
       { keys: 'W', text: 'Show the whole world', on: ['w'], act: () => world.fit() },
       { keys: '+ −', text: 'Zoom', on: ['+', '=', '-'],
         act: ({ key }) => world.nudge(0, 0, key === '-' ? 0.8 : 1.25) },
       { keys: 'Shift + arrows', text: 'Move the camera', on: [], act: () => {} },
       { keys: 'N P', text: 'Select the next or the previous agent', on: ['n', 'p'], act: ({ key }) => {
         const { selection, runs } = session;
-        const count = runs[0]?.header.agents.length ?? 0;
-        const from = selection?.kind === 'agent' && selection.run === 0 ? selection.index : key === 'n' ? -1 : 0;
-        if (count > 0) {
-          session.select({ run: 0, kind: 'agent', index: (from + (key === 'n' ? 1 : -1) + count) % count });
+        const agents = runs.length === 0 ? [] : listedAgents(runs[0]);
+        const from = selection?.kind === 'agent' && selection.run === 0 ? agents.indexOf(selection.index) : -1;
+        const next = key === 'n' ? (from + 1) % agents.length : Math.max(from, 0) - 1;
+        if (agents.length > 0) {
+          session.select({ run: 0, kind: 'agent', index: agents.at(next)! });
         }
       } },
       { keys: 'Escape', text: 'Select nothing', on: ['Escape'], act: () => session.select(null) },

@@ -1,5 +1,5 @@
 import { button, create, write } from '../common/dom';
-import { comparisonOf, counterpart, labelFor, valueOf, verdictOf, type Verdict } from '../run/figures';
+import { comparisonOf, counterpart, labelFor, textOf, valueOf, verdictOf, type Verdict } from '../run/figures';
 import { formatNumber } from '../common/format';
 import type { Figure, Playback } from '../run/playback';
 import type { Change, Panel, Session } from '../run/session';
@@ -22,7 +22,7 @@ export function listFigures(runs: Playback[]): { element: HTMLElement; show: (ti
   const show = (time: number) => cells.forEach(({ figure, label, values }) => values.forEach((cell, index) => {
     const own = counterpart(runs[index]!, figure);
     const value = own === undefined ? NaN : valueOf(runs[index]!, own, time);
-    if (write(cell, formatValue(value, figure.unit))) {
+    if (write(cell, own === undefined ? formatValue(value, figure.unit) : textOf(runs[index], own, time))) {
       cell.classList.toggle('some', value > 0);
     }
 
@@ -45,6 +45,8 @@ export class Lead implements Panel {
   readonly element = document.getElementById('lead')!;
   private readonly description = create('p', { class: 'description' });
   private readonly verdict = create('p', { class: 'verdict', role: 'status' });
+  /** On a phone, the world's notices stand here. */
+  private readonly notices = create('div', { id: 'notices' });
   private figures = listFigures([]);
   private found: Verdict | null = null;
   private hasEnded = false;
@@ -84,6 +86,7 @@ export class Lead implements Panel {
     }, { title: 'Make another change at the same instant' })];
     this.element.hidden = runs.length === 0;
     this.element.replaceChildren(
-      this.figures.element, create('div', { class: 'words' }, this.verdict, this.description), ...again);
+      this.figures.element, create('div', { class: 'words' }, this.verdict, this.description, this.notices),
+      ...again);
   }
 }

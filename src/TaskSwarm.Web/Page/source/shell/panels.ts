@@ -36,7 +36,7 @@ export function createPanels(session: Session, inspector: Inspector): PanelEntry
     { id: 'team', title: 'Team', place: 'below', panel: new TeamPanel(session) },
     { id: 'messages', title: 'Messages', place: 'below', panel: new SequencePanel(session, inspector) },
     { id: 'network', title: 'Network', place: 'below', panel: new NetworkPanel(session, inspector) },
-    { id: 'supervisors', title: 'Supervisors', place: 'below', panel: new SupervisorsPanel(session) },
+    { id: 'supervisors', title: 'Supervisors', place: 'below', panel: new SupervisorsPanel(session, inspector) },
     { id: 'table', title: 'Table', place: 'below', panel: new TablePanel(session) },
     { id: 'summary', title: 'Summary', place: 'below', panel: new SummaryPanel(session) },
     { id: 'difference', title: 'Difference', place: 'below', panel: new DifferencePanel(session) },

@@ -4,6 +4,7 @@ import { formatInstant, formatSpan, formatTime } from '../common/format';
 import { marksOf, type Moment } from '../run/moments';
 import { lastUpTo, type Playback } from '../run/playback';
 import type { Change, Panel, Session } from '../run/session';
+import { instantsOfSelection, marksOfSelection } from '../run/steps';
 import { tellMoment } from '../run/troubles';
 import { colour } from '../common/theme';
 
@@ -128,6 +129,12 @@ export class TimeBar implements Panel {
   async step(direction: 1 | -1): Promise<void> {
     const { session } = this;
     session.play(false);
+    const own = await instantsOfSelection(session);
+    if (own.length > 0) {
+      this.goToNeighbour(own, direction);
+      return;
+    }
+
     const times = session.runs.map((run) => neighbour(run, 'event.time', session.time, direction));
     const found = times.filter((time) => time !== null);
     if (found.length > 0) {
@@ -138,14 +145,20 @@ export class TimeBar implements Panel {
     }
   }
 
-  /** Moves to the next or the last mark of a fault or loss. */
+  /** Moves to the next or the last mark of a fault or loss; of the selection, if that has any. */
   stepMark(direction: 1 | -1): void {
     const { session } = this;
-    const found = session.runs.flatMap((run) => marksOf(run)).map(({ time }) => time)
-      .filter((time) => (time - session.time) * direction > 2 * session.runs[0]!.header.tick);
+    const own = marksOfSelection(session);
+    const marks = own.length > 0 ? own : session.runs.flatMap((run) => marksOf(run));
+    this.goToNeighbour(marks.map(({ time }) => time), direction);
+  }
+
+  private goToNeighbour(times: number[], direction: 1 | -1): void {
+    const { session } = this;
+    const found = times.filter((time) => (time - session.time) * direction > 2 * session.runs[0]!.header.tick);
     if (found.length > 0) {
       session.play(false);
-      session.seek(direction > 0 ? Math.min(...found) : Math.max(...found));
+      session.seek(found.reduce((best, time) => (time - best) * direction < 0 ? time : best));
     }
   }
 

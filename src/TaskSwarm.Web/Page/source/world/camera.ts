@@ -1,6 +1,6 @@
-import { OrthographicCamera, PerspectiveCamera, Vector3 } from 'three';
+import { Box3, OrthographicCamera, PerspectiveCamera, Vector3 } from 'three';
 import { mechanicsOf } from '../run/mechanics';
-import { Status, type Playback } from '../run/playback';
+import { isUpIn, type Playback } from '../run/playback';
 import type { Snapshot, Stage } from './snapshot';
 
 /** Pixels around the world that belong to texts. */
@@ -21,6 +21,9 @@ const SMALL_PART = 0.12;
 
 /** For this share of a run after its crash, an agent is kept in view with those that move. */
 const AFTER_CRASH = 0.1;
+
+/** Pixels between the world and a card, for the tags of agents at its edge. */
+const BESIDE_CARD = 40;
 
 /** A part of the world, in its own coordinates. */
 export interface Box {
@@ -46,12 +49,14 @@ export function stageOf(runs: Playback[]): Stage {
 export class Camera {
   readonly target = new Vector3();
   object: OrthographicCamera | PerspectiveCamera = new OrthographicCamera();
-  mode: 'world' | 'agents' | 'free' = 'world';
+  mode: 'world' | 'agents' | 'selection' | 'free' = 'world';
   /** Distance at which signs have their size; 0 in a flat world. */
   readonly depth = { value: 0 };
   /** How much wider than high a unit is: graphs have no shape of their own and fill the pane. */
   stretch = 1;
   margins: Margins = { above: 0, below: 0, beside: 0 };
+  /** Pixels at the right that belong to a card. */
+  reserved = 0;
   /** The most that the world may be stretched. */
   private elasticity = 1;
   private width = 1;
@@ -77,7 +82,7 @@ export class Camera {
       [object.left, object.right, object.bottom, object.top] = [-half, half, -height / 2, height / 2];
       [object.near, object.far] = [-1e7, 1e7];
     } else {
-      object.aspect = width / height;
+      object.setViewOffset(width, height, this.reserved / 2, 0, width, height);
     }
 
     object.updateProjectionMatrix();
@@ -95,7 +100,8 @@ export class Camera {
     const { object, target } = this;
     if (object instanceof OrthographicCamera) {
       const { above, below, beside } = this.margins;
-      const [across, up] = [Math.max(this.width - 2 * beside, 50), Math.max(this.height - above - below, 50)];
+      const right = Math.max(beside, this.reserved > 0 ? this.reserved + BESIDE_CARD : 0);
+      const [across, up] = [Math.max(this.width - beside - right, 50), Math.max(this.height - above - below, 50)];
       const [x, y] = [across / Math.max(size.x, 1e-6), up / Math.max(size.y, 1e-6)];
       const stretch = Math.min(Math.max(x / y, 1 / this.elasticity), this.elasticity);
       if (stretch !== this.stretch) {
@@ -105,13 +111,15 @@ export class Camera {
 
       const zoom = Math.min(x / stretch, y);
       object.zoom *= (zoom / object.zoom) ** share;
-      target.lerp(new Vector3(centre.x, centre.y + (above - below) / 2 / object.zoom, 0), share);
+      const shift = (right - beside) / 2 / object.zoom / stretch;
+      target.lerp(new Vector3(centre.x + shift, centre.y + (above - below) / 2 / object.zoom, 0), share);
       object.position.set(target.x, target.y, 1e6);
       object.quaternion.identity();
     } else {
       const arm = this.mode === 'world' ? DIRECTION.clone() : object.position.clone().sub(target).normalize();
       const before = object.position.distanceTo(target);
       const distance = this.distanceFor(object, arm, size);
+      object.setViewOffset(this.width, this.height, this.reserved / 2, 0, this.width, this.height);
       target.lerp(centre, share);
       object.position.copy(target).addScaledVector(arm, before + share * (distance - before));
       object.lookAt(target);
@@ -124,7 +132,11 @@ export class Camera {
 
   /** Keeps the agents that move in view; `seconds` since the last call, or Infinity to be there at once. */
   follow(worlds: Snapshot[], selected: number | null, least: Vector3, seconds: number): void {
-    const box = boundsOf(worlds, selected);
+    this.frame(boundsOf(worlds, selected), least, seconds);
+  }
+
+  /** The same for a box; null leaves the camera where it is. */
+  frame(box: Box | null, least: Vector3, seconds: number): void {
     if (box !== null) {
       const size = box.max.clone().sub(box.min).multiplyScalar(1.25).max(least);
       this.fit(box.min.add(box.max).multiplyScalar(0.5), size, 1 - Math.exp(-PURSUIT * seconds));
@@ -158,7 +170,7 @@ export class Camera {
     let distance = 1e-6;
     for (let bits = 0; bits < 8; bits++) {
       const corner = new Vector3((bits & 1) - 0.5, (bits >> 1 & 1) - 0.5, (bits >> 2) - 0.5).multiply(size);
-      const across = Math.abs(corner.dot(right)) / camera.aspect;
+      const across = Math.abs(corner.dot(right)) * this.height / (this.width - this.reserved);
       distance = Math.max(distance, corner.dot(arm) + Math.max(Math.abs(corner.dot(up)), across) / tangent);
     }
 
@@ -189,6 +201,17 @@ export function isNarrow(world: Snapshot): boolean {
   return Math.max(...parts) < SMALL_PART;
 }
 
+/** The box around a task and some agents, or only these; null if none of them has a place. */
+export function boundsAround(world: Snapshot, task: number | null, agents: number[]): Box | null {
+  const places = agents.map((agent) => new Vector3().fromArray(world.positions, 3 * agent));
+  if (task !== null && world.run.column('task.placed')[task] > 0) {
+    places.push(new Vector3(...world.placeOf('task', task)), new Vector3(...world.placeOf('task', task, 'to')));
+  }
+
+  const box = new Box3().setFromPoints(places.filter(({ x }) => Number.isFinite(x)));
+  return box.isEmpty() ? null : box;
+}
+
 /** The box around the agents that move or have just crashed, or around one; null if there are none. */
 function boundsOf(worlds: Snapshot[], selected: number | null): Box | null {
   const box = { min: new Vector3(Infinity, Infinity, Infinity), max: new Vector3(-Infinity, -Infinity, -Infinity) };
@@ -196,7 +219,7 @@ function boundsOf(worlds: Snapshot[], selected: number | null): Box | null {
   for (const { positions, status, moves, run, time } of worlds) {
     const crashed = new Set(mechanicsOf(run).crashes
       .filter((crash) => crash.at <= time && time < crash.at + AFTER_CRASH * run.header.end).map(({ agent }) => agent));
-    const matters = (agent: number): boolean => status[agent]! < Status.Down || crashed.has(agent);
+    const matters = (agent: number): boolean => isUpIn(status[agent]) || crashed.has(agent);
     for (let agent = 0; agent < status.length; agent++) {
       if (selected === null ? moves[agent] && matters(agent) : agent === selected) {
         at.fromArray(positions, 3 * agent);

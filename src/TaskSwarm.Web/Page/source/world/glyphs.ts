@@ -247,6 +247,9 @@ export const CIRCLE = Array.from({ length: 49 }, (_, i) => [Math.cos(i * TAU / 4
 /** Signs as they stand in the legend, with their colours in page.css. Null stands for an agent's outline. */
 const LEGEND: Record<string, [path: string | null, isHollow: boolean, detail: string]> = {
   'agent-busy': [null, false, ''],
+  'agent-transferring': [null, false, ''],
+  'agent-loading': [null, false, ''],
+  'agent-waiting': [null, false, ''],
   'agent-idle': [null, true, ''],
   'agent-up': [null, false, ''],
   'agent-down': [STANDING[0]!, false, 'M-.36-.36.36.36M.36-.36-.36.36'],
@@ -255,6 +258,7 @@ const LEGEND: Record<string, [path: string | null, isHollow: boolean, detail: st
   'task-started': [SQUARE, false, ''],
   'task-done': [SQUARE, false, 'M-.38.02-.1.32.4-.3'],
   'task-late': [TRIANGLE, false, EXCLAMATION],
+  'task-dropped': [SQUARE, true, 'M-.35 0H.35'],
   'task-lost': [SQUARE, false, 'M-.32-.32.32.32M.32-.32-.32.32'],
 };
 

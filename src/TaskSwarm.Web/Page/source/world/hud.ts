@@ -5,14 +5,17 @@ import { marksOf, type Moment } from '../run/moments';
 import type { Picture } from './picture';
 import { Status, type Playback } from '../run/playback';
 import type { Session } from '../run/session';
+import { PHONE } from '../shell/docks';
 import { hasWork, type TaskState } from './snapshot';
 import { AGENT_WORDS, TASK_WORDS } from '../run/states';
 import { LETTERS } from '../run/subjects';
 import { groupsOf, tellTrouble, troubleOf } from '../run/troubles';
 import type { Item, View } from './view';
 
-const AGENTS = [Status.Busy, Status.Idle, Status.Down] as const;
-const TASKS = ['open', 'awarded', 'started', 'done', 'late', 'lost'] as const;
+const AGENTS = [Status.Busy, Status.Transferring, Status.Loading, Status.Waiting, Status.Idle, Status.Down] as const;
+const TASKS = ['open', 'awarded', 'started', 'done', 'late', 'lost', 'dropped'] as const;
+/** States that most runs never have, and that are named only while something is in them. */
+const RARE = new Set<Status | string>([Status.Transferring, Status.Loading, Status.Waiting, 'dropped']);
 const DISC: Outline = { shape: 0, moves: false };
 
 /** How long a line about a fault stays, in seconds of real time at the speed of playing. */
@@ -25,11 +28,12 @@ const LINES = 3;
  */
 export class Hud {
   private readonly counts = new Map<Status | TaskState | 'late', HTMLElement>();
-  private readonly signs = new Map<string, SVGElement>();
+  private readonly signs = new Map<SVGElement, string>();
   /** The picture whose markers the signs match. */
   private matched: Picture | null = null;
   private readonly legend = add(null, 'div', 'legend');
   private readonly lines = add(null, 'div', 'lines');
+  private readonly phone = matchMedia(PHONE);
   private readonly scale = add(null, 'div', 'scale');
   private readonly hint = add(null, 'div', 'hint');
   private readonly letter = add(this.legend, 'b', 'letter');
@@ -38,7 +42,7 @@ export class Hud {
   /** The marks of which the lines tell: the first that is too old, and the last. */
   private shown = { marks: [] as Moment[], old: -1, last: -1 };
 
-  constructor(pane: HTMLElement, private readonly session: Session, private readonly run: number) {
+  constructor(private readonly pane: HTMLElement, private readonly session: Session, private readonly run: number) {
     pane.append(this.legend, this.lines, this.scale, this.hint, this.behind);
     const credit = session.runs[run]!.header.scenery?.credit;
     if (credit) {
@@ -60,6 +64,7 @@ export class Hud {
   update(picture: Picture, view: View, scale: { pixels: number; text: string } | null): void {
     this.matchSigns(picture);
     this.updateCounts(picture);
+    this.placeLines();
     this.updateLines(picture, view);
     this.updateHint(picture, view);
     write(this.letter, this.session.runs.length > 1 ? LETTERS[this.run]! : '');
@@ -75,7 +80,7 @@ export class Hud {
 
   private addCount(sign: string, name: string): HTMLElement {
     const entry = add(this.legend, 'span', sign);
-    this.signs.set(sign, entry.appendChild(legendSign(sign, DISC)));
+    this.signs.set(entry.appendChild(legendSign(sign, DISC)), sign);
     const count = add(entry, 'b', '');
     entry.append(` ${name}`);
     return count;
@@ -91,15 +96,17 @@ export class Hud {
     const { run, looks, world } = picture;
     const types = looks.types();
     const outline = run.hasLights ? DISC : types[0] ?? DISC;
-    this.signs.forEach((sign, name) => sign.replaceChildren(...legendSign(name, outline).children));
+    this.signs.forEach((name, sign) => sign.replaceChildren(...legendSign(name, outline).children));
     this.legend.classList.toggle('own-colours', run.isFleet || run.hasLights || (!world.isWork && types.length > 1));
   }
 
   private updateCounts({ run, world }: Picture): void {
     // Agents that are too many to be told apart all count as up.
-    const agents = [run.agentCount - world.status.length, 0, 0, 0];
+    const agents = AGENT_WORDS.map(() => 0);
+    agents[Status.Idle] = run.agentCount - world.status.length;
     world.status.forEach((status, agent) => {
-      agents[status]! += status === Status.Down || !run.coordinates(agent) ? 1 : 0;
+      const isCounted = status === Status.Down || !(run.coordinates(agent) || run.isEnvironment(agent));
+      agents[status] += Number(isCounted);
     });
 
     const tasks: Partial<Record<TaskState, number>> & { late: number } = { late: 0 };
@@ -116,7 +123,20 @@ export class Hud {
         element.parentElement!.classList.toggle('none', count === 0);
       }
 
-      element.parentElement!.hidden = isUnused || (key === 'late' && (count === 0 || world.placedTasks.length === 0));
+      element.parentElement!.hidden = isUnused || (RARE.has(key) && count === 0)
+        || (key === 'late' && (count === 0 || world.placedTasks.length === 0));
+    }
+  }
+
+  /** On a phone the lines would cover much of the world, so they stand above it; of two runs, those of the last. */
+  private placeLines(): void {
+    const notices = document.getElementById('notices');
+    if (!this.phone.matches && this.lines.parentElement !== this.pane) {
+      this.pane.append(this.lines);
+    } else if (this.phone.matches && this.run < this.session.runs.length - 1) {
+      this.lines.remove();
+    } else if (this.phone.matches && this.lines.parentElement !== notices) {
+      notices?.replaceChildren(this.lines);
     }
   }
 

@@ -1,6 +1,6 @@
 import type { Rgb } from './batches';
 import type { Outline } from './glyphs';
-import { Status, type Playback } from '../run/playback';
+import { isOccupiedIn, Status, type Playback } from '../run/playback';
 import type { Snapshot } from './snapshot';
 import type { Palette } from './view';
 
@@ -90,7 +90,7 @@ export class Looks {
       : light !== undefined ? [(light >> 16) / 255, ((light >> 8) & 255) / 255, (light & 255) / 255]
       : !isWork ? palette.squads[this.shapes[agent]! % palette.squads.length]!
       : run.coordinates(agent) ? palette.faint
-      : status === Status.Busy || this.own[agent]! >= 0 ? this.ownTint(agent, palette) : palette.faint;
+      : isOccupiedIn(status) || this.own[agent]! >= 0 ? this.ownTint(agent, palette) : palette.faint;
   }
 }
 

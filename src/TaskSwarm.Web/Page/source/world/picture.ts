@@ -5,7 +5,7 @@ import { Ground } from './layers/ground';
 import { Labels } from './layers/labels';
 import { Looks } from './looks';
 import { Piles } from './layers/piles';
-import { Status, type Playback } from '../run/playback';
+import { isOccupiedIn, isUpIn, Status, type Playback } from '../run/playback';
 import { Pulses } from './layers/pulses';
 import { Queues } from './layers/queues';
 import { Roads } from './layers/roads';
@@ -58,6 +58,7 @@ export class Picture {
   /** Agents in the order in which they are drawn. */
   private readonly order: Uint32Array;
   private readonly depths: Float32Array;
+  private signSize = 0;
   palette = readPalette();
 
   /** @param before the picture of the same run when it was shorter */
@@ -132,7 +133,12 @@ export class Picture {
     lines.send();
     sprites.send();
     flashes.send();
-    this.labels?.update(view, palette, size);
+    this.signSize = size;
+  }
+
+  /** Writes the names after `update`, but for those of some agents, and where the view has no texts. */
+  name(view: View, tagged: ReadonlySet<number>): void {
+    this.labels?.update(view, this.palette, this.signSize, tagged);
   }
 
   /** Where an item is on the pane, in pixels; null if it has no place or is behind the camera. */
@@ -185,7 +191,7 @@ export class Picture {
     const opacity = from.length > 1000 ? 0.3 : 0.8;
     for (let link = 0; link < from.length; link++) {
       const [a, b] = [3 * from[link]!, 3 * to[link]!];
-      const isCut = status[from[link]!]! >= Status.Down || status[to[link]!]! >= Status.Down;
+      const isCut = !isUpIn(status[from[link]]) || !isUpIn(status[to[link]]);
       this.lines.add(p[a]!, p[a + 1]!, p[a + 2]!, p[b]!, p[b + 1]!, p[b + 2]!,
         isCut ? bad : line, 1.3, isCut ? 0.5 : opacity, isCut ? 0.5 : opacity, isCut ? 6 : 0);
     }
@@ -197,7 +203,7 @@ export class Picture {
     const last = this.run.hasLights || showsLegs(world) ? 0.25 : 0.55;
     // Trails would cover the colours of roads.
     for (let agent = 0; agent < world.status.length && world.status.length <= CROWD && !this.roads; agent++) {
-      if (world.moves[agent] && world.status[agent]! < Status.Gone) {
+      if (world.moves[agent] && world.status[agent] !== Status.Gone) {
         const tint = looks.tint(agent, palette);
         drawWay(lines, world, agent, time - length, time, { tint, width: 1.6, first: 0, last });
       }
@@ -267,7 +273,7 @@ export class Picture {
     const at = 3 * agent;
     const status = states[agent]!;
     const tint = looks.tint(agent, this.palette);
-    if (status >= Status.Down) {
+    if (!isUpIn(status)) {
       const isWreck = status === Status.Down;
       sprites.add(p[at]!, p[at + 1]!, p[at + 2]!, isWreck ? Glyph.down : Glyph.dot,
         isWreck ? Math.max(1.15 * size, 16) : 0.5 * size, tint, isWreck ? 1 : 0.4);
@@ -287,7 +293,7 @@ export class Picture {
       return;
     }
 
-    const isFilled = status === Status.Busy || !isWork;
+    const isFilled = isOccupiedIn(status) || !isWork;
     const isSpecial = looks.isSpecial(agent);
     // Those that come and go are few at a time.
     const glyph = states.length > CROWD && !this.roads ? Glyph.plain
@@ -343,7 +349,7 @@ export class Picture {
     const { ink, faint } = this.palette;
     for (let agent = 0; agent < status.length; agent++) {
       const at = 3 * agent;
-      if (status[agent]! < Status.Gone && !Number.isNaN(p[at])) {
+      if (status[agent] !== Status.Gone && !Number.isNaN(p[at])) {
         this.sprites.add(p[at]!, p[at + 1]!, 0, Glyph.shadow, 0.6 * size, ink, 0.3);
         if (status.length <= STEMS_MOST && !this.run.hasLights) {
           this.lines.add(p[at]!, p[at + 1]!, 0, p[at]!, p[at + 1]!, p[at + 2]!, faint, 1, 0.1, 0.35);

@@ -4,7 +4,7 @@ import { lastUpTo, Status, type Playback } from '../run/playback';
 import { stateAfter } from '../run/states';
 
 /** What a task is about to the eye; several kinds of changes look the same. */
-export type TaskState = 'future' | 'open' | 'awarded' | 'started' | 'done' | 'lost' | 'cancelled';
+export type TaskState = 'future' | 'open' | 'awarded' | 'started' | 'done' | 'lost' | 'cancelled' | 'dropped';
 
 export type Place = [x: number, y: number, z: number];
 
@@ -115,7 +115,7 @@ export class Snapshot {
 
     // The excerpt of a thumbnail says nothing about its run.
     if (time >= run.header.end && run.header.run?.state === 'completed') {
-      this.markUndone();
+      run.column('task.undone').forEach((task) => { this.taskStates[task] = 'lost'; });
     }
   }
 
@@ -149,19 +149,6 @@ export class Snapshot {
       return Array.from({ length: to - from },
         (_, point) => [min[0] + x[from + point]! - middle[0], min[1] + y[from + point]! - middle[1]]);
     });
-  }
-
-  /** No event closes the tasks for which time ran out, but the verdict counts them as not done. */
-  private markUndone(): void {
-    const { run, placedTasks, taskStates } = this;
-    const undone = run.header.run.undone.reduce((sum, { count }) => sum + count, 0);
-    const left = placedTasks.filter((task) => taskStates[task] !== 'done' && taskStates[task] !== 'cancelled');
-    for (const task of undone > 0 ? left : []) {
-      // Beyond the verdict's count, those that were never announced are spare parts of divisible tasks.
-      if (taskStates[task] !== 'future' || left.length <= undone) {
-        taskStates[task] = 'lost';
-      }
-    }
   }
 
   /** Orders that are loaded in a depot would cover it and each other, so they are shown at their customers. */

@@ -1,7 +1,7 @@
 import { Color, MOUSE, TOUCH, Vector3 } from 'three';
 import { OrbitControls } from 'three/examples/jsm/controls/OrbitControls.js';
 import { Names, parseColour } from './batches';
-import { Camera, isNarrow, stageOf } from './camera';
+import { boundsAround, Camera, isNarrow, stageOf } from './camera';
 import { Density } from './layers/density';
 import { formatNumber } from '../common/format';
 import { drawGlyphs } from './glyphs';
@@ -9,6 +9,7 @@ import { Hud } from './hud';
 import { MapKey } from './mapkey';
 import { Overlay } from '../mechanics/overlay';
 import type { Inspector } from '../mechanics/parts';
+import { Protocol } from '../mechanics/protocol';
 import { Picture } from './picture';
 import { makeRenderer, makeSurface } from './renderer';
 import type { Playback } from '../run/playback';
@@ -27,11 +28,15 @@ const ABOVE_TASK = 30;
 /** In a pane that is not so much wider than high, the key stands below the world instead of beside it. */
 const WIDE = 1.4;
 
+/** A zoom to the selection shows at least this share of the world's width. */
+const SELECTION_SHARE = 0.2;
+
 /** One run's part of the world: an element that takes the pointer, its texts, and its picture. */
 interface Pane {
   element: HTMLElement;
   hud: Hud;
   overlay: Overlay;
+  protocol: Protocol;
   controls: OrbitControls;
   names: Names;
   picture: Picture;
@@ -62,6 +67,7 @@ export class World implements Panel {
   private readonly middle = new Vector3();
   private readonly size = new Vector3();
   private readonly followButton = document.getElementById('follow') as HTMLButtonElement;
+  private readonly zoomButton = document.getElementById('zoom') as HTMLButtonElement;
   private panes: Pane[] = [];
   private shape = '';
   private hovered: { run: number; item: Item } | null = null;
@@ -79,6 +85,7 @@ export class World implements Panel {
     this.renderer.autoClear = false;
     this.renderer.domElement.addEventListener('webglcontextrestored', () => this.redraw());
     this.followButton.addEventListener('click', () => this.toggleFollow());
+    this.zoomButton.addEventListener('click', () => this.zoomToSelection());
     document.getElementById('whole')!.addEventListener('click', () => this.fit());
   }
 
@@ -110,6 +117,14 @@ export class World implements Panel {
     this.redraw();
   }
 
+  /** Keeps the selection in view: an agent, or a task with its bidders. */
+  zoomToSelection(): void {
+    if (this.session.selection !== null) {
+      this.camera.mode = 'selection';
+      this.redraw();
+    }
+  }
+
   /** Moves or zooms the camera with the keyboard. */
   nudge(right: number, up: number, zoom: number): void {
     this.camera.nudge(right, up, zoom);
@@ -125,7 +140,7 @@ export class World implements Panel {
 
     const { mode } = this.camera;
     this.still = still;
-    this.camera.mode = still !== null && mode === 'free' ? 'world' : mode;
+    this.camera.mode = still !== null && mode !== 'agents' ? 'world' : mode;
     this.resize();
     this.draw();
     // The browser clears what was drawn as soon as it has shown it.
@@ -240,7 +255,8 @@ export class World implements Panel {
     const names = new Names(this.surface);
     const hud = new Hud(element, this.session, index);
     const overlay = new Overlay(element, this.session, this.inspector);
-    const pane: Pane = { element, controls, hud, overlay, names, ...this.paint(run, names, null) };
+    const protocol = new Protocol(element, this.session, this.inspector, index);
+    const pane: Pane = { element, controls, hud, overlay, protocol, names, ...this.paint(run, names, null) };
     this.listenTo(pane, index);
     return pane;
   }
@@ -371,10 +387,16 @@ export class World implements Panel {
     renderer.setClearColor(clearColour.fromArray(this.surface.paper.value));
     renderer.clear();
     this.panes.forEach(({ picture }) => picture.world.moveTo(Math.min(this.time, picture.run.header.end)));
+    const reserved = this.panes.map(
+      ({ picture, protocol }, index) => protocol.choose(picture.run, this.selectedIn(index), this.time));
+    this.camera.reserved = this.still === null ? Math.max(0, ...reserved) : 0;
     this.aim();
-    this.panes.forEach(({ picture, density, hud, overlay }, index) => {
+    this.panes.forEach(({ picture, density, hud, overlay, protocol }, index) => {
       const view = this.viewOf(index);
       picture.update(view);
+      // A picture for paper has no tags, so it needs all names.
+      const tags = this.still === null ? protocol.update(picture, view) : [];
+      picture.name({ ...view, texts: [...view.texts, ...tags] }, this.still === null ? protocol.named : new Set());
       density?.update(view.time);
       renderer.setViewport(index * width, 0, width, height);
       renderer.setScissor(index * width, 0, width, height);
@@ -394,7 +416,13 @@ export class World implements Panel {
     const now = performance.now();
     const seconds = session.isPlaying && this.still === null ? (now - this.lastDraw) / 1000 : Infinity;
     this.lastDraw = now;
-    if (camera.mode === 'world') {
+    if (camera.mode === 'selection' && session.selection === null) {
+      camera.mode = 'world';
+    }
+
+    if (camera.mode === 'selection') {
+      this.frameSelection(seconds);
+    } else if (camera.mode === 'world') {
       camera.fit(new Vector3(0, 0, this.size.z / 2), this.size);
     } else if (camera.mode === 'agents') {
       const selected = this.selectedIn(0);
@@ -404,6 +432,18 @@ export class World implements Panel {
     }
 
     this.followButton.ariaPressed = String(camera.mode === 'agents');
+    this.zoomButton.hidden = session.selection === null;
+  }
+
+  private frameSelection(seconds: number): void {
+    const { run, kind, index } = this.session.selection!;
+    const pane = this.panes.at(run);
+    if (pane !== undefined) {
+      const { picture: { world }, protocol } = pane;
+      const box = kind === 'agent' ? boundsAround(world, null, [index])
+        : boundsAround(world, index, protocol.parties(world.run));
+      this.camera.frame(box, this.size.clone().multiplyScalar(SELECTION_SHARE), seconds);
+    }
   }
 }
 

@@ -114,8 +114,11 @@ export class Labels {
       places.flatMap((at) => at.map((value, axis) => value - world.middle[axis]!)));
   }
 
-  /** @param size of agents' signs in pixels */
-  update(view: View, palette: Palette, size: number): void {
+  /**
+   * @param size of agents' signs in pixels
+   * @param tagged agents that have their names already
+   */
+  update(view: View, palette: Palette, size: number, tagged: ReadonlySet<number>): void {
     const { world } = this;
     const { space, header: { agents, marks, areas } } = world.run;
     const before = this.shown;
@@ -125,7 +128,8 @@ export class Labels {
     // Names of a whole flock would be noise: the fewer agents are to be seen, the more have one.
     const most = Math.min(MOST, Math.max(MOST * MOST / Math.max(visible, 1), 12));
     const place = (item: Named, tint: Rgb, isForced = false) => {
-      if (isForced || this.shown.size < most) {
+      const isTagged = item.kind === 'agent' && tagged.has(item.index);
+      if (!isTagged && (isForced || this.shown.size < most)) {
         this.place(item, view, size, tint, isForced, before.get(`${item.kind} ${item.index}`));
       }
     };
@@ -178,7 +182,7 @@ export class Labels {
     for (let index = 0; index < agents.length && this.shown.size < most && this.tries < TRIES_MOST; index++) {
       // The name of a crossing would cover its signals.
       const isCrossing = hasRoads && !world.moves[index] && !world.run.isFleet;
-      if (world.status[index]! < Status.Gone && !isGrouped(index) && !isCrossing) {
+      if (world.status[index] !== Status.Gone && !isGrouped(index) && !isCrossing) {
         place({ kind: 'agent', index }, palette.ink);
         if (agents.length <= FEW && space !== 'volume') {
           // A few agents have their names even if those cover a sign, but a formation must keep its shape.

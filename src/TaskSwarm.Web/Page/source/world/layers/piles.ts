@@ -1,4 +1,4 @@
-import { Status } from '../../run/playback';
+import { isUpIn } from '../../run/playback';
 import type { Snapshot } from '../snapshot';
 
 /** An agent is in a depot if nearer to it than this part of the world's size: paths are not more exact. */
@@ -32,7 +32,7 @@ export class Piles {
     const { positions, status, run } = this.world;
     this.counts.fill(0);
     for (let agent = 0; agent < status.length && this.depots.size > 0; agent++) {
-      const mark = status[agent]! < Status.Down
+      const mark = isUpIn(status[agent])
         ? this.depots.get(this.squareOf(positions[3 * agent]!, positions[3 * agent + 1]!)) ?? -1 : -1;
       this.marks[agent] = mark;
       if (mark >= 0 && !run.coordinates(agent)) {

@@ -1,6 +1,6 @@
 import type { Sprites, Strokes } from '../batches';
 import { Glyph } from '../glyphs';
-import { lastUpTo, NEVER, type Playback } from '../../run/playback';
+import { Fate, lastUpTo, type Playback } from '../../run/playback';
 import type { Palette, View } from '../view';
 
 /** How long a message is on its way on the screen, and how long a crash spreads, in milliseconds of real time. */
@@ -102,7 +102,6 @@ export class Pulses {
   private addMessages(since: number, time: number, now: number): void {
     const { header } = this.run;
     const times = this.run.column<Uint32Array>('message.sent');
-    const received = this.run.column<Uint32Array>('message.received');
     const from = this.run.column<Int32Array>('message.from');
     const to = this.run.column<Int32Array>('message.to');
     const kinds = this.run.column('message.kind');
@@ -121,7 +120,8 @@ export class Pulses {
         continue;
       }
 
-      const kind = isAward[kinds[row]!] ? 'award' : received[row] === NEVER ? 'lost' : 'message';
+      const sort = isAward[kinds[row]] ? 'award' : 'message';
+      const kind = this.run.fateOf(row) === Fate.Lost ? 'lost' : sort;
       if (kind === 'award' ? awards++ < AWARDS_MOST : others++ < MESSAGES_MOST) {
         this.pulses.push({ kind, from: from[row]!, to: to[row]!, start: now });
       }

@@ -1,5 +1,5 @@
 import { nextLegs } from '../../run/legs';
-import { Status } from '../../run/playback';
+import { isUpIn, Status } from '../../run/playback';
 import type { Rgb, Strokes } from '../batches';
 import type { Snapshot } from '../snapshot';
 import { drawWay } from './ways';
@@ -22,7 +22,7 @@ export function drawNextLegs(lines: Strokes, world: Snapshot, agent: number, tin
   const { run, time } = world;
   const { status, held } = run.statusAt(agent, time);
   // The next legs of a vehicle without work lead to orders that it has yet to win.
-  if (status >= Status.Down || (status === Status.Idle && held === 0)) {
+  if (!isUpIn(status) || (status === Status.Idle && held === 0)) {
     return time;
   }
 

@@ -9,7 +9,7 @@ import { carriageOf, drawRoute } from './ways';
 
 const GLYPHS: Record<TaskState, number> = {
   future: Glyph.dot, open: Glyph.taskOpen, awarded: Glyph.taskAwarded, started: Glyph.taskStarted,
-  done: Glyph.taskDone, lost: Glyph.taskLost, cancelled: Glyph.taskCancelled,
+  done: Glyph.taskDone, lost: Glyph.taskLost, cancelled: Glyph.taskCancelled, dropped: Glyph.taskCancelled,
 };
 
 /** The opacity of tasks that the selection does not concern. */
@@ -18,6 +18,10 @@ const DIMMED = 0.3;
 /** The relative sizes of tasks that need attention, and of those that need none. */
 const LARGE = 1.3;
 const SMALL = 0.65;
+
+function isWithdrawn(state: TaskState): boolean {
+  return state === 'cancelled' || state === 'dropped';
+}
 
 /** The signs of tasks, and what is shown of the selected one: its two ends, who has it, and its route. */
 export class TaskSigns {
@@ -96,7 +100,7 @@ export class TaskSigns {
       return LARGE;
     }
 
-    return state === 'done' || state === 'cancelled' ? SMALL : 1;
+    return state === 'done' || isWithdrawn(state) ? SMALL : 1;
   }
 
   private tintOf(task: number, time: number, palette: Palette): Rgb {
@@ -107,7 +111,7 @@ export class TaskSigns {
     const { run, taskStates, taskAgents } = this.world;
     const state = taskStates[task]!;
     const due = run.column<Uint32Array>('task.due')[task] ?? NEVER;
-    return state === 'done' ? palette.good : state === 'future' || state === 'cancelled' ? palette.faint
+    return state === 'done' ? palette.good : state === 'future' || isWithdrawn(state) ? palette.faint
       : state === 'lost' || time > run.seconds(due) ? palette.bad : state === 'open' ? palette.warn
       : this.looks.ownTint(taskAgents[task]!, palette);
   }
