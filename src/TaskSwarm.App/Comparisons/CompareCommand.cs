@@ -29,7 +29,7 @@ internal sealed class CompareCommand(Terminal terminal, ScenarioCatalog catalog)
 
     public Command Build() => new DocumentedCommand(
         "compare", "Compare strategies, fleets or stored runs",
-        "compare city-couriers --strategies contract-net,iterated-contract-net",
+        "compare city-couriers --strategies contract-net,priority --plot couriers.png",
         "compare scenario.yaml --strategies static,mip --seeds 1..30 --format markdown --out table.md",
         "compare two-valleys --initiators centre,election,peers",
         "compare orders.csv --vehicles three.csv four.csv --days 30 --plot fleets.png",
@@ -77,12 +77,13 @@ internal sealed class CompareCommand(Terminal terminal, ScenarioCatalog catalog)
     private int CompareRuns(ParseResult parsed, ComparisonSession session, string[] ids)
     {
         Option[] ofScenarios =
-            [_strategies, _initiators, _common.Plot, _common.Inputs.Effort, .. _common.Days.All, .. _common.Inputs.All];
+            [_strategies, _initiators, _common.Inputs.Effort, .. _common.Days.All, .. _common.Inputs.All];
         if (Options.Given(parsed, ofScenarios).FirstOrDefault() is [string option, ..])
         {
             throw new UsageException($"{option}: expected scenarios; to compare stored runs, omit this option");
         }
 
+        OutputFile.RequirePlot(parsed.GetValue(_common.Plot));
         return _store.Use(parsed, archive => session.Show(StoredComparison.Of(
             archive, [.. ids.Select(id => archive.FindAsync(id).GetAwaiter().GetResult())], _common.Metrics(parsed))));
     }

@@ -50,6 +50,8 @@ internal sealed class ComparisonOptions
     public Option<string?> Plot { get; } = Options.Text(
         "--plot", "FILE", "Plot the metrics to a .png or .svg file, or write the curves to a .csv file");
 
+    public Option<bool> Details { get; } = Options.Flag("--all", "Also show the other metrics, tests and divergences");
+
     public Option<string?> Over { get; } = Options.Text(
         "--over", "path", "Setting on the plot's x axis (default: the first range)");
 
@@ -70,14 +72,14 @@ internal sealed class ComparisonOptions
 
     public Option[] All =>
     [
-        _seeds, .. Days.All, Duration, Inputs.Effort, _metric, Results, Format, Out, .. Inputs.All, .. OfNodes,
-        .. Outside.All,
+        _seeds, .. Days.All, Duration, Inputs.Effort, _metric, Details, Results, Format, Out, .. Inputs.All,
+        .. OfNodes, .. Outside.All,
     ];
 
     public Option[] OfNodes =>
         [Workers, TrialTimeout, _nodes, _cluster.SeedNodes, _cluster.Config, _joinTimeout, Detach];
 
-    public Option[] OfReport => [_metric, Results, Format, Out, Plot, Over, Strict];
+    public Option[] OfReport => [_metric, Details, Results, Format, Out, Plot, Over, Strict];
 
     /// <summary>Refuses what the report of <c>run</c> or <c>stress</c> does not have.</summary>
     public void RequireOnly(ParseResult parsed, string command, params Option[] known)
@@ -114,9 +116,13 @@ internal sealed class ComparisonOptions
             return null;
         }
 
+        if (sweep is null && over is null && parsed.CommandResult.Command.Name != "sweep")
+        {
+            return null;
+        }
+
         SweepDesign design = sweep ?? throw new UsageException(
-            $"--plot {file}: cannot plot seeds or strategies; expected another setting to --set or --vary"
-            + (parsed.CommandResult.Command.Name == "compare" ? " in a sweep, or --days" : ""));
+            $"--plot {file}: cannot plot seeds or strategies over a setting; expected a sweep with --set or --vary");
         string[] paths = [.. design.Parameters.Select(p => p.Path)];
         over ??= design.Parameters.OrderBy(p => p.IsFixed).ThenByDescending(p => p is RangeParameter).First().Path;
         return paths.Contains(over)

@@ -40,6 +40,9 @@ internal sealed class ComparisonPlanner(
     /// <summary>Whether a run of the plan asks a program outside.</summary>
     public bool AsksOutside { get; private set; }
 
+    /// <summary>The scenario of the first column.</summary>
+    public Simulation? Simulation => _first?.Simulation;
+
     /// <summary>The plan that runs each input with each of some changes.</summary>
     /// <exception cref="UsageException">A column cannot run.</exception>
     public ComparisonPlan Plan(

@@ -2,6 +2,7 @@ using System.Globalization;
 using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Experiments.Sweeps;
 using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports.Export;
@@ -34,7 +35,7 @@ internal static class ComparisonSummary
     {
         Estimate estimate = metric.Estimates[column];
         Func<double, string> write = metric.Label.Write;
-        string half = double.IsNaN(estimate.HalfWidth) ? "" : $" ± {write(estimate.HalfWidth)}";
+        string half = double.IsNaN(estimate.HalfWidth) ? "" : $" ± {WithTwoDigits(write(estimate.HalfWidth))}";
         string runs = estimate.Count < metric.Values[column].Count ? $" (n={estimate.Count})" : "";
         return estimate.Count == 0 ? "-" : write(estimate.Mean) + half + runs;
     }
@@ -79,9 +80,43 @@ internal static class ComparisonSummary
 
         MetricComparison main = Array.Find(ranked, m => m.Metric == CommonMetrics.CompletionRate && m.Best is not null)
             ?? ranked.FirstOrDefault(m => m.Metric != CommonMetrics.CompletionRate, ranked[0]);
-        return main.Best is null && Array.Find(ranked, m => m.Best is not null) is { } differing
+        return !ComparisonFigures.Differs(main) && Array.Find(ranked, ComparisonFigures.Differs) is { } differing
             ? $"{VerdictOn(result, main)} {VerdictOn(result, differing)}"
             : VerdictOn(result, main);
+    }
+
+    /// <summary>How far the other columns are from the best in the first metric, such as <c>The others are 10 to 22 %
+    /// higher.</c> Null where a percentage would mislead: of a share, of 0, or with equals.</summary>
+    public static string? Spread(ComparisonResult result)
+    {
+        if (result.Metrics is not [{ Best: not null, Label.Unit: not (MetricUnit.ShareOfOne or "%") } metric, ..]
+            || result.Metrics.Any(m => m.Metric == CommonMetrics.CompletionRate && m.Best is not null))
+        {
+            return null;
+        }
+
+        int[] others = [.. metric.Differences.Select(d => d.Column).Where(c => metric.Estimates[c].Count > 0)];
+        double[] gaps = [.. others.Select(column => 100 * ComparisonFigures.GapOf(metric, column)).Order()];
+        string best = metric.Label.Write(metric.Estimates[metric.Best.Value].Mean);
+        if (others.Any(column => metric.Label.Write(metric.Estimates[column].Mean) == best)
+            || double.IsInfinity(gaps[^1]))
+        {
+            return null;
+        }
+
+        static string Write(double gap) => gap < 1 ? Readable.Significant(gap, 2) : Readable.Digits(Math.Round(gap));
+        string range = string.Join(" to ", new[] { Write(gaps[0]), Write(gaps[^1]) }.Distinct());
+        string side = metric.Direction == MetricDirection.Lower ? "higher" : "lower";
+        return $"{(others.Length == 1 ? "The other is" : "The others are")} {range} % {side}.";
+    }
+
+    /// <summary>Rounds a number in the unit that it is written with. More digits of an interval are noise.</summary>
+    private static string WithTwoDigits(string text)
+    {
+        string number = text.Split(' ')[0];
+        return double.TryParse(number, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out double value)
+            ? Readable.Significant(value, 2) + text[number.Length..]
+            : text;
     }
 
     private static string VerdictOn(ComparisonResult result, MetricComparison metric)
@@ -89,7 +124,7 @@ internal static class ComparisonSummary
         MetricLabel label = metric.Label;
         string MeanOf(int column) => label.Write(metric.Estimates[column].Mean);
         int[] known = [.. Enumerable.Range(0, result.Columns.Count).Where(c => metric.Estimates[c].Count > 0)];
-        if (metric.Best is not int best)
+        if (metric.Best is not int best || !ComparisonFigures.Differs(metric))
         {
             return $"There is no difference in {label.Title}: {MeanOf(known[0])}.";
         }
@@ -97,10 +132,10 @@ internal static class ComparisonSummary
         double Gap(int column) => Math.Abs(metric.Estimates[column].Mean - metric.Estimates[best].Mean);
         int next = known.Where(column => column != best).MinBy(Gap);
         string winner = result.Columns[best].Name;
-        if (Gap(next) == 0)
+        if (MeanOf(next) == MeanOf(best))
         {
-            string equals = string.Join(", ", First(known.Where(c => Gap(c) == 0).Select(c => result.Columns[c].Name)));
-            return $"Equally best in {label.Title}, with {MeanOf(best)}: {equals}.";
+            string[] equals = First(known.Where(c => MeanOf(c) == MeanOf(best)).Select(c => result.Columns[c].Name));
+            return $"Equally best in {label.Title}, with {MeanOf(best)}: {string.Join(", ", equals)}.";
         }
 
         string chance = metric.DifferenceOf(next) switch
@@ -190,8 +225,11 @@ internal static class ComparisonSummary
             ? ""
             : $"; {lead.Label.Title} {Final(result, divergence.Column, lead.Metric)} instead of "
                 + Final(result, divergence.Reference, lead.Metric);
-        return $"{here} diverges from {there} at {Moment(divergence.At)}: {divergence.Task} goes to "
-            + $"{Fate(divergence.Here)} instead of {Fate(divergence.There)}{led}";
+        RunClock own = result.ClockOf(divergence.Column);
+        RunClock other = result.ClockOf(divergence.Reference);
+        string at = (divergence.Here?.At == divergence.At ? own : other).LabelOf(divergence.At);
+        return $"{here} diverges from {there} at {at}: {divergence.Task} goes to "
+            + $"{Fate(divergence.Here, own)} instead of {Fate(divergence.There, other)}{led}";
     }
 
     private static string Mark(MetricComparison metric, int column)
@@ -219,15 +257,16 @@ internal static class ComparisonSummary
         return p < 0.001 ? ", p < 0.001" : string.Create(CultureInfo.InvariantCulture, $", p {p:0.000}");
     }
 
-    private static string Fate(FirstAward? award)
+    private static string Fate(FirstAward? award, RunClock clock)
     {
         if (award is null)
         {
             return "nobody";
         }
 
+        string started = award.Start < SimTime.Never ? $"started {clock.LabelOf(award.Start)}, " : "";
         string end = award.State == "done"
-            ? $"{(award.Start < SimTime.Never ? $"started {Moment(award.Start)}, " : "")}done {Moment(award.End)}"
+            ? $"{started}done {clock.LabelOf(award.End)}"
                 + (award.Late > SimDuration.Zero ? $", {Readable.Time(award.Late.Seconds)} late" : "")
             : award.State;
         string successor = award.DoneBy is null ? "" : $"taken over by {award.DoneBy}, ";
@@ -238,8 +277,6 @@ internal static class ComparisonSummary
         result.Runs[column][0].Metrics.TryGetValue(metric, out double value)
             ? result.LabelOf(metric).Write(value)
             : "-";
-
-    private static string Moment(SimTime time) => Readable.Time(time.Seconds);
 }
 
 /// <summary>The effects of parameters on metrics, in wording shared by the text and the Markdown report.</summary>

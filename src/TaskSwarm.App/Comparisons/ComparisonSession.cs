@@ -11,7 +11,9 @@ using TaskSwarm.Experiments.Stress;
 using TaskSwarm.Experiments.Sweeps;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Answers;
+using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Answers;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Format;
 
@@ -28,6 +30,9 @@ internal sealed class ComparisonSession(
 
     /// <inheritdoc cref="ComparisonResult.Note"/>
     private string? _note;
+
+    /// <summary>The scenario of the first column, if this command has planned the runs.</summary>
+    private Simulation? _simulation;
 
     /// <summary>The design of a sweep; null for a comparison of strategies.</summary>
     public SweepDesign? Design { get; init; }
@@ -72,6 +77,7 @@ internal sealed class ComparisonSession(
             // Between the many settings of a sample they say nothing, nor on one of many days.
             HasDivergences = StressRuns is null && !hasDays && Design is null or { Method: DesignMethod.Grid },
         };
+        _simulation = planner.Simulation;
         if (planner.AsksOutside && Storms is not null && !parsed.GetValue(options.Outside.Stdio))
         {
             throw new UsageException(
@@ -170,7 +176,9 @@ internal sealed class ComparisonSession(
             }
         }
 
-        int code = plan.StressRuns is null ? Show(plan.ResultOf(progress.Results), plot) : Show(plan, progress.Results);
+        int code = plan.StressRuns is null
+            ? Show(ResultOf(plan, progress.Results), plot)
+            : Show(plan, progress.Results);
         if (!signals.Token.IsCancellationRequested)
         {
             return isKept ? code : ExitCode.Failed;
@@ -186,6 +194,30 @@ internal sealed class ComparisonSession(
         return ExitCode.Interrupted;
     }
 
+    private ComparisonResult ResultOf(ComparisonPlan plan, IReadOnlyDictionary<int, ResultsLine> results)
+    {
+        ComparisonResult result = plan.ResultOf(results);
+        bool isForPrograms =
+            parsed.GetValue(options.Format) is "json" or "csv" && parsed.GetValue(options.Plot) is null;
+        if (plan.Sample is not null || isForPrograms)
+        {
+            return result;
+        }
+
+        // Few columns are asked for their clock, and a sweep may have a thousand.
+        Lazy<RunClock>[] clocks = [.. plan.Columns.Select((_, column) => new Lazy<RunClock>(
+            () => SimulationOf(plan, column) is { } simulation ? RunClock.Of(simulation) : RunClock.Elapsed))];
+        return result with { Simulation = SimulationOf(plan, 0), ClockOf = column => clocks[column].Value };
+    }
+
+    /// <summary>Null if the scenario of a cluster's job needs a data set that this machine lacks.</summary>
+    private Simulation? SimulationOf(ComparisonPlan plan, int column)
+    {
+        PlannedTrial trial = plan.TrialOf(column, 0);
+        return (column == 0 ? _simulation : null)
+            ?? plan.Scenarios[trial.Scenario].Load(catalog.Loader, trial.Overrides).Simulation;
+    }
+
     /// <summary>Reports a search for troubles.</summary>
     private int Show(ComparisonPlan plan, IReadOnlyDictionary<int, ResultsLine> results)
     {
@@ -199,16 +231,17 @@ internal sealed class ComparisonSession(
             throw new ClusterException($"{plan.File}: the run without a fault has no result: {calm.Reason}");
         }
 
-        if (plan.Storms is int storms && calm.Facts is { Error: null } facts)
+        CalmRun CalmRun() => new(plan, calm, SimulationOf(plan, 0));
+        if (plan.Storms is int storms && calm.Facts is { Error: null })
         {
-            return Show(new StormReport(plan, facts, new StormTrials(storms, results)));
+            return Show(new StormReport(plan, CalmRun(), new StormTrials(storms, results)));
         }
 
         StressResult result = StressSearch.Of(plan, results) ?? throw new UsageException(
             $"{plan.File}: " + (calm.Facts is { Error: null }
                 ? $"does no task, so there is no work to lose; '{CommandLine.Program} sweep' compares any metric"
                 : $"fails without any further fault: {calm.Facts?.Error ?? calm.Reason}"));
-        var report = new StressReport(plan, calm.Facts!, result);
+        var report = new StressReport(plan, CalmRun(), result);
         terminal.Out.WriteLines(parsed.GetValue(options.Format) == "json" ? [report.Json()] : report.Lines());
         string? plot = parsed.GetValue(options.Plot);
         int written = plot is null ? ExitCode.Done : OutputFile.SavePlot(terminal, plot, report.Plot());
@@ -329,7 +362,7 @@ internal sealed class ComparisonSession(
             }
         }
 
-        return ComparisonResult.Of(result.Plan with { Metrics = [.. found.Distinct()] }, result.Runs);
+        return result.In(found.Distinct());
     }
 
     private int SavePlot(ComparisonResult result, SweepPlot? sweep)
@@ -339,7 +372,10 @@ internal sealed class ComparisonSession(
             return ExitCode.Done;
         }
 
-        return OutputFile.SavePlot(terminal, file, sweep?.Of(result) ?? new FleetReport(result).Plot());
+        RunPlot plot = result.Plan.Sample is null
+            ? sweep?.Of(result) ?? ComparisonPlot.Of(result, file)
+            : new FleetReport(result).Plot();
+        return OutputFile.SavePlot(terminal, file, plot);
     }
 
     private int Report(ComparisonResult result)
@@ -365,7 +401,7 @@ internal sealed class ComparisonSession(
                 fleets.Write(screen);
                 break;
             default:
-                screen.DrawOut(console => ComparisonText.Write(console, result));
+                screen.DrawOut(console => ComparisonText.Write(console, result, parsed.GetValue(options.Details)));
                 break;
         }
 

@@ -10,7 +10,8 @@ internal static class ComparisonText
 {
     private const int Gap = 2;
 
-    public static void Write(IAnsiConsole console, ComparisonResult result)
+    /// <summary>What is amiss, and one table of the main figures; with <paramref name="all"/>, the rest too.</summary>
+    public static void Write(IAnsiConsole console, ComparisonResult result, bool all = false)
     {
         int complete = result.All.Count(r => r.IsComplete);
         string runs = complete == result.All.Count()
@@ -27,24 +28,17 @@ internal static class ComparisonText
         WriteList(console, ComparisonSummary.MissedPurposeTitle, ComparisonSummary.MissedPurpose(result));
         WriteList(console, ComparisonSummary.WithFindingsTitle, ComparisonSummary.WithFindings(result));
         WriteList(console, ComparisonSummary.LeftMoreUndoneTitle, ComparisonSummary.LeftMoreUndone(result));
-        if (ComparisonSummary.Headline(result) is string headline)
-        {
-            console.WriteLine();
-            console.MarkupLine($"[bold]{Markup.Escape(headline)}[/]");
-        }
-
+        WriteList(console, ComparisonWarnings.Title, ComparisonWarnings.Lines(result));
+        var figures = ComparisonFigures.Of(result);
         if (result.Effects.Count > 0)
         {
-            WriteEffects(console, result);
+            WriteEffects(console, all ? figures.All : figures.Main);
         }
         else
         {
-            WriteMeans(console, result);
+            WriteMeans(console, figures, all, isOneTable: !all && result.Plan.Metrics.Count == 0);
         }
 
-        WriteList(console, ComparisonWarnings.Title, ComparisonWarnings.Lines(result));
-        WriteList(console, $"First divergences, seed {result.Seeds[0]}",
-            result.Divergences.Select(d => ComparisonSummary.DivergenceLine(result, d)));
         int missing = result.All.Count(r => r.Outcome == "not run");
         WriteList(console, "Excluded runs",
         [
@@ -55,26 +49,64 @@ internal static class ComparisonText
         ]);
     }
 
-    private static void WriteMeans(IAnsiConsole console, ComparisonResult result)
+    private static void WriteMeans(IAnsiConsole console, ComparisonFigures figures, bool all, bool isOneTable)
     {
+        ComparisonResult result = figures.All;
+        if (ComparisonSummary.Headline(result) is string headline)
+        {
+            console.WriteLine();
+            console.MarkupLine($"[bold]{Markup.Escape($"{headline} {ComparisonSummary.Spread(result)}".Trim())}[/]");
+        }
+
         string[] labels = Labels(console, result);
         int room = console.Profile.Width - labels.Append(result.Plan.ColumnWord).Max(l => l.Length) - (2 * Gap);
-        foreach (IReadOnlyList<MetricComparison> page in Pages(ComparisonSummary.InOrder(result), result, room))
+        ComparisonResult shown = all ? result : figures.Main;
+        IReadOnlyList<MetricComparison>[] pages = [.. Pages(shown.Metrics, result, room)];
+        foreach (IReadOnlyList<MetricComparison> page in isOneTable ? pages.Take(1) : pages)
         {
             console.WriteLine();
             console.Write(TableOf(labels, result, page, room));
         }
 
         console.WriteLine();
-        console.MarkupLine("[grey]Mean ± half of its 95 % confidence interval; * best, = not significantly worse "
-            + $"({ComparisonSummary.Tests}).{ComparisonSummary.FewerRuns(result)}[/]");
+        console.MarkupLine("[grey]Mean ± half of its 95 % confidence interval; * best, = not significantly worse"
+            + $"{(all ? $" ({ComparisonSummary.Tests})" : "")}.{ComparisonSummary.FewerRuns(shown)}[/]");
         int fewest = ComparisonSummary.FewestPairs(result.Columns.Count);
-        if (result.Seeds.Count < fewest)
+        if (result.Seeds.Count < fewest && result.Columns.Count > 1)
         {
             console.MarkupLine($"[yellow]Significance needs at least {fewest} seeds. Use --seeds 1..{fewest}.[/]");
         }
 
+        if (all)
+        {
+            WriteDetails(console, figures);
+            return;
+        }
+
+        WriteRest(console, isOneTable ? [.. pages.Skip(1).SelectMany(page => page)] : []);
+        if (result.Divergences.FirstOrDefault(d => d.Task is not null) is { } divergence)
+        {
+            WriteList(console, $"First divergence, seed {result.Seeds[0]}",
+                [ComparisonSummary.DivergenceLine(result, divergence)]);
+        }
+    }
+
+    private static void WriteDetails(IAnsiConsole console, ComparisonFigures figures)
+    {
+        ComparisonResult result = figures.All;
         WriteList(console, "Differences", ComparisonSummary.Differences(result));
+        WriteList(console, "Left out, as they have the same values",
+            figures.Repeats.Select(repeat => $"{repeat.Metric.Label.Title}: as {repeat.Of.Label.Title}"));
+        WriteList(console, $"First divergences, seed {result.Seeds[0]}",
+            result.Divergences.Select(d => ComparisonSummary.DivergenceLine(result, d)));
+    }
+
+    /// <summary>Names the main figures for which the table has no room.</summary>
+    private static void WriteRest(IAnsiConsole console, MetricComparison[] rest)
+    {
+        string[] names = ComparisonSummary.First(rest.Select(metric => metric.Label.Title));
+        string adds = string.Join(", ", [.. names, "other metrics and the tests"]);
+        console.MarkupLine($"[grey]--all adds {Markup.Escape(adds)}.[/]");
     }
 
     private static void WriteEffects(IAnsiConsole console, ComparisonResult result)

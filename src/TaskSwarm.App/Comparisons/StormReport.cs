@@ -10,11 +10,13 @@ using TaskSwarm.Scenarios.Format;
 namespace TaskSwarm.App.Comparisons;
 
 /// <summary>The result of <c>stress --storms</c> as text and JSON.</summary>
-internal sealed class StormReport(ComparisonPlan plan, StressFacts calm, StormTrials trials)
+internal sealed class StormReport(ComparisonPlan plan, CalmRun run, StormTrials trials)
 {
     private readonly StormGroup[] _groups = trials.Groups;
 
-    private string Noun => plan.Vocabulary.TaskNoun;
+    private StressFacts Calm => run.Facts;
+
+    private string Noun => run.Noun;
 
     public bool IsComplete => trials.Judged == trials.Storms && trials.Error is null;
 
@@ -24,10 +26,10 @@ internal sealed class StormReport(ComparisonPlan plan, StressFacts calm, StormTr
 
     /// <summary>Says that work is undone in the calm run, which a count of passed storms would hide; else null.
     /// </summary>
-    public string? Unjudged => calm.Achievement.Undone == 0
+    public string? Unjudged => Calm.Achievement.Undone == 0
         ? null
-        : $"{plan.Scenario}: warning: even without a storm, {Readable.Count(calm.Achievement.Undone)} of "
-            + $"{Readable.Of(calm.Tasks, Noun)} not done; storms do not judge that work";
+        : $"{plan.Scenario}: warning: even without a storm, {Readable.Count(Calm.Achievement.Undone)} of "
+            + $"{Readable.Of(Calm.Tasks, Noun)} not done; storms do not judge that work";
 
     private StormPriceReport? Price =>
         trials.Price is { } price ? new StormPriceReport(price, trials.Costliest, CommandOf) : null;
@@ -49,9 +51,9 @@ internal sealed class StormReport(ComparisonPlan plan, StressFacts calm, StormTr
         scenario = plan.Scenario,
         seed = plan.Seeds[0],
         version = RunReport.Version,
-        tasks = calm.Tasks,
-        calm = JsonSerializer.SerializeToElement(calm.Achievement, ResultsFile.Json),
-        unjudged = calm.Achievement.Undone,
+        tasks = Calm.Tasks,
+        calm = JsonSerializer.SerializeToElement(Calm.Achievement, ResultsFile.Json),
+        unjudged = Calm.Achievement.Undone,
         storms = trials.Judged,
         untried = trials.Storms - trials.Judged,
         error = trials.Error,
@@ -96,10 +98,9 @@ internal sealed class StormReport(ComparisonPlan plan, StressFacts calm, StormTr
                 + (trials.Error ?? "interrupted");
         }
 
-        yield return calm.Achievement.Done == 0
+        yield return Calm.Achievement.Done == 0
             ? $"  without a storm no {Noun} is done, so only safety is judged"
-            : $"  without a storm: {Readable.Count(calm.Achievement.Done)} of {Readable.Of(calm.Tasks, Noun)} done "
-                + $"in {Readable.Time(calm.Achievement.Seconds)}";
+            : $"  without a storm: {run.Done}";
         yield return $"  {Readable.Count(Passed)} passed";
         foreach (StormGroup group in _groups.Where(static group => !group.Example.Finding.IsBreach))
         {
@@ -110,7 +111,8 @@ internal sealed class StormReport(ComparisonPlan plan, StressFacts calm, StormTr
     private IEnumerable<string> Describe(StormGroup group) =>
     [
         "",
-        $"{WordFor(group)}, in {Readable.Of(group.Count, "storm")}: {group.Example.Finding.Text}",
+        $"{WordFor(group)}, in {Readable.Of(group.Count, "storm")}: "
+            + RecordedText.Times(group.Example.Finding.Text, run.Clock),
         .. group.Example.Faults.DefaultIfEmpty("this happens without any storm").Select(static fault => "  " + fault),
         .. group.Example.IsWithoutDeadlines ? ["  deadlines are removed, so they are not the cause"] : (string[])[],
         "  " + CommandOf(group.Example.Settings, group.Example.Duration),

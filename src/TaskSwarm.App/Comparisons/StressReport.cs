@@ -10,14 +10,16 @@ using TaskSwarm.Reports.Pictures;
 namespace TaskSwarm.App.Comparisons;
 
 /// <summary>The result of <c>stress</c> as text, JSON and plot.</summary>
-internal sealed class StressReport(ComparisonPlan plan, StressFacts calm, StressResult result)
+internal sealed class StressReport(ComparisonPlan plan, CalmRun run, StressResult result)
 {
-    private string Noun => plan.Vocabulary.TaskNoun;
+    private StressFacts Calm => run.Facts;
 
-    private string LateThing => calm.HasStops ? "stop" : Noun;
+    private string Noun => run.Noun;
+
+    private string LateThing => Calm.HasStops ? "stop" : Noun;
 
     private LimitReport? Limits =>
-        calm.Safeguard is { } safeguard ? new LimitReport(safeguard, result, CommandOf) : null;
+        Calm.Safeguard is { } safeguard ? new LimitReport(safeguard, result, CommandOf) : null;
 
     public IEnumerable<string> Lines()
     {
@@ -34,7 +36,7 @@ internal sealed class StressReport(ComparisonPlan plan, StressFacts calm, Stress
         string name = plan.Scenario;
         if (result.Calm.Failure is string failure)
         {
-            yield return $"{name} fails without any further fault: {failure}";
+            yield return $"{name} fails without any further fault: {RecordedText.Times(failure, run.Clock)}";
         }
 
         int harmful = result.Tried.Count(static trial => trial.Harm != default);
@@ -46,18 +48,22 @@ internal sealed class StressReport(ComparisonPlan plan, StressFacts calm, Stress
             yield return $"  {Readable.Count(result.Untried)} more were not tried; raise --runs for them";
         }
 
-        if (calm.HasOwnLinks)
+        if (Calm.HasOwnLinks)
         {
             yield return "  links that state their own loss or jitter have kept it";
         }
 
-        yield return $"  without them: {Readable.Count(result.Calm.Done)} of "
-            + $"{Readable.Of(calm.Tasks, Noun)} done in {Readable.Time(result.Calm.Seconds)}"
+        yield return $"  without them: {run.Done}"
             + (result.Calm.Late > 0 ? $", {Readable.Of(result.Calm.Late, LateThing)} late" : "");
+        foreach (string line in run.FigureLines())
+        {
+            yield return line;
+        }
+
         foreach (Trial trial in result.Worst)
         {
             yield return "";
-            yield return trial.Trouble.Brief;
+            yield return trial.Trouble.BriefBy(run.Clock);
             yield return "  " + string.Join(", ", CostOf(trial));
             yield return "  " + CommandOf(trial.Trouble);
         }
@@ -68,10 +74,10 @@ internal sealed class StressReport(ComparisonPlan plan, StressFacts calm, Stress
         scenario = plan.Scenario,
         seed = plan.Seeds[0],
         version = RunReport.Version,
-        tasks = calm.Tasks,
+        tasks = Calm.Tasks,
         calm = JsonSerializer.SerializeToElement(result.Calm, ResultsFile.Json),
         untried = result.Untried,
-        hasOwnLinks = calm.HasOwnLinks,
+        hasOwnLinks = Calm.HasOwnLinks,
         worst = result.Worst.Select(Fields),
         tried = result.Tried.Select(Fields),
         safeguard = Limits?.Fields(),
@@ -84,7 +90,7 @@ internal sealed class StressReport(ComparisonPlan plan, StressFacts calm, Stress
             .Select(static trial => (Loss: trial.Trouble as Trouble.Loss, trial.Achievement))
             .Where(static point => point.Loss is not null)
             .Select(static point => new BandPoint(point.Loss!.Percent, PercentDone(point.Achievement), 0))
-            .Append(new BandPoint(100 * calm.Loss, PercentDone(result.Calm), 0));
+            .Append(new BandPoint(100 * Calm.Loss, PercentDone(result.Calm), 0));
         return new RunPlot(
             $"{plan.Scenario}, seed {plan.Seeds[0]}",
             [
@@ -103,7 +109,7 @@ internal sealed class StressReport(ComparisonPlan plan, StressFacts calm, Stress
 
     private object Fields(Trial trial) => new
     {
-        trouble = trial.Trouble.Brief,
+        trouble = trial.Trouble.BriefBy(run.Clock),
         settings = trial.Trouble.Settings,
         done = trial.Achievement.Done,
         undone = trial.Achievement.Undone,
@@ -118,7 +124,7 @@ internal sealed class StressReport(ComparisonPlan plan, StressFacts calm, Stress
         Harm harm = trial.Harm;
         return new[]
         {
-            harm.Fails ? $"the run fails: {trial.Achievement.Failure}" : null,
+            harm.Fails ? $"the run fails: {RecordedText.Times(trial.Achievement.Failure!, run.Clock)}" : null,
             harm.Undone > 0 ? $"{Readable.Of(harm.Undone, "more " + Noun)} not done" : null,
             harm.Late > 0 ? $"{Readable.Of(harm.Late, "more " + LateThing)} late" : null,
             harm.Delay > 0 ? $"the last {Noun} ends {Readable.Digits(Math.Round(100 * harm.Delay))} % later" : null,

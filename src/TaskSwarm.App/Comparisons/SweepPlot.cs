@@ -29,6 +29,9 @@ internal sealed record SweepPlot(string File, int Over)
     internal RunPlot Of(ComparisonResult result)
     {
         SweepDesign design = result.Plan.Design!;
+
+        // Scripts rely on the metrics that a table has.
+        result = IsTable ? result : ComparisonFigures.Drawn(result);
         if (design.Method == DesignMethod.Morris)
         {
             return new RunPlot(
@@ -46,12 +49,12 @@ internal sealed record SweepPlot(string File, int Over)
         string curves = design.Method == DesignMethod.Grid && Others(design) is { Length: > 1 } others
             ? $"; curves by {string.Join(", ", others.Select(p => NameOf(design, p)))}"
             : "";
-        return new RunPlot(
-            $"{result.Plan.Scenario}, {Hosting.Readable.Of(result.Seeds.Count, "seed")}{curves}",
-            [
-                .. Tradeoffs(result),
-                .. metrics.Take(Math.Max(MaxPanels, result.Plan.Metrics.Count)).Select(m => Panel(result, axis, m)),
-            ]);
+        BandPanel[] panels =
+            [.. metrics.Take(Math.Max(MaxPanels, result.Plan.Metrics.Count)).Select(m => Panel(result, axis, m))];
+        string title = panels.Any(static panel => panel.Dots.Count > 0)
+            ? $"{result.Plan.Scenario}: a dot for each setting, and their means with 95 % confidence bands"
+            : ComparisonPlot.TitleOf(result, axis.Categories.Count > 0 ? "intervals" : "bands") + curves;
+        return new RunPlot(title, [.. Tradeoffs(result), .. panels]);
     }
 
     /// <summary>One panel with each metric over the one that it is traded against, such as quality over price. The

@@ -5,6 +5,7 @@ using TaskSwarm.Experiments.Robustness;
 using TaskSwarm.Experiments.Storms;
 using TaskSwarm.Experiments.Stress;
 using TaskSwarm.Experiments.Sweeps;
+using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
@@ -112,8 +113,8 @@ internal sealed record ComparisonPlan(
         }
 
         return trials.Concat(StressSearch.Of(this, results)?.Wanted.Select((trouble, i) => new PlannedTrial(
-            i + 1, trouble.Text, calm with { Set = [.. calm.Set, .. trouble.Settings] }, HasAwards: false,
-            HasFacts: true, trouble.SameUntil)
+            i + 1, trouble.TextBy(RunClock.Elapsed), calm with { Set = [.. calm.Set, .. trouble.Settings] },
+            HasAwards: false, HasFacts: true, trouble.SameUntil)
         { Calm = calm }) ?? []);
     }
 

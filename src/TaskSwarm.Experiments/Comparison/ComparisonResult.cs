@@ -22,6 +22,12 @@ internal sealed record ComparisonResult(
     /// <summary>What a reader must know before any figure; null if there is nothing.</summary>
     public string? Note { get; init; }
 
+    /// <summary>The scenario of the first column, which says what its summaries show; null if it is unknown.</summary>
+    public Simulation? Simulation { get; init; }
+
+    /// <summary>The clock of a column. Columns may start at different times, or plan for longer.</summary>
+    public Func<int, RunClock> ClockOf { get; init; } = static _ => RunClock.Elapsed;
+
     /// <summary>All runs, column by column.</summary>
     public IEnumerable<ComparedRun> All => Runs.SelectMany(c => c);
 
@@ -33,6 +39,13 @@ internal sealed record ComparisonResult(
     public IReadOnlyList<string> MetricNames => NamesIn(All);
 
     public MetricLabel LabelOf(string metric) => MetricLabel.Of(Plan.Vocabulary, metric);
+
+    /// <summary>The same runs, compared in other metrics; without any, in the default selection.</summary>
+    public ComparisonResult In(IEnumerable<string> metrics) =>
+        Of(Plan with { Metrics = [.. metrics] }, Runs) with { Note = Note, Simulation = Simulation, ClockOf = ClockOf };
+
+    /// <inheritdoc cref="In(IEnumerable{string})"/>
+    public ComparisonResult In(IEnumerable<MetricComparison> metrics) => In(metrics.Select(static m => m.Metric));
 
     public static ComparisonResult Of(ComparisonPlan plan, IReadOnlyList<IReadOnlyList<ComparedRun>> runs)
     {

@@ -208,7 +208,7 @@ internal static class StoredComparison
         RunArchive archive, IReadOnlyList<PersistedRun> runs, IReadOnlyList<string> metrics)
     {
         string Joined(Func<PersistedRun, string> part) => string.Join(", ", runs.Select(part).Distinct());
-        return ComparisonResult.Of(
+        var result = ComparisonResult.Of(
             new ComparisonPlan(
                 "", Joined(r => r.Record.Scenario), Joined(r => r.Record.Kind), "run",
                 [
@@ -220,6 +220,7 @@ internal static class StoredComparison
                 Vocabulary = runs[0].Simulation.Vocabulary,
             },
             [.. runs.Select((run, column) => (ComparedRun[])[Read(archive, run, column)])]);
+        return result with { Simulation = runs[0].Simulation, ClockOf = c => RunClock.Of(runs[c].Simulation) };
     }
 
     private static ComparedRun Read(RunArchive archive, PersistedRun run, int column)

@@ -1,4 +1,5 @@
 using TaskSwarm.Experiments.Stress;
+using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
@@ -86,7 +87,8 @@ internal sealed class StormSearch
     public StormPrice Price(int number, IReadOnlyList<Trouble> faults, CancellationToken cancellation) =>
         Price(number, faults, _judge.Judge(faults, cancellation));
 
-    private static string[] TextsOf(IEnumerable<Trouble> faults) => [.. faults.Select(static fault => fault.Text)];
+    private string[] TextsOf(IEnumerable<Trouble> faults) =>
+        [.. faults.Select(fault => fault.TextBy(RunClock.Of(_judge.Calm.Simulation)))];
 
     /// <param name="faults">A storm that shows something.</param>
     /// <param name="examine">What a storm shows; null if nothing.</param>

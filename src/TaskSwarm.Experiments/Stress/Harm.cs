@@ -20,9 +20,10 @@ internal sealed record Achievement(int Done, int Undone, int Late, double Second
     public static Achievement Of(RunResult run)
     {
         TaskRecord[] done = [.. run.Ledger.Tasks.Where(static task => task.State == TaskState.Done)];
+        long dropped = run.Simulation.Vocabulary.Rules.Dropped(run.Metrics, TaskState.Done);
         var shortfall = Shortfall.Of(run);
         return new Achievement(
-            done.Length, shortfall.Count,
+            done.Length - (int)dropped, shortfall.Count,
             (int?)run.Metrics.Find("stops.late") ?? done.Count(static task => task.EndedAt > task.Due),
             done.Select(static task => task.EndedAt.Seconds).DefaultIfEmpty().Max(),
             run.Failure?.Message

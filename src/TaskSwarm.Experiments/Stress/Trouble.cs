@@ -2,6 +2,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using TaskSwarm.Experiments.Storms;
 using TaskSwarm.Hosting;
+using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using static System.FormattableString;
@@ -17,12 +18,6 @@ internal abstract record Trouble
 
     /// <summary>The assignments for <c>--set</c>.</summary>
     public abstract IReadOnlyList<string> Settings { get; }
-
-    /// <summary>What happens, in words.</summary>
-    public abstract string Text { get; }
-
-    /// <summary>What happens in the fewer words of <c>stress</c>, whose cuts are all alike.</summary>
-    public virtual string Brief => Text;
 
     /// <summary>The same for the troubles of <c>stress</c> that differ only in their instant or size.</summary>
     public virtual string Subject => GetType().Name;
@@ -40,6 +35,12 @@ internal abstract record Trouble
 
     public static string[] SettingsOf(IEnumerable<Trouble> faults) =>
         [.. faults.SelectMany(static fault => fault.Settings)];
+
+    /// <summary>What happens, in words.</summary>
+    public abstract string TextBy(RunClock clock);
+
+    /// <summary>What happens in the fewer words of <c>stress</c>, whose cuts are all alike.</summary>
+    public virtual string BriefBy(RunClock clock) => TextBy(clock);
 
     /// <summary>For how long it has disturbed a run whose work has taken until an instant; both in seconds.</summary>
     public virtual double SecondsIn(StormRun run, double until) => until;
@@ -81,7 +82,9 @@ internal abstract record Trouble
 
         protected string HowLong => For is { } length ? $"for {TimeOf(length)}" : "for good";
 
-        protected string When => $"at {TimeOf(At)} {HowLong}";
+        protected string Instant(RunClock clock) => clock.LabelOf(SimTime.Zero + At);
+
+        protected string When(RunClock clock) => $"at {Instant(clock)} {HowLong}";
 
         protected string Length => For is null ? "" : $", for: {For}";
 
@@ -96,12 +99,13 @@ internal abstract record Trouble
         public override IReadOnlyList<string> Settings =>
             Entry($"crash: {Quoted(Agent)}, {(For is null ? "permanent: true" : $"repair: {For}")}");
 
-        public override string Text => $"{Agent} goes down {When}";
+        public override string TextBy(RunClock clock) => $"{Agent} goes down {When(clock)}";
 
         /// <summary>The outage that is the next milder case of a crash for good.</summary>
         public SimDuration? Repair { get; init; }
 
-        public override string Brief => $"{Agent} is {(For is null ? "lost" : $"down {HowLong}")} at {TimeOf(At)}";
+        public override string BriefBy(RunClock clock) =>
+            $"{Agent} is {(For is null ? "lost" : $"down {HowLong}")} at {Instant(clock)}";
 
         public override string Subject => "crash " + Agent;
 
@@ -116,7 +120,8 @@ internal abstract record Trouble
     {
         public override IReadOnlyList<string> Settings => Entry($"crash: {Quoted(Agent)}");
 
-        public override string Text => $"{Agent} crashes at {TimeOf(At)}, and its supervisor decides";
+        public override string TextBy(RunClock clock) =>
+            $"{Agent} crashes at {Instant(clock)}, and its supervisor decides";
 
         public override double SecondsIn(StormRun run, double until) => run.Log.Outages
             .Where(outage => outage.From == SimTime.Zero + At && run.Ended.AgentNames[outage.Agent.Index] == Agent)
@@ -127,7 +132,7 @@ internal abstract record Trouble
     {
         public override IReadOnlyList<string> Settings => Entry($"silence: {Quoted(Agent)}{Length}");
 
-        public override string Text => $"{Agent} falls silent {When}";
+        public override string TextBy(RunClock clock) => $"{Agent} falls silent {When(clock)}";
     }
 
     /// <summary>Messages from some agents to others are lost; null stands for all others.</summary>
@@ -143,13 +148,13 @@ internal abstract record Trouble
             }
         }
 
-        public override string Text => IsOneWay
-            ? $"the link from {NamesOf(From)} to {NamesOf(To)} is cut {When}"
-            : $"{NamesOf(From)} {(From.Length == 1 ? "is" : "are")} cut off from {NamesOf(To)} {When}";
+        public override string TextBy(RunClock clock) => IsOneWay
+            ? $"the link from {NamesOf(From)} to {NamesOf(To)} is cut {When(clock)}"
+            : $"{NamesOf(From)} {(From.Length == 1 ? "is" : "are")} cut off from {NamesOf(To)} {When(clock)}";
 
-        public override string Brief =>
+        public override string BriefBy(RunClock clock) =>
             (From.Length == 1 ? $"{From[0]} is" : Invariant($"{From[0]} and {From.Length - 1} more are"))
-            + $" cut off {HowLong} at {TimeOf(At)}";
+            + $" cut off {HowLong} at {Instant(clock)}";
 
         public override string Subject => Invariant($"cut {From[0]} {From.Length}");
 
@@ -170,7 +175,7 @@ internal abstract record Trouble
 
         public override IReadOnlyList<string> Settings => Burst is null ? [Share] : [Share, $"network.burst={Burst}"];
 
-        public override string Text => Invariant($"{Percent} % of messages are lost")
+        public override string TextBy(RunClock clock) => Invariant($"{Percent} % of messages are lost")
             + (Burst is { } length ? $", in bursts of {TimeOf(length)}" : "");
 
         public override IEnumerable<Trouble> Milder =>
@@ -186,7 +191,7 @@ internal abstract record Trouble
     {
         public override IReadOnlyList<string> Settings => [$"network.jitter={Jitter}"];
 
-        public override string Text => $"messages take up to {TimeOf(Jitter)} longer";
+        public override string TextBy(RunClock clock) => $"messages take up to {TimeOf(Jitter)} longer";
 
         public override IEnumerable<Trouble> Milder => Half(Jitter) < Jitter ? [new Delay(Half(Jitter))] : [];
 
@@ -200,7 +205,7 @@ internal abstract record Trouble
 
         public override IReadOnlyList<string> Settings => [Invariant($"network.bandwidth={Kilobits}kbit/s")];
 
-        public override string Text => $"the bandwidth is {Readable.Count(Kilobits)} kbit/s";
+        public override string TextBy(RunClock clock) => $"the bandwidth is {Readable.Count(Kilobits)} kbit/s";
 
         public override IEnumerable<Trouble> Milder => Kilobits < Ample ? [new Bandwidth(2 * Kilobits)] : [];
 
@@ -212,7 +217,7 @@ internal abstract record Trouble
     {
         public override IReadOnlyList<string> Settings => Level.Settings;
 
-        public override string Text => $"the {Name} is {Level.Text}";
+        public override string TextBy(RunClock clock) => $"the {Name} is {Level.Text}";
 
         public override string Subject => "strain " + Name;
 
@@ -223,7 +228,7 @@ internal abstract record Trouble
     {
         public override IReadOnlyList<string> Settings => [.. First.Settings, .. Second.Settings];
 
-        public override string Text => $"{First.Brief}, and {Second.Brief}";
+        public override string TextBy(RunClock clock) => $"{First.BriefBy(clock)}, and {Second.BriefBy(clock)}";
 
         public override string Subject => $"{First.Subject}, {Second.Subject}";
 

@@ -29,6 +29,7 @@ internal abstract class PanelDrawing
             time, figure.Clock),
         TimeSpacePanel road => new TimeSpaceDrawing(road, [.. peers.Cast<TimeSpacePanel>()], figure.Clock),
         BandPanel bands => new BandDrawing(bands),
+        IntervalPanel intervals => new IntervalDrawing(intervals),
         ServicePanel service => new ServiceDrawing(service),
         _ => throw new InvalidOperationException($"There is no drawing of {panel.GetType().Name}."),
     };

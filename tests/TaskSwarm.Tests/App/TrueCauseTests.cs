@@ -96,7 +96,7 @@ public sealed class TrueCauseTests : CommandLineTest
     }
 
     [Fact]
-    public void A_comparison_and_a_difference_begin_with_the_main_metric()
+    public void A_difference_begins_with_the_main_metric_and_a_comparison_with_the_one_that_differs_most()
     {
         string IdAt(string speed)
         {
@@ -110,7 +110,7 @@ public sealed class TrueCauseTests : CommandLineTest
         Do(ExitCode.Done, "diff", slow, fast)
             .ShouldStartWith($"From {slow} to {fast}, total time (makespan) falls from 40 s to 20 s");
         Do(ExitCode.Done, "compare", Chain, "--strategies", "heft,static", "--seeds", "1..2").ShouldContain(
-            "4 runs heft is best in total time (makespan): 40 s against 60 s for static, which may be chance");
+            "4 runs heft is best in total lateness: 10 s against 30 s for static, which may be chance");
     }
 
     [Fact]
