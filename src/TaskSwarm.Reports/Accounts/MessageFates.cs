@@ -6,7 +6,6 @@ using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
-using TaskSwarm.Reports.Explain;
 
 namespace TaskSwarm.Reports.Accounts;
 

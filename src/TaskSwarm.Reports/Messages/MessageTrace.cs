@@ -10,7 +10,6 @@ using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports.Accounts;
-using TaskSwarm.Reports.Explain;
 
 namespace TaskSwarm.Reports.Messages;
 
