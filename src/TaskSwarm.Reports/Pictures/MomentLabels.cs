@@ -99,7 +99,7 @@ internal sealed class MomentLabels
             canvas.DrawPath(line, pen);
         }
 
-        foreach ((string text, SKRect box) in _labels)
+        foreach ((string text, SKRect box) in Labels)
         {
             PlotText.Small.Label(canvas, text, box);
         }
