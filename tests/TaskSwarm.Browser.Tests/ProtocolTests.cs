@@ -61,8 +61,8 @@ public sealed class ProtocolTests(WatchedStore store) : PageTest(store)
 
         await Expect(page.Locator(".story .card .bid")).ToHaveTextAsync(["110", "140"]);
         await Expect(page.Locator(".lines")).ToContainTextAsync("near crashed");
-        var notice = await page.Locator(".lines").BoundingBoxAsync();
-        var world = await page.Locator("#world").BoundingBoxAsync();
+        LocatorBoundingBoxResult? notice = await page.Locator(".lines").BoundingBoxAsync();
+        LocatorBoundingBoxResult? world = await page.Locator("#world").BoundingBoxAsync();
         (notice!.Y + notice.Height).ShouldBeLessThanOrEqualTo(world!.Y);
     }
 

@@ -13,10 +13,10 @@ import type { Inspector } from './parts';
 import { Tags } from './tags';
 
 /** How long the arrow of a task that is not selected stays, in seconds of real time at the speed of playing. */
-const ARROW_SECONDS = 3;
+const ARROW_SECONDS = 2;
 
 /** So many such arrows are drawn, and so many agents that a supervisor has taken down get a tag. */
-const MOST_ARROWS = 4;
+const MOST_ARROWS = 2;
 const MOST_STRUCK = 12;
 
 /** A failure stays on the map until its agent is back, and at least for this share of the run. */
