@@ -44,6 +44,28 @@ public sealed class ProtocolTests(WatchedStore store) : PageTest(store)
     }
 
     [SkippableFact]
+    public async Task The_network_and_the_supervisors_show_which_node_has_an_agent_at_the_cursor()
+    {
+        IPage page = await ShowAsync(await Store.RunOfTextAsync(Yard), "t=5&panel=network");
+        await page.EvaluateAsync("""
+            () => {
+              const { header } = taskswarm.session.runs[0];
+              const on = (node, name) => ({ node, count: 1, agents: [header.agents.indexOf(name)] });
+              header.placements = [
+                { from: 0, nodes: [on('a:1', 'near'), on('b:2', 'far')] }, { from: 20, nodes: [on('c:3', 'far')] },
+              ];
+              taskswarm.session.seek(6);
+            }
+            """);
+
+        await Expect(page.GetByLabel("Nodes of the cluster").GetByRole(AriaRole.Listitem))
+            .ToHaveTextAsync(["a:1 runs 1 agent: near.", "b:2 runs 1 agent: far."]);
+        await page.GetByRole(AriaRole.Tab, new() { Name = "Supervisors" }).ClickAsync();
+        await page.EvaluateAsync("() => taskswarm.session.seek(21)");
+        await Expect(page.Locator(".member", new() { HasText = "far" })).ToContainTextAsync("on c:3");
+    }
+
+    [SkippableFact]
     public async Task A_report_on_a_phone_has_the_bids_in_its_story_and_its_notices_above_the_map()
     {
         IPage page = await Store.OpenAsync(offline: true, width: WatchedStore.Phone);

@@ -1,4 +1,6 @@
 using Shouldly;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Store;
 using Xunit;
 
 namespace TaskSwarm.System.Tests;
@@ -31,7 +33,7 @@ public sealed class ClusterTests : IDisposable
     [InlineData(0)]
     [MoreData(1)]
     [MoreData(2)]
-    public void A_run_goes_on_by_itself_when_any_of_its_nodes_is_killed(int victim)
+    public async Task A_run_goes_on_by_itself_when_any_of_its_nodes_is_killed(int victim)
     {
         Skip.IfNot(OperatingSystem.IsLinux(), "processes are found in /proc");
         using var run = TaskSwarmProcess.Start([.. Morning, "--nodes", "3", "--store", Store, "-v"]);
@@ -47,6 +49,14 @@ public sealed class ClusterTests : IDisposable
         verified.Code.ShouldBe(0, verified.Output + verified.Error);
         verified.Output.ShouldContain(
             FormattableString.Invariant($"{Oracle.Value.Json["windows"]!.GetValue<long>():N0} windows"));
+
+        // The page says where each agent was at the end: on one of the two nodes that are left.
+        await using RunStore store = await RunStore.OpenAsync(StoreAddress.Parse(Store));
+        var archive = new RunArchive(store, Shipped.Loader, new RunService(Serilog.Core.Logger.None));
+        StoredEnding ending = (await archive.FindAsync(ended.Run)).Ending!;
+        IReadOnlyList<NodeAgents> nodes = ending.Settings.Placements![^1].Nodes;
+        nodes.Count.ShouldBeInRange(1, 2);
+        nodes.SelectMany(node => node.Agents).Order().ShouldBe(Enumerable.Range(0, ending.Result.AgentNames.Count));
     }
 
     [SkippableFact]

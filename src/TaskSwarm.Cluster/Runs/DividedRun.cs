@@ -71,17 +71,18 @@ internal sealed class DividedRun : IDisposable
     /// <summary>Executes a run to its end.</summary>
     /// <param name="run">The complete run, at its start or restored.</param>
     /// <param name="mayGather">Whether the run may move to a single node if that is faster.</param>
+    /// <param name="log">Is told of each division, and of agents that move between nodes.</param>
     /// <param name="cancellation">Stops the run after a window, or drops one that takes long.</param>
     /// <exception cref="ActorRuntimeException">The runtime failed; an inner <see cref="WindowExchangeException"/> means
     /// that a node was lost.</exception>
-    public RunResult Carry(RunCore run, bool mayGather, CancellationToken cancellation)
+    public RunResult Carry(RunCore run, bool mayGather, PlacementLog log, CancellationToken cancellation)
     {
         using CancellationTokenRegistration stop = cancellation.Register(Stop);
         _placement.Want(_order.Role, run.Regions.Count);
         _choice = mayGather ? new DivisionChoice(run.Simulation.Agents.Count, HasMemoryFor) : null;
         for (bool hasState = run.Window.Number > 0 || _order.IsForked; ; hasState = true)
         {
-            TakePart part = Divide(run, WaitForDivision(cancellation), hasState);
+            TakePart part = Divide(run, WaitForDivision(cancellation), hasState, log);
             try
             {
                 if (ActorHost.CarryPart(run, _order.HostOptions(_current.System)) is RunResult result)
@@ -174,7 +175,7 @@ internal sealed class DividedRun : IDisposable
         }
     }
 
-    private TakePart Divide(RunCore run, IReadOnlyList<NodeRegions> placed, bool hasState)
+    private TakePart Divide(RunCore run, IReadOnlyList<NodeRegions> placed, bool hasState, PlacementLog log)
     {
         IReadOnlyList<NodeRegions> division = ChooseDivision(placed);
         long number = RunOrder.UniqueNumber();
@@ -190,6 +191,7 @@ internal sealed class DividedRun : IDisposable
         {
             Direct = _current.Links.TrySend,
             Borders = new Borders(part, new LoadBalance(division).Plan),
+            Moved = () => log.Add(run, division),
             WantsState = () => run.Recorder?.WantsState == true,
             Measured = _choice is { } choice && IsCoordinatorCarrier(division)
                 ? (nodes, seconds) => RecordTimes(choice, run, nodes, seconds)
@@ -200,6 +202,7 @@ internal sealed class DividedRun : IDisposable
             exchange.Offer([default, .. division.Skip(1).Select(node => ShareOf(run, node))]);
         }
 
+        log.Add(run, division);
         run.Distribute(division[0].Regions, commitsEvents: true, exchange);
         run.Stopping = exchange.Broken;
         run.Readers.Trail = division.Count > 1 && !run.Readers.ReadsWorld ? new TrailingReaders(run) : null;

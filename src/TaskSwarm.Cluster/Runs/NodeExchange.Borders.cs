@@ -17,6 +17,9 @@ internal sealed partial class NodeExchange
     /// <summary>The halos and handovers; if null, agents never move and every node receives all bodies.</summary>
     public Borders? Borders { get; init; }
 
+    /// <summary>Called on the coordinator's node after agents have moved between nodes.</summary>
+    public Action? Moved { get; init; }
+
     public bool HandOver(RunCore run)
     {
         if (Borders is null || _decided.Verdict != ExchangeVerdict.Continue || run.IsOver)
@@ -56,6 +59,10 @@ internal sealed partial class NodeExchange
 
         EndRound();
         _isCoordinatorBehind = false;
+        if (placement is not null)
+        {
+            Moved?.Invoke();
+        }
     }
 
     /// <summary>Fetches the bodies of all other nodes. Called within a window, when code reads a body outside the halo.

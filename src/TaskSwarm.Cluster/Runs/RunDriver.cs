@@ -24,6 +24,7 @@ internal sealed class RunDriver(
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
 
     private readonly CancellationTokenSource _stop = new();
+    private readonly PlacementLog _placements = new();
     private volatile Stage _stage = new(0, null);
     private volatile RunProgress _progress = new();
     private ClusterCost _cost = ClusterCost.None;
@@ -277,7 +278,11 @@ internal sealed class RunDriver(
     private RunRequest RequestFor(Simulation simulation)
     {
         void Notice(string text) => log.Warning("{Notice}", text);
-        HostSettings divided = SettingsFor(simulation) with { Carrier = (run, _, stop) => Carry(run, stop) };
+        HostSettings divided = SettingsFor(simulation) with
+        {
+            Carrier = (run, _, stop) => Carry(run, stop),
+            Placements = _placements.Placements,
+        };
         var request = new RunRequest(order.Spec, divided) { Notice = Notice, Cancellation = _stop.Token };
         return !simulation.AsksOutside ? request : request with
         {
@@ -302,7 +307,7 @@ internal sealed class RunDriver(
         _stage = new Stage(before, divided);
         try
         {
-            return divided.Carry(run, _mayGather, stop);
+            return divided.Carry(run, _mayGather, _placements, stop);
         }
         catch (Exception e) when (divided.IsGathering && !IsNodeLost(e) && !stop.IsCancellationRequested)
         {

@@ -124,6 +124,10 @@ internal sealed record HostSettings(HostKind Host, int Workers, int Regions)
     /// for progress, and a token that stops the run between two windows.</summary>
     public Func<RunCore, Action<RunProgress>, CancellationToken, RunResult>? Carrier { get; init; }
 
+    /// <summary>Where a cluster has executed the agents, in order of time; null without one. The <see cref="Carrier"/>
+    /// adds to it.</summary>
+    public IReadOnlyList<NodePlacement>? Placements { get; init; }
+
     /// <summary>The actor system in which the agents live; null: one of the run's own.</summary>
     public Task<ActorSystem>? System { get; private init; }
 

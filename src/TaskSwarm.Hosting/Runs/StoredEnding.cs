@@ -74,7 +74,7 @@ internal sealed record EndingData(
     IReadOnlyList<RunFile>? Files, IReadOnlyList<string>? Troubles = null, bool HasFailed = false,
     AuditReport? Audit = null, string? Objective = null, SimDuration? FailureNoticedWithin = null,
     bool HasAccrualDetector = false, bool HasSettings = false, IReadOnlyList<string>? Advice = null,
-    IReadOnlyList<SquadSpec>? Supervisors = null)
+    IReadOnlyList<SquadSpec>? Supervisors = null, IReadOnlyList<NodePlacement>? Placements = null)
 {
     /// <summary>Begins the data, where the first version has the kind of host, which is not negative.</summary>
     private const int Mark = -1;
@@ -91,7 +91,8 @@ internal sealed record EndingData(
             Shortfall.TroublesOf(result),
             Shortfall.IsFailure(result), result.Audit, result.Simulation.Objective,
             result.Simulation.FailureNoticedWithin, result.Simulation.HasAccrualDetector, HasSettings: true,
-            [.. result.Readers.OfType<IAdviceSource>().SelectMany(r => r.Advice)], result.Simulation.Squads);
+            [.. result.Readers.OfType<IAdviceSource>().SelectMany(r => r.Advice)], result.Simulation.Squads,
+            settings.Placements?.ToArray());
     }
 
     /// <summary>The id of the layout of an ending; null for nothing, and for an ending by the first version.</summary>
@@ -155,7 +156,8 @@ internal sealed record EndingData(
             AgentNames = Agents,
             Audit = Audit,
         };
-        return new StoredEnding(result, new HostSettings(Host, Workers, Regions), WallSeconds, Reproduce);
+        var settings = new HostSettings(Host, Workers, Regions) { Placements = Placements };
+        return new StoredEnding(result, settings, WallSeconds, Reproduce);
     }
 
     private Simulation WithOwnSettings(Simulation simulation)

@@ -135,7 +135,13 @@ internal sealed record PlaybackHeader(
     public PlaybackMechanics? Mechanics { get; init; }
 
     public IReadOnlyList<PlaybackFailure> Failures { get; init; } = [];
+
+    /// <summary>Empty unless the run has ended on a cluster.</summary>
+    public IReadOnlyList<PlaybackPlacement> Placements { get; init; } = [];
 }
+
+/// <summary>The agents of each node of a cluster, from a simulated second on.</summary>
+internal sealed record PlaybackPlacement(double From, IReadOnlyList<NodeAgents> Nodes);
 
 /// <summary>A run's identity and state: what its scenario is about, what it did not achieve in a few words, the first
 /// findings of the audit in a sentence each, and why tasks are not done. What does not apply is empty.</summary>

@@ -84,6 +84,7 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunFacts facts, Playba
         {
             Mechanics = _isCrowd ? null : run.Supervision.Take(run.Account, now, limits.Faults),
             Failures = _isCrowd ? [] : new SupervisorDecisions(simulation, run.Account.Outages).Take(limits.Awards),
+            Placements = [.. (state.Placements ?? []).Select(PlacementOf)],
         });
     }
 
@@ -100,6 +101,9 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunFacts facts, Playba
     {
         Noun = simulation.Vocabulary.TaskNoun,
     };
+
+    private PlaybackPlacement PlacementOf(NodePlacement placement) => new(
+        placement.From.Seconds, [.. placement.Nodes.Select(node => _isCrowd ? node with { Agents = [] } : node)]);
 
     private bool IsAllDone(PlaybackState state) => state.Shortfall is { Count: 0 } && run.Account.Ledger.IsAllDone;
 
@@ -263,4 +267,7 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunFacts facts, Playba
 /// <param name="EndReason">Why it ended; empty while it runs.</param>
 /// <param name="Reproduce">The command that repeats it; empty while it runs.</param>
 /// <param name="Shortfall">What it did not achieve; null while it runs.</param>
-internal sealed record PlaybackState(string Word, string EndReason, string Reproduce, Shortfall? Shortfall = null);
+/// <param name="Placements">Which node had which agents; null while it runs, and without a cluster.</param>
+internal sealed record PlaybackState(
+    string Word, string EndReason, string Reproduce, Shortfall? Shortfall = null,
+    IReadOnlyList<NodePlacement>? Placements = null);

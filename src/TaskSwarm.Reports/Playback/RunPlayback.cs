@@ -94,7 +94,7 @@ internal sealed class RunPlayback(RunArchive archive, string id) : IDisposable
         StoredEnding? ending = isGoingOn ? null : run.Ending;
         _state = new PlaybackState(
             run.Record.State.Word(), isGoingOn ? "" : _facts.EndReason, ending?.Reproduce ?? "",
-            ending is null ? null : Shortfall.Of(ending.Result));
+            ending is null ? null : Shortfall.Of(ending.Result), ending?.Settings.Placements);
         _files.Clear();
     }
 }

@@ -1,6 +1,8 @@
 import { create } from '../common/dom';
+import { formatCount } from '../common/format';
 import { linkedText, timeLink } from '../panels/links';
-import { type Cut, cutsAt, isUp, type Lead, leadsAt, mechanicsOf, othersOf } from '../run/mechanics';
+import { type Cut, cutsAt, isUp, type Lead, leadsAt, mechanicsOf, othersOf, SAME_INSTANT } from '../run/mechanics';
+import { type NodeAgents, placementAt, placementsOf } from '../run/nodes';
 import type { Playback } from '../run/playback';
 import type { Panel, Session } from '../run/session';
 import { agentName } from '../run/subjects';
@@ -8,7 +10,7 @@ import { focusOf, inRun, type Inspector, listAgents, remark, renew, tellEnds } f
 
 const MOST_LINES = 30;
 
-/** Who leads whom, what is cut, and which messages are in flight. The map shows the same. */
+/** Who leads whom, what is cut, and which messages are in flight, and which node of a cluster has which agents. */
 export class NetworkPanel implements Panel {
   readonly element = create('section', { class: 'network', 'aria-label': 'Network' });
 
@@ -44,7 +46,20 @@ export class NetworkPanel implements Panel {
       block(
         'In flight', flying, item,
         instant === null ? inspector.lack : 'No message. Pause at one, or step to it under “Messages”.'),
+      ...(placementsOf(run).length === 0 ? [] : [this.nodes(run, time, item)]),
     ]);
+  }
+
+  private nodes(run: Playback, time: number, item: (text: string) => HTMLElement): HTMLElement {
+    const nodes = block(
+      'Nodes of the cluster', placementAt(run, time)?.nodes ?? [], (node) => item(tellNode(run, node)),
+      'They were not recorded for this time.');
+    const next = placementsOf(run).find(({ from }) => from > time + SAME_INSTANT);
+    if (next !== undefined) {
+      nodes.append(create('p', {}, 'Agents change nodes at ', timeLink(this.session, next.from), '.'));
+    }
+
+    return nodes;
   }
 }
 
@@ -52,6 +67,10 @@ function block<T>(title: string, all: T[], show: (one: T) => HTMLElement, otherw
   const more = all.length > MOST_LINES ? [create('li', {}, '…')] : [];
   const list = create('ul', { 'aria-label': title }, ...all.slice(0, MOST_LINES).map((one) => show(one)), ...more);
   return create('div', {}, create('h3', {}, title), all.length === 0 ? remark(otherwise) : list);
+}
+
+function tellNode(run: Playback, { node, count, agents }: NodeAgents): string {
+  return `${node} runs ${formatCount(count, 'agent')}${agents.length === 0 ? '' : `: ${listAgents(run, agents)}`}.`;
 }
 
 function tellLead(run: Playback, lead: Lead, time: number, leaders?: number[]): string {

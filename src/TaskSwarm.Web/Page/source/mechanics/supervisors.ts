@@ -4,6 +4,7 @@ import { linkedText, subjectLink, timeLink } from '../panels/links';
 import { type Failure, failureAt, failuresOf, stepsOf } from '../run/failures';
 import { type Crash, type Directive, machineOf, mechanicsOf, type Policy } from '../run/mechanics';
 import { marksOf } from '../run/moments';
+import { nodeOf } from '../run/nodes';
 import { isOccupiedIn, type Playback } from '../run/playback';
 import type { Panel, Session } from '../run/session';
 import { AGENT_WORDS } from '../run/states';
@@ -126,9 +127,11 @@ export class SupervisorsPanel implements Panel {
     const state = AGENT_WORDS[status];
     const look = isOccupiedIn(status) ? 'busy' : state;
     const crashes = crashesOf(run, agent, session.time).length;
+    const node = nodeOf(run, agent, session.time);
     const words = [
       machine === agent ? state : `role held by ${agentName(run, machine)}`,
       ...(crashes > 0 ? [formatCount(crashes, 'failure')] : []),
+      ...(node === undefined ? [] : [`on ${node}`]),
     ];
     const isSelected = session.selection?.kind === 'agent' && session.selection.index === agent;
     return create(

@@ -7,6 +7,7 @@
 import type { Clock } from '../common/clock';
 import type { Failure } from './failures';
 import type { Mechanics } from './mechanics';
+import type { Placement } from './nodes';
 
 /** The tick that means "never". */
 export const NEVER = 0xffffffff;
@@ -121,6 +122,8 @@ export interface Header {
   figures: Figure[];
   mechanics?: Mechanics | null;
   failures?: Failure[];
+  /** In order of time; empty unless the run has ended on a cluster. */
+  placements?: Placement[];
   /** Grids that show how many agents are where, if they are too many to show singly. */
   density: { width: number; height: number; most: number } | null;
   columns: Record<string, { type: keyof typeof TYPES; offset: number; length: number }>;
