@@ -221,10 +221,9 @@ internal static class ComparisonSummary
         }
 
         MetricComparison? lead = result.Metrics.FirstOrDefault(m => m.Best is not null);
-        string led = lead is null
-            ? ""
-            : $"; {lead.Label.Title} {Final(result, divergence.Column, lead.Metric)} instead of "
-                + Final(result, divergence.Reference, lead.Metric);
+        string? FinalOf(int column) => lead is null ? null : Final(result, column, lead.Metric);
+        (string? reached, string? instead) = (FinalOf(divergence.Column), FinalOf(divergence.Reference));
+        string led = reached == instead ? "" : $"; {lead!.Label.Title} {reached} instead of {instead}";
         RunClock own = result.ClockOf(divergence.Column);
         RunClock other = result.ClockOf(divergence.Reference);
         string at = (divergence.Here?.At == divergence.At ? own : other).LabelOf(divergence.At);
@@ -239,7 +238,8 @@ internal static class ComparisonSummary
             return " *";
         }
 
-        return IsTie(metric, metric.DifferenceOf(column)) ? " =" : "";
+        bool isEqual = metric.Best is int best && metric.Estimates[column].Mean == metric.Estimates[best].Mean;
+        return isEqual || IsTie(metric, metric.DifferenceOf(column)) ? " =" : "";
     }
 
     private static string By(MetricComparison metric, PairedDifference difference, int best)

@@ -72,7 +72,7 @@ internal static class ComparisonText
         console.MarkupLine("[grey]Mean ± half of its 95 % confidence interval; * best, = not significantly worse"
             + $"{(all ? $" ({ComparisonSummary.Tests})" : "")}.{ComparisonSummary.FewerRuns(shown)}[/]");
         int fewest = ComparisonSummary.FewestPairs(result.Columns.Count);
-        if (result.Seeds.Count < fewest && result.Columns.Count > 1)
+        if (result.Seeds.Count < fewest && result.Columns.Count > 1 && result.Plan.ColumnWord != "run")
         {
             console.MarkupLine($"[yellow]Significance needs at least {fewest} seeds. Use --seeds 1..{fewest}.[/]");
         }

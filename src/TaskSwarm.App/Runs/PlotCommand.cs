@@ -145,6 +145,7 @@ internal sealed class PlotCommand(Terminal terminal, ScenarioCatalog catalog)
             throw new UsageException($"--size: {objection}, or fewer --panels");
         }
 
+        RunPicture.WarnOfMissingLetters(terminal, file, figures);
         return OutputFile.Report(terminal, file, OutputFile.Write(file, draft => PlotFile.Save(figures, draft, size)));
     }
 }

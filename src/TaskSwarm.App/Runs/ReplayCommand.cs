@@ -11,6 +11,7 @@ using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports;
 using TaskSwarm.Reports.Differences;
+using TaskSwarm.Reports.Playback;
 using TaskSwarm.Reports.States;
 using TaskSwarm.Reports.Stories;
 using TaskSwarm.Scenarios;
@@ -94,10 +95,9 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
         return ExitCode.Done;
     }
 
-    /// <summary>Decoding messages takes long. Only agents that share data, and no tasks, show their work by them.
-    /// </summary>
+    /// <summary>Decoding messages takes long, and few kinds show the work of their agents by them.</summary>
     private static IEnumerable<WindowRecord> WindowsForState(RunArchive archive, PersistedRun run) =>
-        run.Ending?.Result.Ledger.Count == 0
+        run.Ending?.Result.Ledger.Count == 0 || SceneLog.ReadsMessages(run.Simulation.Scene())
             ? new StoredHistory(archive, run).Windows(SimTime.Zero, SimTime.Never)
             : archive.WindowsWithoutMessages(run);
 

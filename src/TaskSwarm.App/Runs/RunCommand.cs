@@ -390,8 +390,12 @@ internal sealed class ScenarioRun(
         void Try(string? file, Func<string, string?> write) =>
             isWritten &= file is null || OutputFile.Report(terminal, file, write(file), written: null) == ExitCode.Done;
 
-        Try(options.Plot, file => OutputFile.Write(
-            file, draft => PlotFile.Save([RunPicture.Of(report.Result)], draft)));
+        Try(options.Plot, file => OutputFile.Write(file, draft =>
+        {
+            Figure[] figures = [RunPicture.Of(report.Result)];
+            RunPicture.WarnOfMissingLetters(terminal, file, figures);
+            PlotFile.Save(figures, draft);
+        }));
         Try(options.TrainedPolicy, file => TrainedPolicies.Write(terminal, report.Result, file));
         Try(options.Plan, file => report.Result.Reader<IPlanSource>() is IPlanSource plans
             ? OutputFile.WriteText(file, plans.PlanJson())

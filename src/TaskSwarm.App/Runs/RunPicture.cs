@@ -1,10 +1,13 @@
 using System.Globalization;
+using System.Text;
+using TaskSwarm.App.Output;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Reports;
 using TaskSwarm.Reports.Accounts;
 using TaskSwarm.Reports.Pictures;
+using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.App.Runs;
 
@@ -23,6 +26,22 @@ internal static class RunPicture
             IsOfFleet = result.Simulation.Scene().ColoursAgents,
         };
     }
+
+    /// <summary>Warns if a PNG file would show boxes for the letters of a name. An SVG file has text, for which its
+    /// viewer finds a font.</summary>
+    public static void WarnOfMissingLetters(Terminal terminal, string file, IEnumerable<Figure> figures)
+    {
+        IEnumerable<string?> names = figures.SelectMany(figure => figure.Plot.Panels.OfType<GanttPanel>()
+            .SelectMany(chart => chart.Rows.Concat(chart.Bars.Select(bar => bar.Label))).Prepend(figure.Plot.Title));
+        if (file.EndsWithIgnoringCase(".png")
+            && names.OfType<string>().FirstOrDefault(LacksLetters) is string name)
+        {
+            terminal.Error.WriteLine($"warning: the font of {file} lacks letters of '{name}'; write an .svg file");
+        }
+    }
+
+    private static bool LacksLetters(string text) =>
+        !Ascii.IsValid(text) && !EmbeddedFont.Typeface.ContainsGlyphs(text);
 
     private static string TitleOf(RunResult result, string subject)
     {

@@ -38,7 +38,7 @@ internal sealed class ReportCommand(Terminal terminal, ScenarioCatalog catalog)
             or ".mp4" or ".webm" or ".csv" or ".xlsx" or ".json")
         {
             throw new UsageException($"--out {page}: a report is HTML, so name it FILE.html; "
-                + "use --video for a video, 'run --plot' for a picture, 'export' for data");
+                + "use --video for a video, 'plot' for a picture, 'export' for data");
         }
 
         OutputFile.Require(page, mayReplace, "--out");

@@ -171,6 +171,9 @@ public sealed class CrewLog(CrewPlan plan, string name) : IRunReader, IPlotSourc
     public void Report(MetricSet metrics)
     {
         ArgumentNullException.ThrowIfNull(metrics);
+
+        // Work can go on after the last event.
+        _now = SimTime.Max(_now, metrics.At);
         SimTime last = Last();
         metrics.Set(CrewMetrics.MakespanSeconds, (last - Plan.Opening).Seconds);
         metrics.Set(CrewMetrics.TasksDone, _done.Count);
@@ -232,9 +235,10 @@ public sealed class CrewLog(CrewPlan plan, string name) : IRunReader, IPlotSourc
     /// <summary>A bar whose row is an index in the plan, with the number of that agent as its row.</summary>
     public static GanttBar OfAgent(GanttBar bar) => bar with { Row = CrewAgents.AgentOf(bar.Row).Index };
 
-    /// <summary>The work that has ended, beside the executions that count.</summary>
+    /// <summary>Beside the executions that count, the work that has ended or goes on in vain.</summary>
     internal IEnumerable<WorkSpan> OtherSpans() =>
-        Spans(_now).Where(static span => span.Attempt is { Counts: false, State: not AttemptState.Running });
+        Spans(_now).Where(static span => !span.Attempt.Counts
+            && (span.IsLost || span.Attempt.State != AttemptState.Running));
 
     internal WorkAttempt? AttemptOf(CrewExecution work)
     {

@@ -2,7 +2,6 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
-using TaskSwarm.Reports.Explain;
 using TaskSwarm.Reports.Playback;
 
 namespace TaskSwarm.Reports.Accounts;

@@ -50,7 +50,7 @@ internal sealed class MessageFates(Simulation simulation, Outages outages)
     public void OnSent(SimTime at, AgentId from, AgentId to, IMessage message)
     {
         LinkSpec link = LinkOf(from, to);
-        if (link.BitsPerSecond <= 0 || IsOfWorld(from) || IsOfWorld(to))
+        if (link.BitsPerSecond <= 0 || from == to || IsOfWorld(from) || IsOfWorld(to))
         {
             return;
         }

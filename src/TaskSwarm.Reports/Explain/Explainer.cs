@@ -8,6 +8,7 @@ using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Accounts;
 using TaskSwarm.Reports.Playback;
 using TaskSwarm.Scenarios.Format;
 using static TaskSwarm.Reports.Explain.ExplanationText;

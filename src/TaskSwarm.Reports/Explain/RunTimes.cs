@@ -6,6 +6,7 @@ using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Accounts;
 
 namespace TaskSwarm.Reports.Explain;
 

@@ -117,9 +117,9 @@ internal static class ExportTables
             .Optional("due_s", "Due time.", r => Seconds(r.Value.Task.Due), "s")
             .Optional(
                 "agent", "The agent that did it, or held it at the end.",
-                r => r.Value.Task.Holder == AgentId.None ? null : r.Run.NameOf(r.Value.Task.Holder))
+                r => r.Value.Holder == AgentId.None ? null : r.Run.NameOf(r.Value.Holder))
             .Optional(
-                "agent_id", NumberIs, r => r.Value.Task.Holder == AgentId.None ? null : (int?)r.Value.Task.Holder.Index)
+                "agent_id", NumberIs, r => r.Value.Holder == AgentId.None ? null : (int?)r.Value.Holder.Index)
             .Column("attempts", "Number of awards.", r => r.Value.Task.Attempts)
             .Column("reannouncements", "Number of re-announcements.", r => r.Value.Task.Reannouncements)
             .Optional(

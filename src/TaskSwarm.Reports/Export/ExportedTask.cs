@@ -25,12 +25,19 @@ internal sealed class ExportedTask
         Task = task;
         string? dropCause = (life?.End as TaskCancelled)?.Reason.DropCause;
         State = dropCause is null ? (ReportedState)task.State : ReportedState.Dropped;
+        Holder = task.Holder;
+        if (!task.IsFinal && life is { End: null, AsPart: null, Changes: [.., TaskChange last] })
+        {
+            // With rival leaders, the ledger also counts a start that came after the award was withdrawn.
+            (State, Holder) = (last.State, last.Agent);
+        }
+
         EndedAt = dropCause is null ? task.EndedAt : life!.EndedAt;
         Why = dropCause ?? task.Reason;
 
         // An award that was answered with a new bid is no attempt.
         _awards = life?.Awards.FindAll(static award => award.Reason?.Detail != Reason.StaleBid) ?? [];
-        bool IsOfHolder(AwardRecord award) => task.Holder == AgentId.None || award.Winner == task.Holder;
+        bool IsOfHolder(AwardRecord award) => Holder == AgentId.None || award.Winner == Holder;
         _described = _awards.Find(award => ReferenceEquals(award, life!.FinalAward) && IsOfHolder(award))
             ?? _awards.FindLast(IsOfHolder);
         Attempts = [.. _awards.Select(AttemptOf)];
@@ -40,6 +47,9 @@ internal sealed class ExportedTask
     public TaskRecord Task { get; }
 
     public ReportedState State { get; }
+
+    /// <summary>The agent that did the task, or held it at the end; <see cref="AgentId.None"/> for nobody.</summary>
+    public AgentId Holder { get; }
 
     public SimTime EndedAt { get; }
 

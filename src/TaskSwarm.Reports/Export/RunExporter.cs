@@ -10,7 +10,7 @@ using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
-using TaskSwarm.Reports.Explain;
+using TaskSwarm.Reports.Accounts;
 using TaskSwarm.Store;
 
 namespace TaskSwarm.Reports.Export;

@@ -9,6 +9,7 @@ using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
+using TaskSwarm.Reports.Accounts;
 using TaskSwarm.Reports.Explain;
 
 namespace TaskSwarm.Reports.Export;

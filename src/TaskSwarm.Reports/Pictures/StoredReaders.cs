@@ -23,11 +23,6 @@ internal sealed class StoredReaders(RunArchive archive, PersistedRun run, Cancel
             return SoFar(readers);
         }
 
-        if (!readers.OfType<IPlotSource>().Any())
-        {
-            return stored;
-        }
-
         string? lack = NeedAgents(readers) ? $"The samples of run {run.Record.Id} are not stored." : run.Gap;
         if (lack is not null)
         {

@@ -16,6 +16,9 @@ internal sealed class ActivityColumns(PlaybackBuilder run, GanttBar[] described)
     private readonly ILookup<(int Agent, double From), GanttBar> _byStart =
         described.ToLookup(b => (b.Row, b.FromSeconds));
 
+    private readonly ILookup<(int Agent, string? Task), GanttBar> _lost =
+        described.Where(b => b.What == "lost").ToLookup(b => (b.Row, (string?)b.Label));
+
     private readonly HashSet<GanttBar?> _stated = [];
     private readonly ActivityColours _colours = new(
         described.Length > 0 ? described : run.Work.Kinds.Select((kind, i) => new GanttBar(0, i, i, NounFor(kind))));
@@ -36,6 +39,7 @@ internal sealed class ActivityColumns(PlaybackBuilder run, GanttBar[] described)
             file.Add($"{name}.{kindColumn}", all.Select(b => b.Kind));
         }
 
+        bars = Array.ConvertAll(bars, FitToLostWork);
         WriteBars("bar", bars, "kind");
         file.Add("bar.activity", ActivitiesOf(bars));
         IEnumerable<WorkBar> states = States().Concat(ClosedShifts(now).Take(limit)).Where(s => s.To > s.From)
@@ -49,6 +53,27 @@ internal sealed class ActivityColumns(PlaybackBuilder run, GanttBar[] described)
             role = look.Role.Word(),
             pattern = look.Pattern.Word(),
         })));
+    }
+
+    /// <summary>A kind knows best which work was lost: it may have gone on after the award was withdrawn, or have begun
+    /// only at a checkpoint. The bar then ends with the lost work, or before it.</summary>
+    private WorkBar FitToLostWork(WorkBar bar)
+    {
+        if (_lost.Count == 0 || bar.Task < 0)
+        {
+            return bar;
+        }
+
+        foreach (GanttBar lost in _lost[(bar.Agent, run.Account.Find(new TaskId(bar.Task))?.Name)])
+        {
+            SimTime from = InstantOf(lost.FromSeconds);
+            if (bar.From <= from && from < bar.To)
+            {
+                return bar with { To = from == bar.From ? InstantOf(lost.ToSeconds) : from };
+            }
+        }
+
+        return bar;
     }
 
     private IEnumerable<byte> ActivitiesOf(WorkBar[] bars)

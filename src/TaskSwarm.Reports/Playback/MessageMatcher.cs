@@ -46,7 +46,9 @@ internal sealed class MessageMatcher(NetworkModel network, MessageFates fates)
         var key = Key.Of(record);
         SimTime at = record.Time;
         List<MatchedMessage>? sent = _open.GetValueOrDefault(key);
-        bool CanHaveArrived(MatchedMessage one) => one.Sent + network.Lookahead <= at;
+
+        // What a peer tells itself arrives at once.
+        bool CanHaveArrived(MatchedMessage one) => one.From == one.To || one.Sent + network.Lookahead <= at;
         MatchedMessage? message = sent?.Count > 1 ? sent.Find(one => CanHaveArrived(one) && !IsLost(one, at)) : null;
         message ??= sent?.FindLast(CanHaveArrived);
         message?.Received = at;

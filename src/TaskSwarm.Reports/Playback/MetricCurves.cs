@@ -37,8 +37,17 @@ internal sealed class MetricCurves(Simulation simulation)
 
     /// <summary>What agents did so far, according to the readers that compute the metrics. They give a task on several
     /// cores of one agent a bar for each.</summary>
-    public GanttBar[] Activities(int agents) =>
-        [.. _replay.Activities().Where(b => b.Row >= 0 && b.Row < agents).Distinct()];
+    public GanttBar[] Activities(int agents)
+    {
+        if (!_replay.HasActivities)
+        {
+            return [];
+        }
+
+        // Readers close their last interval when they report.
+        _ = _replay.Report();
+        return [.. _replay.Activities().Where(b => b.Row >= 0 && b.Row < agents).Distinct()];
+    }
 
     /// <summary>In place of <see cref="Add"/>, reads the next window only for <see cref="Activities"/>.</summary>
     public void AddActivities(WindowRecord window)

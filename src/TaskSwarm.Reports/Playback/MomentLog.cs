@@ -10,7 +10,7 @@ using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
-using TaskSwarm.Reports.Explain;
+using TaskSwarm.Reports.Accounts;
 
 namespace TaskSwarm.Reports.Playback;
 

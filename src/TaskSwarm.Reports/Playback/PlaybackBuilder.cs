@@ -4,7 +4,6 @@ using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports.Accounts;
-using TaskSwarm.Reports.Explain;
 
 namespace TaskSwarm.Reports.Playback;
 

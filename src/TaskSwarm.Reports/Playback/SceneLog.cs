@@ -35,6 +35,10 @@ internal sealed class SceneLog : ISceneChanges
     /// <inheritdoc cref="ISceneReader.Areas"/>
     public IEnumerable<SceneArea> Areas => _reader?.Areas ?? [];
 
+    /// <summary>Whether the reader of a scene has its own <see cref="ISceneReader.OnDataSent"/>.</summary>
+    public static bool ReadsMessages(Scene scene) =>
+        scene.CreateReader?.Invoke().GetType().GetMethod(nameof(ISceneReader.OnDataSent)) is not null;
+
     public void OnEvent(in EventRecord record)
     {
         if (record.Event is ILightEvent light)

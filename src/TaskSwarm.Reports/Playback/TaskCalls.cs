@@ -2,6 +2,7 @@ using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Reports.Accounts;
 using TaskSwarm.Reports.Explain;
 using static TaskSwarm.Reports.Explain.ExplanationText;
 

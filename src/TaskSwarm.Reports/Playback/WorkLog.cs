@@ -2,7 +2,7 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Time;
-using TaskSwarm.Reports.Explain;
+using TaskSwarm.Reports.Accounts;
 
 namespace TaskSwarm.Reports.Playback;
 

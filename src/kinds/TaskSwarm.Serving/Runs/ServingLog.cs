@@ -21,6 +21,10 @@ internal sealed class ServingLog(ServingPlan plan, string title)
 {
     private readonly List<AnsweredRequest> _answered = [];
     private readonly SortedDictionary<int, SimTime> _open = [];
+
+    /// <summary>When requests were given up. They stay among the open ones, since a late answer may still count.
+    /// </summary>
+    private readonly SortedDictionary<int, SimTime> _givenUp = [];
     private readonly SortedDictionary<(int Request, int Instance), RequestAnswered> _answers = [];
     private readonly List<InstanceRecord> _instances = [.. plan.Instances.Select(_ => new InstanceRecord())];
     private readonly List<Moment> _failures = [];
@@ -46,8 +50,8 @@ internal sealed class ServingLog(ServingPlan plan, string title)
 
     private ServingPlan Plan => plan;
 
-    /// <summary>The report takes all hours at the last price and power, so the difference is booked here.</summary>
-    /// <summary>Checks and settles the past for a fork, once it has the state of its parent's reader.</summary>
+    /// <summary>Checks and settles the past for a fork, once it has the state of its parent's reader. The report takes
+    /// all hours at the last price and power, so the difference is booked here.</summary>
     public void TakeOver(ServingLog before, ForkPoint fork)
     {
         _requests.Keep(fork);
@@ -83,6 +87,9 @@ internal sealed class ServingLog(ServingPlan plan, string title)
             case TaskCompleted done:
                 Complete(done);
                 break;
+            case TaskFailed or TaskExpired or TaskCancelled:
+                _givenUp.TryAdd(((TaskEvent)record.Event).Task.Number, record.Time);
+                break;
             case EngineWorked work:
                 _instances[agent].Worked += work.Until - work.From;
                 _spans.Add(new InstanceSpan(agent, work.From, work.Until, IsLoading: false));
@@ -102,7 +109,7 @@ internal sealed class ServingLog(ServingPlan plan, string title)
             case AgentCrashed when agent < _instances.Count:
                 _instances[agent].TurnOff(record.Time);
                 CutShort(agent, record.Time);
-                _failures.Add(new Moment(record.Time.Seconds, plan.Instances[agent].Name + " fails"));
+                _failures.Add(new Moment(record.Time.Seconds, plan.Instances[agent].Name + " crashes"));
                 break;
         }
     }
@@ -135,9 +142,16 @@ internal sealed class ServingLog(ServingPlan plan, string title)
     }
 
     public RunPlot Plot(IReadOnlyList<string> agentNames) =>
-        ServingPicture.Of(title, plan, _answered, _spans, _failures, _last);
+        ServingPicture.Of(title, plan, _answered, [.. Stays()], _spans, _failures, _last);
 
     public IEnumerable<GanttBar> Activities() => ServingPicture.Bars(plan, _spans, _last);
+
+    /// <summary>From when until when each request was in the system, also if it got no answer.</summary>
+    private IEnumerable<(SimTime From, SimTime Until)> Stays() =>
+    [
+        .. _answered.Select(static request => (request.Arrival, request.End)),
+        .. _open.Select(request => (request.Value, _givenUp.GetValueOrDefault(request.Key, SimTime.Never))),
+    ];
 
     /// <summary>Ends the loading of a model that a crash interrupts.</summary>
     private void CutShort(int instance, SimTime now)

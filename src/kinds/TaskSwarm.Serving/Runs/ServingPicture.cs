@@ -11,14 +11,14 @@ internal static class ServingPicture
     private const int Intervals = 120;
 
     public static RunPlot Of(
-        string name, ServingPlan plan, IReadOnlyList<AnsweredRequest> answered,
+        string name, ServingPlan plan, IReadOnlyList<AnsweredRequest> answered, (SimTime From, SimTime Until)[] stays,
         IReadOnlyList<InstanceSpan> spans, IReadOnlyList<Moment> failures, SimTime end)
     {
         double width = Math.Max(1e-6, end.Seconds / Intervals);
         double[] seconds = [.. Enumerable.Range(1, Intervals).Select(i => i * width)];
         double[] open =
         [
-            .. seconds.Select(s => (double)answered.Count(a => a.Arrival.Seconds <= s && a.End.Seconds > s)),
+            .. seconds.Select(s => (double)stays.Count(stay => stay.From.Seconds <= s && stay.Until.Seconds > s)),
         ];
         ILookup<int, double> first = answered.ToLookup(
             a => Math.Min(Intervals - 1, (int)(a.Arrival.Seconds / width)), a => (a.FirstToken - a.Arrival).Seconds);

@@ -29,7 +29,7 @@ internal sealed class WorkflowLog(CrewLog crew, WorkflowPlans plans, IReadOnlyLi
         _splits.OnEvent(record);
         if (record.Event is AgentCrashed)
         {
-            _moments.Add(new Moment(record.Time.Seconds, $"{_crew.NameOf(record.Agent)} lost"));
+            _moments.Add(new Moment(record.Time.Seconds, $"{_crew.NameOf(record.Agent)} crashes"));
         }
     }
 

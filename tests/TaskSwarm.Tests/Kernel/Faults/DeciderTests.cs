@@ -5,7 +5,7 @@ using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
-using TaskSwarm.Reports.Explain;
+using TaskSwarm.Reports.Accounts;
 using TaskSwarm.Reports.Playback;
 using TaskSwarm.Tests.Kernel.Runs;
 using Xunit;

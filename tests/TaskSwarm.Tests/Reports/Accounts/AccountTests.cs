@@ -85,6 +85,66 @@ public sealed class AccountTests : DispatcherTest
         StateAt("72s")["taskCounts"]!["done"]!.ToString().ShouldBe("1");
     }
 
+    /// <summary>Ada is cut off, and ends the job at 110 s. Bob gets it at 50 s, drives for 20 s, and works in vain
+    /// until the cut ends at 140 s.</summary>
+    [Fact]
+    public void Work_on_a_task_that_another_agent_has_done_is_shown_for_as_long_as_it_goes_on()
+    {
+        const string Twice = """
+            taskswarm: 1
+            kind: assignment
+            name: twice
+            duration: 1h
+            allocation: { heartbeat: 10s }
+            agents: [{ name: ada, at: [0m, 0m], speed: 1m/s }, { name: bob, at: [0m, 20m], speed: 1m/s }]
+            tasks: [{ name: job, at: [0m, 0m], duration: 100s }]
+            faults: [{ at: 20s, cut: { between: [ada] }, for: 120s }]
+            """;
+        Do("run", Save("twice.yaml", Twice), "--host", "sequential");
+        LiveHistory run = Live(Twice);
+
+        GanttBar lost = BarsOf(run.Result, "lost").ShouldHaveSingleItem();
+        lost.FromSeconds.ShouldBe(70, tolerance: 0.1);
+        lost.ToSeconds.ShouldBe(140, tolerance: 0.1);
+        AgentAt("bob", "125s")["activity"]!.ToString().ShouldBe("working");
+        var page = PlaybackReader.Of(run);
+        (page.Column<uint>("bar.to").Max() * new PageData(page).Tick).ShouldBe(140, tolerance: 0.1);
+        page.Column<uint>("state.to").ShouldBeEmpty();
+    }
+
+    /// <summary>The only instance is lost at once, and each of the three requests waits for more than a minute.
+    /// </summary>
+    [Fact]
+    public void Requests_that_get_no_answer_count_among_those_in_the_system()
+    {
+        LiveHistory run = Live("""
+            taskswarm: 1
+            kind: serving
+            name: outage
+            duration: 5min
+            models: [{ name: llama, architecture: Llama-3.1-8B }]
+            instances: [{ name: gpu, model: llama, accelerator: L40S }]
+            requests: [{ name: q, deadline: 90s, arrivals: { every: 1s, count: 3, prompt: 50, output: 10 } }]
+            faults: [{ at: 1ms, crash: gpu, repair: 4min }]
+            """);
+
+        RunPicture.Of(run.Result).Plot.Panels.OfType<SeriesPanel>().First().Series[0].Values.Max().ShouldBe(3);
+    }
+
+    [Theory]
+    [InlineData("Zoë", "png", false)]
+    [InlineData("起重机", "png", true)]
+    [InlineData("起重机", "svg", false)]
+    [Trait("Category", "Long")]
+    public void A_picture_that_would_show_boxes_for_a_name_gets_a_warning(string name, string format, bool isWarned)
+    {
+        string file = Save("names.yaml", Transfer.Replace("left", name, StringComparison.Ordinal));
+
+        Do("run", file, "--host", "sequential", "--plot", PathOf($"names.{format}"));
+
+        _error.ToString().Contains($"lacks letters of '{name}'", StringComparison.Ordinal).ShouldBe(isWarned);
+    }
+
     /// <summary>Twelve drones fly eleven slots. Two are lost, so ten slots are left.</summary>
     [Fact]
     [Trait("Category", "Long")]

@@ -23,13 +23,25 @@ public sealed partial class OneAccountLaws : DispatcherTest
 {
     private const int Instants = 3;
 
+    /// <summary>The page rounds times down to ticks of a few microseconds, and has no instant between closer changes.
+    /// </summary>
+    private const int LeastTicks = 3;
+
     private static readonly string[] Finals = ["done", "failed", "expired", "cancelled", "dropped"];
 
-    public static TheoryData<int> Seeds => [.. LawSeeds.From(1, TestExtent.Of(8, 200))];
+    /// <summary>A dropped slot, messages of peers to themselves, and an outage in a kind without a plot of its own.
+    /// </summary>
+    private static readonly string[] OnceWrong =
+    [
+        "scenarios/formation-flight/v-formation.yaml", "scenarios/assignment/twenty-targets.yaml",
+        "scenarios/serving/help-desk.yaml",
+    ];
+
+    /// <summary>In the last, a worker that is cut off begins a task that was taken from it.</summary>
+    public static TheoryData<int> Seeds => [.. LawSeeds.From(1, TestExtent.Of(8, 200)).Union([187])];
 
     public static TheoryData<string> Scenarios => [.. TestExtent.Of(
-        PublicFiles.OneOfEachKind.Append("scenarios/formation-flight/v-formation.yaml").Distinct(),
-        PublicFiles.Scenarios)];
+        PublicFiles.OneOfEachKind.Union(OnceWrong), PublicFiles.Scenarios)];
 
     [Theory]
     [MemberData(nameof(Seeds))]
@@ -63,11 +75,13 @@ public sealed partial class OneAccountLaws : DispatcherTest
         CheckLosses(json["metrics"]!, page);
         var random = new Random(seed);
         double[] moments = [.. page.Moments.Where(at => at < end).Append(end).Distinct().Order().Prepend(0)];
+        (double From, double To)[] spans =
+            [.. moments.Zip(moments.Skip(1)).Where(span => span.Second - span.First > LeastTicks * page.Tick)];
         for (int i = 0; i < Instants; i++)
         {
             // Between two changes, since most of some runs is idle.
-            int next = random.Next(1, moments.Length);
-            CheckInstant(StateAt(double.Lerp(moments[next - 1], moments[next], 0.37)), page);
+            (double from, double to) = spans[random.Next(spans.Length)];
+            CheckInstant(StateAt(double.Lerp(from, to, 0.37)), page);
         }
 
         RunResult result = new StoredReaders(archive, run, CancellationToken.None).Result(_ => { });

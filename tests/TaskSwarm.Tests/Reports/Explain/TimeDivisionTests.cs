@@ -2,6 +2,7 @@ using Shouldly;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Accounts;
 using TaskSwarm.Reports.Explain;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Tests.AllKinds;

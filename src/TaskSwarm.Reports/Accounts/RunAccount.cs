@@ -9,9 +9,9 @@ using TaskSwarm.Kernel.Peers;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
-using TaskSwarm.Reports.Accounts;
+using TaskSwarm.Reports.Explain;
 
-namespace TaskSwarm.Reports.Explain;
+namespace TaskSwarm.Reports.Accounts;
 
 /// <summary>
 /// What happened in a run, read once from its stored events and messages: the state and holder of each task, the work
