@@ -43,7 +43,7 @@ public sealed class ProgramTests : CommandLineTest
         json["messages"]!.GetValue<long>().ShouldBe(0);
         json["windows"]!.GetValue<long>().ShouldBe(2);
         json["tasks"]!.ToJsonString().ShouldBe(
-            """{"total":1,"done":1,"failed":0,"expired":0,"cancelled":0,"open":0}""");
+            """{"total":1,"done":1,"failed":0,"expired":0,"cancelled":0,"dropped":0,"open":0}""");
         json["metrics"]!["tasks.success.rate"]!.GetValue<double>().ShouldBe(1);
         json["run"]!.GetValue<string>().ShouldMatch("^[a-z0-9]{6}$");
         json["version"]!.GetValue<string>().ShouldStartWith("0.3.0");
