@@ -11,14 +11,22 @@ internal static class ActivityBars
 {
     public const string Transfer = "transfer";
 
+    /// <summary>The state of a leader whose role is on another agent's machine.</summary>
+    public const string TakenOver = "taken over";
+
     private const string Down = "down";
 
     /// <param name="plot">The kind's plot.</param>
     /// <param name="result">With the readers of its kind, which have read the whole run.</param>
     public static RunPlot AddTo(RunPlot plot, RunResult result)
     {
+        double end = result.SimulatedTime.Seconds;
         GanttBar[] transfers =
-            [.. result.Reader<IActivitySource>()?.Activities().Where(bar => bar.What == Transfer) ?? []];
+        [
+            .. from bar in result.Reader<IActivitySource>()?.Activities() ?? []
+               where bar.What == Transfer && bar.FromSeconds < end
+               select bar with { ToSeconds = Math.Min(bar.ToSeconds, end) },
+        ];
         GanttBar[] outages = [.. OutagesOf(result)];
         PlotPanel Complete(PlotPanel panel) => panel is GanttPanel { ShowsDurations: false } chart
             ? AddTo(chart, transfers, outages, result.AgentNames)
@@ -26,15 +34,31 @@ internal static class ActivityBars
         return plot with { Panels = [.. plot.Panels.Select(Complete)] };
     }
 
+    /// <summary>When other agents have held the roles of leaders: from a takeover to the role's next outage.</summary>
+    public static IEnumerable<(AgentId Role, AgentId Holder, SimTime From, SimTime Until)> Takeovers(
+        Outages outages, SimTime end) =>
+        from one in outages.All
+        where one.Outage.Successor is AgentId successor && successor != one.Agent && one.Outage.Until < end
+        let next = outages.Find(one.Agent).FirstOrDefault(outage => outage.From >= one.Outage.Until)
+        select (one.Agent, one.Outage.Successor!.Value, one.Outage.Until, SimTime.Min(next?.From ?? end, end));
+
     private static IEnumerable<GanttBar> OutagesOf(RunResult result)
     {
-        foreach ((AgentId agent, Outage outage) in result.Reader<FailureMetrics>()?.Outages.All ?? [])
+        SimTime end = result.SimulatedTime;
+        Outages outages = result.Reader<FailureMetrics>()?.Outages ?? new Outages();
+        foreach ((AgentId agent, Outage outage) in outages.All)
         {
-            var until = SimTime.Min(outage.Until, result.SimulatedTime);
+            var until = SimTime.Min(outage.Until, end);
             if (outage.Start is AgentCrashed && until > outage.From)
             {
                 yield return new GanttBar(agent.Index, outage.From.Seconds, until.Seconds, Down);
             }
+        }
+
+        foreach ((AgentId role, AgentId holder, SimTime from, SimTime until) in Takeovers(outages, end))
+        {
+            string label = $"role held by {result.AgentNames[holder.Index]}";
+            yield return new GanttBar(role.Index, from.Seconds, until.Seconds, TakenOver, label);
         }
     }
 

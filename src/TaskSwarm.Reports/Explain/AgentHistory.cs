@@ -14,7 +14,7 @@ namespace TaskSwarm.Reports.Explain;
 /// <summary>Explains what one agent did: its replies to calls, its awards, its work and its failures.</summary>
 internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent)
 {
-    private readonly SortedDictionary<int, TaskLife> _tasks = [];
+    private readonly Dictionary<int, TaskLife> _tasks = [];
     private readonly Timeline _timeline = new();
 
     /// <summary>Adds a task for which the agent was called, that it was awarded, or in whose team it is.</summary>
@@ -41,7 +41,7 @@ internal sealed class AgentHistory(RunFacts facts, RunTimes times, AgentId agent
 
     public Explanation Explain()
     {
-        AgentPart[] parts = [.. _tasks.Values.Select(AddPart)];
+        AgentPart[] parts = [.. _tasks.OrderBy(static task => task.Key).Select(task => AddPart(task.Value))];
         foreach (Outage outage in times.Outages.Find(agent))
         {
             _timeline.Add(outage.From, EntryKind.Failure, agent, outage.Describe(facts));

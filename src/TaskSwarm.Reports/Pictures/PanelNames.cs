@@ -24,7 +24,7 @@ internal static partial class PanelNames
     }
 
     private static bool IsMeant(PlotPanel panel, string name) =>
-        (name, panel) is ("map", MapPanel) or ("gantt", GanttPanel)
+        (name, panel) is ("map", MapPanel) or ("gantt", GanttPanel { ShowsDurations: false })
         || $"-{Of(panel)}-".Contains($"-{name}-", StringComparison.Ordinal);
 
     private static string NameFrom(string words) => Gaps().Replace(words.ToLowerInvariant(), "-").Trim('-');

@@ -7,6 +7,9 @@ internal sealed record PlotText(float Size)
 {
     public static readonly PlotText Title = new(20), Heading = new(16), Normal = new(14), Small = new(13);
 
+    /// <summary>The share of a shortened text's width that its end gets.</summary>
+    private const float EndShare = 0.4f;
+
     /// <summary>The height of a line.</summary>
     public float Height => Size + 3;
 
@@ -16,13 +19,24 @@ internal sealed record PlotText(float Size)
         return font.MeasureText(text);
     }
 
-    /// <summary>A text, with an ellipsis in place of what exceeds a width.</summary>
+    /// <summary>A text, with an ellipsis in place of what exceeds a width. Its end stays, since names often differ only
+    /// there.</summary>
     public string Fit(string text, float width)
     {
         using SKFont font = NewFont();
-        return font.MeasureText(text) <= width
-            ? text
-            : text[..font.BreakText(text, Math.Max(0, width - font.MeasureText("…")))].TrimEnd() + "…";
+        if (font.MeasureText(text) <= width)
+        {
+            return text;
+        }
+
+        string[] letters = [.. text.EnumerateRunes().Select(static letter => letter.ToString())];
+        string end = "…";
+        for (int i = letters.Length - 1; i >= 0 && font.MeasureText(end + letters[i]) <= EndShare * width; i--)
+        {
+            end = end.Insert(1, letters[i]);
+        }
+
+        return text[..font.BreakText(text, Math.Max(0, width - font.MeasureText(end)))].TrimEnd() + end;
     }
 
     /// <summary>Writes a line from its left end, at the middle of its height.</summary>

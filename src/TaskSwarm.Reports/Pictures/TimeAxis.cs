@@ -89,7 +89,11 @@ internal sealed class TimeAxis(double fromSeconds, double toSeconds)
             < 60 => @"hh\:mm\:ss",
             _ => @"hh\:mm",
         };
-        string LabelOf(SimTime at) => clock.Labels.TimeOfDayOf(at) is var time && (time > TimeSpan.Zero || step < 60)
+
+        // At the end of the axis, a date would reach beyond the picture.
+        const double LastShareForDate = 0.96;
+        string LabelOf(SimTime at) => clock.Labels.TimeOfDayOf(at) is var time
+            && (time > TimeSpan.Zero || step < 60 || (step < Day && ShareOf(at.Seconds) > LastShareForDate))
             ? time.ToString(format, CultureInfo.InvariantCulture)
             : clock.Labels.DayOf(at);
         return clock.Ticks(From * _unit.Seconds, To * _unit.Seconds, step)

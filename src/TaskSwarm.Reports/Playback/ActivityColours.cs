@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Reports.Accounts;
 using static TaskSwarm.Reports.Hues;
 
 namespace TaskSwarm.Reports.Playback;
@@ -63,6 +64,7 @@ internal sealed class ActivityColours
         new("failed check", Red, ActivityRole.Waste, ActivityPattern.Dotted),
         new("maintenance", Slate, ActivityRole.Pause, ActivityPattern.Hatched),
         new("down", Red, ActivityRole.Down, ActivityPattern.Hatched),
+        new(ActivityBars.TakenOver, Silver, ActivityRole.Pause, ActivityPattern.Dotted),
         new(Closed, ("#e1e4e9", "#0c0e11"), ActivityRole.Closed),
     ];
 

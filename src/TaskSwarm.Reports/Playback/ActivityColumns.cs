@@ -4,6 +4,7 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Accounts;
 
 namespace TaskSwarm.Reports.Playback;
 
@@ -42,8 +43,8 @@ internal sealed class ActivityColumns(PlaybackBuilder run, GanttBar[] described)
         bars = Array.ConvertAll(bars, FitToLostWork);
         WriteBars("bar", bars, "kind");
         file.Add("bar.activity", ActivitiesOf(bars));
-        IEnumerable<WorkBar> states = States().Concat(ClosedShifts(now).Take(limit)).Where(s => s.To > s.From)
-            .OrderBy(s => s.Agent).ThenBy(s => s.From);
+        IEnumerable<WorkBar> states = States().Concat(ClosedShifts(now).Take(limit)).Concat(Takeovers(now))
+            .Where(s => s.To > s.From).OrderBy(s => s.Agent).ThenBy(s => s.From);
         WriteBars("state", BarMerger.Merge([.. states], now, limit), "activity");
         file.Add("activity.looks", JsonSerializer.SerializeToUtf8Bytes(_colours.All.Select(look => new
         {
@@ -115,6 +116,10 @@ internal sealed class ActivityColumns(PlaybackBuilder run, GanttBar[] described)
         from time in run.Simulation.Facts?.Absences(new AgentId(agent), SimTime.Zero, now) ?? []
         where time.Use == TimeUse.Shift && time.From < SimTime.Min(time.Until, now)
         select new WorkBar(agent, time.From, SimTime.Min(time.Until, now), -1, NumberOf(ActivityColours.Closed));
+
+    private IEnumerable<WorkBar> Takeovers(SimTime now) =>
+        from held in ActivityBars.Takeovers(run.Account.Outages, now)
+        select new WorkBar(held.Role.Index, held.From, held.Until, -1, NumberOf(ActivityBars.TakenOver));
 
     private byte NumberOf(string activity) => Numbers[_colours.Of(activity)];
 

@@ -36,7 +36,7 @@ internal sealed class MessageMatcher(NetworkModel network, MessageFates fates)
         {
             Bid = record.Message is Propose bid and not ProposeOffer { Offer: not null } ? (float)bid.Cost : float.NaN,
         };
-        _open.GetOrAdd(key, static _ => []).Add(message);
+        _open.GetOrAdd(key, static _ => new List<MatchedMessage>(1)).Add(message);
         return message;
     }
 
@@ -44,15 +44,19 @@ internal sealed class MessageMatcher(NetworkModel network, MessageFates fates)
     public MatchedMessage? Receive(in MessageRecord record)
     {
         var key = Key.Of(record);
-        SimTime at = record.Time;
-        List<MatchedMessage>? sent = _open.GetValueOrDefault(key);
+        if (!_open.TryGetValue(key, out List<MatchedMessage>? sent) || IndexOfArrival(sent, record.Time) is not int i)
+        {
+            return null;
+        }
 
-        // What a peer tells itself arrives at once.
-        bool CanHaveArrived(MatchedMessage one) => one.From == one.To || one.Sent + network.Lookahead <= at;
-        MatchedMessage? message = sent?.Count > 1 ? sent.Find(one => CanHaveArrived(one) && !IsLost(one, at)) : null;
-        message ??= sent?.FindLast(CanHaveArrived);
-        message?.Received = at;
-        Forget(key, m => ReferenceEquals(m, message));
+        MatchedMessage message = sent[i];
+        message.Received = record.Time;
+        sent.RemoveAt(i);
+        if (sent.Count == 0)
+        {
+            _open.Remove(key);
+        }
+
         return message;
     }
 
@@ -75,6 +79,28 @@ internal sealed class MessageMatcher(NetworkModel network, MessageFates fates)
     public IEnumerable<MatchedMessage> OnTheirWay(SimTime now) => InOrder(message => !IsLost(message, now));
 
     public void Clear() => _open.Clear();
+
+    private int? IndexOfArrival(List<MatchedMessage> sent, SimTime at)
+    {
+        int? last = null;
+        for (int i = 0; i < sent.Count; i++)
+        {
+            // What a peer tells itself arrives at once.
+            if (sent[i].From != sent[i].To && sent[i].Sent + network.Lookahead > at)
+            {
+                continue;
+            }
+
+            if (sent.Count == 1 || !IsLost(sent[i], at))
+            {
+                return i;
+            }
+
+            last = i;
+        }
+
+        return last;
+    }
 
     /// <summary>A message to an agent that is down still arrives if the agent is up again in time.</summary>
     private bool IsLost(MatchedMessage message, SimTime now) =>

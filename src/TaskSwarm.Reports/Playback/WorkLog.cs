@@ -99,16 +99,25 @@ internal sealed class WorkLog(RunAccount account)
             // Bars come by their ends, so the stated ones that begin before an end only become more.
             var ahead = new Queue<WorkBar>(stated[own.Key].OrderBy(bar => bar.From));
             SimTime statedUntil = SimTime.Zero;
+            bool isOfNoTask = false;
             foreach (WorkBar bar in own.OrderBy(bar => bar.To))
             {
                 while (ahead.TryPeek(out WorkBar next) && next.From < bar.To)
                 {
                     statedUntil = SimTime.Max(statedUntil, ahead.Dequeue().To);
+                    isOfNoTask = next is { Task: < 0, Kind: 0 };
                 }
 
                 if (statedUntil <= bar.From)
                 {
                     yield return bar;
+                }
+                else if (isOfNoTask && statedUntil < bar.To
+                    && account.Outages.Within(new AgentId(bar.Agent), bar.To, bar.To)?.From == bar.To)
+                {
+                    // An engine states its work on all tasks from time to time, and loses the last piece in a crash.
+                    yield return bar with { From = statedUntil, Task = -1 };
+                    statedUntil = bar.To;
                 }
             }
         }

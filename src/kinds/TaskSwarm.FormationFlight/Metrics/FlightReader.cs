@@ -204,7 +204,7 @@ internal sealed class FlightReader(FlightPlan plan, IReadOnlyList<Fault> faults)
                 break;
             case LeadershipTaken taken:
                 _leaders++;
-                _moments.Add(new Moment(record.Time.Seconds, taken.Term == 1 ? "leads" : "new leader"));
+                _moments.Add(new Moment(record.Time.Seconds, taken.Term == 1 ? "first leader" : "new leader"));
                 break;
             case DronesCollided:
                 _collisions++;

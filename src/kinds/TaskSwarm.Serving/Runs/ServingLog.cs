@@ -29,6 +29,12 @@ internal sealed class ServingLog(ServingPlan plan, string title)
     private readonly List<InstanceRecord> _instances = [.. plan.Instances.Select(_ => new InstanceRecord())];
     private readonly List<Moment> _failures = [];
     private readonly List<InstanceSpan> _spans = [];
+
+    /// <summary>When each instance began the requests that it still has.</summary>
+    private readonly SortedDictionary<(int Instance, int Request), SimTime> _starts = [];
+
+    /// <summary>The work on dropped requests, for pictures: a crash keeps an engine from stating all of it.</summary>
+    private readonly List<InstanceSpan> _dropped = [];
     private readonly RequestsInEngines _requests = new(plan);
 
     /// <summary>What work drew more before a fork than after it. Work is reported late, so it is settled last.
@@ -78,11 +84,20 @@ internal sealed class ServingLog(ServingPlan plan, string title)
                 _laterTurns += plan.IsLaterTurn(announced.Task.Number) ? 1 : 0;
                 _open[announced.Task.Number] = announced.Release;
                 break;
+            case TaskStarted started:
+                _starts[(agent, started.Task.Number)] = record.Time;
+                break;
             case RequestAnswered answer:
+                _starts.Remove((agent, answer.Task.Number));
                 Count(agent, answer);
                 break;
             case RequestDropped dropped:
                 Bill(agent, dropped.Input, dropped.Cached, dropped.Output);
+                if (_starts.Remove((agent, dropped.Task.Number), out SimTime start))
+                {
+                    _dropped.Add(new InstanceSpan(agent, start, record.Time, IsLoading: false));
+                }
+
                 break;
             case TaskCompleted done:
                 Complete(done);
@@ -142,9 +157,9 @@ internal sealed class ServingLog(ServingPlan plan, string title)
     }
 
     public RunPlot Plot(IReadOnlyList<string> agentNames) =>
-        ServingPicture.Of(title, plan, _answered, [.. Stays()], _spans, _failures, _last);
+        ServingPicture.Of(title, plan, _answered, [.. Stays()], [.. _spans, .. _dropped], _failures, _last);
 
-    public IEnumerable<GanttBar> Activities() => ServingPicture.Bars(plan, _spans, _last);
+    public IEnumerable<GanttBar> Activities() => ServingPicture.Bars(plan, [.. _spans, .. _dropped], _last);
 
     /// <summary>From when until when each request was in the system, also if it got no answer.</summary>
     private IEnumerable<(SimTime From, SimTime Until)> Stays() =>

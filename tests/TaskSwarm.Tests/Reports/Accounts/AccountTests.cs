@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Shouldly;
 using TaskSwarm.App.Runs;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Reports.Pictures;
 using TaskSwarm.Tests.Hosting;
 using TaskSwarm.Tests.Kinds.Logistics;
 using TaskSwarm.Tests.Reports.Playback;
@@ -129,6 +130,50 @@ public sealed class AccountTests : DispatcherTest
             """);
 
         RunPicture.Of(run.Result).Plot.Panels.OfType<SeriesPanel>().First().Series[0].Values.Max().ShouldBe(3);
+    }
+
+    /// <summary>The request arrives within a second, and its 900 tokens take far longer than until the crash.</summary>
+    [Fact]
+    public void An_instance_works_until_its_crash_although_it_cannot_state_the_last_second()
+    {
+        LiveHistory run = Live("""
+            taskswarm: 1
+            kind: serving
+            name: cut-short
+            duration: 1min
+            models: [{ name: llama, architecture: Llama-3.1-8B }]
+            instances: [{ name: gpu, model: llama, accelerator: L40S }]
+            requests: [{ name: q, arrivals: { every: 100ms, count: 1, prompt: 50, output: 900, spread: 0 } }]
+            faults: [{ at: 4.9s, crash: gpu, permanent: true }]
+            """);
+
+        new PageData(PlaybackReader.Of(run)).ActivityAt("gpu", 4.89).ShouldBe("working");
+        BarsOf(run.Result, "llama").ShouldHaveSingleItem().ToSeconds.ShouldBe(4.9, tolerance: 1e-6);
+    }
+
+    [Fact]
+    public void A_plot_ends_a_transfer_with_the_run() =>
+        BarsOf(Live(Transfer.Replace("duration: 1h", "duration: 50s", StringComparison.Ordinal)).Result, "transfer")
+            .ShouldHaveSingleItem().ToSeconds.ShouldBe(50, tolerance: 0.1);
+
+    [Fact]
+    public void A_leader_that_is_lost_for_good_is_drawn_as_down_and_then_as_taken_over()
+    {
+        RunResult result = Live($"{Transfer}\nfaults: [{{ at: 20s, crash: dispatcher, permanent: true }}]").Result;
+
+        GanttBar down = BarsOf(result, "down").ShouldHaveSingleItem();
+        GanttBar held = BarsOf(result, "taken over").ShouldHaveSingleItem();
+        (down.FromSeconds, held.Row, held.FromSeconds, held.ToSeconds)
+            .ShouldBe((20, down.Row, down.ToSeconds, result.SimulatedTime.Seconds));
+    }
+
+    [Fact]
+    public void Long_names_that_differ_at_their_ends_are_shortened_to_different_labels()
+    {
+        string[] labels = [.. "12".Select(end => PlotText.Normal.Fit($"inspect-the-main-cooling-pump-{end}", 120))];
+
+        labels.ShouldBeUnique();
+        labels.ShouldAllBe(label => PlotText.Normal.WidthOf(label) <= 120);
     }
 
     [Theory]
