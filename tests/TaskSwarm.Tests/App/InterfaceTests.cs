@@ -190,13 +190,15 @@ public sealed partial class InterfaceTests : CommandLineTest
             """);
         const string Faults = "faults=[{ at: 1min, crash: anna, repair: 1h }, { at: 1min, slow: cleo, factor: 0.5 }, "
             + "{ at: 1min, cut: { between: [ben], and: [dispatcher] }, for: 9min }]";
+        Json("run", Shipped.Catalog, WorkingCopy.PathOf("scenarios/formation-flight/v-formation.yaml"));
+        string[] ofFlight = [.. Fields("replay --at", Json("replay", Shipped.Catalog, "last", "--at", "90s"))];
         Json("run", Shipped.Catalog, file, "--set", Faults);
         IEnumerable<string> Storms(params string[] words) => Fields("stress --storms", JsonNode.Parse(
             Output(Shipped.Catalog, ["stress", file, "--storms", "8", "--format", "json", .. words])));
 
         ShouldBeListed(
             [
-                .. Fields("replay --at", Json("replay", Shipped.Catalog, "last", "--at", "5min")),
+                .. Fields("replay --at", Json("replay", Shipped.Catalog, "last", "--at", "5min")), .. ofFlight,
                 .. Storms().Concat(Storms("--set", "allocation.maxReannouncements=0"))
                     .Where(line => !line.EndsWith(Null, StringComparison.Ordinal)),
             ]);
