@@ -30,6 +30,8 @@ public sealed class ReplayLaws : DispatcherTest
         CheckAttempts(events);
         HashSet<string?> dropped =
             [.. Rows("tasks").Where(row => (string)row["state"]! == "dropped").Select(r => (string?)r["task_name"])];
+        HashSet<ExportedLine> results =
+            [.. events.Where(e => e.Name == "TaskCompleted" && !dropped.Contains(e.Task)).DistinctBy(e => e.Task)];
         var random = new Random(seed);
         for (int i = 0; i < Instants; i++)
         {
@@ -43,13 +45,14 @@ public sealed class ReplayLaws : DispatcherTest
             ExportedLine[] past = [.. events.TakeWhile(e => e.Time <= at)];
             CheckAgents(state, past);
             CheckFaults(state, [.. past.Where(e => e.IsFault && at < e.Seconds("until_s"))]);
-            CheckTasks(state, [.. events.Where(e => CountsFrom(e, dropped) <= at)], dropped);
+            CheckTasks(state, [.. events.Where(e => CountsFrom(e, results) <= at)], dropped);
         }
     }
 
-    /// <summary>A task is done when its work ends, which its leader may hear later.</summary>
-    private static double CountsFrom(ExportedLine e, HashSet<string?> dropped) =>
-        e.Name == "TaskCompleted" && !dropped.Contains(e.Task) ? Math.Min(e.Time, e.Seconds("completed_at_s")) : e.Time;
+    /// <summary>A task is done when its work ends, which its leader may hear later. Of several results, the
+    /// first that a leader hears counts.</summary>
+    private static double CountsFrom(ExportedLine e, HashSet<ExportedLine> results) =>
+        results.Contains(e) ? Math.Min(e.Time, e.Seconds("completed_at_s")) : e.Time;
 
     private static void CheckAgents(JsonNode state, ExportedLine[] past)
     {
