@@ -118,7 +118,9 @@ public sealed class ScenarioTests(ScenarioTests.Databases databases) : IClassFix
         JsonObject json = ended.Json;
         json["outcome"]!.GetValue<string>().ShouldBe("completed");
         JsonNode tasks = json["tasks"]!;
-        tasks["done"]!.GetValue<int>().ShouldBe(tasks["total"]!.GetValue<int>(), ended.Output);
+
+        // A formation that loses a drone drops a slot.
+        ((int)tasks["done"]! + (int)tasks["dropped"]!).ShouldBe((int)tasks["total"]!, ended.Output);
         json["violations"]!.AsArray().ShouldBeEmpty();
         JsonNode metrics = json["metrics"]!;
         double failures = metrics["failures.total"]!.GetValue<double>();
