@@ -34,7 +34,8 @@ public sealed class OwnProtocolLaws
     {
         PeerStrategies.FlawOf(StrategyOf<KeepsPeer>())
             .ShouldBe("KeepsPeer.Kept keeps a Peer, which is valid for one call");
-        PeerStrategies.FlawOf(StrategyOf<KeepsRandom>())!.ShouldMatch("^KeepsRandom.Kept has .* use peer.Random .*$");
+        PeerStrategies.FlawOf(StrategyOf<KeepsRandom>())!
+            .ShouldMatch("^KeepsRandom.Kept has .* use peer.Random for random numbers$");
     }
 
     [Theory]
