@@ -5,8 +5,11 @@ namespace TaskSwarm.Benchmarks.Growth;
 /// <summary>Runs a command of the built program where its time and memory do not matter, so without GNU time.</summary>
 internal static class ProgramCall
 {
+    /// <summary>Real time after which a command counts as hanging.</summary>
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(20);
+
     /// <summary>What the command prints on its standard output.</summary>
-    /// <exception cref="InvalidOperationException">The command has failed; the message has its errors.</exception>
+    /// <exception cref="InvalidOperationException">The command has failed, or exceeded the time limit.</exception>
     public static string Run(params string[] arguments)
     {
         using Process process = Process.Start(new ProcessStartInfo("dotnet", [MeasuredRun.BuiltProgram, .. arguments])
@@ -15,10 +18,16 @@ internal static class ProgramCall
             RedirectStandardError = true,
         })!;
         Task<string> errors = process.StandardError.ReadToEndAsync();
-        string output = process.StandardOutput.ReadToEnd();
-        process.WaitForExit();
+        Task<string> output = process.StandardOutput.ReadToEndAsync();
+        string command = $"taskswarm {string.Join(' ', arguments)}";
+        if (!process.WaitForExit(Limit))
+        {
+            process.Kill(entireProcessTree: true);
+            throw new InvalidOperationException($"{command}: stopped after {Limit.Minutes} minutes");
+        }
+
         return process.ExitCode == 0
-            ? output
-            : throw new InvalidOperationException($"taskswarm {string.Join(' ', arguments)}: {errors.Result.Trim()}");
+            ? output.Result
+            : throw new InvalidOperationException($"{command}: {errors.Result.Trim()}");
     }
 }
