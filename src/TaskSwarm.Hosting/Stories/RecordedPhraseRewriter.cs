@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.Hosting.Stories;
@@ -23,10 +24,11 @@ internal static partial class RecordedPhraseRewriter
 
     // That a crash is in the scenario tells the reader nothing, so that cause is dropped.
     [GeneratedRegex(
-        "(?:^" + Reason.ScriptedCrash + @"; )?(?<count>[0-9]+) restarts within (?<span>\S+) are the bound")]
+        "(?:^" + Reason.ScriptedCrash + @"; )?(?<count>[0-9]+) restarts within (?<span>\S+)"
+        + CrashCauses.RestartLimitEnd)]
     private static partial Regex RestartLimit();
 
-    [GeneratedRegex(@"^its holder (\S+) is down$")]
+    [GeneratedRegex("^" + CrashCauses.HolderDownStart + @"(\S+)" + CrashCauses.HolderDownEnd + "$")]
     private static partial Regex HolderDown();
 
     [GeneratedRegex("has the ([0-9]+) tasks that it may do")]

@@ -104,7 +104,7 @@ internal readonly struct LeaderJournal(RegionCore region, AgentCell role)
         }
 
         var since = SimTime.Min(region.World.DownSince(role.Holder), now);
-        return StepDown(now, $"its holder {region.Run.Agents.NameOf(role.Holder)} is down", since);
+        return StepDown(now, CrashCauses.HolderDown(region.Run.Agents.NameOf(role.Holder)), since);
     }
 
     public AgentCrash? StepDown(SimTime now, string cause, SimTime missedSince)

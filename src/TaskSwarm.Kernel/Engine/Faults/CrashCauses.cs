@@ -8,7 +8,14 @@ internal static class CrashCauses
 {
     public const string Random = "random failure";
 
-    private const string RestartLimitEnd = " are the bound";
+    public const string RestartLimitEnd = " are the bound";
+
+    public const string HolderDownStart = "its holder ";
+
+    public const string HolderDownEnd = " is down";
+
+    /// <summary>The cause for a leader whose role has moved to an agent that is now down.</summary>
+    public static string HolderDown(string holder) => HolderDownStart + holder + HolderDownEnd;
 
     public static string SquadRestart(string squad) => $"squad {squad} restarts";
 

@@ -94,7 +94,7 @@ public sealed partial class AgentCell
         if (Holder != Id && !succession.IsUp(Holder))
         {
             var since = SimTime.Min(region.World.DownSince(Holder), now);
-            string cause = $"its holder {region.Run.Agents.NameOf(Holder)} is down";
+            string cause = CrashCauses.HolderDown(region.Run.Agents.NameOf(Holder));
             return Vacate(region, now, cause, since, SimTime.Max(soon, since + timeout));
         }
 
