@@ -25,9 +25,12 @@ internal sealed class CallGroups(ContractNetOptions options, IInitiatorHost host
     /// <summary>The next group of agents to call: the directory's best among those not yet called. If the directory
     /// finds too few, other participants, such as unregistered ones, fill the group, so that every agent is called
     /// eventually.</summary>
-    public List<AgentId> Next(AgentContext context, OpenTask open)
+    /// <param name="context">The initiator's context.</param>
+    /// <param name="open">The task.</param>
+    /// <param name="number">How many groups have been called before. Each is twice as large as the last.</param>
+    public List<AgentId> Next(AgentContext context, OpenTask open, int number)
     {
-        long size = (long)options.Directory!.First << Math.Min(open.Groups, MaxDoublings);
+        long size = (long)options.Directory!.First << Math.Min(number, MaxDoublings);
         int count = (int)Math.Min(size, int.MaxValue);
         bool IsWanted(AgentId agent) => !open.Asked.Contains(agent) && host.MayCall(context, open.Task, agent);
         bool IsNearAndWanted(AgentId agent) => IsNear(context, agent) && IsWanted(agent);
@@ -50,7 +53,7 @@ internal sealed class CallGroups(ContractNetOptions options, IInitiatorHost host
             open.Asked.UnionWith(group);
         }
 
-        if (open.Groups == 0 && query.Favoured is not null)
+        if (number == 0 && query.Favoured is not null)
         {
             group.AddRange(query.Favoured.Distinct().Where(a => IsWanted(a) && !peers.IsSuspected(a)).Take(count));
             open.Asked.UnionWith(group);

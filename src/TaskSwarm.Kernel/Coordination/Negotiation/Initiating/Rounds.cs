@@ -119,7 +119,8 @@ internal sealed class Rounds(
         open.Groups = 0;
         open.Keeper = AgentId.None;
         window?.Begin(open, context.Now);
-        return CallGroup(context, open, groups?.Next(context, open) ?? host.ParticipantsFor(context, open.Task));
+        IReadOnlyList<AgentId> first = groups?.Next(context, open, 0) ?? host.ParticipantsFor(context, open.Task);
+        return CallGroup(context, open, first);
     }
 
     /// <summary>Postpones a task that no agent takes, or closes it as failed if no retry is left.</summary>
@@ -467,25 +468,6 @@ internal sealed class Rounds(
         return Ask(context, open, open.Called, double.PositiveInfinity);
     }
 
-    /// <summary>The next, larger group of agents; null if all that may do the task have been called.</summary>
-    private List<AgentId>? NextGroup(AgentContext context, OpenTask open)
-    {
-        if (groups is null)
-        {
-            return null;
-        }
-
-        open.Groups++;
-        if (groups.Next(context, open) is { Count: > 0 } group)
-        {
-            return group;
-        }
-
-        // Only a group that is called counts. Otherwise a repeated call would never advance the iteration.
-        open.Groups--;
-        return null;
-    }
-
     private Outcome? DecideAlone(AgentContext context, OpenTask open)
     {
         Bid[] valid = EndRound(context, open);
@@ -504,8 +486,9 @@ internal sealed class Rounds(
 
     private Outcome? CallMoreOrRetry(AgentContext context, OpenTask open, bool hasBids)
     {
-        if (NextGroup(context, open) is { } group)
+        if (groups?.Next(context, open, open.Groups + 1) is { Count: > 0 } group)
         {
+            open.Groups++;
             return CallGroup(context, open, group);
         }
 
