@@ -25,10 +25,10 @@ internal sealed class PlacementLog
         NodeAgents AgentsOf(NodeRegions node)
         {
             HashSet<int> regions = [.. node.Regions];
-            int[] agents = [.. run.Agents.Ids.Where(agent => regions.Contains(run.Agents.RegionOf(agent)))
-                .Select(static agent => agent.Index)];
+            IEnumerable<int> agents = run.Agents.Ids.Where(agent => regions.Contains(run.Agents.RegionOf(agent)))
+                .Select(static agent => agent.Index);
             string address = ClusterMember.At(Akka.Actor.Address.Parse(node.Node));
-            return new NodeAgents(address, agents.Length, run.Agents.Count > MaxListedAgents ? [] : [.. agents]);
+            return new NodeAgents(address, agents.Count(), run.Agents.Count > MaxListedAgents ? [] : [.. agents]);
         }
 
         _placements.RemoveAll(placement => placement.From >= run.Now);
