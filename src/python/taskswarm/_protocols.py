@@ -141,7 +141,10 @@ class Protocol:
                     warnings.warn(warning, TaskSwarmWarning, stacklevel=2)
 
     def on_tasks(self, peer: Peer) -> None:
-        """Called first, and then whenever a task has appeared, changed hands, begun or ended."""
+        """Called first, and then whenever a task has appeared, changed hands, begun or ended.
+
+        For an idle drone, it is also called with each heartbeat while tasks are open.
+        """
 
     def on_message(self, peer: Peer, sender: str, message: Any) -> None:
         """Handles a message of another peer's protocol."""

@@ -24,7 +24,8 @@ public abstract class PeerProtocol : IStrategyPart
     /// </summary>
     public virtual bool AnnouncesTasks => false;
 
-    /// <summary>Called at the start, and then whenever a task has appeared, changed holders, begun or ended.</summary>
+    /// <summary>Called at the start, and then whenever a task has appeared, changed holders, begun or ended. For an
+    /// idle drone, it is also called with each heartbeat while tasks are open.</summary>
     public virtual void OnTasks(Peer peer)
     {
     }

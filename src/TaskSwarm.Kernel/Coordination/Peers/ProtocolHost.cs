@@ -51,7 +51,17 @@ internal sealed class ProtocolHost : IStrategyPart
 
     public SimTime WakeAt { get; set; } = SimTime.Never;
 
-    public void NoteHeartbeat() => _isHeartbeatDue = true;
+    public void NoteHeartbeat()
+    {
+        _isHeartbeatDue = true;
+
+        // A drone can bid for a leg's tasks only once it has reached that leg, and that changes none of them. A
+        // protocol that only reacts to changes would leave it idle for ever.
+        if (_work.Board.Plan.IsMission && _work.IsIdle && _work.Board.Vacancies.Any())
+        {
+            _changesSeen = -1;
+        }
+    }
 
     /// <summary>
     /// Buffers a message, so that all messages that arrive at the same instant are delivered together.

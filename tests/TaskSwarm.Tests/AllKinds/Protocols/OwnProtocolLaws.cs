@@ -29,6 +29,29 @@ public sealed class OwnProtocolLaws
     public void Peers_that_take_drop_and_reorder_tasks_at_random_do_them_all(string family) =>
         ShouldDoAll<Fickle>(family);
 
+    /// <summary>No task changes between the end of the first visit and the drone's start of the second.</summary>
+    [Fact]
+    [Trait("Category", "Long")]
+    public void A_protocol_that_only_reacts_to_tasks_goes_on_with_a_second_visit()
+    {
+        const string Mission = """
+            taskswarm: 1
+            kind: formation-flight
+            name: twice
+            duration: 5min
+            allocation: { initiator: peers, strategy: own, heartbeat: 5s }
+            drones: { start: { pads: [[0, 0, 0], [0, 6, 0]] } }
+            control: { tick: 100ms }
+            mission:
+              legs: [{ visit: [{ at: [30, 0, 20] }] }, { visit: [{ at: [30, 30, 20] }] }]
+            """;
+
+        RunResult run = SequentialHost.Run(
+            LoaderWith<Hasty>().LoadText("twice.yaml", Mission, ScenarioOverrides.None).Simulation!);
+
+        run.Ledger.Tasks.Select(task => task.State).ShouldBe([TaskState.Done, TaskState.Done]);
+    }
+
     [Fact]
     public void A_field_that_cannot_be_stored_is_named_with_a_remedy()
     {
@@ -62,12 +85,15 @@ public sealed class OwnProtocolLaws
     private static Strategy StrategyOf<T>()
         where T : PeerProtocol, new() => PeerStrategies.Of<T>("own", "of a test");
 
+    private static ScenarioLoader LoaderWith<T>()
+        where T : PeerProtocol, new() =>
+        new(Shipped.Kinds, new StrategyCatalog([.. Shipped.Strategies.All, StrategyOf<T>()]));
+
     /// <summary>Scenarios with teams are refused.</summary>
     private static void ShouldDoAll<T>(string family)
         where T : PeerProtocol, new()
     {
-        var strategies = new StrategyCatalog([.. Shipped.Strategies.All, StrategyOf<T>()]);
-        var loader = new ScenarioLoader(Shipped.Kinds, strategies);
+        ScenarioLoader loader = LoaderWith<T>();
         var overrides = new ScenarioOverrides { Set = ["allocation={ strategy: own, heartbeat: 5s }"] };
         Simulation[] simulations =
         [
