@@ -84,11 +84,19 @@ internal sealed class FailureOutcomes(RunMetadata facts, StoryScope scope)
         }
 
         List<PassageLine> lines = [];
+        HashSet<(AgentId, TaskLife)> told = [];
         foreach (Failure failure in struck.Distinct().OrderBy(failure => failure.At))
         {
-            if (!_open[failure.Agent].Any(task => FailuresOf(task, failure.Agent).Contains(failure))
-                && _ended.Remove(failure, out List<TaskLife>? ended) && IsInScope(failure, ended, now))
+            if (_open[failure.Agent].Any(task => FailuresOf(task, failure.Agent).Contains(failure))
+                || !_ended.Remove(failure, out List<TaskLife>? ended) || !IsInScope(failure, ended, now))
             {
+                continue;
+            }
+
+            // If an agent has failed with the same tasks several times, its first failure stands for all.
+            if (!ended.TrueForAll(task => told.Contains((failure.Agent, task))))
+            {
+                told.UnionWith(ended.Select(task => (failure.Agent, task)));
                 lines.Add(new PassageLine(now, TextOf(failure, [.. ended.OrderBy(EndOf)], now)));
             }
         }

@@ -51,6 +51,16 @@ public sealed class ReplayStoryTests : TwoRobotsTest
     }
 
     [Fact]
+    public void Repeated_crashes_with_one_task_are_closed_once()
+    {
+        Run("--set", "faults=[{ at: 30s, crash: anna }, { at: 40s, crash: anna }, { at: 50s, crash: anna }]");
+
+        Do("replay", "last", "--story").Split('\n')
+            .Where(line => line.Contains("has done pump", StringComparison.Ordinal))
+            .ShouldHaveSingleItem().ShouldEndWith("after anna crashed at 30 s");
+    }
+
+    [Fact]
     public void A_failure_whose_task_stays_undone_is_closed_at_the_end_of_the_run()
     {
         Run("--set", "duration=100s");
