@@ -101,7 +101,6 @@ internal static class RunSummary
         string task = SummaryFacts.TaskWord(report.Result);
         TaskLedger ledger = report.Result.Ledger;
         string reason = simulation.Vocabulary.EndReason(report.Result.EndReason, ledger.IsAllDone);
-        bool isOutOfTime = report.Result.EndReason.StartsWith("end of the simulated time", StringComparison.Ordinal);
         string late = SummaryFacts.Late(report.Result);
         var clock = SimTimeFormatter.Of(simulation);
         string lack = shortfall.IsNone ? "" : RecordedTextRewriter.Times(shortfall.TextWith(task), clock);
@@ -117,7 +116,7 @@ internal static class RunSummary
         WriteWarnings(screen, shortfall.Findings, shortfall.FindingCount, "other findings");
         foreach (UndoneTasks undone in shortfall.Undone.Take(MaxListed))
         {
-            screen.Line(LineOf(undone, task, isOutOfTime, clock), Ink.Plain, Indent);
+            screen.Line(LineOf(undone, task, report.Result, clock), Ink.Plain, Indent);
         }
 
         screen.Rest(shortfall.Undone.Count - MaxListed, "other reasons");
@@ -126,8 +125,8 @@ internal static class RunSummary
         WriteWarnings(screen, delays, delays.Length, "other delays");
         if (isShort || (late.Length > 0 && outcome == "completed"))
         {
-            bool isCutOff =
-                isOutOfTime && shortfall.Undone.Any(u => u.Why.State is TaskState.Awarded or TaskState.Started);
+            bool isCutOff = IsOutOfTime(report.Result)
+                && shortfall.Undone.Any(u => u.Why.State is TaskState.Awarded or TaskState.Started);
             string remedy = isCutOff ? " (run --duration TIME allows more)" : "";
             screen.Line($"The run ended: {reason}{remedy}", Ink.Faint, Indent);
         }
@@ -179,11 +178,28 @@ internal static class RunSummary
         screen.Rest(count - MaxListed, rest);
     }
 
-    private static string LineOf(UndoneTasks undone, string task, bool isOutOfTime, SimTimeFormatter clock)
+    private static bool IsLeaderLost(RunResult result) =>
+        result.EndReason.EndsWith(RunStopReasonTracker.LeaderLostEnd, StringComparison.Ordinal);
+
+    /// <summary>Whether more time could have helped. Without a leader, a run only idles until its end.</summary>
+    private static bool IsOutOfTime(RunResult result) =>
+        result.EndReason.StartsWith(RunStopReasonTracker.OutOfTime, StringComparison.Ordinal) && !IsLeaderLost(result);
+
+    /// <summary>The reason of a task that an agent still held, if the way in which the run ended explains it.</summary>
+    private static string? ReasonByEnd(UndoneReason reason, RunResult result)
     {
-        string reason = isOutOfTime && ReasonRewriter.OutOfTime(undone.Why) is string cutOff
-            ? cutOff
-            : RecordedTextRewriter.Times(undone.Reason, clock);
+        if (IsLeaderLost(result))
+        {
+            return ReasonRewriter.WithoutLeader(reason);
+        }
+
+        return IsOutOfTime(result) ? ReasonRewriter.OutOfTime(reason) : null;
+    }
+
+    private static string LineOf(UndoneTasks undone, string task, RunResult result, SimTimeFormatter clock)
+    {
+        string reason = ReasonByEnd(undone.Why, result)
+            ?? RecordedTextRewriter.Times(ReasonRewriter.Outcome(undone.Why, clock), clock);
         string names = Some([.. undone.Tasks.Select(t => t.Name)]);
         return undone.Tasks.Count == 1
             ? $"{names}: {reason}"

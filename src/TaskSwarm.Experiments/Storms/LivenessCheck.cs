@@ -1,4 +1,5 @@
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Hosting.Stories;
 using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Peers;
@@ -28,7 +29,7 @@ internal sealed class LivenessCheck(StormRun calm, StormRun run, SimTime due)
         from undone in Shortfall.Of(run.Ended).Undone
         from task in undone.Tasks
         where IsDemanded(task) && InputsOf(task.Id).All(static input => input.State == TaskState.Done)
-        select Judge(task, undone.Reason);
+        select Judge(task, ReasonRewriter.Outcome(undone.Why, SimTimeFormatter.Of(run.Simulation)));
 
     /// <summary>The tasks that are undone only because of the storm, whatever the verdict on them.</summary>
     public TaskId[] Undone() =>

@@ -38,6 +38,7 @@ internal static class ReasonRewriter
 
         // These have no code: agents record the text, which is part of the digest.
         [Reason.DeadlinePassed] = new(Expired),
+        [Reason.NoRetriesLeft] = new("no retry is left"),
         [Reason.LoadMissing] = new("did not find the load", IsOfHolder: true),
         ["it failed its check"] = new("the work failed its check"),
         ["it fits into no route"] = new("no route has room"),
@@ -92,6 +93,19 @@ internal static class ReasonRewriter
             _ => detail,
         };
     }
+
+    /// <summary>As <see cref="Undone"/>, and says so if the task has failed.</summary>
+    public static string Outcome(UndoneReason reason, SimTimeFormatter clock) =>
+        (reason.State == TaskState.Failed ? "failed, " : "") + Undone(reason, clock);
+
+    /// <summary>Why a task that an agent held is not done after its leader was lost for good; null for other tasks.
+    /// </summary>
+    public static string? WithoutLeader(UndoneReason reason) => reason.State switch
+    {
+        TaskState.Started => "begun, but no leader is left to receive a report",
+        TaskState.Awarded => "assigned but not begun, and no leader is left",
+        _ => null,
+    };
 
     /// <summary>Why a task that an agent held is not done when the run's time is over; null for other tasks.</summary>
     public static string? OutOfTime(UndoneReason reason) => reason switch

@@ -19,6 +19,8 @@ internal static partial class RecordedPhraseRewriter
         text = TaskLimit().Replace(text, "has reached its task limit of $1");
         text = StopLimit().Replace(text, "has reached its stop limit of $1 for the shift");
         text = Slots().Replace(text, "has room for $1 at once, but the task needs $2");
+        text = Range().Replace(text, "has a range of $1, but the tour would be $2");
+        text = Full().Replace(text, "no capacity left");
         return Budget().Replace(text, "$1, but the task needs $2");
     }
 
@@ -39,6 +41,12 @@ internal static partial class RecordedPhraseRewriter
 
     [GeneratedRegex("has room for ([0-9]+) at once where it takes ([0-9]+)")]
     private static partial Regex Slots();
+
+    [GeneratedRegex("gets ([0-9.]+ km(?: empty, and less with a load)?),? where its tour would be ([0-9.]+ km)")]
+    private static partial Regex Range();
+
+    [GeneratedRegex("(?<=[0-9] refused: )full(?=$|[,)])")]
+    private static partial Regex Full();
 
     [GeneratedRegex("(has a budget of [0-9.]+|of its budget left) where it takes ([0-9.]+)")]
     private static partial Regex Budget();

@@ -79,6 +79,23 @@ public sealed class TrueCauseTests : CommandLineTest
     }
 
     [Fact]
+    public void A_run_that_has_lost_its_leader_does_not_blame_the_time()
+    {
+        string text = Simulate(
+            Chain, "--set", "supervision.succession=none",
+            "--set", "faults=[{ at: 15s, crash: dispatcher, permanent: true }]");
+
+        text.ShouldContain("a: begun, but no leader is left to receive a report");
+        text.ShouldNotContain("time ran out");
+        text.ShouldNotContain("--duration");
+    }
+
+    [Fact]
+    public void A_summary_rewords_the_recorded_reason_of_a_failed_task() =>
+        Simulate(Chain, "--set", "tasks[2].failure={ chance: 100%, retries: 1 }")
+            .ShouldContain("c: failed, no retry is left");
+
+    [Fact]
     [Trait("Category", "Long")]
     public void A_due_time_is_told_with_the_planning_before_it()
     {

@@ -8,6 +8,11 @@ internal sealed class RunStopReasonTracker(RunCore run)
 {
     public const string FailureReason = "an error has stopped the run";
 
+    public const string OutOfTime = "end of the simulated time";
+
+    /// <summary>How a reason ends if the leader is lost for good.</summary>
+    public const string LeaderLostEnd = " was lost, and nobody took over";
+
     private string? _reason;
 
     public RunFailure? Failure { get; private set; }
@@ -53,7 +58,7 @@ internal sealed class RunStopReasonTracker(RunCore run)
     }
 
     private string WhyEnded(SimTime end) =>
-        _reason ?? ((end < run.Simulation.End ? "no events left" : "end of the simulated time") + LostLeader());
+        _reason ?? ((end < run.Simulation.End ? "no events left" : OutOfTime) + LostLeader());
 
     /// <summary>
     /// The clause to add to the reason for the end if the run was left without a leader; otherwise empty.
@@ -66,7 +71,7 @@ internal sealed class RunStopReasonTracker(RunCore run)
             var leader = new AgentId(number);
             if (run.World.HasLeft(leader))
             {
-                return $"; {agent.Name} was lost, and nobody took over";
+                return $"; {agent.Name}{LeaderLostEnd}";
             }
 
             if (run.Simulation.ProtocolOf(leader) is not null && run.World.DownSince(leader) < SimTime.Never)

@@ -45,7 +45,7 @@ public sealed class ExplainTests
 
         found.Conclusion.Outcome.ShouldBe(ExplanationOutcome.NotDone, found.ToText());
         found.Conclusion.Cause.ShouldBe(Cause.OutOfRange, found.ToText());
-        found.ToText().ShouldContain("gets 100 km where its tour would be 102.4 km");
+        found.ToText().ShouldContain("has a range of 100 km, but the tour would be 102.4 km");
         found.Conclusion.Sentence.ToText().ShouldContain("prevented by range: fits with 3 km more range");
     }
 

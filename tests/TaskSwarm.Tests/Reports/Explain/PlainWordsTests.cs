@@ -67,6 +67,11 @@ public sealed class PlainWordsTests
     [InlineData("has its 8 stops of the shift", "has reached its stop limit of 8 for the shift")]
     [InlineData("has room for 1 at once where it takes 2", "has room for 1 at once, but the task needs 2")]
     [InlineData("has 0.5 of its budget left where it takes 2", "has 0.5 of its budget left, but the task needs 2")]
+    [InlineData("full", "no capacity left")]
+    [InlineData("gets 100 km where its tour would be 120 km", "has a range of 100 km, but the tour would be 120 km")]
+    [InlineData(
+        "gets 9 km empty, and less with a load, where its tour would be 8.5 km",
+        "has a range of 9 km empty, and less with a load, but the tour would be 8.5 km")]
     public void Refusals_are_reworded(string recorded, string plain) =>
         ReasonRewriter.Of(new Reason(ReasonCode.NoBids, $"2 refused: {recorded}"))
             .ShouldBe($"nobody made a bid (2 refused: {plain})");
