@@ -36,7 +36,7 @@ internal sealed class KernelWordingAttribute : EventWordingAttribute
         FailureDetected e => $"notices that {e.Failed} has failed",
         FailureRecovered e => $"has reassigned or closed all tasks of {e.Failed}",
         RoleTakenOver e => $"is taken over by {e.Holder}, for term {e.Term}",
-        RoleVacated => $"leaves its role vacant",
+        RoleVacated => $"needs a successor",
         LeaderElected { Votes: 1 } e => $"is elected to succeed {e.Leader}, for term {e.Term}, with 1 vote",
         LeaderElected e => $"is elected to succeed {e.Leader}, for term {e.Term}, with {e.Votes} votes",
         InterimBegan e => $"cannot reach the journal of {e.Leader}, and leads its side of the partition without it",

@@ -84,7 +84,7 @@ internal sealed class AgentHistory(RunMetadata facts, RunTimes times, AgentId ag
         string why = string.Join(", ", lost.Select(c => $"{Describe(c.Key)} ({Readable.Count(c.Value)})"));
         return new Conclusion(
             ExplanationOutcome.Agent, lost.FirstOrDefault().Key,
-            why.Length > 0 ? (Sentence)$"{text}. What it did not get: {why}." : $"{text}.")
+            why.Length > 0 ? (Sentence)$"{text}. Why it did not win: {why}." : $"{text}.")
         {
             Agent = agent,
             AgentTime =

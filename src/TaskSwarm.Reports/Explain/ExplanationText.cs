@@ -19,7 +19,7 @@ internal static class ExplanationText
     {
         Cause.NoSkill => "no skill for it",
         Cause.OutOfRange => "out of range",
-        Cause.Full => "full",
+        Cause.Full => "no capacity left",
         Cause.TooLate => "too late",
         Cause.MessageLost => "call or bid lost on the way",
         Cause.BidTooLate => "bid too late",

@@ -27,7 +27,7 @@ internal static class FateDiagnosis
             MessageFate.LinkCut => new(Cause.MessageLost, $"lost, since the link was cut"),
             MessageFate.ReceiverDown => new(
                 Cause.Crash,
-                $"lost on {facts.Mention(to)}, which was down{fates.OutageOfReceiver(from, to, sentAt, end)!.Aside()}"),
+                $"lost, since {facts.Mention(to)} was down{fates.OutageOfReceiver(from, to, sentAt, end)!.Aside()}"),
             MessageFate.OnItsWay => new(Cause.RunEnded, $"on its way when the run ended"),
             _ => new(Cause.MessageLost, $"lost on the way"),
         };

@@ -74,7 +74,7 @@ internal sealed class TaskTimeline(RunMetadata facts, TaskLife task, RunAccount 
     private void AddCalls(CallRound round)
     {
         AgentId[] called = [.. round.Exchanges.Where(e => e.Call.SentAt < SimTime.Never).Select(e => e.Agent)];
-        Sentence? until = If(round.ReplyBy < SimTime.Never, $", answers until {round.ReplyBy}");
+        Sentence? until = If(round.ReplyBy < SimTime.Never, $", due by {round.ReplyBy}");
         string what = "";
         if (round.Market.Length > 0)
         {
@@ -241,7 +241,7 @@ internal sealed class TaskTimeline(RunMetadata facts, TaskLife task, RunAccount 
         }
         else
         {
-            place = $": bid number {rank} of {bids.Count}; whoever bid better got something else or could not be taken";
+            place = $": its bid ranked {rank} of {bids.Count}; better bidders won other work or were not eligible";
         }
 
         if (rank > 1 || bids.Count == 1)

@@ -119,7 +119,7 @@ internal sealed class StoryPassage(SentenceValueFormatter writer, bool isNarrowe
         string[] names = [.. entry.Names.Select(static n => n.Value == 1 ? n.Key : $"{n.Key} ({n.Value} times)")];
         if (entry.Count > 0 && IsNamedAlways(first))
         {
-            yield return new(first.Time, $"{first.Text}; likewise{until}: {Readable.List(names, NamesPerLine)}");
+            yield return new(first.Time, $"{first.Text}; the same for {Readable.List(names, NamesPerLine)}{until}");
             yield break;
         }
 

@@ -86,8 +86,9 @@ internal sealed record FormationShrank(int Leg, int Slots) : DomainEvent, INotab
 /// <summary>All drones of the leg reported to be in their slots, or the deadline passed.</summary>
 internal sealed record FormationReady(int Leg, bool Complete) : DomainEvent, INotableEvent
 {
-    EventNote? INotableEvent.Note =>
-        new(Invariant($"{(Complete ? "has" : "goes on without")} every drone of leg {Leg + 1} in its slot"));
+    EventNote? INotableEvent.Note => new(Complete
+        ? Invariant($"learns that all drones are in their slots for leg {Leg + 1}")
+        : Invariant($"goes on with leg {Leg + 1}, although not all drones are in their slots"));
 }
 
 internal sealed record LegEnded(int Leg) : DomainEvent;

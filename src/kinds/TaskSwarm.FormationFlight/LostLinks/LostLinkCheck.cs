@@ -35,7 +35,7 @@ internal sealed class LostLinkCheck(LostLinkPlan procedure)
             double[] heights = [.. Ways.Where(way => way is { Pad: not null, Track.Length: > 1 })
                 .SelectMany(way => way.Track.Select(corner => corner.Z).Append(way.Band.Top))];
             return after + (LandsOnTheSpot ? "land on the spot" : "fly home")
-                + (heights.Length > 0 ? $", at {Range(heights)} if unheard" : "");
+                + (heights.Length > 0 ? $", at {Range(heights)} if no other drone hears it" : "");
         }
     }
 

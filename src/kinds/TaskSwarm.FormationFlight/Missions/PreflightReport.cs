@@ -209,7 +209,7 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
         if (double.IsFinite(least) && !plan.Ideal)
         {
             double safe = plan.Show is null ? Margins.SafeSpacing(plan) : Margins.Separation(plan);
-            Add("spacing", $"{least:0.##} m (limit {plan.Control.Separation:0.##} m, safe from {safe:0.##} m)");
+            Add("spacing", $"{least:0.##} m (limit {plan.Control.Separation:0.##} m; {safe:0.##} m or more is safe)");
         }
     }
 

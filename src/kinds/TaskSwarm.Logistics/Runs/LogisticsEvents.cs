@@ -127,7 +127,7 @@ internal sealed record LoadStranded(int Request, Vec3 At) : DomainEvent, IExplai
     EventNote? INotableEvent.Note => new("seeks another vehicle for a load", IsFault: true, Task: new TaskId(Request));
 
     public EventExplanation Explain() => new(
-        ExplanationKind.Failure, new TaskId(Request), "seeks another vehicle to fetch the load from the silent one");
+        ExplanationKind.Failure, new TaskId(Request), "seeks another vehicle to fetch the stranded load");
 }
 
 /// <summary>A session of re-auction has ended. Improvements are the rounds that lowered the cost of the joint plan,

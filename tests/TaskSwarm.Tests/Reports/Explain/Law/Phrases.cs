@@ -91,7 +91,7 @@ internal static class Phrases
     private static Phrase[] Losses() =>
     [
         new("waited for {task}, which was not done", s => !s.Run.IsDone(s.Task)),
-        new("lost on {agents}, which was down", AreDown),
+        new("lost, since {agents} was down", AreDown),
         new("the (better )?bids? of {agents}", s => s.Agents.All(agent => s.HasSent(agent, "Propose"))),
         new("the calls? to {agents}", s => s.Agents.All(agent => IsCalled(s, agent))),
         new("(reply-by time|answers counted until) {at}", s => s.At.Earliest <= s.Now.Latest),
@@ -103,7 +103,7 @@ internal static class Phrases
         new("released at {at}", s => s.At.Is(s.Run.Seconds(s.Task, "release_s"))),
         new("due at {at}", s => s.At.Is(s.Run.Seconds(s.Task, "due_s"))),
         new("its window closes at {at}", Closes),
-        new("^{agent} calls {agents} for bids(.*answers until {until})?", s => s.SentBy(s.Agent).Any()
+        new("^{agent} calls {agents} for bids(.*due by {until})?", s => s.SentBy(s.Agent).Any()
             && s.Agents.All(called => s.Run.Messages(s.Agent, s.Task).Any(m => m.IsSent && m.Peer == called
                 && (!s.Has("until") || m.Task is null || s.Until.Is(m.Seconds("reply_by_s")))))),
         new("^({agent} )?(bids|claims it with a score of) {number}( for {task})?(.*from {at} to {until})?", Bids),
