@@ -1,4 +1,5 @@
 using Shouldly;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -52,15 +53,35 @@ public sealed class ElectionLaws
             string text = kind.Draw(seed, ScenarioLimits.Faults).Text;
             Simulation troubled = Load(text, [.. TroubleFor(SequentialHost.Run(Load(text, [])), new Random(seed))]);
             var history = LiveHistory.Of(troubled);
+            HashSet<TaskId> dropped = DroppedIn(history);
 
             foreach (TaskRecord task in history.Result.Ledger.Tasks.DistinctBy(t => t.Name).Take(10)
                 .Where(task => task.AnnouncedAt < SimTime.Never))
             {
                 ExplanationOutcome outcome = Explainer.Task(history, task.Name).Conclusion.Outcome;
+                bool isDone = task.State == TaskState.Done && !dropped.Contains(task.Id);
                 (outcome is ExplanationOutcome.Done or ExplanationOutcome.Late)
-                    .ShouldBe(task.State == TaskState.Done, Invariant($"seed {seed}: {task.Name} is {outcome}"));
+                    .ShouldBe(isDone, Invariant($"seed {seed}: {task.Name} is {outcome}"));
             }
         }
+    }
+
+    /// <summary>The ledger has a slot as done if its drone gave it back because the formation shrank. No view may.
+    /// </summary>
+    private static HashSet<TaskId> DroppedIn(LiveHistory history)
+    {
+        KindAccount kind = history.Facts.Simulation.CreateAccount();
+        HashSet<TaskId> dropped = [];
+        foreach (EventRecord record in history.Windows(SimTime.Zero, SimTime.Never).SelectMany(window => window.Events))
+        {
+            kind.OnEvent(record);
+            if (record.Event is TaskCompleted done && kind.WhyDropped(done.Task) is not null)
+            {
+                dropped.Add(done.Task);
+            }
+        }
+
+        return dropped;
     }
 
     private static IEnumerable<string> TroubleFor(RunResult calm, Random random)
