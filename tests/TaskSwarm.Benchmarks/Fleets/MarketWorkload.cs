@@ -19,6 +19,7 @@ internal static class MarketWorkload
     /// many.</param>
     public static int Run(string only, int first, int count)
     {
+        Console.Error.WriteLine("Bids relative to a central plan, as means over a number of random days of each sort.");
         Console.WriteLine("| days | number | cost | worst | orders in time | processor time | messages |");
         Console.WriteLine("|---|---:|---:|---:|---:|---:|---:|");
         foreach ((string name, IEnumerable<string> days) in Rows(first, count)

@@ -45,6 +45,7 @@ internal static class VroomWorkload
 
     private static int Print(string problems, string scratch)
     {
+        Console.Error.WriteLine("Costs above the best known. VROOM's are recorded, for version 1.14 with -t 1 -x 3.");
         Console.WriteLine("| instance | best known | VROOM | central | bids only |\n|---|---:|---:|---:|---:|");
         List<Gaps> rows = [];
         foreach ((string name, int bestKnown, int vroom) in Instances)
