@@ -38,7 +38,7 @@ jobs:
           global-json-file: global.json
       - uses: actions/setup-node@v4.4.0
         with:
-          node-version: 20
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v2.0.5
         with:
           init-shell: none

@@ -35,7 +35,7 @@ internal sealed class ChaosOptions(string[] args)
 
     /// <summary>Path of the assembly of taskswarm.</summary>
     public string Program => Path.GetFullPath(
-        Text("--program", "src/TaskSwarm.Cli/bin/Release/net10.0/TaskSwarm.Cli.dll"));
+        Text("--program", "src/TaskSwarm.Cli/bin/Release/net11.0/TaskSwarm.Cli.dll"));
 
     /// <summary>Scenario of the runs under faults, with its options for <c>run</c>.</summary>
     public IReadOnlyList<string> Scenario =>

@@ -78,11 +78,11 @@ public sealed class CloneTests : IDisposable
 
         string output = await _stranger.TypeAsync(
             "dotnet build -c Release Whole" + (has ? "" : " --source \"$PWD/empty\""),
-            "dotnet Whole/bin/Release/net10.0/Whole.dll");
+            "dotnet Whole/bin/Release/net11.0/Whole.dll");
 
         output.ShouldEndWith("\nPart\n");
         output.Contains("has no native code", StringComparison.Ordinal).ShouldBe(!has, output);
-        using var part = new PEReader(File.OpenRead(_stranger.PathOf("Whole/bin/Release/net10.0/Part.dll")));
+        using var part = new PEReader(File.OpenRead(_stranger.PathOf("Whole/bin/Release/net11.0/Part.dll")));
         (part.PEHeaders.CorHeader!.ManagedNativeHeaderDirectory.Size > 0).ShouldBe(has);
     }
 
@@ -92,7 +92,7 @@ public sealed class CloneTests : IDisposable
         await File.WriteAllTextAsync(_stranger.PathOf($"{name}/{name}.cs"), code);
         await File.WriteAllTextAsync(_stranger.PathOf($"{name}/{name}.csproj"), $"""
             <Project Sdk="Microsoft.NET.Sdk">
-              <PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup>
+              <PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup>
               {settings}
             </Project>
             """);

@@ -91,7 +91,7 @@ public sealed partial class ReadmeTests : IDisposable
     private ProcessStartInfo ShellFor(string command)
     {
         ProcessStartInfo shell = Stranger.Shell($"taskswarm() {{ dotnet \"$PROGRAM\" \"$@\"; }}; {command}", _folder);
-        shell.Environment["PROGRAM"] = WorkingCopy.PathOf("src/TaskSwarm.Cli/bin/Release/net10.0/TaskSwarm.Cli.dll");
+        shell.Environment["PROGRAM"] = WorkingCopy.PathOf("src/TaskSwarm.Cli/bin/Release/net11.0/TaskSwarm.Cli.dll");
         shell.Environment["XDG_DATA_HOME"] = shell.Environment["TASKSWARM_DATA"] = _folder;
         shell.Environment["TASKSWARM_DATA_FROM"] = "";
         // No browser is opened without a screen.

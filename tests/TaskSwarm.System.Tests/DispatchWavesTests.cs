@@ -16,7 +16,7 @@ public sealed class DispatchWavesTests
     private const string Done = """{"observation":null,"reward":-1200,"done":true,"info":{"error":null}}""";
 
     private static readonly string Solver = Path.Combine(
-        Repository.Root, "samples", "DispatchWaves", "bin", Repository.Configuration, "net10.0", "DispatchWaves.dll");
+        Repository.Root, "samples", "DispatchWaves", "bin", Repository.Configuration, "net11.0", "DispatchWaves.dll");
 
     /// <summary>Order 7 must leave now and fills its van's time, and order 8 can wait for those to come.</summary>
     private static string Reset(int lastEpoch) => $$$"""

@@ -21,7 +21,7 @@ namespace TaskSwarm.System.Tests;
 public sealed class FollowerTests : IDisposable
 {
     private static readonly string Follower = Path.Combine(
-        Repository.Root, "samples", "Follower", "bin", Repository.Configuration, "net10.0", "Follower.dll");
+        Repository.Root, "samples", "Follower", "bin", Repository.Configuration, "net11.0", "Follower.dll");
 
     private readonly string _folder = Directory.CreateTempSubdirectory("taskswarm-follower-").FullName;
 

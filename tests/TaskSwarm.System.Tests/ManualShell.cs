@@ -69,7 +69,7 @@ internal sealed partial class ManualShell : IDisposable
     }
 
     private static string BuildOf(string project) => Path.Combine(
-        Repository.Root, project, "bin", Repository.Configuration, "net10.0", Path.GetFileName(project) + ".dll");
+        Repository.Root, project, "bin", Repository.Configuration, "net11.0", Path.GetFileName(project) + ".dll");
 
     private string Compile(string file) => UserProgram.Standalone(
         UserProgram.Compile(Path.GetFileNameWithoutExtension(file), File.ReadAllText(PathOf(file))));

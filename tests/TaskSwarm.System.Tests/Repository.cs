@@ -10,7 +10,7 @@ internal static class Repository
 
     /// <summary>The program that was built with the same configuration as these tests.</summary>
     public static string Program { get; } = Path.Combine(
-        Root, "src", "TaskSwarm.Cli", "bin", Configuration, "net10.0", "TaskSwarm.Cli.dll");
+        Root, "src", "TaskSwarm.Cli", "bin", Configuration, "net11.0", "TaskSwarm.Cli.dll");
 
     /// <summary>The build configuration of these tests: Release or Debug.</summary>
     public static string Configuration =>

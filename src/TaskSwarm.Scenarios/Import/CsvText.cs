@@ -1,6 +1,4 @@
-using System.Globalization;
 using CsvHelper;
-using CsvHelper.Configuration;
 
 namespace TaskSwarm.Scenarios.Import;
 
@@ -9,28 +7,52 @@ internal static class CsvText
 {
     public static readonly string[] Separators = [",", ";", "\t", "|"];
 
-    public static IEnumerable<RawRow> Rows(string text, string separator) =>
-        Rows(() => new StringReader(text), separator);
+    private const char UnitSeparator = '\u001F';
 
-    public static IEnumerable<RawRow> Rows(Func<TextReader> text, string separator)
+    public static IEnumerable<RawRow> Rows(string text, string separator)
     {
-        using TextReader reader = text();
-        using var parser = new CsvParser(reader, new CsvConfiguration(CultureInfo.InvariantCulture)
+        char sign = separator[0];
+        if (char.IsAscii(sign))
         {
-            Delimiter = separator,
-            BadDataFound = null,
-            TrimOptions = TrimOptions.Trim | TrimOptions.InsideQuotes,
+            return Rows(() => new StringReader(text), sign);
+        }
+
+        // The reader splits only at ASCII characters. Within quotation marks, the sign is put back.
+        return Rows(() => new StringReader(text.Replace(sign, UnitSeparator)), UnitSeparator)
+            .Select(row => row with { Cells = [.. row.Cells.Select(cell => cell.Replace(UnitSeparator, sign))] });
+    }
+
+    /// <summary>Each row has the number of the line on which it begins. The separator is an ASCII character.</summary>
+    public static IEnumerable<RawRow> Rows(Func<TextReader> text, char separator)
+    {
+        using var reader = CsvReader.Create(text(), new CsvReaderOptions
+        {
+            Separator = separator,
+            HasHeader = false,
+            TrimWhitespace = true,
+            TrimInsideQuotes = true,
+            WhitespaceCharacters = " ",
+            TrackLineNumbers = true,
+            // Many texts are one line, or are read only for their first rows.
+            BufferSize = 4096,
         });
-        for (int before = 0; parser.Read(); before = parser.RawRow)
+        while (reader.Read())
         {
+            int line = (int)reader.LineNumber;
             // A quotation mark that is never closed takes in all rows that follow.
-            if (parser.RawRow - before > 1 && parser.RawRecord.Count('"') % 2 == 1)
+            if (reader.RawRecord.TrimEnd("\r\n"u8).ContainsAny("\r\n"u8) && reader.RawRecord.Count((byte)'"') % 2 == 1)
             {
-                yield return new RawRow(before + 1, ["\""]);
+                yield return new RawRow(line, ["\""]);
                 yield break;
             }
 
-            yield return new RawRow(parser.RawRow, parser.Record!);
+            string[] cells = new string[reader.FieldCount];
+            for (int i = 0; i < cells.Length; i++)
+            {
+                cells[i] = reader.GetString(i);
+            }
+
+            yield return new RawRow(line, cells);
         }
     }
 }

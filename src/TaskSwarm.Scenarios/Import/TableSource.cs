@@ -154,7 +154,7 @@ internal sealed class TableSource(TableMapper mapper, List<Problem> problems)
 
         if (HasRowLimit && lines > TableFile.MaxRowsRead)
         {
-            TableFile.CheckSize(Path, CsvText.Rows(() => TextBytes.Reader(bytes), ",")
+            TableFile.CheckSize(Path, CsvText.Rows(() => TextBytes.Reader(bytes), ',')
                 .Where(row => row.Cells.Any(cell => cell.Any(char.IsLetterOrDigit)))
                 .Take(TableFile.MaxRowsRead + 1).Count());
         }

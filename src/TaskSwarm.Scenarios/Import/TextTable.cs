@@ -91,12 +91,12 @@ public sealed class TextTable
         ArgumentNullException.ThrowIfNull(problems);
         IEnumerable<TextTable> tables =
             from separator in CsvText.Separators
-            from row in CsvText.Rows(text, separator).Take(TitleRows).Index()
+            from row in CsvText.Rows(text, separator[0]).Take(TitleRows).Index()
             from names in headers
             let places = Array.ConvertAll(names, name => Array.FindIndex(
                 row.Item.Cells, cell => TableColumn.IsSame(TableColumn.Fold(cell), TableColumn.Fold(name))))
             where !places.Contains(-1)
-            select new TextTable(file, () => CsvText.Rows(text, separator), row.Index + 1, places, names, problems);
+            select new TextTable(file, () => CsvText.Rows(text, separator[0]), row.Index + 1, places, names, problems);
         if (tables.FirstOrDefault() is { } table)
         {
             return table;

@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright-core';
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
-const PROGRAM = join(ROOT, 'src/TaskSwarm.Cli/bin/Release/net10.0/TaskSwarm.Cli.dll');
+const PROGRAM = join(ROOT, 'src/TaskSwarm.Cli/bin/Release/net11.0/TaskSwarm.Cli.dll');
 const LAPTOP = { width: 1280, height: 800 };
 const FRAMES = 72;
 const TABLES = Object.entries({

@@ -23,9 +23,9 @@ from ._rules import Rules
 _VARIABLE = "TASKSWARM_PROGRAM"
 _LINGER_SECONDS = 0.0002
 _STORING_SECONDS = 10
-_BUILT = Path("src", "TaskSwarm.Cli", "bin", "Release", "net10.0", "TaskSwarm.Cli.dll")
+_BUILT = Path("src", "TaskSwarm.Cli", "bin", "Release", "net11.0", "TaskSwarm.Cli.dll")
 _HOW_TO_GET_IT = (
-    "Install the .NET 10 SDK (https://dotnet.microsoft.com/download), and in a clone of TaskSwarm run\n"
+    "Install the .NET 11 SDK (https://dotnet.microsoft.com/download), and in a clone of TaskSwarm run\n"
     "    dotnet build -c Release src/TaskSwarm.Cli\n"
     f"If this package was not installed from that clone, also set {_VARIABLE} to the clone's\n"
     f"    {_BUILT}"

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 PACKAGE = Path(__file__).resolve().parents[1]
-PROGRAM = PACKAGE.parent / "TaskSwarm.Cli" / "bin" / "Release" / "net10.0" / "TaskSwarm.Cli.dll"
+PROGRAM = PACKAGE.parent / "TaskSwarm.Cli" / "bin" / "Release" / "net11.0" / "TaskSwarm.Cli.dll"
 SCRIPT = "import taskswarm; print(taskswarm.__file__, taskswarm.run('three-tasks', store='none'))"
 OFFLINE = ["--quiet", "--no-index", "--no-deps", "--no-build-isolation"]
 

@@ -11,7 +11,7 @@ internal static partial class WavesWorkload
 {
     public const string Name = "waves";
 
-    private const string Solver = "samples/DispatchWaves/bin/Release/net10.0/DispatchWaves.dll";
+    private const string Solver = "samples/DispatchWaves/bin/Release/net11.0/DispatchWaves.dll";
 
     /// <returns>0 if the goal of the effort is met, 1 if not, 2 if nothing can be measured.</returns>
     public static int Run(Func<string, string?> option)

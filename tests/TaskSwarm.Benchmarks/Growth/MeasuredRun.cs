@@ -10,7 +10,7 @@ namespace TaskSwarm.Benchmarks.Growth;
 /// <param name="Report">What it printed as JSON; null if it was stopped or printed none.</param>
 internal sealed record MeasuredRun(double Seconds, double Megabytes, JsonNode? Report)
 {
-    public const string BuiltProgram = "src/TaskSwarm.Cli/bin/Release/net10.0/TaskSwarm.Cli.dll";
+    public const string BuiltProgram = "src/TaskSwarm.Cli/bin/Release/net11.0/TaskSwarm.Cli.dll";
 
     /// <summary>GNU time: .NET cannot tell the peak memory of a process that has ended.</summary>
     public const string Timer = "/usr/bin/time";

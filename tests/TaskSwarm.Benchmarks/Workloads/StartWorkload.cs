@@ -11,7 +11,7 @@ internal static class StartWorkload
 {
     public const string Name = "start";
 
-    private const string Program = "src/TaskSwarm.Cli/bin/Release/net10.0/TaskSwarm.Cli.dll";
+    private const string Program = "src/TaskSwarm.Cli/bin/Release/net11.0/TaskSwarm.Cli.dll";
 
     private static readonly string[] Commands =
     [
@@ -73,7 +73,7 @@ internal static class StartWorkload
             <Project Sdk="Microsoft.NET.Sdk">
               <PropertyGroup>
                 <OutputType>Exe</OutputType>
-                <TargetFramework>net10.0</TargetFramework>
+                <TargetFramework>net11.0</TargetFramework>
                 <UseAppHost>false</UseAppHost>
               </PropertyGroup>
             </Project>

@@ -32,7 +32,7 @@ const { values: options, positionals: wanted } = parseArgs({
   allowPositionals: true,
   options: {
     store: { type: 'string' },
-    program: { type: 'string', default: '../../TaskSwarm.Cli/bin/Release/net10.0/TaskSwarm.Cli.dll' },
+    program: { type: 'string', default: '../../TaskSwarm.Cli/bin/Release/net11.0/TaskSwarm.Cli.dll' },
   },
 });
 

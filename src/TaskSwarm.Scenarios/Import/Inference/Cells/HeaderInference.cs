@@ -64,7 +64,7 @@ internal static class HeaderInference
             return null;
         }
 
-        return first.Trim('"') is ['s', 'e', 'p', '=', not ' ' and var named]
+        return first.Trim('"') is ['s', 'e', 'p', '=', not (' ' or '"') and var named]
             ? $"{named}"
             : Rare.Where(sign => first.Count(sign) > 0 && first.Count(sign) == second.Count(sign))
                 .Select(sign => $"{sign}").FirstOrDefault();
