@@ -2,6 +2,7 @@ using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.FormationFlight.Piloting;
+using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Time;
@@ -12,19 +13,22 @@ namespace TaskSwarm.FormationFlight.LostLinks;
 /// <summary>Makes peers that have lost contact take turns by the clock, since points and slots cannot be flown at
 /// another height. Of any two such peers, one waits at home, and the other sets out when the first must have landed.
 /// </summary>
+/// <remarks>A peer that hears nobody cannot tell whether the others hear each other, so it may have to wait for a turn
+/// of each. Turns are therefore no longer than one point needs.</remarks>
 [Immutable]
 internal sealed class PeerTurnTakingSchedule(FlightPlan plan, PeerHeightAssignment heights)
 {
-    /// <summary>The length of a turn, as a multiple of the longest flight home.</summary>
-    private const double WaysInTurn = 6;
-
     /// <summary>The time to brake, to get past others and to touch down, s; and a factor for detours.</summary>
     private const double Slack = 20, Detours = 1.3;
 
     private readonly Lazy<double> _secondsHome = new(() => SecondsHome(plan, heights));
 
-    /// <summary>The length of a turn.</summary>
-    public double Seconds => WaysInTurn * _secondsHome.Value;
+    private readonly double _longestStay = plan.Legs.OfType<VisitLeg>().SelectMany(static leg => leg.Points)
+        .Select(static point => point.Stay.Seconds).DefaultIfEmpty().Max();
+
+    /// <summary>The length of a turn, s: for the last peer to fly home, and for the next to reach any point and stay.
+    /// </summary>
+    public double Seconds => (2 * _secondsHome.Value) + _longestStay;
 
     /// <summary>Whether a drone has to stay at home for another drone, which it last heard at
     /// <paramref name="heardAt"/>.</summary>
