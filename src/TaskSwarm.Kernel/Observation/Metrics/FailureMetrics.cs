@@ -60,7 +60,7 @@ internal sealed class FailureMetrics : IRunReader
                 break;
             case AgentRestarted restarted:
                 _lostWork += restarted.LostWork;
-                if (_lastCrash.TryGetValue(record.Agent.Index, out SimTime crashedAt))
+                if (_lastCrash.Remove(record.Agent.Index, out SimTime crashedAt))
                 {
                     _down.Add((record.Time - crashedAt).Seconds);
                 }
@@ -101,8 +101,7 @@ internal sealed class FailureMetrics : IRunReader
         _down.Report(metrics, CommonMetrics.FailuresDowntimeSeconds);
     }
 
-    /// <summary>Counts the first detection of a crash, or a false alarm if the suspected agent has never crashed.
-    /// </summary>
+    /// <summary>Counts the first detection of a crash, or a false alarm if the suspected agent is up.</summary>
     private void Detect(SimTime at, AgentId failed)
     {
         if (_openCrash.Remove(failed.Index, out SimTime crashedAt))

@@ -31,6 +31,19 @@ public sealed class RecoveryTests
     }
 
     [Fact]
+    public void Silence_of_a_worker_that_has_recovered_from_a_crash_is_a_false_alarm()
+    {
+        RunResult run = Run("""
+            agents: [{ name: a }]
+            tasks: [{ name: job, duration: 10min }]
+            faults: [{ at: 1min, crash: a, repair: 2min }, { at: 5min, silence: a, for: 2min }]
+            """);
+
+        run.Metrics.Values["failures.detected"].ShouldBe(1);
+        run.Metrics.Values["failures.false.alarms"].ShouldBe(1);
+    }
+
+    [Fact]
     public void A_worker_that_reaches_only_the_journal_is_served_by_the_successor() => Run("""
         agents: [{ name: a }, { name: b, skills: [weld] }]
         tasks: [{ name: seam, skills: [weld], duration: 30s, known: 5min, release: 5min }]
