@@ -1,6 +1,7 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.LostLinks;
 using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.FormationFlight.Piloting;
 using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Audits;
@@ -10,6 +11,7 @@ using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Audits;
@@ -95,7 +97,24 @@ internal sealed class FlightStormReferee(FlightPlan plan, Simulation simulation)
             return "the timing of the show";
         }
 
-        return _hasLowBattery ? "a low battery" : null;
+        return _hasLowBattery || plan.Drones.Any(drone => LacksEnergyFor(drone, task)) ? "a low battery" : null;
+    }
+
+    /// <summary>Whether a drone ends the run with too little energy to visit a point from its start. It refuses such a
+    /// point without retiring, since it may still visit nearer ones.</summary>
+    private bool LacksEnergyFor(AgentId drone, TaskId task)
+    {
+        if (plan.HasPads || plan.LegOf(task) is not VisitLeg leg)
+        {
+            return false;
+        }
+
+        FlightPlan own = plan.For(drone.Index);
+        Vec3 start = plan.Pads[drone.Index];
+        TaskSpec visit = leg.TaskAt(leg.IndexOf(task));
+        return own.Model.Battery - _used[drone.Index]
+            < EnergyBudget.ForTask(own, visit, start, start, flown: 0)
+            + EnergyBudget.ForHover(own, visit.Duration.Seconds);
     }
 
     private string NameOf(AgentId drone) => simulation.Agents[drone.Index].Name;

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Shouldly;
 using TaskSwarm.Experiments.Storms;
 using TaskSwarm.Experiments.Stress;
@@ -10,7 +11,7 @@ using Xunit;
 
 namespace TaskSwarm.Tests.AllKinds.Failover;
 
-public sealed class StormLaws
+public sealed partial class StormLaws
 {
     private const int StormsPerScenario = 5;
     private const int Restores = 25;
@@ -143,6 +144,25 @@ public sealed class StormLaws
             """)).Readers.OfType<ITroubleSource>().SelectMany(source => source.Troubles)
             .ShouldNotContain(trouble => trouble.Contains("fell"));
 
+    /// <summary>Drones that are cut off for minutes come back with too little energy for a far point.</summary>
+    [Fact]
+    [Trait("Category", "Long")]
+    public void A_point_that_is_refused_for_a_low_battery_leaves_a_storm_undecided() =>
+        StormScenarios.SearchOf(PinnedScenario.Read("visits-25")).Run(1, StormsPerScenario, default).Groups
+            .Select(group => group.Example.Finding.Verdict).ShouldBe([StormVerdict.Undecided]);
+
+    /// <summary>The last of four peers waits for three turns of about three minutes, and then needs two minutes for the
+    /// points of which it has heard nothing.</summary>
+    [Fact]
+    public void A_peer_that_is_cut_off_for_good_has_landed_within_a_quarter_of_an_hour()
+    {
+        RunResult run = SequentialHost.Run(
+            Load("visits-14", "duration=15min", "faults[]={at: 15s, cut: {between: [drone-04]}}"));
+
+        run.Ledger.Done.ShouldBe(12);
+        run.Metrics.Values["separation.smallest.m"].ShouldBeGreaterThan(2.85);
+    }
+
     private static string ScenarioOf(string family, int seed) =>
         new StormScenarios(family, seed) { MaxDrones = TestExtent.Of(20, 100) }.Draw();
 
@@ -162,11 +182,32 @@ public sealed class StormLaws
         SnapshotLaws.ShouldBeSame(Snapshots.Run(simulation, (int)(whole.Windows / Restores) + 1, 3, 2), whole);
     }
 
-    private static void ShouldWeather(string text, int storms) =>
-        BreachesOf(StormScenarios.SearchOf(text), storms).ShouldBeEmpty(text);
+    /// <summary>A storm in which batteries may have run out gets the verdict that it has with ample ones.</summary>
+    private static void ShouldWeather(string text, int storms)
+    {
+        StormSearch search = StormScenarios.SearchOf(text);
+        string ample = Battery().Replace(text, "battery: 500Wh");
+        StormExample? Judge(int number)
+        {
+            IReadOnlyList<Trouble> faults = search.Draw(number, default);
+            StormExample? storm = search.Judge(number, faults, default);
+            return storm?.Finding.Verdict == StormVerdict.Undecided && ample != text
+                ? StormScenarios.SearchOf(ample).Judge(number, faults, default)
+                : storm;
+        }
 
-    private static IEnumerable<string> BreachesOf(StormSearch search, int storms) =>
-        search.Run(1, storms, default).Groups.Select(group => group.Example)
-            .Where(storm => storm.Finding.Verdict != StormVerdict.Excused)
-            .Select(storm => $"{storm.Finding.Text}: {string.Join(' ', storm.Settings)}");
+        BreachesAmong(Enumerable.Range(1, storms).Select(Judge).OfType<StormExample>()).ShouldBeEmpty(text);
+    }
+
+    private static string[] BreachesOf(StormSearch search, int storms) =>
+        BreachesAmong(search.Run(1, storms, default).Groups.Select(group => group.Example));
+
+    private static string[] BreachesAmong(IEnumerable<StormExample> storms) =>
+    [
+        .. storms.Where(storm => storm.Finding.Verdict != StormVerdict.Excused)
+            .Select(storm => $"{storm.Finding.Text}: {string.Join(' ', storm.Settings)}"),
+    ];
+
+    [GeneratedRegex(@"battery: \d+Wh")]
+    private static partial Regex Battery();
 }
