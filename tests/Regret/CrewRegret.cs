@@ -27,7 +27,7 @@ internal sealed record JobMetrics(string Response, string Tardiness, string Late
 /// The kinds with crews. The loss is the makespan, or the mean response time if work arrives bit by bit. With due times
 /// it is the tardiness plus the work itself, since a ratio to a tardiness near zero would say nothing (Vepsalainen and
 /// Morton, Management Science 33(8), 1987, divide by the work, too). The default is allowed one
-/// <see cref="CrewShape.RoundTrip"/> for each task on a job's longest path.
+/// <see cref="CrewShape.LongestRoundTrip"/> for each task on a job's longest path.
 /// </summary>
 internal abstract class CrewRegret : RegretKind
 {
@@ -79,16 +79,16 @@ internal abstract class CrewRegret : RegretKind
             traits, text, IfAllDone(metrics => metrics.Values[shape.IsStatic ? Makespan : names.Response]))
         {
             Longest = IfAllDone(metrics => metrics.Values[names.Longest]),
-            LongestAllowance = jobs.Max(job => job.Depth) * shape.RoundTrip,
+            LongestAllowance = jobs.Max(job => job.Depth) * shape.LongestRoundTrip,
         };
         if (!shape.Sort.HasDueTimes)
         {
             double depth = shape.IsStatic ? jobs.Max(job => job.Depth) : jobs.Average(job => job.Depth);
-            return drawn with { Allowance = depth * shape.RoundTrip };
+            return drawn with { Allowance = depth * shape.LongestRoundTrip };
         }
 
         double work = jobs.Sum(job => job.Weight * job.Seconds);
-        double allowance = jobs.Sum(job => job.Weight * job.Depth) * shape.RoundTrip;
+        double allowance = jobs.Sum(job => job.Weight * job.Depth) * shape.LongestRoundTrip;
         return drawn with
         {
             Loss = IfAllDone(metrics => work + metrics.Values[names.Tardiness]),

@@ -83,9 +83,13 @@ internal sealed class CrewShape
 
     public RandomNetwork Network { get; }
 
-    /// <summary>The most seconds that one call and its bids take on the usual link. That is what a bid costs, and a
-    /// central rule does not. Longer links do not count, since near agents can do every task.</summary>
+    /// <summary>The most seconds that one call and its bids take on the usual link.</summary>
     public double RoundTrip => 2 * (Network.Latency + Network.Jitter);
+
+    /// <summary>The same on the longest link, behind which the best agents may be. That is what a bid costs, and a
+    /// central rule does not.</summary>
+    public double LongestRoundTrip =>
+        2 * ((Groups.Max(group => group.Latency) ?? Network.Latency) + Network.Jitter);
 
     /// <summary>The mean length of a task at speed 1.</summary>
     public double TaskSeconds { get; }

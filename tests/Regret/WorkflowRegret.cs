@@ -69,7 +69,7 @@ internal sealed class WorkflowRegret : CrewRegret
             Loss = IfAllDone(metrics => (perCost * metrics.Values["crew.cost"]) + (shape.IsStatic
                 ? metrics.Values[Makespan]
                 : metrics.Values[JobMetrics.OfTasks.Response] * metrics.Values["crew.tasks.done"])),
-            Allowance = shape.IsStatic ? drawn.Allowance : jobs.Sum(job => job.DepthSum) * shape.RoundTrip,
+            Allowance = shape.IsStatic ? drawn.Allowance : jobs.Sum(job => job.DepthSum) * shape.LongestRoundTrip,
         };
 
     private static GraphStyle DrawStyle(CrewShape shape, Units units)

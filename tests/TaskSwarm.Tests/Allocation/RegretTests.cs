@@ -65,8 +65,12 @@ public sealed class RegretTests
     public void Caches_on_a_shared_channel_are_not_far_behind_no_caches() => RegretOutcome
         .Of(new ContentDeliveryRegret(), 50061, ScenarioLimits.Wide).Ratio.ShouldBeLessThan(1 + RegretTable.Far);
 
-    /// <summary>Every fifth seed, so that twelve scenarios differ in each trait.</summary>
+    /// <summary>Every fifth seed, so that twelve scenarios differ in each trait. Days of logistics vary too much for a
+    /// share of twelve, so there all 60 seeds count.</summary>
     private static RegretTable TableOf(IRegretSubject subject) => new(
         subject,
-        [.. Enumerable.Range(0, 12).Select(i => RegretOutcome.Of(subject, 1 + (5 * i), ScenarioLimits.Small))]);
+        [
+            .. Enumerable.Sequence(1, 60, subject.Name == "logistics" ? 1 : 5)
+                .Select(seed => RegretOutcome.Of(subject, seed, ScenarioLimits.Small)),
+        ]);
 }
