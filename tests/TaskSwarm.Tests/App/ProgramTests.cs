@@ -288,7 +288,7 @@ public sealed class ProgramTests : CommandLineTest
         Run("schema", "--out", file).ShouldBe(ExitCode.Done);
 
         File.ReadAllText(file).ReplaceLineEndings().ShouldBe(_out.ToString());
-        JsonDocument.Parse(File.ReadAllText(file)).RootElement.GetProperty("title").GetString()
+        JsonElement.Parse(File.ReadAllText(file)).GetProperty("title").GetString()
             .ShouldBe("TaskSwarm scenario");
     }
 

@@ -210,7 +210,7 @@ internal sealed class PlanWaypoints(List<TrajectoryPoint> points)
 
         int earlier = points.FindLastIndex(from, point => point.Seconds < points[from].Seconds - LongestLull) + 1;
         double mean = PlaceOf(from).DistanceTo(PlaceOf(to)) / SecondsBetween(from, to);
-        double reached = _speeds[earlier..(to + 1)].Max();
+        double reached = _speeds.AsSpan(earlier..(to + 1)).Max();
         if (mean <= SameSpeed * set && set <= SameSpeed * reached)
         {
             return set;
@@ -219,6 +219,6 @@ internal sealed class PlanWaypoints(List<TrajectoryPoint> points)
         // A drone that gathers speed is on its way to the next cruise.
         double next = Cruises.Skip(to).TakeWhile((_, i) => SecondsBetween(to, to + i) < LongestLull)
             .FirstOrDefault(speed => speed > 0);
-        return mean <= SameSpeed * next ? next : Math.Max(mean, _speeds[from..(to + 1)].Max());
+        return mean <= SameSpeed * next ? next : Math.Max(mean, _speeds.AsSpan(from..(to + 1)).Max());
     }
 }

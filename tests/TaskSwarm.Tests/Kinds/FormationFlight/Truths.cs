@@ -34,6 +34,6 @@ internal static class Truths
     {
         string file = WorkingCopy.PathOf(
             "tests", "TaskSwarm.Tests", "Kinds", "FormationFlight", "Data", "truths.json");
-        return JsonDocument.Parse(File.ReadAllText(file)).RootElement.Clone();
+        return JsonElement.Parse(File.ReadAllText(file));
     }
 }
