@@ -49,18 +49,20 @@ public sealed class ScalingLaws(ITestOutputHelper output)
         log.Unloadings.ShouldBe([365, 365], tolerance: 6);
     }
 
+    /// <summary>A cold start takes one more change, which loads the first instance.</summary>
     [Fact]
     [Trait("Category", "Long")]
     public void Under_steady_load_the_fleet_settles_within_three_changes_and_keeps_up()
     {
         List<int> broken = [];
-        foreach (int seed in LawSeeds.From(1, TestExtent.Of(6, 40)).Append(69))
+        foreach (int seed in LawSeeds.From(1, TestExtent.Of(6, 40)).Union([38, 69]))
         {
             (RunResult result, ScalingLog log) = Run(SteadyLoad(seed));
             double wait = result.Metrics.Find("ttft.seconds.p50")!.Value;
             output.WriteLine($"seed {seed}: {log.Changes} changes; up {string.Join(' ', log.Loadings.Select(Whole))}; "
                 + $"down {string.Join(' ', log.Unloadings.Select(Whole))}; median wait {wait:0.0} s");
-            if (log.Changes > 3 || wait > 2)
+            bool isColdStart = SteadyLoad(seed).Contains("name: base, standby: true", StringComparison.Ordinal);
+            if (log.Changes > (isColdStart ? 4 : 3) || wait > 2)
             {
                 broken.Add(seed);
                 output.WriteLine(SteadyLoad(seed));
