@@ -21,6 +21,10 @@ internal sealed class StoredResponseCache : ResponseCache
     /// <summary>The run's writer; null while the run is only read.</summary>
     public Task<RunWriter>? Writer { get; set; }
 
+    /// <summary>Whether the run begins by repeating the past of the run whose answers it inherits. Otherwise another
+    /// build may have numbered the inherited dialogues differently, so they say nothing about this run's.</summary>
+    public bool RepeatsInheritedPast { get; set; }
+
     public override IEnumerable<Response> PaidResponses => _bought;
 
     /// <summary>Reads the answers of a run and of its ancestors (the runs that it was forked from).</summary>
@@ -61,6 +65,9 @@ internal sealed class StoredResponseCache : ResponseCache
 
         return inherited;
     }
+
+    public override Response? FindBinding(UInt128 dialogue) =>
+        RepeatsInheritedPast ? Find(dialogue) : base.Find(dialogue);
 
     public override async Task KeepAsync(UInt128 question, Response answer, bool isCheap)
     {

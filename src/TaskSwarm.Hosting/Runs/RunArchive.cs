@@ -175,6 +175,7 @@ internal sealed partial class RunArchive(
         ReplayData past = await PastAsync(
             parent, shared.Id, snapshot, epoch, request.Cancellation, !parent.HasSameBuildAs(request.Spec));
         past = past with { Answers = await AnswersOfAsync(parent, request.Cancellation) };
+        past.Answers.RepeatsInheritedPast = true;
         Task<RunWriter> creating = CreateAsync(fork with { Parent = shared.Id, ForkEpoch = epoch }, request.Spec);
         try
         {
@@ -215,7 +216,8 @@ internal sealed partial class RunArchive(
     /// </summary>
     private async Task<IEnumerable<string>> DifferenceAsync(PersistedRun run, RunRequest request) =>
         (await FirstDifferenceAsync(run, request.Cancellation))?.LinesAgainst(run)
-        ?? ["No event, message or position was found to differ; the difference may be in timers or names of agents."];
+        ?? ["No event, message or position was found to differ; the difference may be in timers, names of agents "
+            + "or the calls of a protocol."];
 
     private static void Report(IEnumerable<string> lines, RunRequest request)
     {

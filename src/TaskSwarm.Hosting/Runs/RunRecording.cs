@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Reflection;
 using TaskSwarm.Hosting.Answers;
+using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Store;
@@ -35,6 +36,7 @@ internal sealed class RunRecording(RunService service, StorageSettings settings,
         try
         {
             using var outside = new ResponderSession(request.Outside, past.Answers);
+            AnswerGateway gateway = outside.GatewayFor(timeline.Last);
             RunCore run = timeline.Open(
                 past, request.Host.FirstRegions,
                 part =>
@@ -42,7 +44,7 @@ internal sealed class RunRecording(RunService service, StorageSettings settings,
                     recorder.Part = part;
                     return recorder;
                 },
-                outside.GatewayFor(timeline.Last), stop.Token, isDivided: request.Host.Carrier is not null);
+                gateway, stop.Token, isDivided: request.Host.Carrier is not null);
 
             // By now a fork has replayed the history that it shares with its parent. On a mismatch, fail before any
             // host or node is started.
@@ -53,6 +55,12 @@ internal sealed class RunRecording(RunService service, StorageSettings settings,
             }
 
             result = service.Carry(run, request, stop.Token);
+            if (gateway.HasDiverged && past.IsOfOtherBuild)
+            {
+                // This build may call a protocol at other times than the one that stored its actions.
+                throw Differs(await creating, result.Windows);
+            }
+
             if (past.Snapshot is null && result.Outcome == RunOutcome.Completed)
             {
                 outside.WarnOfUnusedRules();

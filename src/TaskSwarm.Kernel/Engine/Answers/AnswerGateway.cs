@@ -24,6 +24,9 @@ internal sealed class AnswerGateway(
     /// <summary>Why the last unanswered question stopped its run; null if all questions were answered.</summary>
     public string? FailureMessage { get; private set; }
 
+    /// <summary>Whether the run has stopped because a dialogue differed from the stored one.</summary>
+    public bool HasDiverged { get; private set; }
+
     /// <summary>Whether an agent has waited for an answer of a responder, stored or not.</summary>
     public bool HasNeeded(string responder) => _needed.ContainsKey(responder);
 
@@ -82,10 +85,9 @@ internal sealed class AnswerGateway(
     {
         Question key = dialogue.Key;
         UInt128 hash = key.Hash();
-        Response? stored = cache.Find(hash);
         if (responders.GetValueOrDefault(key.To) is not IDialogueResponder partner)
         {
-            string actions = stored?.Text ?? throw Missing(key);
+            string actions = cache.Find(hash)?.Text ?? throw Missing(key);
             foreach (string action in actions.Split('\n', StringSplitOptions.RemoveEmptyEntries))
             {
                 dialogue.Serve(action);
@@ -94,6 +96,7 @@ internal sealed class AnswerGateway(
             return;
         }
 
+        Response? stored = cache.FindBinding(hash);
         partner.Converse(run, dialogue);
         var answer = new Response(string.Join('\n', dialogue.Actions));
         if (stored is null)
@@ -102,6 +105,7 @@ internal sealed class AnswerGateway(
         }
         else if (stored != answer)
         {
+            HasDiverged = true;
             throw new UnansweredException(
                 $"the {key.To} of {dialogue.Occasion} does not act as it did in the stored run; it must repeat its "
                 + "past, without unseeded chance or the order of a set, or else needs a new run");

@@ -14,6 +14,9 @@ internal class ResponseCache
 
     public virtual Response? Find(UInt128 question) => _answers.GetValueOrDefault(question);
 
+    /// <summary>The stored actions that the program must repeat in a dialogue; null if it is free.</summary>
+    public virtual Response? FindBinding(UInt128 dialogue) => Find(dialogue);
+
     /// <summary>Stores a new answer. When the task completes, the answer has been saved, unless it is cheap (see
     /// <see cref="IResponder.IsCheap"/>).</summary>
     public virtual Task KeepAsync(UInt128 question, Response answer, bool isCheap)
