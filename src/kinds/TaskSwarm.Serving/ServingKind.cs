@@ -185,7 +185,7 @@ public sealed class ServingKind : IScenarioKind<ServingSections>
             Facts = new ServingFacts(plan, scenario.End),
             CreateReaders = () => plan.Learning is { IsTraining: true } learning
                 ? [new LearningLog(learning, scenario.Name)]
-                : [new ServingLog(plan, scenario.Name)],
+                : [new ServingLog(plan, scenario.Name, scenario.End)],
             CreateAudits = () => [new ServingAudit(scenario.Sections, plan)],
             CreateReferee = () => new ServingStormReferee(scenario.Sections),
             Scene = () => SceneOf(plan),

@@ -8,6 +8,14 @@ namespace TaskSwarm.Serving;
 /// <summary>The metrics of the kind <c>serving</c>, and how its runs are described.</summary>
 internal static class ServingMetrics
 {
+    public static readonly MetricDefinition ConversationsBegun = new("conversations.begun", "conversations");
+
+    public static readonly MetricDefinition ConversationsBroken =
+        new("conversations.broken", "conversations broken off") { Direction = Lower };
+
+    public static readonly MetricDefinition ConversationsTurnsUnsent =
+        new("conversations.turns.unsent", "turns never sent") { Direction = Lower };
+
     public static readonly MetricDefinition CostPerThousandUsd =
         new("cost.per.thousand.usd", "cost per 1,000 requests", "USD") { Direction = Lower, GainsByUndoneTasks = true };
 

@@ -16,8 +16,8 @@ namespace TaskSwarm.Serving.Runs;
 /// Computes latencies, service level, quality, cost, energy and utilisation of a run, and its plot. An answer counts
 /// for its request once the router has received it; every token costs, also of a request that is dropped.
 /// </summary>
-internal sealed class ServingLog(ServingPlan plan, string title)
-    : IRunReader, IPlotSource, IActivitySource, IAdviceSource
+internal sealed class ServingLog(ServingPlan plan, string title, SimTime end)
+    : IRunReader, IPlotSource, IActivitySource, IAdviceSource, ITroubleSource
 {
     private readonly List<AnsweredRequest> _answered = [];
     private readonly SortedDictionary<int, SimTime> _open = [];
@@ -53,6 +53,8 @@ internal sealed class ServingLog(ServingPlan plan, string title)
     private long _doubtful;
 
     public IReadOnlyList<string> Advice => [.. new ServingAdvice(plan, _answered).Paragraphs()];
+
+    public IReadOnlyList<string> Troubles => ConversationsBefore(end).Troubles;
 
     private ServingPlan Plan => plan;
 
@@ -152,6 +154,7 @@ internal sealed class ServingLog(ServingPlan plan, string title)
                 (double)_answered.Count(a => a.Model == model) / _answered.Count);
         }
 
+        ConversationsBefore(metrics.At).Report(metrics);
         ReportStreams(metrics);
         ReportInstances(metrics);
     }
@@ -160,6 +163,9 @@ internal sealed class ServingLog(ServingPlan plan, string title)
         ServingPicture.Of(title, plan, _answered, [.. Stays()], [.. _spans, .. _dropped], _failures, _last);
 
     public IEnumerable<GanttBar> Activities() => ServingPicture.Bars(plan, [.. _spans, .. _dropped], _last);
+
+    private ConversationCount ConversationsBefore(SimTime time) =>
+        ConversationCount.Of(plan, time, _answered.Select(static answer => answer.Request), _open.Keys);
 
     /// <summary>From when until when each request was in the system, also if it got no answer.</summary>
     private IEnumerable<(SimTime From, SimTime Until)> Stays() =>
