@@ -20,6 +20,23 @@ public sealed class PatternTests
     }
 
     [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_vote_is_decided_by_the_one_answer_that_has_come_before_the_deadline(bool isLost)
+    {
+        IReadOnlyList<AgentId> voters = Sellers("voter", (1, 2, 7), (1, 60, 8), (1, 60, 8));
+        if (isLost)
+        {
+            _swarm.Faults.Add(new Fault.Crash(voters[1], 1.Seconds()) { Permanent = true });
+        }
+
+        AgentId chair = _swarm.Add("chair", () => new Chair(voters));
+        _swarm.Add("client", () => new Client([chair], deadline: SimTime.FromSeconds(10)));
+
+        (await _swarm.RunAsync(1.Minutes())).ResultOf<int>("job").ShouldBe(7);
+    }
+
+    [Theory]
     [InlineData(true)]
     [InlineData(false)]
     public async Task A_bad_result_is_done_again_if_it_is_rejected_or_its_job_is_failed(bool rejects)
@@ -122,9 +139,11 @@ public sealed class PatternTests
         return _swarm.RunAsync(10.Minutes());
     }
 
-    private sealed class Client(IReadOnlyList<AgentId> sellers) : Initiator<int, double?, int>(sellers)
+    private sealed class Client(IReadOnlyList<AgentId> sellers, SimTime? deadline = null)
+        : Initiator<int, double?, int>(sellers)
     {
-        public override void OnStart(AgentContext context) => Announce(context, 0, new TaskSpec("job"));
+        public override void OnStart(AgentContext context) =>
+            Announce(context, 0, new TaskSpec("job") { Deadline = deadline ?? SimTime.Never });
     }
 
     private sealed class Seller(double price, int seconds, int answer) : Participant<int, double?, int>
@@ -182,7 +201,12 @@ public sealed class PatternTests
         }
 
         protected override void OnPartsDone(
-            AgentContext context, Job<int> job, IReadOnlyList<PartResult<int, int>> parts) => Fail(context, job, "tie");
+            AgentContext context, Job<int> job, IReadOnlyList<PartResult<int, int>> parts) =>
+            Complete(context, job, parts[0].Result);
+
+        protected override void OnPartFailed(AgentContext context, Job<int> job, int part, Reason reason)
+        {
+        }
     }
 
     private sealed class Checker(IReadOnlyList<AgentId> workers, bool rejects) : Contractor<int, double?, int>

@@ -19,6 +19,8 @@ internal static class CallbackOverrideDetector
 
     public static bool HearsEachPart(Type agent) => Of(agent).HearsEachPart;
 
+    public static bool HandlesFailedParts(Type agent) => Of(agent).HandlesFailedParts;
+
     /// <summary>Whether agents of the class can award tasks: initiators, peers and contractors.</summary>
     public static bool IsManager(Type agent) =>
         agent.IsAssignableTo(typeof(IInitiatorHost)) || agent.IsAssignableTo(typeof(IAnnouncingParticipant))
@@ -33,8 +35,10 @@ internal static class CallbackOverrideDetector
         return new Traits(
             overrides.Any(static method => method.GetParameters().Any(static p => p.ParameterType == typeof(Bid))),
             overrides.Any(static method => method.Name == "OnPartsDone"),
-            overrides.Any(static method => method.Name == "OnPartDone"));
+            overrides.Any(static method => method.Name == "OnPartDone"),
+            overrides.Any(static method => method.Name == "OnPartFailed"));
     });
 
-    private readonly record struct Traits(bool KeepsAccounts, bool IsContractor, bool HearsEachPart);
+    private readonly record struct Traits(
+        bool KeepsAccounts, bool IsContractor, bool HearsEachPart, bool HandlesFailedParts);
 }

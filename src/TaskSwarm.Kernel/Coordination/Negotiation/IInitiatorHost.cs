@@ -34,6 +34,11 @@ public interface IInitiatorHost
     {
     }
 
+    /// <summary>The result with which a task counts as done if it would otherwise be given up or expire, such as the
+    /// leading answer of a vote; null if there is none.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    FallbackResult? FallbackFor(TaskId task) => null;
+
     /// <summary>The agents to call for a task; evaluated at each announcement.</summary>
     IReadOnlyList<AgentId> ParticipantsFor(AgentContext context, TaskSpec task);
 
@@ -132,6 +137,12 @@ public interface IInitiatorHost
     {
     }
 }
+
+/// <summary>An answer that an earlier holder gave when it returned a task.</summary>
+/// <param name="By">The holder.</param>
+/// <param name="Attempt">The number of its award.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public readonly record struct FallbackResult(AgentId By, int Attempt);
 
 /// <summary>An initiator's host that adjusts the cost of each bid before the bids are compared.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]

@@ -20,6 +20,8 @@ namespace TaskSwarm.ModelCollaboration.Serving;
 /// </remarks>
 internal sealed class InferenceFrontEnd : IInitiatorHost, IBidJudge
 {
+    private const string NobodyLeft = "nobody is left to ask";
+
     private readonly EnsemblePlan _plan;
     private readonly int _self;
     private readonly int _front;
@@ -148,7 +150,7 @@ internal sealed class InferenceFrontEnd : IInitiatorHost, IBidJudge
         }
         else
         {
-            Net.Abandon(context, tag.Task, "nobody is left to ask");
+            Net.Abandon(context, tag.Task, NobodyLeft);
         }
     }
 
@@ -218,6 +220,15 @@ internal sealed class InferenceFrontEnd : IInitiatorHost, IBidJudge
         WatchPrediction(context, task.Id);
     }
 
+    /// <summary>Only a case without any prediction waits for members that may be in repair.</summary>
+    public void OnPutOff(AgentContext context, TaskSpec task, Reason reason)
+    {
+        if (_open[_plan.RequestOf(task.Id)] is { Answers.IsEmpty: false } open && !CanAskNow(open))
+        {
+            Net.Abandon(context, task.Id, NobodyLeft);
+        }
+    }
+
     public void OnClosed(AgentContext context, TaskSpec task, TaskState final)
     {
         int number = _plan.RequestOf(task.Id);
@@ -229,7 +240,7 @@ internal sealed class InferenceFrontEnd : IInitiatorHost, IBidJudge
         // A former holder can report a task as done whose prediction came too late to count.
         bool isAnswered = final == TaskState.Done && task.Id != TaskOf(number);
         bool isSure = open.Posterior.Max() >= _plan.Options.Confidence;
-        if (isAnswered && !isSure && CanAsk(open) && open.Answers.Length < _plan.Options.Opinions)
+        if (isAnswered && !isSure && CanAskNow(open) && open.Answers.Length < _plan.Options.Opinions)
         {
             Ask(context, number);
         }
@@ -243,6 +254,8 @@ internal sealed class InferenceFrontEnd : IInitiatorHost, IBidJudge
         !open.Asked.Contains(member.Index) && !_distrusted.Contains(member.Index);
 
     private bool CanAsk(OpenRequest open) => _plan.Members.Any(m => MayAsk(open, m));
+
+    private bool CanAskNow(OpenRequest open) => _plan.Members.Any(m => MayAsk(open, m) && !Net.IsFailed(m));
 
     private TaskId TaskOf(int number) => _plan.TaskOf(_front, number, _open[number].Answers.Length);
 

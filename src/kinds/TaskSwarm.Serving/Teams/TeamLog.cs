@@ -25,6 +25,7 @@ internal sealed class TeamLog(TeamPlan plan, TeamBaselines baselines) : IRunRead
     private readonly SortedDictionary<string, int> _refusals = new(StringComparer.Ordinal);
     private int _done;
     private int _closed;
+    private int _shortVotes;
 
     public IReadOnlyList<string> Troubles
     {
@@ -59,6 +60,11 @@ internal sealed class TeamLog(TeamPlan plan, TeamBaselines baselines) : IRunRead
             if (_closed < plan.Tasks.Length)
             {
                 lines.Insert(0, $"Counted as wrong: {Counted.Of(plan.Tasks.Length - _closed, "task")} still open.");
+            }
+
+            if (_shortVotes > 0)
+            {
+                lines.Add($"Decided early, since no further model could be asked: {Counted.Of(_shortVotes, "vote")}.");
             }
 
             if (plan.Options.Checker is { FalseAccept: > 0 })
@@ -164,12 +170,14 @@ internal sealed class TeamLog(TeamPlan plan, TeamBaselines baselines) : IRunRead
         }
     }
 
-    /// <summary>The result of a vote is credited to the model that gave that answer first.</summary>
+    /// <summary>The result of a vote is credited to the model that gave that answer first. If the router has
+    /// decided the vote, it names that model, which has handed in no result.</summary>
     private void Complete(TaskCompleted completed)
     {
         _answers.Remove(completed.Task.Number, out List<Given>? answers);
-        Given last = answers!.FindLast(answer => answer.Model == completed.By.Index && answer.Result is not null);
-        Given result = last.Result == "" ? last : answers.Find(answer => answer.Ballot == last.Result);
+        Given last = answers!.FindLast(answer => answer.Model == completed.By.Index);
+        Given result = last.Result is null or "" ? last : answers.Find(answer => answer.Ballot == last.Result);
+        _shortVotes += last.Result is null ? 1 : 0;
         _parts[result.Model].Right += result.IsRight ? 1 : 0;
         _isRight[completed.Task.Number] = result.IsRight;
         _done++;

@@ -360,13 +360,13 @@ internal sealed class TeamModel : Agent, IParticipantHost
         _ => Invariant($"answer {answer:x8}"),
     };
 
-    /// <summary>The ballot with a majority, or after the last vote that with most, the earliest of equals; null if the
-    /// vote goes on.</summary>
+    /// <summary>The ballot with a majority, or after the last vote the leading one; null if the vote goes on.
+    /// </summary>
     private string? Elected(string[] ballots, double worth)
     {
         int votes = worth > SpendingCurve.Worthless ? _plan.Options.Votes.Value : 1;
-        KeyValuePair<string, int> leading = ballots.CountBy(ballot => ballot).MaxBy(tally => tally.Value);
-        return leading.Value > votes / 2 || ballots.Length >= votes ? leading.Key : null;
+        (string leading, int count) = Vote.Leading(ballots);
+        return count > votes / 2 || ballots.Length >= votes ? leading : null;
     }
 
     private sealed record AnswerReady(TaskId Task, SimTime Since) : IUnrecordedMessage;

@@ -9,7 +9,8 @@ namespace TaskSwarm.Serving.Teams;
 
 /// <summary>
 /// Announces tasks to a team of models, and again after a failed check or an undecided vote. It knows no outcomes: it
-/// only says what a right answer is worth, so that the budget lasts, and takes the lowest bid.
+/// only says what a right answer is worth, so that the budget lasts, and takes the lowest bid. A vote for which no
+/// further model can be asked is decided by the ballots that have come.
 /// </summary>
 internal sealed class TeamRouter : Agent, IInitiatorHost
 {
@@ -25,7 +26,7 @@ internal sealed class TeamRouter : Agent, IInitiatorHost
     private readonly Purse _purse;
     private readonly SortedDictionary<int, Tries> _open = [];
 
-    /// <summary>The tasks that no model is left for; they are given up at the end of the reaction.</summary>
+    /// <summary>The tasks that no model is left for; they are closed at the end of the reaction.</summary>
     private readonly SortedSet<int> _exhausted = [];
 
     private int _next;
@@ -96,8 +97,7 @@ internal sealed class TeamRouter : Agent, IInitiatorHost
     IReadOnlyList<AgentId> IInitiatorHost.ParticipantsFor(AgentContext context, TaskSpec task)
     {
         Tries tries = _open[task.Id.Number];
-        AgentId[] left =
-            [.. _plan.Models.Where(model => !tries.Excluded.Contains(model.Index) && !_net.IsFailed(model))];
+        AgentId[] left = [.. ModelsLeftFor(tries)];
         bool isShortened = tries.Failed.Count > 0 && left.Length > Shortlist;
         tries.Shortlisted = isShortened ? [.. left.OrderBy(model => tries.Bids[model.Index]).Take(Shortlist)] : [];
         return isShortened ? tries.Shortlisted : left;
@@ -105,13 +105,27 @@ internal sealed class TeamRouter : Agent, IInitiatorHost
 
     bool IInitiatorHost.CallsAtOnce(AgentContext context, TaskSpec task) => !_exhausted.Contains(task.Id.Number);
 
-    /// <summary>A vote that has begun is finished, whatever it costs.</summary>
     IMessage? IInitiatorHost.TermsOf(AgentContext context, TaskSpec task, AgentId winner)
     {
         Tries tries = _open[task.Id.Number];
-        double allowance = tries.Ballots.Count > 0 ? double.MaxValue : _purse.AllowanceFor(tries.Failed.Count == 0);
-        return new TeamTerms([.. tries.Failed], [.. tries.Ballots], tries.Worth, allowance, tries.PriceFactor);
+        double allowance = _purse.AllowanceFor(isFirstTry: tries.Failed.Count + tries.Ballots.Count == 0);
+        return new TeamTerms([.. tries.Failed], [.. tries.Answers], tries.Worth, allowance, tries.PriceFactor);
     }
+
+    FallbackResult? IInitiatorHost.FallbackFor(TaskId task)
+    {
+        Tries tries = _open[task.Number];
+        if (tries.Ballots.Count == 0)
+        {
+            return null;
+        }
+
+        string leading = Vote.Leading(tries.Answers).Ballot;
+        return tries.Ballots.Find(ballot => ballot.Answer == leading).Source;
+    }
+
+    void IInitiatorHost.OnFailureDetected(AgentContext context, AgentId failed) =>
+        _exhausted.UnionWith(_open.Where(open => IsExhausted(open.Value)).Select(open => open.Key));
 
     void IInitiatorHost.OnAwarded(AgentContext context, TaskSpec task, Bid winner)
     {
@@ -127,11 +141,7 @@ internal sealed class TeamRouter : Agent, IInitiatorHost
     TaskSpec IInitiatorHost.Revise(AgentContext context, TaskSpec task, AgentId lastHolder, Reason reason)
     {
         Tries tries = _open[task.Id.Number];
-        if (reason.Code == ReasonCode.Doubtful)
-        {
-            tries.Ballots.Add(reason.Detail!);
-        }
-        else if (reason.Text == TeamReasons.FailedCheck)
+        if (reason.Text == TeamReasons.FailedCheck)
         {
             tries.Failed.Add(lastHolder.Index);
         }
@@ -139,7 +149,7 @@ internal sealed class TeamRouter : Agent, IInitiatorHost
         {
             tries.Obstacle = reason.Text;
         }
-        else
+        else if (reason.Code != ReasonCode.Doubtful)
         {
             return task;
         }
@@ -169,6 +179,11 @@ internal sealed class TeamRouter : Agent, IInitiatorHost
         {
             tries.Bids[model.Index] = bid.Cost;
         }
+        else if (answer is InformFailure { Reason.Code: ReasonCode.Doubtful } vote
+            && _net.HolderOf(vote.Conversation.Task) == model && _net.AttemptOf(vote.Conversation.Task) == vote.Attempt)
+        {
+            tries.Ballots.Add((vote.Reason.Detail!, new FallbackResult(model, vote.Attempt)));
+        }
         else if (answer is Refuse refusal)
         {
             tries.Obstacle = refusal.Reason;
@@ -182,13 +197,20 @@ internal sealed class TeamRouter : Agent, IInitiatorHost
 
     private void Exclude(TaskId task, AgentId model)
     {
-        SortedSet<int> excluded = _open[task.Number].Excluded;
-        excluded.Add(model.Index);
-        if (excluded.Count == _plan.Members.Count)
+        Tries tries = _open[task.Number];
+        tries.Excluded.Add(model.Index);
+        if (IsExhausted(tries))
         {
             _exhausted.Add(task.Number);
         }
     }
+
+    private IEnumerable<AgentId> ModelsLeftFor(Tries tries) =>
+        _plan.Models.Where(model => !tries.Excluded.Contains(model.Index) && !_net.IsFailed(model));
+
+    /// <summary>Only a task without any answer waits for a model that may be in repair.</summary>
+    private bool IsExhausted(Tries tries) =>
+        tries.Excluded.Count == _plan.Members.Count || (tries.Ballots.Count > 0 && !ModelsLeftFor(tries).Any());
 
     private void Settle(AgentContext context)
     {
@@ -240,7 +262,9 @@ internal sealed class TeamRouter : Agent, IInitiatorHost
     {
         public List<int> Failed { get; } = [];
 
-        public List<string> Ballots { get; } = [];
+        public List<(string Answer, FallbackResult Source)> Ballots { get; } = [];
+
+        public IEnumerable<string> Answers => Ballots.Select(ballot => ballot.Answer);
 
         /// <summary>The models that have answered or refused.</summary>
         public SortedSet<int> Excluded { get; } = [];

@@ -28,6 +28,17 @@ public sealed class ServingTests
         run.Metric("serving.offloaded.ratio").ShouldBe(offloaded);
     }
 
+    /// <summary>A member counts as failed after 4 s, long before the deadline of a minute.</summary>
+    [Fact]
+    public void A_case_is_decided_by_the_predictions_that_have_come_once_all_other_members_have_failed()
+    {
+        var run = CollaborationRun.RunProtocol(
+            "serving", Pair, "opinions: 2, epochs: 1", "faults: [{ at: 0s, crash: large, permanent: true }]", "whole");
+
+        run.Metric("serving.cases.decided").ShouldBe(60);
+        run.Of<CaseDecided>().ShouldAllBe(decided => decided.Opinions == 1 && decided.Seconds < 10);
+    }
+
     /// <summary>50 MB take 400 s at 1 Mbit/s, which is far longer than a lease.</summary>
     [Fact]
     public void An_award_that_is_still_being_transferred_is_not_taken_back()

@@ -131,6 +131,11 @@ internal sealed class Awards(
 
     public Outcome GiveUp(AgentContext context, OpenTask open, Reason reason)
     {
+        if (host.FallbackFor(open.Task.Id) is FallbackResult result)
+        {
+            return Complete(context, open, result);
+        }
+
         context.Emit(new TaskFailed(open.Task.Id, reason));
         return Close(context, open, TaskState.Failed, reason);
     }
@@ -138,6 +143,11 @@ internal sealed class Awards(
     public Outcome Expire(AgentContext context, OpenTask open)
     {
         open.CancelAward(context, Reason.DeadlinePassed);
+        if (host.FallbackFor(open.Task.Id) is FallbackResult result)
+        {
+            return Complete(context, open, result);
+        }
+
         context.Emit(new TaskExpired(open.Task.Id));
         return Close(context, open, TaskState.Expired, Reason.DeadlinePassed);
     }
@@ -153,6 +163,15 @@ internal sealed class Awards(
         accounts?.Close(open.Task.Id);
         tasks.Close(open, final);
         return new Outcome.Closed(open.Task, final, failure);
+    }
+
+    /// <summary>Like any result that was there in time, it counts although the initiator was down at the deadline.
+    /// </summary>
+    private Outcome Complete(AgentContext context, OpenTask open, FallbackResult result)
+    {
+        var at = SimTime.Min(context.Now, open.Task.Deadline);
+        context.Emit(new TaskCompleted(open.Task.Id, result.Attempt, result.By, at));
+        return Close(context, open, TaskState.Done);
     }
 
     /// <summary>Schedules an <see cref="AwardQuery"/> if the award may be lost or needs a receipt, since waiting for

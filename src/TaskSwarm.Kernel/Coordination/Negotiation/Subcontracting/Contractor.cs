@@ -103,7 +103,8 @@ public abstract class Contractor<TInput, TBid, TResult, TPartInput, TPartBid, TP
         AgentContext context, Job<TInput> job, IReadOnlyList<PartResult<TPartInput, TPartResult>> parts);
 
     /// <summary>Called when a part has failed permanently. By default, this contractor then fails the job. An override
-    /// may announce another part, or continue without the failed part.</summary>
+    /// may announce another part, or continue without the failed part. To leave time for that, its parts expire a round
+    /// trip before the job's deadline.</summary>
     protected virtual void OnPartFailed(AgentContext context, Job<TInput> job, TPartInput part, Reason reason) =>
         Fail(context, job, reason);
 

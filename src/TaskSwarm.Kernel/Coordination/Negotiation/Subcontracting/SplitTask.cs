@@ -21,6 +21,8 @@ internal sealed class SplitTask(HeldTask award, ulong salt)
 
     public TaskSpec Task => _award.Task;
 
+    public AgentId Manager => _award.Conversation.Initiator;
+
     /// <inheritdoc cref="KeyOf(HeldTask)"/>
     public long Key => KeyOf(_award);
 

@@ -64,7 +64,8 @@ internal sealed class Subcontracts : IInitiatorHost
         foreach ((TaskSpec spec, TaskTerms terms) in parts)
         {
             (TaskId Part, Bid Winner)? quote = Quotes.Take(context, held.Task.Id, terms, called);
-            Subtask part = split.Add(spec, terms, called, () => quote?.Part ?? _initiator.NextNumber(context));
+            Subtask part = split.Add(
+                InTimeFor(context, split, spec), terms, called, () => quote?.Part ?? _initiator.NextNumber(context));
             Open(context, part, quote?.Winner);
         }
 
@@ -91,7 +92,7 @@ internal sealed class Subcontracts : IInitiatorHost
         else
         {
             Subtask again = split.Add(
-                split.Task.Part(), done.Terms with { Part = null }, done.Participants,
+                InTimeFor(context, split, split.Task.Part()), done.Terms with { Part = null }, done.Participants,
                 () => _initiator.NextNumber(context));
             again.Place = done.Place;
             again.Rejected = rejected;
@@ -211,6 +212,19 @@ internal sealed class Subcontracts : IInitiatorHost
         {
             context.Schedule(new SimDuration(1), new NewsTag(split.Task.Id));
         }
+    }
+
+    /// <summary>A contractor that can go on without a part, as the chair of a vote does, must stop waiting for it while
+    /// its own result can still reach its manager before the deadline.</summary>
+    private TaskSpec InTimeFor(AgentContext context, SplitTask split, TaskSpec part)
+    {
+        if (split.Task.Deadline == SimTime.Never || !CallbackOverrideDetector.HandlesFailedParts(_host.GetType()))
+        {
+            return part;
+        }
+
+        SimTime latest = split.Task.Deadline - context.LongestRoundTripTo(split.Manager);
+        return part with { Deadline = SimTime.Min(part.Deadline, latest) };
     }
 
     private ulong SaltFor(AgentContext context, HeldTask held) =>
