@@ -124,7 +124,7 @@ public sealed record NotUnderstood(ConversationId Conversation, int Round, strin
 /// <summary>Acknowledges the result or failure of an award; the participant stops repeating its report.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Acknowledge(ConversationId Conversation, int Round, int Attempt)
-    : ContractNetMessage(Conversation, Round);
+    : ContractNetMessage(Conversation, Round), IUrgentMessage;
 
 /// <summary>A participant's heartbeat: lists its awards and renews their leases.</summary>
 /// <param name="UpSince">When the sender last started; a change reveals a crash.</param>
@@ -133,7 +133,7 @@ public sealed record Acknowledge(ConversationId Conversation, int Round, int Att
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ParticipantHeartbeat(
     SimTime UpSince, SimTime SentAt, IReadOnlyList<(ConversationId Conversation, int Attempt)> Held)
-    : IUnrecordedMessage
+    : IUnrecordedMessage, IUrgentMessage
 {
     /// <summary>Registers the sender with the receiver's directory; null if the receiver has none.</summary>
     public AgentDescription? Description { get; init; }
@@ -144,13 +144,17 @@ public sealed record ParticipantHeartbeat(
     /// <summary>The sender's progress on those of its awards whose leases have expired.</summary>
     internal IReadOnlyList<AwardProgress> Lapsed { get; init; } = [];
 
+    /// <summary>The awards that have ended, but whose reports this heartbeat may overtake. Their leases go on.
+    /// </summary>
+    internal IReadOnlyList<(ConversationId Conversation, int Attempt)> Reporting { get; init; } = [];
+
     /// <inheritdoc/>
-    public int SizeBytes =>
-        48 + (16 * Held.Count) + (AwardProgress.SizeBytes * Lapsed.Count) + (Description?.SizeBytes ?? 0);
+    public int SizeBytes => 48 + (16 * (Held.Count + Reporting.Count)) + (AwardProgress.SizeBytes * Lapsed.Count)
+        + (Description?.SizeBytes ?? 0);
 }
 
 /// <summary>Wraps the heartbeat of a participant whose previous heartbeats got no answer from the initiator.</summary>
-internal sealed record UnansweredHeartbeat(ParticipantHeartbeat Heartbeat) : IUnrecordedMessage
+internal sealed record UnansweredHeartbeat(ParticipantHeartbeat Heartbeat) : IUnrecordedMessage, IUrgentMessage
 {
     public int SizeBytes => Heartbeat.SizeBytes;
 }
@@ -187,7 +191,7 @@ internal sealed record AwardReceipt(AwardQuery Query, bool HasArrived) : IUnreco
 /// <param name="Confirmed">Conversation and attempt of each award that the participant still holds.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record HeartbeatHeard(
-    SimTime SentAt, IReadOnlyList<(ConversationId Conversation, int Attempt)> Confirmed) : IMessage
+    SimTime SentAt, IReadOnlyList<(ConversationId Conversation, int Attempt)> Confirmed) : IUrgentMessage
 {
     /// <inheritdoc/>
     public int SizeBytes => 48 + (16 * Confirmed.Count);

@@ -235,7 +235,7 @@ public sealed class AgentContext
             return SimDuration.Zero;
         }
 
-        var time = new SimDuration(Math.Max(0, (region.Reacting.LinkBusyUntil - Now).Micros));
+        var time = new SimDuration(Math.Max(0, (region.Reacting.Link.BusyUntil - Now).Micros));
         foreach (AgentId receiver in to)
         {
             var crossing = new NetworkModel.Crossing(
@@ -245,6 +245,9 @@ public sealed class AgentContext
 
         return time;
     }
+
+    /// <summary>Whether the agent's radio has a large message to send, behind which all but urgent ones wait.</summary>
+    internal bool IsSendingLarge => Reading.Reacting.Link.LargeUntil > Now;
 
     /// <summary>The delays of the link to an agent, as the scenario states them.</summary>
     /// <returns>The shortest round-trip time, and the longest time by which a message can overtake an earlier

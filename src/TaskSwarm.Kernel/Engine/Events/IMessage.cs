@@ -36,6 +36,10 @@ internal interface INegotiationWrapper : IUnrecordedMessage
     IMessage Content { get; }
 }
 
+/// <summary>A sign of life, or the answer to one. It is sent between the packets of large messages, so that an agent is
+/// not taken for failed while it sends much data. It overtakes whatever waits behind them.</summary>
+internal interface IUrgentMessage : IMessage;
+
 /// <summary>A status report that replaces all earlier reports of its sender, and may never be sent again. So while an
 /// elected leader's role is vacant, its journal keeps each sender's latest report for the successor.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]

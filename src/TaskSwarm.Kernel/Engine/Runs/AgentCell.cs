@@ -72,7 +72,7 @@ public sealed partial class AgentCell
     /// <summary>How many messages it has sent through the network.</summary>
     internal long Sent { get; set; }
 
-    internal SimTime LinkBusyUntil;
+    internal LinkQueue Link;
 
     internal double SpeedFactor => _rare?.SpeedFactor ?? 1;
 
@@ -271,6 +271,12 @@ public sealed partial class AgentCell
             }
 
             RecordInput(region, envelope);
+        }
+
+        if (envelope.TimerOf == 0 && region.HasBrokenOff(envelope))
+        {
+            region.CountDropped(envelope);
+            return null;
         }
 
         if (Protocol is not null && envelope.Payload is IStatusMessage)

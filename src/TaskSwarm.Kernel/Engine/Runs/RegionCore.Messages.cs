@@ -27,6 +27,24 @@ public sealed partial class RegionCore
         }
     }
 
+    /// <summary>Whether a large message that is due now was never sent to its end, because its sender crashed.
+    /// </summary>
+    internal bool HasBrokenOff(in Envelope message) =>
+        Network.HasBandwidth && message.Sender.Index >= 0 && message.Payload.SizeBytes > LinkQueue.PacketBytes
+        && HasCrashedWhileSending(message);
+
+    private bool HasCrashedWhileSending(in Envelope message)
+    {
+        (LinkSpec link, _) =
+            Network.LinksBetween(_agents.NetworkGroupOf(message.Sender), _agents.NetworkGroupOf(message.Receiver));
+        SimDuration airtime = link.AirtimeOf(message.Payload.SizeBytes);
+
+        // Whatever its jitter and its relays were, the sender had the message between these instants.
+        SimTime since = message.Time - link.Latency - airtime;
+        SimTime until = message.Time - link.LongestDelay - (airtime * (link.Hops - 1));
+        return _run.Transfers.HasCrashed(message.Sender, since, until, World);
+    }
+
     private void CommitMessage(AgentCell cell, in Outgoing message)
     {
         if (message.To.Index < 0)
@@ -122,9 +140,10 @@ public sealed partial class RegionCore
         }
         else
         {
-            _outbox.Traffic.Waited += Math.Max(0, (cell.LinkBusyUntil - _now).Micros);
-            cell.LinkBusyUntil = SimTime.Max(cell.LinkBusyUntil, _now) + airtime;
-            Arrive(cell, message, cell.LinkBusyUntil + (airtime * relays) + delay);
+            MessageClass kind = LinkQueue.ClassOf(message.Payload, crossing.SizeBytes);
+            (cell.Link, SimTime start) = cell.Link.With(_now, airtime, kind);
+            _outbox.Traffic.Waited += (start - _now).Micros;
+            Arrive(cell, message, start + (airtime * (1 + relays)) + delay);
         }
     }
 
@@ -148,9 +167,10 @@ public sealed partial class RegionCore
         AgentCell cell, in Outgoing message, AgentId channel, SimDuration airtime, SimDuration? delay)
     {
         IMessage? payload = delay is null ? null : MessageBoxPool.Keep(message.Payload);
-        var frame = new AirFrame(message.To, payload, message.Sequence, _now, airtime, delay ?? SimDuration.Zero);
+        MessageClass kind = LinkQueue.ClassOf(message.Payload, message.Payload.SizeBytes);
+        var frame = new AirFrame(message.To, payload, message.Sequence, _now, airtime, delay ?? SimDuration.Zero, kind);
         _outbox.Traffic.Lost += payload is null ? 1 : 0;
-        cell.LinkBusyUntil = SimTime.Max(cell.LinkBusyUntil, _now) + airtime;
+        cell.Link = cell.Link.With(_now, airtime, kind).Queue;
         Deliver(_now + Network.Lookahead, channel, cell.Id, message.Sequence, frame);
     }
 

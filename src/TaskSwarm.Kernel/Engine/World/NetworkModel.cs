@@ -62,6 +62,7 @@ public sealed class NetworkModel
         FixedDelay = plain ? first.Latency : null;
         LongestDelay = _links.Max(static link => link.LongestDelay);
         IsLossy = _links.Any(static link => link.IsLossy);
+        HasBandwidth = _links.Any(static link => link.BitsPerSecond > 0);
         Fades = _links.Any(static link => link.Fading is not null);
     }
 
@@ -78,6 +79,9 @@ public sealed class NetworkModel
 
     /// <summary>Whether any link loses messages by chance. Agents may know that, but not which links do.</summary>
     internal bool IsLossy { get; }
+
+    /// <summary>Whether any link has a limited bandwidth.</summary>
+    internal bool HasBandwidth { get; }
 
     /// <summary>
     /// Whether any link loses messages depending on the distance. That affects only agents with a position.

@@ -5,8 +5,8 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.Kernel.World;
 
 /// <summary>
-/// One radio channel that all agents share. It carries one message at a time, in the order in which they were sent, as
-/// an ideal medium access without collisions would. It is part of the environment, so faults do not affect it.
+/// One radio channel that all agents share. It carries one message at a time, in the order of a <see cref="LinkQueue"/>,
+/// as an ideal medium access without collisions would. It is part of the environment, so faults do not affect it.
 /// </summary>
 /// <remarks>
 /// It is an agent because it must order the messages of all agents. A message travels to the channel and from there to
@@ -18,13 +18,12 @@ internal sealed class SharedChannel : Agent
     /// no brackets.</summary>
     public const string Name = "(channel)";
 
-    private SimTime _busyUntil;
+    private LinkQueue _queue;
 
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
     {
         var frame = (AirFrame)message;
-        var start = SimTime.Max(_busyUntil, frame.SentAt);
-        _busyUntil = start + frame.Airtime;
+        (_queue, SimTime start) = _queue.With(frame.SentAt, frame.Airtime, frame.Class);
         context.PassOn(sender, frame, start);
     }
 }
@@ -37,6 +36,7 @@ internal sealed class SharedChannel : Agent
 /// <param name="Airtime">How long the frame occupies the channel; zero for all receivers of a broadcast but the
 /// first.</param>
 /// <param name="Delay">The time from the end of the airtime to the arrival.</param>
+/// <param name="Class">How the channel's queue treats the message.</param>
 internal sealed record AirFrame(
-    AgentId To, IMessage? Payload, long Sequence, SimTime SentAt, SimDuration Airtime, SimDuration Delay)
-    : IUnrecordedMessage;
+    AgentId To, IMessage? Payload, long Sequence, SimTime SentAt, SimDuration Airtime, SimDuration Delay,
+    MessageClass Class) : IUnrecordedMessage;

@@ -14,6 +14,9 @@ internal sealed class Transfers(Simulation simulation)
     private readonly ILookup<AgentId, (SimTime From, SimTime Until)> _mute =
         simulation.Faults.SelectMany(MuteTimesOf).ToLookup(static time => time.Agent, static t => (t.From, t.Until));
 
+    private readonly ILookup<AgentId, SimTime> _crashes =
+        simulation.Faults.OfType<Fault.Crash>().ToLookup(static crash => crash.Agent, static crash => crash.At);
+
     private readonly ILookup<AgentId, SimTime> _permanentCrashes = simulation.Faults.OfType<Fault.Crash>()
         .Where(static crash => crash.Permanent).ToLookup(static crash => crash.Agent, static crash => crash.At);
 
@@ -36,6 +39,11 @@ internal sealed class Transfers(Simulation simulation)
 
         return first < until ? SimTime.Max(first, since) : null;
     }
+
+    /// <summary>Whether an agent has crashed between two past instants, or was down already and still is.</summary>
+    public bool HasCrashed(AgentId agent, SimTime since, SimTime until, WorldView world) =>
+        since < until && (world.DownSince(agent) < until || _crashes[agent].Any(at => since <= at && at < until)
+            || LossesOf(agent, until, world).Any(at => at < until));
 
     /// <summary>How long an agent was silent between two instants, or its link to a place was cut in either direction.
     /// </summary>

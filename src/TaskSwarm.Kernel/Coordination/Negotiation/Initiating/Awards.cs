@@ -229,10 +229,11 @@ internal sealed class Awards(
     }
 
     /// <summary>The size in bytes of an award's typed input, or of other terms that take longer than a heartbeat
-    /// interval to send; null for small terms or none.</summary>
+    /// interval to send or wait behind a large message; null for an award that leaves soon.</summary>
     private int? InputBytes(AgentContext context, AgentId holder, IMessage? terms) => terms switch
     {
         TaskTerms { Input: Payload input } => input.SizeBytes,
+        _ when context.IsSendingLarge => terms?.SizeBytes ?? 0,
         not null when context.TimeToSend([holder], terms.SizeBytes) - context.TimeToSend([], 0) > options.Heartbeat =>
             terms.SizeBytes,
         _ => null,

@@ -216,6 +216,11 @@ internal sealed class Holders(
     private IEnumerable<Outcome> Renew(AgentContext context, AgentId holder, ParticipantHeartbeat heartbeat)
     {
         SimTime trusted = peers.Trust(holder, context.Now);
+        foreach ((ConversationId conversation, int attempt) in heartbeat.Reporting)
+        {
+            tasks.FindAward(conversation, holder, attempt)?.AwaitReport(trusted);
+        }
+
         if (_leases.TryGetValue(holder, out SharedLease? lease) && FindAdded(holder, heartbeat, lease) is { } added)
         {
             lease.HeardAt = trusted;

@@ -180,6 +180,13 @@ internal sealed class OpenTask(TaskSpec task)
         }
     }
 
+    /// <summary>Renews the lease of an award that has ended at its holder, whose report is still on its way.</summary>
+    public void AwaitReport(SimTime heardAt)
+    {
+        HeardAt = heardAt;
+        UnconfirmedSince = SimTime.Never;
+    }
+
     public void LeaveSharedLease()
     {
         if (_shared is not null)

@@ -156,6 +156,7 @@ internal sealed class AwardHeartbeats
                 Checksum = listed.Checksum,
                 Description = description,
                 Lapsed = lapsed.Count == 0 ? [] : ProgressOf(context, lapsed, to),
+                Reporting = Reports.UnderWayTo(context, to),
             });
         }
 

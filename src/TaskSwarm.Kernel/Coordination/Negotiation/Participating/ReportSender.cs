@@ -54,9 +54,24 @@ internal sealed class ReportSender(ContractNetOptions options, AwardHeartbeats h
     }
 
     /// <summary>Whether an award has ended here, and its report is not acknowledged.</summary>
-    public bool IsReported(ConversationId conversation, int attempt) => _reports.Exists(report =>
-        report.Conversation == conversation
-        && ((report as InformDone)?.Attempt ?? (report as InformFailure)?.Attempt) == attempt);
+    public bool IsReported(ConversationId conversation, int attempt) =>
+        _reports.Exists(report => report.Conversation == conversation && AttemptOf(report) == attempt);
+
+    /// <summary>The awards whose unacknowledged reports may take longer than a lease to arrive, because they carry data
+    /// or wait behind it.</summary>
+    public IReadOnlyList<(ConversationId Conversation, int Attempt)> UnderWayTo(AgentContext context, AgentId initiator)
+    {
+        if (!context.IsSendingLarge && _inTransit is not { Count: > 0 })
+        {
+            return [];
+        }
+
+        return
+        [
+            .. _reports.Where(report => report.Conversation.Initiator == initiator)
+                .Select(static report => (report.Conversation, AttemptOf(report))),
+        ];
+    }
 
     /// <summary>The unacknowledged report that an award was made on a stale bid; null if there is none.</summary>
     public InformFailure? FindStale(ConversationId conversation, int attempt) => _reports.OfType<InformFailure>()
@@ -97,6 +112,9 @@ internal sealed class ReportSender(ContractNetOptions options, AwardHeartbeats h
 
         context.Send(initiator, report);
     }
+
+    private static int AttemptOf(ContractNetMessage report) =>
+        report is InformDone done ? done.Attempt : ((InformFailure)report).Attempt;
 
     private void KeepRepeating(AgentContext context, ContractNetMessage report)
     {
