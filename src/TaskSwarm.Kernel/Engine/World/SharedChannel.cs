@@ -5,7 +5,7 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.Kernel.World;
 
 /// <summary>
-/// One radio channel that all agents share. It carries one message at a time, in the order of a <see cref="LinkQueue"/>,
+/// One radio channel that all agents share. It carries one message at a time, ordered by a <see cref="LinkQueue"/>,
 /// as an ideal medium access without collisions would. It is part of the environment, so faults do not affect it.
 /// </summary>
 /// <remarks>
