@@ -102,6 +102,12 @@ internal sealed class InputFile(ScenarioCatalog catalog, string file)
             _ when choices.NeedsTable => throw new UsageException(NoTable),
             _ => importer.With(Mapping.Mappings).ImportFile(file, Other),
         };
+        if (read.Scenario is null && importer.ReadsTables && FileFormat.OfFile(file) == FileFormat.Trace)
+        {
+            // What it lacks as a table of orders would only mislead.
+            throw new UsageException([FileFormat.Trace.InsteadOf("a scenario", file)]);
+        }
+
         return read.Scenario is null && Other is null && !importer.Recognises(file)
             && FileFormat.OfFile(file) is { Importer: { } right } format && right != importer.Name
             ? read with { Problems = [format.InsteadOf(importer.Description, file), .. read.Problems] }

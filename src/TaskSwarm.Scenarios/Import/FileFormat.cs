@@ -29,6 +29,11 @@ public sealed partial record FileFormat(
     internal static readonly FileFormat Excel =
         new("an Excel workbook", Zip + "xl/work", "save the sheet as CSV, unless a scenario names it as a table");
 
+    internal static readonly FileFormat Trace = new(
+        "a trace of requests to language models",
+        Json + @"""(hash_ids|input_length|input_toks|resourceSpans|gen_ai\.[a-z_.]+)""\s*:",
+        "name it in a scenario of kind serving, as in requests: [{ name: calls, trace: { file: FILE } }]");
+
     /// <summary>The CSV files of missions that the app Litchi writes.</summary>
     public static readonly FileFormat Litchi = new(
         "a Litchi mission",
@@ -88,6 +93,7 @@ public sealed partial record FileFormat(
         new("an instance of MRTA-Benchmark", Json + @"""T_e""", Importer: "mrta"),
         new("a problem for CBBA", Json + @"""nom_velocity""", Importer: "cbba"),
         new("a job shop", Json + @"""duration_matrix""", Importer: "jobshop"),
+        Trace,
         new("a VRPLIB instance", @"(.*\n)?[ \t]*DIMENSION\s*:", Importer: "vrplib"),
         new("a Solomon instance", @".*VEHICLE\s+NUMBER\b", Importer: "solomon"),
         new("an instance of Li and Lim", @"\s*\d+([ \t]+\d+){2}\s+0([ \t]+\d+){8}[ \t\r]*\n\s*1\s", Importer: "li-lim"),

@@ -132,6 +132,24 @@ internal sealed class RequestReader(ScenarioReading scenario, TraceSection secti
         var file = new TraceFile(section, text, isHuge, _problems);
         var part = new TracePart(section.From, section.For, section.Most ?? most, mayStopEarly: isHuge);
         List<TracedRequest> taken = part.Of(file.Requests, () => _problems.Count == 0);
+        if (file.Dependency is { } dependency && _problems.Count > 0)
+        {
+            // What else it lacks, such as timestamps, is no use to mend.
+            _problems.Clear();
+            _problems.Add(dependency);
+        }
+        else if (file.Dependency is not null)
+        {
+            // Older versions replayed such traces, and their runs can still be read.
+            scenario.Lack(file.Dependency);
+        }
+
+        if (file.NamesModels && _problems.Count == 0)
+        {
+            scenario.Note($"warning: {section.File}: its field model is ignored, since the router chooses the models; "
+                + "to steer it, divide the trace into streams, each with a task and a required quality");
+        }
+
         if (file.HasUnixSeconds)
         {
             scenario.Note($"{section.File}: timestamp is read as seconds since 1970, not as milliseconds");

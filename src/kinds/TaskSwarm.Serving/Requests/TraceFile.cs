@@ -18,10 +18,13 @@ namespace TaskSwarm.Serving.Requests;
 internal sealed class TraceFile(TraceSection section, Func<TextReader> text, bool isHuge, List<Problem> problems)
 {
     private const int MaxTokens = 1_000_000_000;
+    private const string Model = "model";
+
+    private static readonly string[] BurstGpt = ["Timestamp", "Request tokens", "Response tokens"];
 
     private static readonly string[][] Headers =
     [
-        ["TIMESTAMP", "ContextTokens", "GeneratedTokens"], ["Timestamp", "Request tokens", "Response tokens"],
+        ["TIMESTAMP", "ContextTokens", "GeneratedTokens"], BurstGpt,
         ["timestamp", "prompt_tokens", "completion_tokens"], ["timestamp", "input_tokens", "output_tokens"],
     ];
 
@@ -29,25 +32,71 @@ internal sealed class TraceFile(TraceSection section, Func<TextReader> text, boo
         $"the columns {string.Join(" or ", Headers.Select(h => string.Join(',', h)))}, or a JSON object a line";
 
     private double? _firstTimestamp;
+    private TraceDependencies _dependencies = new();
+
+    /// <summary>The first sign that the requests which were read wait for each other; null if there is none.</summary>
+    public Problem? Dependency => _dependencies.Found;
+
+    /// <summary>Whether the requests that were read name the models that answered them.</summary>
+    public bool NamesModels { get; private set; }
 
     /// <summary>Whether JSON lines that were read count Unix seconds: they begin in the years 2001 to 2096, which as
     /// milliseconds would be the twelfth day or later.</summary>
     public bool HasUnixSeconds => _firstTimestamp is >= 1e9 and < 4e9;
 
     /// <summary>Reads the requests in the order of the file, until there are too many errors.</summary>
-    public IEnumerable<TracedRequest> Requests() => Lines().FirstOrDefault().Text.AsSpan().TrimStart() switch
+    public IEnumerable<TracedRequest> Requests()
     {
-        ['{', ..] => Lines().TakeWhile(_ => problems.Count < InstanceLimits.MaxErrors).Select(OfLine),
-        ['['] or ['[', '{' or ' ', ..] when !isHuge => OfList(),
-        _ => TextTable.Open(section.File, text, problems, Expected, Headers)?.Rows.Select(OfTable) ?? [],
-    };
+        _dependencies = new TraceDependencies();
+        return Lines().FirstOrDefault().Text.AsSpan().Trim() switch
+        {
+            ['{', .., '}'] => OfLines(),
+            ['{', ..] => OfDocument(),
+            ['['] or ['[', '{' or ' ', ..] when !isHuge => OfList(),
+            _ => OfTable(),
+        };
+    }
 
-    private static TracedRequest OfTable(TableRow row) =>
+    private static TracedRequest OfRow(TableRow row) =>
         new(row.Line, row.Instant(0).Micros, row.Whole(1, MaxTokens), row.Whole(2, MaxTokens));
 
     /// <summary>The lines that are neither blank nor comments, with their numbers.</summary>
     private IEnumerable<(int Number, string Text)> Lines() =>
         TextBytes.Lines(text).Where(line => line.Text.AsSpan().TrimStart() is not ['/', '/', ..]);
+
+    private IEnumerable<TracedRequest> OfTable()
+    {
+        if (TextTable.Open(section.File, text, problems, Expected, Headers) is not { } table)
+        {
+            return [];
+        }
+
+        // BurstGPT records when people asked, and is meant to be replayed at those times.
+        TextTable? Column(string name) => TextTable.Open(section.File, text, [], "", [name, .. table.Names]);
+        foreach (TextTable links in TraceDependencies.Columns(withSessions: !table.Names.SequenceEqual(BurstGpt))
+            .Select(Column).OfType<TextTable>())
+        {
+            _dependencies.Check(links);
+        }
+
+        NamesModels = Column(Model) is not null;
+        return table.Rows.Select(OfRow);
+    }
+
+    /// <summary>An object of many lines is no trace that can be read, but may be one of spans.</summary>
+    private IEnumerable<TracedRequest> OfDocument()
+    {
+        using TextReader reader = text();
+        if (!isHuge && new JsonInstance(section.File).OpenObject(reader.ReadToEnd()) is { } root)
+        {
+            _dependencies.Check(root);
+        }
+
+        return OfLines();
+    }
+
+    private IEnumerable<TracedRequest> OfLines() =>
+        Lines().TakeWhile(_ => problems.Count < InstanceLimits.MaxErrors).Select(OfLine);
 
     private TracedRequest OfLine((int Number, string Text) line)
     {
@@ -70,6 +119,8 @@ internal sealed class TraceFile(TraceSection section, Func<TextReader> text, boo
 
     private TracedRequest OfObject(JsonPart item, int line)
     {
+        _dependencies.Check(item);
+        NamesModels = NamesModels || item[Model].Exists;
         SimTime arrival = InstantOf(item["timestamp"].Number(0, 1e19));
         int prompt = (int)item["input_length"].Number(0, MaxTokens);
         int output = (int)item["output_length"].Number(0, MaxTokens);
@@ -103,12 +154,17 @@ internal sealed class TraceFile(TraceSection section, Func<TextReader> text, boo
         return null;
     }
 
-    /// <summary>A whole number, also as <c>7.0</c> or in quotes.</summary>
-    private static long? IdOf(JsonElement id) =>
-        (id.ValueKind == JsonValueKind.Number && id.TryGetInt64(out long number))
-        || long.TryParse(id.ToString(), NumberStyles.Float, CultureInfo.InvariantCulture, out number)
-            ? number
-            : null;
+    /// <summary>A whole number of 64 bits, with or without a sign, also as <c>7.0</c> or in quotes.</summary>
+    private static long? IdOf(JsonElement id)
+    {
+        if (id.ValueKind == JsonValueKind.Number && id.TryGetInt64(out long number))
+        {
+            return number;
+        }
+
+        return Int128.TryParse(id.ToString(), NumberStyles.Float, CultureInfo.InvariantCulture, out Int128 wide)
+            && wide >= long.MinValue && wide <= ulong.MaxValue ? unchecked((long)wide) : null;
+    }
 }
 
 /// <summary>A request as a trace has it.</summary>

@@ -141,6 +141,50 @@ public sealed class ServingInputTests
             .Problems.ShouldHaveSingleItem().ToString().ShouldContain(expected);
 
     [Theory]
+    [InlineData("", "'wait_for': ['a'], 'timestamp': 9", "wait_for")]
+    [InlineData("", "'wait_for': ['a']", "wait_for")]
+    [InlineData("", "'dependencies': [{ 'request_id': 'a' }]", "dependencies")]
+    [InlineData("", "'tool_wait_ms': 20, 'timestamp': 9", "tool_wait_ms")]
+    [InlineData("", "'sub_requests': [{ 'input_toks': 4 }]", "sub_requests")]
+    [InlineData("", "'resourceSpans': [{}]", "resourceSpans")]
+    [InlineData("'session_id': 7,", "'session_id': 7, 'timestamp': 9", "session_id")]
+    [InlineData("'parent_chat_id': -1,", "'parent_chat_id': 0, 'timestamp': 9", "parent_chat_id")]
+    public void Requests_that_wait_for_each_other_are_refused_once(string first, string second, string field)
+    {
+        Problem refusal = Load(TwoRequests(first, second), "").Problems.ShouldHaveSingleItem();
+
+        (refusal.Place.Line, refusal.Path).ShouldBe((2, field));
+    }
+
+    [Theory]
+    [InlineData("{\n\"spans\": [{ \"name\": \"chat\" }]\n}", 2, "spans")]
+    [InlineData("timestamp,input_tokens,output_tokens,wait_for\n0,5,5,\n1,5,5,a", 3, "wait_for")]
+    [InlineData("timestamp,input_tokens,output_tokens,Session ID\n0,5,5,a\n1,5,5,b\n2,5,5,a", 4, "session_id")]
+    public void Documents_and_tables_of_dependent_requests_are_refused_too(string trace, int line, string field)
+    {
+        Problem refusal = Load(trace, "").Problems.ShouldHaveSingleItem();
+
+        (refusal.Place.Line, refusal.Path).ShouldBe((line, field));
+    }
+
+    [Theory]
+    [InlineData("'session_id': 1, 'delay': 0,", "'session_id': 2")]
+    [InlineData("'session_id': 1, 'wait_for': [],", "'session_id': 1, 'wait_for': []")]
+    public void Requests_that_wait_for_nothing_are_replayed(string first, string second) =>
+        Read(TwoRequests(first, second + ", 'timestamp': 9"), "").Count.ShouldBe(2);
+
+    [Fact]
+    public void Ids_of_blocks_may_have_all_64_bits() =>
+        Read(Mooncake.Replace("[0, 1]", "[18446744073709551615, 18446744073709551614]", StringComparison.Ordinal), "")
+            .SelectMany(request => request.Prefix).DistinctBy(segment => segment.Id).Count().ShouldBe(5);
+
+    [Theory]
+    [InlineData("""{ "timestamp": 0, "model": "large", "input_length": 5, "output_length": 5 }""")]
+    [InlineData("Timestamp,Model,Request tokens,Response tokens\n5,large,7,1")]
+    public void The_models_that_a_trace_names_are_not_ignored_in_silence(string trace) =>
+        Load(trace, "").Notes.ShouldContain(note => note.Contains("its field model is ignored"));
+
+    [Theory]
     [InlineData("model: small", "model: smal", "did you mean")]
     [InlineData("accelerator: H100", "accelerator: H200",
         "found \"H200\" (did you mean \"H100\"?); expected an accelerator: H100")]
@@ -173,6 +217,11 @@ public sealed class ServingInputTests
         gaps.Average().ShouldBe(0.1, 0.01);
         Math.Sqrt(gaps.Average(g => g * g) - (gaps.Average() * gaps.Average())).ShouldBe(0.3, 0.03);
     }
+
+    private static string TwoRequests(string first, string second) => $$"""
+        { {{first}} 'timestamp': 0, 'input_length': 5, 'output_length': 5 }
+        { {{second}}, 'input_length': 5, 'output_length': 5 }
+        """.Replace('\'', '"');
 
     private static IReadOnlyList<Request> Read(string trace, string more)
     {

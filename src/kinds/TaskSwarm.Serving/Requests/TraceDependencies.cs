@@ -1,0 +1,87 @@
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
+
+namespace TaskSwarm.Serving.Requests;
+
+/// <summary>Finds the first sign that the requests of a trace wait for each other. Replayed at their recorded times,
+/// they would start before the answers that they need.</summary>
+internal sealed class TraceDependencies
+{
+    private const string Expected = "independent requests, since none can be made to wait for another's answer";
+    private const string Pause = "a pause after an earlier answer";
+    private const string Remedy = "describe conversations by arrivals with turns, or a graph of calls as a workflow; "
+        + "to replay only the load, give each request a row with its timestamp, and delete such fields";
+
+    /// <summary>The fields that link requests, as Dynamo, Mooncake, LLMServingSim, OpenTelemetry and the traces of
+    /// Alibaba's Bailian call them, each with what it shows.</summary>
+    private static readonly Dictionary<string, string> Links = new (string Keys, string Meaning)[]
+    {
+        ("wait_for dependencies depends_on parent_id parent_request_id parent_chat_id",
+            "a request that waits for another"),
+        ("delay delay_ms tool_wait_ms", Pause),
+        ("sub_requests", "a session of LLMServingSim, whose calls wait for each other"),
+        ("resourceSpans resource_spans spans parentSpanId parent_span_id",
+            "spans of OpenTelemetry, whose calls wait for each other"),
+    }.SelectMany(link => link.Keys.Split(' '), (link, key) => (key, link.Meaning)).ToDictionary();
+
+    /// <summary>The fields whose equal values make requests the turns of one conversation.</summary>
+    private static readonly string[] Sessions = ["session_id", "conversation_id"];
+
+    private readonly HashSet<(string Key, string Id)> _sessions = [];
+
+    /// <summary>The first sign; null if there is none so far.</summary>
+    public Problem? Found { get; private set; }
+
+    /// <summary>The fields that can link the rows of a table.</summary>
+    public static IEnumerable<string> Columns(bool withSessions) => Links.Keys.Concat(withSessions ? Sessions : []);
+
+    /// <summary>Looks at a request, or at a whole document.</summary>
+    public void Check(JsonPart item)
+    {
+        if (Found is not null || !item.IsObject)
+        {
+            return;
+        }
+
+        foreach ((string key, JsonPart value) in item.Members)
+        {
+            // A request that lists what it waits for, if only nothing, is no turn of its session.
+            bool isTurn = Sessions.Contains(key) && !item["wait_for"].Or(item["dependencies"]).IsList;
+            if ((isTurn || Links.ContainsKey(key)) && value.Exists && (!value.IsList || value[0].Exists)
+                && SignIn(key, value.IsList ? key : value.Value.ToString()) is { } sign)
+            {
+                Found = new Problem(value.Place, key, sign, Expected, Remedy);
+                return;
+            }
+        }
+    }
+
+    /// <summary>Looks at a table whose first column is one of <see cref="Columns"/>.</summary>
+    public void Check(TextTable table)
+    {
+        string key = table.Names[0];
+        foreach (TableRow row in table.Rows.TakeWhile(_ => Found is null))
+        {
+            if (SignIn(key, row.Cells[0]) is { } sign)
+            {
+                Found = new Problem(table.PlaceOf(row.Line), key, sign, Expected, Remedy);
+            }
+        }
+    }
+
+    /// <summary>What a value shows; null if nothing. Recorders write 0 for no pause, and -1 for no parent.</summary>
+    private string? SignIn(string key, string value)
+    {
+        if (value is "" or "[]" or "-1" or "null")
+        {
+            return null;
+        }
+
+        if (Links.TryGetValue(key, out string? meaning))
+        {
+            return meaning == Pause && ColumnReader.NumberOf(value) == 0 ? null : meaning;
+        }
+
+        return _sessions.Add((key, value)) ? null : "a further turn of a session, which waits for the answer before it";
+    }
+}
