@@ -9,7 +9,7 @@ internal enum Strength
     Against,
     Declared,
 
-    /// <summary>The other columns show which of several titles is meant.</summary>
+    /// <summary>The other columns show which of several titles is meant, or the cells leave no doubt.</summary>
     Neighbours,
     WholeTitle,
     TitleWithFillers,

@@ -28,7 +28,7 @@ internal sealed class Resolver
         IColumnRule[][] rounds =
         [
             [new TitleRule()],
-            [new OrderNumberRule(), new TitleWordsRule(), .. profile.Layout.Rules],
+            [new OrderNumberRule(), new TitleWordsRule(), new OwnWordsRule(), .. profile.Layout.Rules],
             [new DegreesRule(), new TimesRule(), new AmountsRule(), new IdRule(), new AnyTitleRule()],
         ];
         ResolvedTable table = new Resolver(profile).Weigh([]);

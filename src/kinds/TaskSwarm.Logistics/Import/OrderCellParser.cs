@@ -28,9 +28,10 @@ internal static partial class OrderCellParser
     {
         "return" or "returns" or "returned" or "pickup" or "pickups" or "pick" or "collect" or "collection" or "retour"
             or "retoure" or "retouren" or "abholung" or "abholen" or "abholauftrag" or "ruckholung" or "rucknahme"
-            or "ruckgabe" or "rucksendung" or "rucklieferung" or "returnpickup" or "p" or "col" => "pickup",
+            or "ruckgabe" or "rucksendung" or "rucklieferung" or "returnpickup" or "p" or "col" or "pu"
+            or "collections" => "pickup",
         "" or "delivery" or "deliver" or "drop" or "dropoff" or "lieferung" or "zustellung" or "auslieferung"
-            or "d" or "del" => "delivery",
+            or "d" or "del" or "do" or "deliveries" or "dropoffs" or "liefern" => "delivery",
         "depot" => "depot",
         _ => null,
     };

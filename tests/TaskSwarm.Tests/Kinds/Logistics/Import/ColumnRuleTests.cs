@@ -37,15 +37,45 @@ public sealed class ColumnRuleTests : ImportCommandTest
         Resolve("aaa,bbb,ccc,ddd\n48.1234,11.5678,5,7")["kg"].ShouldBeNull();
 
     [Theory]
-    [InlineData("Job")]
-    [InlineData("Activity")]
-    [InlineData("Notes")]
-    [InlineData("Stop code")]
-    public void The_words_of_a_field_are_named_under_any_title(string title)
+    [InlineData("Job", "DEL", "PU", false)]
+    [InlineData("Work", "DO", "P/U", false)]
+    [InlineData("Notes", "Drop-off", "Pick up", false)]
+    [InlineData("Status", "Lieferung", "Abholung", false)]
+    [InlineData("Service", "delivery", "collection", false)]
+    [InlineData("Stop code", "D", "P", true)]
+    [InlineData("Activity", "", "pickup", true)]
+    [InlineData("Shipping method", "Delivery", "Pickup", true)]
+    public void A_column_that_says_pickup_counts_under_any_title(string title, string to, string from, bool isAssumed)
     {
-        Import($"order,lat,lon,{title}\nA,48.1,11.5,DEL\nB,48.2,11.5,PU\nC,48.3,11.5,DEL", Van);
+        Import($"order,lat,lon,kg,{title}\nA,48.1,11.6,1,{to}\nB,48.2,11.5,1,{from}\nC,48.3,11.5,1,{to}", Van);
 
-        Said.ShouldMatch($"{title}: its marks, such as 'DEL', are ignored; --column type=");
+        File.ReadLines(PathOf("day.yaml")).Where(line => line.Contains("pickup: ", StringComparison.Ordinal))
+            .ShouldHaveSingleItem().ShouldContain("48.2");
+        Said.Contains("warning", StringComparison.Ordinal).ShouldBe(isAssumed, Said);
+    }
+
+    [Theory]
+    [InlineData("Type,Work\n48.1,11.5,frozen,DO\n48.2,11.5,dry,PU", "Work")]
+    [InlineData("Work,Type\n48.1,11.5,DO,return\n48.2,11.5,PU,delivery", "Type")]
+    [InlineData("Freight\n48.1,11.5,Collect\n48.2,11.5,Prepaid", null)]
+    [InlineData("Zone\n48.1,11.5,P\n48.2,11.5,D\n48.3,11.5,E", null)]
+    public void The_type_is_the_likeliest_column_that_has_its_words(string columns, string? title) =>
+        (Resolve("lat,lon," + columns)["type"]?.Title).ShouldBe(title);
+
+    [Fact]
+    public void An_unknown_word_beside_that_of_a_field_is_named()
+    {
+        Import("order,lat,lon,Activity\nA,48.1,11.5,DEL\nB,48.2,11.5,RTN\nC,48.3,11.5,DEL", Van);
+
+        Said.ShouldContain("Activity: its marks, such as 'DEL', are ignored; --column type=");
+    }
+
+    [Fact]
+    public void A_trace_is_not_taken_for_orders()
+    {
+        Try("run", Save("calls.jsonl", """{ "timestamp": 0, "input_length": 9, "output_length": 1 }"""));
+
+        Said.Trim().Split('\n').ShouldHaveSingleItem().ShouldContain("found a trace of requests");
     }
 
     [Theory]
