@@ -17,17 +17,27 @@ internal sealed class MappingOptions
     public Option<bool> Refuse { get; } =
         Options.Flag("--no-assumptions", "Refuse tables with an assumption that is not confirmed");
 
-    public Option[] All => [File, Refuse];
+    public Option<string[]> Skip { get; } = Options
+        .Repeated(Worksheet.SkipOption, "hidden|struck", "Skip a workbook's hidden or struck-out rows (repeatable)")
+        .AcceptOnlyFromAmong(Worksheet.Hidden, Worksheet.Struck);
+
+    public Option[] All => [File, Refuse, Skip];
 
     /// <param name="parsed">The command line.</param>
     /// <param name="listsColumns">Whether to say how confirmed tables are read too.</param>
     public MappingRequest Read(ParseResult parsed, bool listsColumns = false)
     {
         string? path = parsed.GetValue(File);
+        string[]? skipped = parsed.GetValue(Skip) is [_, ..] marks ? marks : null;
         if (path is null || !Path.Exists(path))
         {
             OutputFile.Require(path, mayReplace: false, File.Name);
-            return new MappingRequest { File = path, RefusesAssumptions = parsed.GetValue(Refuse) };
+            return new MappingRequest
+            {
+                File = path,
+                RefusesAssumptions = parsed.GetValue(Refuse),
+                Mappings = new TableMappings("", "", skippedMarks: skipped),
+            };
         }
 
         string text = InstanceFile.ReadText(path, out Problem? error) ?? throw new UsageException([error!]);
@@ -38,7 +48,7 @@ internal sealed class MappingOptions
                 File = path,
                 Text = text.Trim() == "" ? null : text,
                 RefusesAssumptions = parsed.GetValue(Refuse),
-                Mappings = new TableMappings(path, text, listsColumns),
+                Mappings = new TableMappings(path, text, listsColumns, skipped),
             };
         }
         catch (InputException e)

@@ -51,7 +51,7 @@ internal sealed class TableOptions
 
     /// <summary>The options as they were given, for a command that repeats a run.</summary>
     public string[] Words(ParseResult parsed) =>
-        [.. Options.Given(parsed, [Vehicles, .. Choices, Mapping.File]).SelectMany(words => words)];
+        [.. Options.Given(parsed, [Vehicles, .. Choices, Mapping.File, Mapping.Skip]).SelectMany(words => words)];
 
     private static bool IsGiven(ParseResult parsed, string option) =>
         parsed.CommandResult.Children.OfType<System.CommandLine.Parsing.OptionResult>()

@@ -57,6 +57,10 @@ public sealed class TableMapper
     /// <summary>What stands before the name of a sheet to choose it; null if only a mapping can.</summary>
     internal string? SheetOption { get; set; }
 
+    /// <summary>The marks of a <see cref="Worksheet"/> whose rows are skipped; null if the user has no way to say.
+    /// </summary>
+    internal IReadOnlyList<string>? SkippedMarks { get; init; }
+
     /// <summary>Whether the user has confirmed the table, and needs no account of it.</summary>
     internal bool IsQuiet { get; init; }
 

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Scenarios.Import.Encodings;
 using TaskSwarm.Scenarios.Import.Mappings;
@@ -27,8 +28,9 @@ public sealed class TableMappings
 
     /// <summary>The mappings that a file declares.</summary>
     /// <exception cref="InputException">The text is no mapping.</exception>
-    internal TableMappings(string file, string text, bool listsColumns = false)
-        : this(new StoredMappings(file, text, listsColumns, []))
+    internal TableMappings(
+        string file, string text, bool listsColumns = false, IReadOnlyList<string>? skippedMarks = null)
+        : this(new StoredMappings(file, text, listsColumns, []) { SkippedMarks = skippedMarks })
     {
     }
 
@@ -69,6 +71,7 @@ public sealed class TableMappings
         {
             IsQuiet = Declares(name) && !_stored.ListsColumns,
             Encoding = EncodingOf(purpose, name),
+            SkippedMarks = _stored.SkippedMarks ?? [],
         };
         _mappers[name] = (purpose, mapper);
         return mapper;
@@ -101,7 +104,7 @@ public sealed class TableMappings
     /// <summary>Adds them to the files of a scenario, unless there are none.</summary>
     internal void AddTo(IDictionary<string, string> companions)
     {
-        if (_declared.Length + _stored.Tables.Count + _mappers.Count > 0)
+        if (_declared.Length + _stored.Tables.Count + _mappers.Count > 0 || _stored.SkippedMarks is not null)
         {
             companions[Companion] = JsonSerializer.Serialize(_stored with { Tables = [.. Tables()] }, Whole);
         }
@@ -142,7 +145,12 @@ public sealed class TableMappings
 
 /// <summary>What a run stores: the user's mapping file, since some tables are read again when it is resumed, and how
 /// each table was read. The names of the properties are part of the stored form.</summary>
-internal sealed record StoredMappings(string File, string Text, bool ListsColumns, IReadOnlyList<UsedMapping> Tables);
+internal sealed record StoredMappings(string File, string Text, bool ListsColumns, IReadOnlyList<UsedMapping> Tables)
+{
+    /// <summary>The marks of a <see cref="Worksheet"/> whose rows are skipped; null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? SkippedMarks { get; init; }
+}
 
 internal sealed record UsedMapping(
     string Purpose, string Name, string Path, string Text, IReadOnlyList<InputTableAssumption> Assumptions);

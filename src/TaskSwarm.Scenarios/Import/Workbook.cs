@@ -27,6 +27,12 @@ internal sealed class Workbook(string path, ZipArchive zip)
     /// <summary>The number formats that cells refer to by number.</summary>
     public List<CellFormat> Formats { get; } = [];
 
+    /// <summary>The numbers of the shared texts that are struck through by their own formatting.</summary>
+    public HashSet<int> StruckTexts { get; } = [];
+
+    /// <summary>The numbers of the formats whose font is struck through.</summary>
+    public HashSet<int> StruckFormats { get; } = [];
+
     /// <summary>The rows of the sheet that is wanted, or else of the one whose first rows fit best.</summary>
     /// <exception cref="InputException">The file is damaged or too large, or lacks the sheet.</exception>
     public static RawRow[] Read(byte[] bytes, TableSource source)
@@ -66,8 +72,12 @@ internal sealed class Workbook(string path, ZipArchive zip)
     }
 
     /// <summary>The value in a cell or a shared text, without phonetic aids; null for a formula without one.</summary>
-    public string? ValueIn(XmlReader xml)
+    /// <param name="xml">The reader, at the cell or text.</param>
+    /// <param name="isStruck">Whether the text's own formatting strikes through all of it.</param>
+    public string? ValueIn(XmlReader xml, out bool isStruck)
     {
+        int struck = 0;
+        bool isRunStruck = false;
         int depth = xml.Depth;
         bool isValue = false;
         bool isPhonetic = false;
@@ -79,6 +89,7 @@ internal sealed class Workbook(string path, ZipArchive zip)
             {
                 isPhonetic |= xml.LocalName == "rPh";
                 isFormula |= xml.LocalName == "f";
+                isRunStruck = IsStrike(xml) || (isRunStruck && xml.LocalName != "r");
                 isValue = xml is { NodeType: XmlNodeType.Element, IsEmptyElement: false, LocalName: "v" or "t" };
                 continue;
             }
@@ -86,6 +97,7 @@ internal sealed class Workbook(string path, ZipArchive zip)
             while (isValue && !isPhonetic && xml.ReadValueChunk(_chunk, 0, _chunk.Length) is > 0 and var length)
             {
                 _text.Append(_chunk, 0, length);
+                struck += isRunStruck ? length : 0;
                 if ((_textRead += length) > MaxText)
                 {
                     throw new InputException(path, "more text", Invariant($"at most {MaxText} characters"));
@@ -93,7 +105,31 @@ internal sealed class Workbook(string path, ZipArchive zip)
             }
         }
 
+        isStruck = struck > 0 && struck == _text.Length;
         return isFormula && _text.Length == 0 ? null : XmlConvert.DecodeName(_text.ToString()).Trim();
+    }
+
+    private static bool IsStrike(XmlReader xml) =>
+        xml is { NodeType: XmlNodeType.Element, LocalName: "strike" } && xml["val"] is not ("0" or "false");
+
+    private static IEnumerable<int> StruckFormatsIn(IEnumerable<XmlReader> styles)
+    {
+        HashSet<int> fonts = [];
+        string list = "";
+        int number = -1;
+        foreach (XmlReader xml in styles)
+        {
+            (list, number) = xml.Depth == 1 ? (xml.LocalName, -1) : (list, number);
+            number += xml.Depth == 2 ? 1 : 0;
+            if (list == "fonts" && IsStrike(xml))
+            {
+                fonts.Add(number);
+            }
+            else if (list == "cellXfs" && xml.Depth == 2 && fonts.Contains(XmlConvert.ToInt32(xml["fontId"] ?? "0")))
+            {
+                yield return number;
+            }
+        }
     }
 
     private RawRow[] Read(TableSource source)
@@ -176,11 +212,17 @@ internal sealed class Workbook(string path, ZipArchive zip)
 
         foreach (XmlReader xml in Elements(PartOf("sharedStrings")).Where(xml => xml.LocalName == "si"))
         {
-            Texts.Add(ValueIn(xml) ?? "");
+            Texts.Add(ValueIn(xml, out bool isStruck) ?? "");
+            if (isStruck)
+            {
+                StruckTexts.Add(Texts.Count - 1);
+            }
+
             TableFile.CheckSize(path, 0, Texts.Count);
         }
 
         Formats.AddRange(CellFormat.AllIn(Elements(PartOf("styles")), isFrom1904));
+        StruckFormats.UnionWith(StruckFormatsIn(Elements(PartOf("styles"))));
         return sheets;
     }
 

@@ -6,6 +6,14 @@ namespace TaskSwarm.Scenarios.Import;
 /// <summary>Reads the rows of one sheet of a workbook, without the rows and columns that are empty.</summary>
 internal sealed class Worksheet(Workbook book)
 {
+    /// <summary>The marks by which the user can have rows skipped.</summary>
+    public const string Hidden = "hidden";
+
+    /// <inheritdoc cref="Hidden"/>
+    public const string Struck = "struck";
+
+    public const string SkipOption = "--skip-rows";
+
     /// <summary>Rows that are read to choose a sheet. Merged cells are listed behind the last.</summary>
     private const int HeadRows = 2000;
 
@@ -15,7 +23,7 @@ internal sealed class Worksheet(Workbook book)
 
     private static readonly CellFormat General = new("General", false);
 
-    private readonly List<(int Line, List<(int Column, string Text)> Cells)> _rows = [];
+    private readonly List<(int Line, List<(int Column, string Text, bool IsStruck)> Cells)> _rows = [];
     private readonly List<((int Line, int Column) From, (int Line, int Column) To)> _merged = [];
     private readonly HashSet<int> _hidden = [];
     private readonly HashSet<int> _filled = [];
@@ -26,10 +34,32 @@ internal sealed class Worksheet(Workbook book)
     public RawRow[] Read(string? part, TableMapper mapper)
     {
         RawRow[] rows = Rows(book.Elements(part));
-        Note(row => _hidden.Contains(row.Line), "hidden rows are read too", "delete those that do not count");
+        HashSet<int> struck = [.. _rows.Where(row => IsStruck(row.Cells)).Select(row => row.Line)];
+        HashSet<int> corrected = [.. _rows.Where(row => row.Cells.Exists(c => c.IsStruck)).Select(row => row.Line)];
+        corrected.ExceptWith(struck);
+        (string Mark, string Name, HashSet<int> Lines)[] marked =
+            [(Hidden, "hidden rows", _hidden), (Struck, "struck-out rows", struck)];
+        foreach ((string mark, string name, HashSet<int> lines) in marked.OrderBy(one => !IsSkipped(one.Mark)))
+        {
+            if (!IsSkipped(mark))
+            {
+                string option = mapper.SkippedMarks is null ? "" : $"{SkipOption} {mark} skips them, or ";
+                string remedy = option + "delete those that do not count";
+                Note(row => lines.Contains(row.Line), $"{name} are read too", remedy);
+            }
+            else if (rows.Select(row => row.Line).Intersect(lines).ToArray() is [_, ..] skipped)
+            {
+                mapper.NoteAlways($"{mapper.File}: skipped the {name}: {TableReading.Some(skipped)}");
+                rows = Array.FindAll(rows, row => !lines.Contains(row.Line));
+            }
+        }
+
+        Note(row => corrected.Contains(row.Line), "struck-out cells are read too", "clear those that do not count");
         Note(row => _filled.Contains(row.Line), "merged cells count in each of their rows", "split those with sums");
         Note(row => row.Cells.Contains(NoValue), "formulas have no values", "save it in Excel or LibreOffice");
         return rows;
+
+        bool IsSkipped(string mark) => mapper.SkippedMarks?.Contains(mark) == true;
 
         void Note(Predicate<RawRow> applies, string fact, string remedy)
         {
@@ -39,6 +69,10 @@ internal sealed class Worksheet(Workbook book)
             }
         }
     }
+
+    /// <summary>People strike out a row's first cell, or all but a remark.</summary>
+    private static bool IsStruck(List<(int Column, string Text, bool IsStruck)> cells) =>
+        cells[0].IsStruck || 2 * cells.Count(cell => cell.IsStruck) > cells.Count;
 
     /// <summary>Row and column of a name such as <c>B7</c>, both from 1.</summary>
     private static (int Line, int Column) PlaceOf(string name)
@@ -63,9 +97,9 @@ internal sealed class Worksheet(Workbook book)
             if (xml.LocalName == "c")
             {
                 column = xml["r"] is { } name ? PlaceOf(name).Column : column + 1;
-                if (TextIn(xml) is { Length: > 0 } text)
+                if (TextIn(xml, out bool isStruck) is { Length: > 0 } text)
                 {
-                    Add(line, column, text);
+                    Add(line, column, text, isStruck);
                     TableFile.CheckSize(book.File, _rows.Count, Math.Max(++cells, (long)_rows.Count * _columns.Count));
                 }
             }
@@ -73,7 +107,7 @@ internal sealed class Worksheet(Workbook book)
             {
                 line = xml["r"] is { } number ? XmlConvert.ToInt32(number) : line + 1;
                 column = 0;
-                _ = xml["hidden"] is "1" or "true" && _hidden.Add(line);
+                _ = (xml["hidden"] is "1" or "true" || xml["ht"] == "0") && _hidden.Add(line);
             }
             else if (xml.LocalName == "mergeCell" && xml["ref"]?.Split(':') is [var from, var to])
             {
@@ -85,9 +119,9 @@ internal sealed class Worksheet(Workbook book)
         RawRow[] rows = [.. _rows.Select(row =>
         {
             string[] texts = Array.ConvertAll(columns, _ => "");
-            foreach ((int Column, string Text) cell in row.Cells)
+            foreach ((int at, string text, _) in row.Cells)
             {
-                texts[Array.BinarySearch(columns, cell.Column)] = cell.Text;
+                texts[Array.BinarySearch(columns, at)] = text;
             }
 
             return new RawRow(row.Line, texts);
@@ -95,22 +129,25 @@ internal sealed class Worksheet(Workbook book)
         return Unmerged(rows, columns);
     }
 
-    private void Add(int line, int column, string text)
+    private void Add(int line, int column, string text, bool isStruck)
     {
         if (_rows is [] || _rows[^1].Line != line)
         {
             _rows.Add((line, new(_columns.Count)));
         }
 
-        _rows[^1].Cells.Add((column, text));
+        _rows[^1].Cells.Add((column, text, isStruck));
         _columns.Add(column);
     }
 
-    private string TextIn(XmlReader cell)
+    private string TextIn(XmlReader cell, out bool isStruck)
     {
         string? type = cell["t"];
         string? style = cell["s"];
-        return (type, book.ValueIn(cell)) switch
+        string? value = book.ValueIn(cell, out isStruck);
+        isStruck |= (int.TryParse(style ?? "0", out int format) && book.StruckFormats.Contains(format))
+            || (type == "s" && int.TryParse(value, out int shared) && book.StruckTexts.Contains(shared));
+        return (type, value) switch
         {
             ("str", null) or (_, "") => "",
             (_, null) => NoValue,

@@ -76,6 +76,35 @@ public sealed class WorkbookTests
                 "b.xlsx: warning: row 2: formulas have no values"]);
     }
 
+    /// <summary>Format 2 has a font that is struck through, and so has the shared text.</summary>
+    [Theory]
+    [InlineData("<c s='2'><v>1</v></c><c><v>2</v></c><c><v>3</v></c>", "rows")]
+    [InlineData("<c><v>1</v></c><c s='2'><v>2</v></c><c s='2'><v>3</v></c>", "rows")]
+    [InlineData("<c t='s'><v>0</v></c>", "rows")]
+    [InlineData("<c t='inlineStr'><is><r><rPr><strike/></rPr><t>a</t></r></is></c>", "rows")]
+    [InlineData("<c><v>1</v></c><c><v>2</v></c><c s='2'><v>3</v></c>", "cells")]
+    public void What_is_struck_out_is_named(string cells, string what)
+    {
+        Read(Book([$"<row><c s='1'><v>9</v></c></row><row>{cells}</row>"])).Length.ShouldBe(2);
+
+        _notes.ShouldHaveSingleItem().ShouldStartWith($"b.xlsx: warning: row 2: struck-out {what} are read too");
+    }
+
+    [Theory]
+    [InlineData("struck", "1 2")]
+    [InlineData("hidden", "1 3")]
+    [InlineData("hidden struck", "1")]
+    public void Hidden_and_struck_out_rows_can_be_skipped(string marks, string read)
+    {
+        byte[] book = Book(
+            ["<row><c><v>1</v></c></row><row hidden='1'><c><v>2</v></c></row><row><c s='2'><v>3</v></c></row>"]);
+        Dictionary<string, string> stored = [];
+        new TableMappings("", "", skippedMarks: marks.Split(' ')).AddTo(stored);
+
+        Workbook.Read(book, new(TableMappings.In(stored).Begin("orders", "b.xlsx"), [])).Select(row => row.Cells[0])
+            .ShouldBe(read.Split(' '));
+    }
+
     [Fact]
     public void A_sheet_of_600_MB_is_refused_by_the_size_in_the_directory()
     {
@@ -100,7 +129,9 @@ public sealed class WorkbookTests
                 $"<Relationships>{Each(i => $"<Relationship Id='{i}' Target='{i}.xml'/>")}</Relationships>"),
             ("xl/styles.xml",
                 $"<styleSheet><numFmts><numFmt numFmtId='164' formatCode='{SecurityElement.Escape(format)}'/></numFmts>"
-                + "<cellXfs><xf/><xf numFmtId='164'/></cellXfs></styleSheet>"),
+                + "<fonts><font/><font><strike val='0'/></font><font><strike/></font></fonts>"
+                + "<cellXfs><xf/><xf numFmtId='164' fontId='1'/><xf fontId='2'/></cellXfs></styleSheet>"),
+            ("xl/sharedStrings.xml", "<sst><si><r><rPr><strike/></rPr><t>a</t></r></si></sst>"),
             .. sheets.Select((sheet, i) => ($"xl/{i}.xml", $"<worksheet>{sheet}</worksheet>")),
         ]);
     }
