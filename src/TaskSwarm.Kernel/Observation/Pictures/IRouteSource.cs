@@ -36,7 +36,17 @@ public sealed record DrivenRoutes(
 {
     /// <summary>The breakdowns of vehicles that were not on tour, each with the name of its vehicle.</summary>
     public IReadOnlyList<(string Vehicle, RouteStop Stop)> BreakdownsOffTour { get; init; } = [];
+
+    /// <summary>The delays that a kept plan has reported, which a later plan must not mistake for breaks.</summary>
+    public IReadOnlyList<RouteDelay> Delays { get; init; } = [];
 }
+
+/// <summary>A period in which a driver was held up. At least one of its ends is known.</summary>
+/// <param name="Vehicle">The vehicle's name.</param>
+/// <param name="From">Its start; null if it is unknown.</param>
+/// <param name="Until">Its end; null if it is unknown.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public sealed record RouteDelay(string Vehicle, SimTime? From, SimTime? Until);
 
 /// <summary>A transport order.</summary>
 /// <param name="Task">The task that represents the order.</param>

@@ -57,15 +57,22 @@ public sealed record ServiceSite(Vec3 Place, TimeWindow Window, long ServiceMicr
     public IReadOnlyList<TimeWindow>? Windows { get; init; }
 
     /// <summary>Time to park and get in, microseconds. Of consecutive stops at one place, only the first needs the
-    /// set-up. The set-up can begin before a time window opens, and must begin before the window closes.</summary>
+    /// set-up. The set-up must begin before a time window closes.</summary>
     public long SetupMicros { get; init; }
 
-    /// <summary>Returns a copy of the site whose service time includes the set-up, and whose time windows open that
-    /// much earlier.</summary>
+    /// <summary>Whether the set-up must wait for a time window to open, as in VROOM.</summary>
+    public bool IsSetupInWindow { get; init; }
+
+    /// <summary>How long before a time window opens the set-up may begin, microseconds.</summary>
+    public long EarlySetupMicros => IsSetupInWindow ? 0 : SetupMicros;
+
+    /// <summary>Returns a copy of the site whose service time includes the set-up, and whose time windows open when
+    /// the set-up may begin.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public ServiceSite WithSetupInService()
     {
-        TimeWindow Widened(TimeWindow window) => window with { Ready = Math.Max(0, window.Ready - SetupMicros) };
+        TimeWindow Widened(TimeWindow window) =>
+            window with { Ready = Math.Max(0, window.Ready - EarlySetupMicros) };
         return this with
         {
             Window = Widened(Window),

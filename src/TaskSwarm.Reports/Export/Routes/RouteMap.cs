@@ -25,8 +25,10 @@ internal static class RouteMap
         IEnumerable<object> lines = sheet.Routes.Tours.Where(t => t.Stops.Count > 1).Select(tour => Feature(
             "LineString", PathOf(tour).Select(at => PositionOf(map, at)),
             new { vehicle = tour.Vehicle, tour = tour.Tour, km = LengthOf(tour) }));
-        IEnumerable<object> points = RouteTable.RowsOf(sheet).Where(row => row.Finding is null).Select(row => Feature(
-            "Point", PositionOf(map, row.Place), table.CellsOf(row, time => sheet.Clock.TextOf(time))));
+        IEnumerable<object> points =
+            from row in RouteTable.RowsOf(sheet)
+            where row is { Finding: null, Delay: null }
+            select Feature("Point", PositionOf(map, row.Place), table.CellsOf(row, time => sheet.Clock.TextOf(time)));
         string type = "FeatureCollection";
         IEnumerable<object> features = lines.Concat(points);
         object all = sheet.Simulation.Scene().Credit is { } attribution

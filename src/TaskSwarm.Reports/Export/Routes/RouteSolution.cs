@@ -100,7 +100,7 @@ internal static class RouteSolution
             metres += stop.Metres;
             yield return Object(
             [
-                .. Stop(sheet, TypeOf(stop), stop.Order, stop.Label, stop.Place),
+                .. Stop(sheet, TypeOf(stop), stop.Order, LabelOf(stop), stop.Place),
                 ("arrival", sheet.Clock.SecondsOf(stop.Arrived)),
                 ("duration", Whole(driving.Seconds)),
                 ("setup", Whole(stop.Setup.Seconds)),
@@ -166,6 +166,11 @@ internal static class RouteSolution
 
     private static IEnumerable<object> Violations(IEnumerable<RouteStop> stops) =>
         stops.Where(s => s.Late.Micros > 0).Select(s => new { cause = "delay", duration = Whole(s.Late.Seconds) });
+
+    /// <summary>Only its description tells charging from the driver's breaks.</summary>
+    private static StopLabel LabelOf(RouteStop stop) => stop.Kind == RouteStopKind.Charge
+        ? stop.Label with { Address = $"charging at {stop.Label.Address ?? "the depot"}" }
+        : stop.Label;
 
     private static string TypeOf(RouteStop stop) =>
         stop.Order is { Pickup: null } order && order.Delivery == stop.Place ? "job"

@@ -29,13 +29,13 @@ internal static class RouteTable
             .Optional("stop", "Number of the stop in the tour; the start is 0.", r => r.Number)
             .Column(
                 "what",
-                $"start, pickup, delivery, visit, failed, break, charge, turn, breakdown, stranded, end, {Undone}, or "
-                + "finding.",
+                "start, pickup, delivery, visit, failed, break, charge, turn, breakdown, stranded, delay, end, "
+                + $"{Undone}, or finding.",
                 r => r.What)
             .Optional("order", "The order's name.", r => r.Order?.Name)
             .Optional("arrival", "When the vehicle arrived.", r => r.Arrival)
             .Optional("begin", "When service began, or charging after a queue.", r => r.Begin)
-            .Optional("departure", "When the vehicle left.", r => r.Stranded is null ? r.Stop?.Left : null)
+            .Optional("departure", "When the vehicle left.", r => r.Departure)
             .Optional("window_from", "Earliest permitted start of service.", r => r.Stop?.Opens)
             .Optional("window_to", "Latest permitted start of service.", r => r.Stop?.Closes)
             .Optional("late_min", "Lateness of the start of service, or of its ride.", r => r.LateMinutes, "min");
@@ -93,7 +93,8 @@ internal static class RouteTable
     public static IEnumerable<RouteRow> RowsOf(RouteSheet sheet) =>
     [
         .. sheet.Findings.Select(finding => new RouteRow(null, null, null, null, null) { Finding = finding }),
-        .. sheet.Vehicles.SelectMany(StopsOf).SelectMany(WithStrandedLoads),
+        .. sheet.Vehicles.SelectMany(tours => WithDelays(
+            [.. StopsOf(tours).SelectMany(WithStrandedLoads)], sheet.Routes.Delays.Where(d => d.Vehicle == tours.Key))),
         .. sheet.Routes.BreakdownsOffTour.Select(
             broken => new RouteRow(null, null, broken.Stop, null, null) { Vehicle = broken.Vehicle }),
             .. sheet.Undone.Select(u => new RouteRow(null, null, null, null, u)),
@@ -139,6 +140,21 @@ internal static class RouteTable
         .. row.Stop!.Stranded.Select(order => row with { Stop = row.Stop with { Metres = 0 }, Stranded = order }),
     ];
 
+    /// <summary>A delay is no stop either, so its row has no number. It follows the last stop that was reached before
+    /// it, and has that stop's place.</summary>
+    private static List<RouteRow> WithDelays(List<RouteRow> rows, IEnumerable<RouteDelay> delays)
+    {
+        foreach (RouteDelay delay in delays.OrderByDescending(delay => delay.From ?? delay.Until))
+        {
+            int before = Math.Max(0, rows.FindLastIndex(row => row.Stop?.Arrived < (delay.From ?? delay.Until)));
+            rows.Insert(
+                before + 1,
+                new RouteRow(rows[before].Tour, null, null, null, null) { Delay = delay, Place = rows[before].Place });
+        }
+
+        return rows;
+    }
+
     /// <summary>Adds a column for each title among the notes of orders, or of vehicles.</summary>
     private static void AddNotes(
         ExportTable<RouteRow> table, string owner, IEnumerable<StopLabel> all, Func<RouteRow, StopLabel?> labelOf)
@@ -171,10 +187,14 @@ internal sealed record RouteRow(DrivenTour? Tour, int? Number, RouteStop? Stop, 
     /// <summary>A load that stays at the breakdown which is the row's stop.</summary>
     public RouteOrder? Stranded { get; init; }
 
+    /// <summary>A reported delay. Its row has no stop.</summary>
+    public RouteDelay? Delay { get; init; }
+
     public string What => this switch
     {
         { Finding: not null } => "finding",
         { Stranded: not null } => "stranded",
+        { Delay: not null } => "delay",
         _ => RouteTable.WordFor(Stop?.Kind),
     };
 
@@ -188,9 +208,11 @@ internal sealed record RouteRow(DrivenTour? Tour, int? Number, RouteStop? Stop, 
 
     public StopLabel? OrderLabel => Order?.DeliveryLabel;
 
-    public Vec3 Place => Stop?.Place ?? Undone?.Order.Delivery ?? Vec3.Zero;
+    public Vec3 Place { get; init; } = Stop?.Place ?? Undone?.Order.Delivery ?? Vec3.Zero;
 
-    public SimTime? Arrival => Stop is null or { Kind: RouteStopKind.Start } ? null : Stop.Arrived;
+    public SimTime? Arrival => Stop is null or { Kind: RouteStopKind.Start } ? Delay?.From : Stop.Arrived;
+
+    public SimTime? Departure => Stranded is null ? Stop?.Left ?? Delay?.Until : null;
 
     /// <summary>The parking before a window opens is no part of the service.</summary>
     public SimTime? Begin => Stop switch

@@ -42,6 +42,9 @@ internal sealed record VehicleDayHistory(
     /// <summary>The requests whose loads are aboard after the last step.</summary>
     public IReadOnlyList<int> Aboard { get; init; } = [];
 
+    /// <summary>The delays that the sheet states, microseconds; an end is null if its cell is empty.</summary>
+    public IReadOnlyList<(long? From, long? Until)> Delays { get; init; } = [];
+
     /// <summary>Until when the vehicle is out of service; <see cref="SimTime.Never"/> if it is lost. Null unless other
     /// vehicles are to take over its work.</summary>
     public SimTime? DownUntil { get; init; }

@@ -29,6 +29,9 @@ internal sealed class PastActionRecorder(VehicleSpec van, int index, TrafficMode
     private readonly List<(int Request, long Since)> _begun = [];
     private readonly List<TransportRequest> _aboard = [];
 
+    /// <summary>The delays that an exported sheet shows only by its times.</summary>
+    private readonly List<(long? From, long? Until)> _implied = [];
+
     /// <summary>The rest of a trip that a break has interrupted.</summary>
     private (Vec3 To, Trip Trip)? _remainder;
 
@@ -40,7 +43,7 @@ internal sealed class PastActionRecorder(VehicleSpec van, int index, TrafficMode
 
     /// <summary>The sheet's <c>delay</c> rows: periods in which the driver was held up, which do not count as breaks.
     /// </summary>
-    public PlanRow[] Delays { get; set; } = [];
+    public (long? From, long? Until)[] Delays { get; set; } = [];
 
     private DutyLog? Duty
     {
@@ -66,9 +69,20 @@ internal sealed class PastActionRecorder(VehicleSpec van, int index, TrafficMode
 
     /// <summary>How much of a period the <see cref="Delays"/> cover. A delay without an end lasts until the end of the
     /// period.</summary>
-    public long DelayWithin(long from, long until) => Delays.Where(row => (row.Arrival ?? row.Departure) is not null)
-        .Where(row => row.Departure is not null || row.Arrival >= from)
-        .Sum(row => Math.Max(0, Math.Min(until, row.Departure ?? until) - Math.Max(from, row.Arrival ?? from)));
+    public long DelayWithin(long from, long until) => Delays.Concat(_implied)
+        .Where(delay => delay.Until is not null || delay.From >= from)
+        .Sum(delay => Math.Max(0, Math.Min(until, delay.Until ?? until) - Math.Max(from, delay.From ?? from)));
+
+    /// <summary>Counts as a delay what the trip to a place already took too long in the exported sheet. An export has a
+    /// row for each break, so that time was none.</summary>
+    public void NoteExportedTrip(Vec3 place, long arrival, long exported)
+    {
+        long lost = exported - (ArrivalAt(place, State.Time) - State.Time) - DelayWithin(State.Time, arrival);
+        if (lost > PauseTolerance)
+        {
+            _implied.Add((Math.Max(State.Time, arrival - lost), arrival));
+        }
+    }
 
     public void BeginTour(long at, IReadOnlyList<TransportRequest> loads)
     {
@@ -294,7 +308,11 @@ internal sealed class PastActionRecorder(VehicleSpec van, int index, TrafficMode
             start = isInDepot ? start with { Charged = HasLeft ? 0 : -van.UsedAtStartMillimetres } : start;
         }
 
-        return new VehicleDayHistory(_steps, start, _begun) { Aboard = [.. _aboard.Select(load => load.Id)] };
+        return new VehicleDayHistory(_steps, start, _begun)
+        {
+            Aboard = [.. _aboard.Select(load => load.Id)],
+            Delays = Delays,
+        };
     }
 
     private static long LengthOf(long direct, long? stated) =>

@@ -111,7 +111,7 @@ internal sealed class PastBreakDetector(VehicleSpec van, PastActionRecorder past
             {
                 warnings.Add(
                     stop, $"{van.Name} is taken to have had its break in the gap before this stop; if that was a "
-                        + "delay, give it a row with break under what, and no under done");
+                        + "delay, add a row with delay under what, and its actual times");
             }
 
             _open.RemoveAll(own => own == row);

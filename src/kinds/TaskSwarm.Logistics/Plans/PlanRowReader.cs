@@ -40,6 +40,10 @@ internal sealed record PlanRow(SourcePlace Place, string Vehicle, int Tour, stri
     /// unreliable.</summary>
     public long? LegMillimetres { get; init; }
 
+    /// <summary>The time from the previous row's departure to this row's arrival, as an export has written them; null
+    /// if the sheet is no export, or its rows were edited.</summary>
+    public long? ExportedTripMicros { get; init; }
+
     public bool IsPinned { get; init; }
 
     /// <summary>Whether the row stands outside its vehicle's tours, as when the user changed only its vehicle cell.

@@ -273,9 +273,17 @@ internal sealed class PlanSheetReader
     {
         var timer = new StopTimingTracker();
         List<PlanRow> rows = [];
+        bool isExport = _hasHappened && _sheet["leg_km"] is not null && !tours.IsEdited;
+        long? left = null;
         foreach (TourRow placed in tours.Rows)
         {
             PlanRow read = PlanRowOf(placed, clock);
+            if (isExport && read.What != PlanRow.Delay)
+            {
+                read = read with { ExportedTripMicros = ExportedTime(placed.Row, Arrival.Key) - left };
+                left = ExportedTime(placed.Row, Departure.Key);
+            }
+
             rows.Add(timer.Next(read, read.Arrival, read.Departure));
         }
 
@@ -332,7 +340,7 @@ internal sealed class PlanSheetReader
             Failure = FailureIn(row.Cells, status),
             Attempted = IsExportedAttempt(row.Cells) ? OrderIn(row.Cells) : null,
             Arrival = keepsArrival ? Time(row, Arrival.Key, ofPlanned) : arrived,
-            Begin = hasActual ? null : Exported(row.Cells, "begin").Select(_days.InstantOf).FirstOrDefault(),
+            Begin = hasActual ? null : ExportedTime(row, "begin"),
             Departure = hasActual ? left : Time(row, Departure.Key, ofPlanned),
             IsPlannedLate = Exported(row.Cells, "late_min").Select(ColumnReader.NumberOf).FirstOrDefault() > 0,
             At = PositionIn(row.Cells),
@@ -345,6 +353,9 @@ internal sealed class PlanSheetReader
     private IEnumerable<string> Exported(TableRow row, string title) => _sheet.Table.Names.Index()
         .Where(name => name.Item.Equals(title, StringComparison.OrdinalIgnoreCase))
         .Select(name => row.Cells[name.Index]);
+
+    private long? ExportedTime(SheetRow row, string title) =>
+        Exported(row.Cells, title).Select(_days.InstantOf).FirstOrDefault();
 
     private Vec3? PositionIn(TableRow row)
     {

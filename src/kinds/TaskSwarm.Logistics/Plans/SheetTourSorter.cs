@@ -54,8 +54,11 @@ internal sealed class SheetTourSorter
     ];
 
     /// <summary>Whether numbers or distances show that a row was added, moved or deleted.</summary>
-    public bool IsEdited => Rows.Any(row => row.IsLoose) || Rows.Zip(Rows.Skip(1)).Any(
+    public bool IsEdited => Rows.Any(row => row.IsLoose) || Driven.Zip(Driven.Skip(1)).Any(
         pair => pair.First.Tour == pair.Second.Tour && !Follows(pair.First.Row, pair.Second.Row));
+
+    /// <summary>A delay has neither a number nor a distance, and would hide a gap between its neighbours.</summary>
+    private IEnumerable<TourRow> Driven => Rows.Where(row => row.Row.What != PlanRow.Delay);
 
     /// <summary>Whether the stop numbers and distances, where present, are consistent with <paramref name="row"/>
     /// directly following <paramref name="before"/>.</summary>

@@ -57,7 +57,7 @@ internal sealed class StopTimingTracker
         }
 
         Latest = departure ?? arrival ?? Latest;
-        _before = (row.What, departure);
+        _before = row.What == PlanRow.Delay ? _before : (row.What, departure);
         _hasEnded = row.What == "end" || (_hasEnded && row.Order == "");
         return timed;
     }

@@ -60,7 +60,12 @@ internal sealed partial class VehicleProgressReader(
         PlanStop[] stops, PlanRow[] others, Vec3? position)
     {
         _plannedUntil = LastMoment;
-        _past.Delays = Array.FindAll(others, row => row.What == PlanRow.Delay && !row.IsDenied);
+        _past.Delays =
+        [
+            .. from row in others
+               where row is { What: PlanRow.Delay, IsDenied: false } && TimeOf(row) is not null
+               select (row.Arrival, row.Departure),
+        ];
         Breaks.NoteStated(others);
         ILookup<bool, PlanStop> isLoose = stops.ToLookup(stop => stop.Row.IsLoose && !IsVisited(stop));
         PlanTour[] tours = PlanTour.Of(isLoose[false], others);
@@ -290,6 +295,11 @@ internal sealed partial class VehicleProgressReader(
 
         by = Math.Min(by, LastMoment);
         PassHalts(times?.Arrival ?? by, stop.Place, times?.Arrival, planned.Row.Rank);
+        if (times is not null && planned.Row is { IsDone: true, ExportedTripMicros: long exported })
+        {
+            _past.NoteExportedTrip(stop.Place, times.Value.Arrival, exported);
+        }
+
         if (times is { Arrival: var reached } && Breaks.TryRecordBefore(planned.Row, stop.Place, reached, _leaves ?? 0))
         {
             _leaves = Math.Max(_leaves ?? 0, _past.State.Time);

@@ -23,6 +23,7 @@ internal sealed class RouteSheetRecorder(FleetPlan plan, LogisticsSections secti
     private readonly List<int>[] _loads = [.. plan.Fleet.Select(_ => new List<int>())];
     private readonly Dictionary<int, int> _formerCarriers = [];
     private readonly SheetNoteCellBuilder _notes = new();
+    private readonly int[] _charges = new int[plan.Fleet.Count];
     private readonly RideLog _rides = new();
     private readonly (VehicleGroup? Group, long? Id)[] _declared =
     [
@@ -50,6 +51,12 @@ internal sealed class RouteSheetRecorder(FleetPlan plan, LogisticsSections secti
                 [
                     .. _diaries.SelectMany((diary, v) => diary.BreakdownsOffTour.Select(
                         stop => (plan.Fleet[v].Name, ToStop(v, stop, orders, names.Length)))),
+                ],
+                Delays =
+                [
+                    .. from vehicle in plan.Fleet.Index()
+                       from delay in plan.Kept.PastOf(vehicle.Index)?.Delays ?? []
+                       select new RouteDelay(vehicle.Item.Name, InstantOf(delay.From), InstantOf(delay.Until)),
                 ],
             };
         }
@@ -122,7 +129,8 @@ internal sealed class RouteSheetRecorder(FleetPlan plan, LogisticsSections secti
                 break;
             case VehicleCharged charge:
                 string? charger = sections.Chargers?.FirstOrDefault(c => c.Value == charge.At).Key;
-                diary.Pause(RouteStopKind.Charge, charge.Began, record.Time, new StopLabel(null, charger));
+                var label = new StopLabel(FreeBreakIds(vehicle).ElementAt(_charges[vehicle]++), charger);
+                diary.Pause(RouteStopKind.Charge, charge.Began, record.Time, label);
                 break;
             case TourEnded:
                 foreach (int request in _loads[vehicle].ToArray())
@@ -236,7 +244,8 @@ internal sealed class RouteSheetRecorder(FleetPlan plan, LogisticsSections secti
 
         long setup = Math.Clamp(
             (stop.Served - stop.Began).Micros - (site?.ServiceMicros ?? 0), 0, site?.SetupMicros ?? 0);
-        TimeWindow window = site?.Windows?.LastOrDefault(w => w.Ready <= stop.Began.Micros + setup, site.Window)
+        long early = Math.Min(setup, site?.EarlySetupMicros ?? 0);
+        TimeWindow window = site?.Windows?.LastOrDefault(w => w.Ready <= stop.Began.Micros + early, site.Window)
             ?? site?.Window ?? TimeWindow.Always;
         RouteOrder order = orders[stop.Request];
         StopLabel label = site == asked.Delivery ? order.DeliveryLabel : order.PickupLabel;
@@ -259,6 +268,12 @@ internal sealed class RouteSheetRecorder(FleetPlan plan, LogisticsSections secti
         BreakDeclaration? rest = _declared[vehicle].Group!.BreaksInOrder()?.ElementAtOrDefault(number);
         return new StopLabel(rest?.Id ?? number + 1, rest?.Description);
     }
+
+    /// <summary>The ids that no break of a vehicle has. VROOM's format lists charging among the breaks.</summary>
+    private IEnumerable<long> FreeBreakIds(int vehicle) => Enumerable.InfiniteSequence(1L, 1L).Except(
+        _declared[vehicle].Group?.BreaksInOrder()?.Select((rest, number) => rest.Id ?? number + 1) ?? []);
+
+    private static SimTime? InstantOf(long? micros) => micros is { } at ? new SimTime(at) : null;
 
     private static double[] Amounts(LoadVector load, int count) =>
         [.. Enumerable.Range(0, count).Select(d => load[d] / (double)LoadVector.Scale)];

@@ -163,6 +163,38 @@ public sealed class StatedDayTests : DispatcherTest
     public void A_gap_is_a_break_unless_the_sheet_says_otherwise(string row, string end) =>
         Again(Delayed + row + "van,,c,,,", "09:10", Day, "--set", Lunch)[^1].ShouldBe(end);
 
+    [Theory]
+    [InlineData("08:25,08:55", "delay 08:25 08:55")]
+    [InlineData("08:25,", "delay 08:25")]
+    public void A_delay_is_exported_and_is_still_no_break_in_the_next_plan(string times, string row)
+    {
+        Again(Delayed + $"van,delay,,{times},\nvan,,c,,,", "09:10", Day, "--set", EarlyLunch);
+        string[] first = Sheet("what arrival departure");
+
+        Run(Day, "--from-plan", Save("again.csv", Export("routes.csv")), "--now", "09:10", "--set", EarlyLunch);
+
+        first[2].ShouldBe(row);
+        first[^1].ShouldBe("end 10:30");
+        Sheet("what arrival departure").ShouldBe(first);
+    }
+
+    [Fact]
+    public void A_gap_that_an_exported_sheet_already_had_is_no_break()
+    {
+        string sheet = Save("sheet.csv", """
+            vehicle,stop,what,order,arrival,departure,leg_km,actual_arrival,actual_departure
+            van,0,start,,,08:00,0,,08:00
+            van,1,delivery,a,08:10,08:20,10,08:10,08:20
+            van,2,delivery,b,09:00,09:10,10,09:00,09:10
+            van,3,delivery,c,09:20,09:30,10,,
+            van,4,end,,10:00,,30,,
+            """);
+
+        Run(Day, "--from-plan", sheet, "--now", "09:10", "--set", Lunch);
+
+        Sheet("what arrival")[^1].ShouldBe("end 10:30");
+    }
+
     [Fact]
     public void A_break_that_is_denied_is_still_owed_after_its_window()
     {
