@@ -42,6 +42,7 @@ internal sealed record UndrawnFields(string Kind, string Reason, params string[]
         new("logistics", Storms, "ignoreDeadlines"),
         new("logistics", "only for comparing fleets over days", "date", "sampleDay", "vehicles.costPerDay"),
         new("logistics", "only for comparing fleets over days", "variation.onTime"),
+        new("logistics", "only for problems of VROOM", "earlySetup"),
         new("logistics", Known, "bestKnown"),
         new("logistics", Fork, "cancelled", "retired"),
         new("logistics", "regret sets it for the rules", "reauction.enabled"),

@@ -86,7 +86,11 @@ internal sealed record LogisticsSections(
         "depots, chargers and customers' sites that serve only so many vehicles at once, or take time to load them",
         MaxItems = 1000, FixedAtStart = "vehicles know the places from the start")]
     IReadOnlyList<KeyValuePair<string, Located<PlaceCapacityDeclaration>>>? Places,
-    [Duration("maxRide of the orders that state none", Above = "0s", Max = "3650d")] SimDuration? MaxRide)
+    [Duration("maxRide of the orders that state none", Above = "0s", Max = "3650d")] SimDuration? MaxRide,
+    [Field(
+        "false: the setup of a stop begins only when its window is open, as in VROOM", Default = true,
+        FixedAtStart = "routes are planned with their windows")]
+    bool EarlySetup)
     : ICheckedSection
 {
     /// <summary>The orders that are listed, and then those that <see cref="Arrivals"/> draws.</summary>

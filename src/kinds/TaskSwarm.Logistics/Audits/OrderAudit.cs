@@ -171,7 +171,7 @@ internal sealed class OrderAudit(FleetPlan plan, LoadUnits units) : RunAudit
         }
 
         // A stop begins with its setup time (parking), which may start before the window opens.
-        if (began + site.SetupMicros < opens)
+        if (began + site.EarlySetupMicros < opens)
         {
             Find(Windows, order.Name, $"is served {Span(opens - began)} before its window", stop.Began);
         }

@@ -8,7 +8,8 @@ using static System.FormattableString;
 namespace TaskSwarm.Logistics.Import;
 
 /// <summary>Converts a VROOM problem to a scenario with VROOM's rules: one tour per vehicle, every break is taken, no
-/// late service, goods are available wherever a vehicle starts, and a second of driving costs 1.</summary>
+/// late service, no setup before a window opens, goods are available wherever a vehicle starts, and a second of driving
+/// costs 1.</summary>
 internal sealed class VroomProblemConverter
 {
     /// <summary>Times from this value on are Unix timestamps; smaller times are seconds since the start of the day.
@@ -23,15 +24,17 @@ internal sealed class VroomProblemConverter
     private const double MaxSeconds = 3650 * Day;
     private const int MaxItems = 100_000;
 
-    // The JSON keys that are imported. Any other key is named in a note to the user.
-    private const string SiteKeys = "id description location location_index setup service time_windows";
+    // The JSON keys that count or are refused. Any other key sets no rule in VROOM either, and is named in a note.
+    private const string SiteKeys =
+        "id description location location_index setup service setup_per_type service_per_type time_windows";
     private const string JobKeys = SiteKeys + " amount delivery pickup skills priority";
     private const string VehicleKeys = "id profile description start start_index end end_index capacity costs skills "
-        + "time_window breaks speed_factor max_tasks max_travel_time max_distance";
+        + "time_window breaks speed_factor max_tasks max_travel_time max_distance type";
 
     private readonly JsonPart _root;
     private readonly string _file;
     private readonly VroomLocationResolver _places;
+    private readonly VroomLimits _limits;
     private readonly FleetScenarioBuilder _scenario = new();
     private readonly OrderedDictionary<string, string> _notes = [];
     private readonly HashSet<(string Kind, long Id)> _ids = [];
@@ -48,6 +51,7 @@ internal sealed class VroomProblemConverter
             .. Items("shipments").SelectMany(s => new[] { s["pickup"], s["delivery"] }),
         ];
         _places = new VroomLocationResolver(parts, json.HasAny ? json.ToFile().Matrices.First() : null);
+        _limits = new VroomLimits(Items("vehicles"), [.. Items("jobs"), .. Items("shipments")]);
         double[] opens = [.. parts.SelectMany(p => p["time_windows"].Items.Append(p["time_window"]))
             .Select(window => window[0].Exists ? window[0].Number(0, uint.MaxValue) : 0).DefaultIfEmpty()];
         _zero = Math.Floor(opens.Where(time => time >= MinUnixTimestamp).DefaultIfEmpty().Min() / Day) * Day;
@@ -59,6 +63,7 @@ internal sealed class VroomProblemConverter
     {
         _scenario.Head["duration"] = Seconds(_horizon + Day);
         _scenario.Head["lateService"] = false;
+        _scenario.Head["earlySetup"] = false;
         string? start = _zero == 0 ? null : Invariant($"{DateTime.UnixEpoch.AddSeconds(_zero):yyyy-MM-dd}");
         Set(_scenario.Head, "start", start);
         _scenario.Vehicles.AddRange(Items("vehicles").Select(VehicleOf));
@@ -69,6 +74,8 @@ internal sealed class VroomProblemConverter
                 _scenario.Vehicles.Count == 0 ? "no vehicles" : "neither jobs nor shipments");
         }
 
+        _limits.CheckCosts(_root["matrices"]);
+        _limits.ThrowIfRefused();
         string path = Path.GetFullPath(_file);
         if (_places.Rows is { } rows)
         {
@@ -78,7 +85,7 @@ internal sealed class VroomProblemConverter
         NoteOtherKeys(_root, "vehicles jobs shipments matrices matrix");
         foreach ((string Key, JsonPart Value) profile in _root["matrices"].Members)
         {
-            NoteOtherKeys(profile.Value, "durations distances");
+            NoteOtherKeys(profile.Value, "durations distances costs");
         }
 
         string[] map = [];
@@ -93,6 +100,15 @@ internal sealed class VroomProblemConverter
 
         return new ImportResult(_scenario.ToYaml(_file), []) { Notes = [.. _notes.Values, .. map], Files = [path] };
     }
+
+    /// <summary>The speed of a profile of OSRM, Openrouteservice or Valhalla that is no motor vehicle, as on our
+    /// streets; null for any other.</summary>
+    private static string? SlowSpeedOf(string? profile) => profile?.Split('-')[0] switch
+    {
+        "bike" or "bicycle" or "cycling" => "15km/h",
+        "foot" or "walking" or "pedestrian" => "5km/h",
+        _ => null,
+    };
 
     private JsonPart[] Items(string list) => _root[list].OptionalList(MaxItems);
 
@@ -121,17 +137,22 @@ internal sealed class VroomProblemConverter
         JsonPart costs = vehicle["costs"];
         JsonPart profile = vehicle["profile"];
         NoteOtherKeys(vehicle, VehicleKeys);
-        NoteOtherKeys(costs, "fixed per_hour per_km");
+        NoteOtherKeys(costs, "fixed per_hour per_task_hour per_km");
         bool hasProfile = profile.Exists && _root["matrices"].Exists;
-        Note(!hasProfile && profile.Exists && profile.Text != "car", profile, "left out a profile that has no matrix");
+        string speed = (_places.Rows is null ? SlowSpeedOf(profile.Text) : null) ?? RoadSpeed;
+        Note(
+            !hasProfile && profile.Exists && profile.Text != "car", profile,
+            speed == RoadSpeed ? "left out a profile that has no matrix" : $"the profile {profile.Text} makes {speed}");
+        double perHour = Number(costs["per_hour"], 1e6) ?? 3600;
+        double wages = _limits.TaskHourCostOf(vehicle, perHour);
         bool Has(string place) => vehicle[place].Exists || vehicle[place + "_index"].Exists;
         JsonNode? start = Has("start") || !Has("end") ? _places.Of(vehicle, "start") : null;
         JsonNode end = Has("end") ? _places.Of(vehicle, "end") : TourEndpoint.LastStop;
         string depot = _scenario.DepotAt(start ?? end, Invariant($"depot-{_scenario.Depots.Count + 1}"));
         (double, double) shift = vehicle["time_window"].Exists ? EndsOf(vehicle["time_window"]) : (0, _horizon);
-        JsonNode[] breaks = [.. vehicle["breaks"].OptionalList(64).Select(rest => BreakOf(rest, id, shift))
+        JsonNode[] breaks = [.. vehicle["breaks"].OptionalList(64).Select(rest => BreakOf(rest, vehicle, id, shift))
             .OrderBy(rest => rest.Due).Select(rest => rest.Made).OfType<JsonNode>()];
-        var made = new JsonObject { ["name"] = Invariant($"vehicle-{id}"), ["speed"] = RoadSpeed, ["id"] = id };
+        var made = new JsonObject { ["name"] = Invariant($"vehicle-{id}"), ["speed"] = speed, ["id"] = id };
         Set(made, "description", DescriptionOf(vehicle));
         Set(made, "depot", start is null ? TourEndpoint.FirstStop : depot);
         Set(made, "end", JsonNode.DeepEquals(start, end) ? null : end);
@@ -148,20 +169,27 @@ internal sealed class VroomProblemConverter
             ? ImportText.Number(Math.Max(0.001, metres)) + "m"
             : null);
         Set(made, "fixedCost", Number(costs["fixed"], 1e6));
-        Set(made, "costPerDrivingHour", Number(costs["per_hour"], 1e6) ?? 3600);
+        Set(made, "costPerDrivingHour", perHour - wages);
+        Set(made, "costPerHour", wages > 0 ? wages : null);
         Set(made, "costPerKm", Math.Max(0.001, Number(costs["per_km"], 1e6) ?? 0));
         Set(made, "breaks", new JsonArray(breaks));
         Set(made, "allBreaks", breaks.Length > 0 ? true : null);
         return made;
     }
 
-    private (double Due, JsonObject? Made) BreakOf(JsonPart rest, long vehicle, (double From, double To) shift)
+    private (double Due, JsonObject? Made) BreakOf(
+        JsonPart rest, JsonPart vehicle, long id, (double From, double To) shift)
     {
-        NoteOtherKeys(rest, "id time_windows service description");
+        NoteOtherKeys(rest, "id time_windows service description max_load");
+        _limits.CheckLoadAt(rest, vehicle);
         double length = Number(rest["service"], MaxSeconds) ?? 0;
         (double From, double To)[] windows = [.. WindowsOf(rest).DefaultIfEmpty((From: 0, To: _horizon))
             .Where(w => w.To >= shift.From && Math.Max(w.From, shift.From) + length <= shift.To)];
-        Note(windows.Length > 1, rest, "breaks with several windows are taken in the first");
+        if (windows.Length > 1)
+        {
+            _limits.Refuse("break", rest["time_windows"], "one window for a break", "keep the one that suits best");
+        }
+
         Note(windows is [], rest, "left out a break outside its vehicle's time_window, which VROOM would refuse");
         if (windows is [])
         {
@@ -173,7 +201,7 @@ internal sealed class VroomProblemConverter
             ["window"] = Window(windows[0]),
             ["duration"] = Seconds(Math.Max(0.001, length)),
         };
-        Set(made, "id", rest["id"].Exists ? IdOf(rest, Invariant($"break of vehicle {vehicle}")) : null);
+        Set(made, "id", rest["id"].Exists ? IdOf(rest, Invariant($"break of vehicle {id}")) : null);
         Set(made, "description", DescriptionOf(rest));
         return (windows[0].To, made);
     }
@@ -188,7 +216,7 @@ internal sealed class VroomProblemConverter
         Note(hasOwn && job["amount"].Exists, job, "left out an amount beside a delivery or pickup, as VROOM does");
         JsonObject? brought = Some(job[hasOwn ? "delivery" : "amount"]);
         JsonObject? fetched = Some(job["pickup"]);
-        JsonObject site = SiteOf(job, "job", JobKeys);
+        JsonObject site = SiteOf(job, job, "job", JobKeys);
         JsonObject made = RequestOf("job-" + site["id"], job, brought ?? fetched);
         Set(made, "depot", brought is null ? null : "any");
         Set(made, "takeBack", brought is null ? null : fetched);
@@ -199,8 +227,8 @@ internal sealed class VroomProblemConverter
     private JsonObject ShipmentOf(JsonPart shipment)
     {
         NoteOtherKeys(shipment, "pickup delivery amount skills priority");
-        JsonObject from = SiteOf(shipment["pickup"], "pickup");
-        JsonObject to = SiteOf(shipment["delivery"], "delivery");
+        JsonObject from = SiteOf(shipment["pickup"], shipment, "pickup");
+        JsonObject to = SiteOf(shipment["delivery"], shipment, "delivery");
         JsonObject made = RequestOf($"shipment-{from["id"]}-{to["id"]}", shipment, Amounts(shipment["amount"]));
         made["pickup"] = from;
         made["delivery"] = to;
@@ -218,14 +246,15 @@ internal sealed class VroomProblemConverter
         return made;
     }
 
-    private JsonObject SiteOf(JsonPart task, string kind, string keys = SiteKeys)
+    private JsonObject SiteOf(JsonPart task, JsonPart request, string kind, string keys = SiteKeys)
     {
         NoteOtherKeys(task, keys);
         var site = new JsonObject { ["at"] = _places.Of(task, "location") };
         JsonNode[] windows = [.. WindowsOf(task).Select(Window)];
         Set(site, windows is [_] ? "window" : "windows", windows is [var only] ? only : new JsonArray(windows));
-        Set(site, "setup", Number(task["setup"], Day) is > 0 and var setup ? Seconds(setup) : null);
-        Set(site, "service", Seconds(Number(task["service"], MaxSeconds) ?? 0));
+        double setup = Number(_limits.TimeOf(task, request, "setup"), Day) ?? 0;
+        Set(site, "setup", setup > 0 ? Seconds(setup) : null);
+        Set(site, "service", Seconds(Number(_limits.TimeOf(task, request, "service"), MaxSeconds) ?? 0));
         Set(site, "address", DescriptionOf(task));
         Set(site, "id", IdOf(task, kind));
         return site;

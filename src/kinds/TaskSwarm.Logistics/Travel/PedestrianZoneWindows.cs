@@ -45,7 +45,7 @@ internal sealed class PedestrianZoneWindows(ScenarioReading<LogisticsSections> s
     /// zone.</summary>
     public ServiceSite? SiteOf(SiteDeclaration? declared, int node)
     {
-        ServiceSite? site = declared?.ToSite(days, node);
+        ServiceSite? site = declared is null ? null : AsDeclared(declared, node);
         if (site is null || !_windows.TryGetValue(declared!, out TimeWindow[]? windows))
         {
             return site;
@@ -68,17 +68,21 @@ internal sealed class PedestrianZoneWindows(ScenarioReading<LogisticsSections> s
            select both,
     ];
 
+    private ServiceSite AsDeclared(SiteDeclaration declared, int node) =>
+        declared.ToSite(days, node) with { IsSetupInWindow = !scenario.Sections.EarlySetup };
+
     /// <summary>The windows in which service may begin so that it ends before the zone closes; empty if they leave too
     /// little time.</summary>
     private TimeWindow[] WindowsWithin(DeliveryHours hours, RequestDeclaration request, SiteDeclaration declared)
     {
-        ServiceSite site = declared.ToSite(days, 0);
+        ServiceSite site = AsDeclared(declared, 0);
         TimeWindow[] own = [.. site.Windows ?? [site.Window]];
         IEnumerable<TimeWindow> open =
             from day in Enumerable.Range(0, days.Count)
             from period in hours.On((DayOfWeek)(((int)FirstDay + day) % 7))
             let whole = days.On(day, new DayWindow(new(period.From * MinuteMicros), new(period.To * MinuteMicros)))
-            select new TimeWindow(whole.Ready + site.SetupMicros, whole.Due - site.ServiceMicros - site.SetupMicros);
+            select new TimeWindow(
+                whole.Ready + site.EarlySetupMicros, whole.Due - site.ServiceMicros - site.SetupMicros);
         TimeWindow[] narrowed = Overlaps(own, open);
         TimeWindow[] shifts = Overlaps(Shifts(), [TimeWindow.Always with { Ready = KnownFrom(request) }]);
         long? Longest(TimeWindow[] windows) => Overlaps(windows, shifts).Max(w => (long?)(w.Due - w.Ready));

@@ -105,6 +105,10 @@ situations:
       - { name: next, release: 7h, pickup: { at: [1km, 1km], window: [1h, 3h], daily: true },
           delivery: { at: [3km, 2km], window: [2h, 4h], daily: true } }
   - <<: *base
+    name: parking
+    x-for: earlySetup
+    requests: [{ name: fish, release: 1h, delivery: { at: [3km, 2km], window: [2h, 4h], setup: 10min } }]
+  - <<: *base
     name: drone
     x-for: vehicles...mass
     traffic: []

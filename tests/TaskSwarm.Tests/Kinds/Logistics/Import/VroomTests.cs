@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Shouldly;
+using TaskSwarm.App;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Random;
@@ -84,7 +85,6 @@ public sealed class VroomTests : DispatcherTest
 
     [Theory]
     [InlineData("'max_task': 2", "left out 'max_task' (first in line 2: vehicles[0].max_task)")]
-    [InlineData("'costs': { 'per_task_hour': 9 }", "left out 'per_task_hour'")]
     [InlineData("'capacity': ['2']", "numbers in quotes are read as numbers")]
     [InlineData("'capacity': [null]", "an amount of null is taken as 0")]
     [InlineData("'capacity': [true]", ":2:14: vehicles[0].capacity[0]: found 'true'")]
@@ -96,6 +96,105 @@ public sealed class VroomTests : DispatcherTest
         Try("import", "vroom", Save("problem.json", Problem($"{Round},\n{field}", Job)), "--out", PathOf("day.yaml"));
 
         (Said + _out).ShouldContain(message);
+    }
+
+    /// <summary>The setup lasts from 2000 to 2600 s, and the service until 2900 s.</summary>
+    [Fact]
+    public void A_setup_waits_for_the_window_to_open() => Steps(
+        Solve(Round, """
+            'jobs': [{ 'id': 1, 'location_index': 3, 'setup': 600, 'service': 300, 'time_windows': [[2000, 2100]] }]
+            """), "arrival")[^1].ShouldBe("end 3000");
+
+    /// <summary>After job 1, job 2 is reached at 3000 s. After job 2, job 1 is reached at 3460 s.</summary>
+    [Fact]
+    public void A_job_that_fits_only_after_an_early_setup_stays_unassigned() => Solve(Round, """
+        'jobs': [{ 'id': 1, 'location_index': 1, 'setup': 600, 'service': 300, 'time_windows': [[2000, 2100]] },
+                 { 'id': 2, 'location_index': 2, 'service': 60, 'time_windows': [[2400, 2500]] }]
+        """)["unassigned"]!.AsArray().Count.ShouldBe(1);
+
+    [Fact]
+    public void A_second_job_at_one_place_needs_no_setup_and_begins_when_its_window_opens() => Steps(
+        Solve(Round, """
+            'jobs': [{ 'id': 1, 'location_index': 1, 'setup': 50, 'time_windows': [[100, 100]] },
+                     { 'id': 2, 'location_index': 1, 'setup': 50, 'time_windows': [[200, 200]] }]
+            """), "arrival", "setup").ShouldBe(["start 0 0", "job 100 50", "job 150 0", "end 1200 0"]);
+
+    [Theory]
+    [InlineData("'type': 'novice'", "job 200 1800")]
+    [InlineData("'type': 'expert'", "job 20 300")]
+    [InlineData("'type': 'novice' }, { 'id': 2, 'start_index': 0, 'skills': [7]", "job 20 300", 7)]
+    public void The_times_of_the_only_type_that_may_serve_a_job_count(string fleet, string job, params int[] skills) =>
+        Steps(Solve($"{Round}, {fleet}", $$"""
+            'jobs': [{ 'id': 1, 'location_index': 1, 'setup': 20, 'service': 300,
+                       'skills': [{{string.Join(',', skills)}}],
+                       'setup_per_type': { 'novice': 200 }, 'service_per_type': { 'novice': 1800 } }]
+            """), "setup", "service")[1].ShouldBe(job);
+
+    /// <summary>1,100 s of driving at 1 a second, and 400 s of work at 0.5.</summary>
+    [Fact]
+    public void The_time_at_tasks_has_its_price_where_nobody_waits() => Fields(
+        Solve(
+            Round + ", 'costs': { 'per_task_hour': 1800 }",
+            "'jobs': [{ 'id': 1, 'location_index': 1, 'setup': 100, 'service': 300 }]")["summary"],
+        "cost").ShouldBe("1300");
+
+    [Theory]
+    [InlineData("'type': 'a' }, { 'id': 2, 'end_index': 0", ":3:41: jobs[0].service_per_type: found")]
+    [InlineData("'costs': { 'per_task_hour': 7200 }", ":2:29: vehicles[0].costs.per_task_hour: found '7200'")]
+    [InlineData("'breaks': [{ 'id': 1 }], 'costs': { 'per_task_hour': 9 }", "costs.per_task_hour: found '9'")]
+    [InlineData("'capacity': [9], 'breaks': [{ 'max_load': [3] }]", ":2:43: vehicles[0].breaks[0].max_load: found")]
+    [InlineData("'breaks': [{ 'time_windows': [[0, 9], [20, 29]] }]", "expected one window for a break")]
+    [InlineData("'capacity': [9], 'breaks': [{ 'max_load': [4] }]", null)]
+    [InlineData("'capacity': [3], 'breaks': [{ 'max_load': [3] }]", null)]
+    public void A_rule_that_cannot_count_is_refused_unless_it_changes_nothing(string field, string? refusal)
+    {
+        const string Jobs = """
+
+            'jobs': [{ 'id': 1, 'service_per_type': { 'a': 9 }, 'location_index': 1, 'delivery': [4] }]
+            """;
+
+        Try("validate", Save("problem.json", Problem($"{Round},\n{field}", Jobs)))
+            .ShouldBe(refusal is null ? ExitCode.Done : ExitCode.Usage, Said + _out);
+
+        (Said + _out).ShouldContain(refusal ?? "valid");
+    }
+
+    [Fact]
+    public void A_matrix_of_costs_is_refused()
+    {
+        string problem = Problem(Round, Job)
+            .Replace("\"durations", "\"costs\": [[0, 1], [1, 0]], \"durations", StringComparison.Ordinal);
+
+        Try("validate", Save("problem.json", problem)).ShouldBe(ExitCode.Usage);
+
+        (Said + _out).ShouldContain("problem.json:2:35: matrices.car.costs: found a matrix of costs");
+    }
+
+    [Fact]
+    public void A_bicycle_without_a_matrix_is_not_as_fast_as_a_car()
+    {
+        string problem = Save("problem.json", """
+            { "vehicles": [{ "id": 1, "profile": "cycling-regular", "start": [11.5, 48.1] }],
+              "jobs": [{ "id": 1, "location": [11.6, 48.1] }] }
+            """);
+
+        Do("import", "vroom", problem, "--out", PathOf("day.yaml"));
+
+        File.ReadAllText(PathOf("day.yaml")).ShouldContain("15km/h");
+    }
+
+    [Fact]
+    public void Charging_is_a_break_with_an_id_of_its_own_that_names_the_charger()
+    {
+        Run("""
+            depots: { hub: [0km, 0km] }
+            chargers: { kiosk: [30km, 0km] }
+            vehicles: [{ name: van, depot: hub, speed: 60km/h, shift: 08:00-17:00, range: 60km, chargeTime: 1h,
+                         breaks: [{ id: 1, window: 16:00-16:30, duration: 10min }] }]
+            requests: [{ name: farm, delivery: { at: [40km, 0km] } }]
+            """);
+
+        Steps(JsonNode.Parse(Export("plan.json"))!, "id", "description").ShouldContain("break 2 charging at kiosk");
     }
 
     [Fact]
