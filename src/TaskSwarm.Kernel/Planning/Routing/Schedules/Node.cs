@@ -27,6 +27,7 @@ internal sealed class Node
     public readonly bool EndsRide;
 
     private readonly Duration _setup;
+    private readonly Duration _earlySetup;
     private readonly ServiceSite? _withSetup;
 
     /// <summary>The end of the first time window. <see cref="_gap"/> is the time from then to the start of the last
@@ -49,6 +50,7 @@ internal sealed class Node
         Change = stop.Change;
         FromDepot = stop.Kind == StopKind.DropOff ? stop.Request.Load : LoadVector.Zero;
         _setup = new Duration(stop.Site.SetupMicros);
+        _earlySetup = new Duration(stop.Site.EarlySetupMicros);
         _withSetup = stop.Site.SetupMicros > 0 ? stop.Site.WithSetupInService() : null;
         EndsRide = stop.Request.MaxRideMicros is not null && stop.Kind is StopKind.Delivery or StopKind.DropOff;
         if (stop.Site.Windows is [var first, .., var last])
@@ -72,8 +74,7 @@ internal sealed class Node
     public Duration StayAfter(Node before) =>
         _setup == Duration.Zero || before.Stop.Place == Stop.Place ? Service : _setup + Service;
 
-    /// <summary>The earliest start of a stay; after <see cref="Due"/> if the arrival is too late. The set-up can begin
-    /// before a time window opens.</summary>
+    /// <summary>The earliest start of a stay; after <see cref="Due"/> if the arrival is too late.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Instant BeginAt(Instant arrival, Duration stay) => IsInGap(arrival)
         ? BeginInGap(arrival, stay)
@@ -85,9 +86,9 @@ internal sealed class Node
         IsInGap(bound) ? LatestInGap(bound, stay) : Instant.Min(bound, Due);
 
     /// <summary>The earliest time at which a stay can begin: <see cref="Ready"/>, minus the set-up time if the stay
-    /// includes set-up.</summary>
+    /// includes a set-up that may be early.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public Instant ReadyFor(Duration stay) => stay.Micros == Service.Micros ? Ready : Ready - _setup;
+    public Instant ReadyFor(Duration stay) => stay.Micros == Service.Micros ? Ready : Ready - _earlySetup;
 
     /// <summary>The site whose time windows apply to a stay: with windows widened by the set-up time if the stay
     /// includes set-up.</summary>
