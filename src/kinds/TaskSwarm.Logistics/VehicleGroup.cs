@@ -93,6 +93,10 @@ internal sealed record VehicleGroup(
     /// <summary>The breaks in the order in which they are planned.</summary>
     public IEnumerable<BreakDeclaration>? BreaksInOrder() => Breaks?.OrderBy(b => AllBreaks ? 0 : b.Window.To.Micros);
 
+    /// <summary>The ids of the breaks in VROOM's format, in the same order. Charging has the other positive ids.
+    /// </summary>
+    public IEnumerable<long> BreakIds() => (BreaksInOrder() ?? []).Select((rest, number) => rest.Id ?? number + 1);
+
     public void Check(SectionProblems problems)
     {
         Shift?.Check(problems, nameof(Shift));

@@ -177,6 +177,9 @@ internal sealed class PlanRowReader(ScenarioReading<LogisticsSections> scenario,
         HashSet<string?> names = [.. plan.Fleet.Select(v => v.Name), .. plan.Requests.Select(r => r.Name)];
         string NameOf(string key, string? text) => ids[key]
             .FirstOrDefault(known => known.Description == text || !names.Contains(text)).Name ?? text ?? key;
+        ILookup<string, VehicleGroup> groups = (scenario.Sections.Vehicles ?? [])
+            .SelectMany(group => Enumerable.Repeat(group, group.Count * group.ShiftsOn(_days))).Zip(plan.Fleet)
+            .ToLookup(van => van.Second.Name, van => van.First);
         Dictionary<string, StopTimingTracker> timers = [];
         (long? Arrival, long? Departure) TimesOf(JsonPart step) => step["arrival"].Optional is not { } at ? default
             : (_days.InstantOf(at), _days.InstantOf(at + Stays.Sum(stay => step[stay].Optional ?? 0)));
@@ -188,8 +191,8 @@ internal sealed class PlanRowReader(ScenarioReading<LogisticsSections> scenario,
             JsonPart? before = null;
             foreach (JsonPart step in route["steps"].List(MaxItems))
             {
-                string type = step["type"].Word();
-                bool isStop = type is not ("start" or "end" or "break");
+                string type = IsCharging(step, groups[vehicle].FirstOrDefault()) ? "charge" : step["type"].Word();
+                bool isStop = type is not ("start" or "end" or "break" or "charge");
                 string order =
                     isStop ? NameOf($"{type} {step["id"].Or(step["job"]).Word()}", step["description"].Text) : "";
                 var row = new PlanRow(step.Place, vehicle, tour, order, type == "job" ? PlanRow.Delivery : type);
@@ -204,6 +207,12 @@ internal sealed class PlanRowReader(ScenarioReading<LogisticsSections> scenario,
             }
         }
     }
+
+    /// <summary>Our exports list charging as a break that is none of the driver's; a break by rule has the id 0.
+    /// </summary>
+    private static bool IsCharging(JsonPart step, VehicleGroup? group) =>
+        group?.ChargeTime is not null && step["type"].Text == "break" && step["id"].Optional is not 0 and var id
+        && !group.BreakIds().Any(own => own == id);
 
     /// <summary>Describes a step of a VROOM route for matching. A job that increases the load counts as a pickup (a
     /// return).</summary>

@@ -270,8 +270,8 @@ internal sealed class RouteSheetRecorder(FleetPlan plan, LogisticsSections secti
     }
 
     /// <summary>The ids that no break of a vehicle has. VROOM's format lists charging among the breaks.</summary>
-    private IEnumerable<long> FreeBreakIds(int vehicle) => Enumerable.InfiniteSequence(1L, 1L).Except(
-        _declared[vehicle].Group?.BreaksInOrder()?.Select((rest, number) => rest.Id ?? number + 1) ?? []);
+    private IEnumerable<long> FreeBreakIds(int vehicle) =>
+        Enumerable.InfiniteSequence(1L, 1L).Except(_declared[vehicle].Group?.BreakIds() ?? []);
 
     private static SimTime? InstantOf(long? micros) => micros is { } at ? new SimTime(at) : null;
 

@@ -107,10 +107,10 @@ public sealed class VroomTests : DispatcherTest
 
     /// <summary>After job 1, job 2 is reached at 3000 s. After job 2, job 1 is reached at 3460 s.</summary>
     [Fact]
-    public void A_job_that_fits_only_after_an_early_setup_stays_unassigned() => Solve(Round, """
+    public void A_job_that_fits_only_after_an_early_setup_is_never_planned() => Solve(Round, """
         'jobs': [{ 'id': 1, 'location_index': 1, 'setup': 600, 'service': 300, 'time_windows': [[2000, 2100]] },
                  { 'id': 2, 'location_index': 2, 'service': 60, 'time_windows': [[2400, 2500]] }]
-        """)["unassigned"]!.AsArray().Count.ShouldBe(1);
+        """)["unassigned"]!.AsArray().Single()!["reason"]!.ToString().ShouldContain("prevented by its window");
 
     [Fact]
     public void A_second_job_at_one_place_needs_no_setup_and_begins_when_its_window_opens() => Steps(
@@ -195,6 +195,27 @@ public sealed class VroomTests : DispatcherTest
             """);
 
         Steps(JsonNode.Parse(Export("plan.json"))!, "id", "description").ShouldContain("break 2 charging at kiosk");
+    }
+
+    /// <summary>After charging, the van is at the farm at about 09:15. With its break first, it would be late.
+    /// </summary>
+    [Fact]
+    public void Charging_in_a_kept_solution_is_not_the_break_of_the_driver()
+    {
+        const string Day = """
+            depots: { hub: [0km, 0km] }
+            chargers: { kiosk: [40km, 0km] }
+            vehicles: [{ name: van, depot: hub, speed: 60km/h, shift: 08:00-17:00, range: 60km, chargeTime: 30min,
+                         breaks: [{ window: 08:30-12:00, duration: 30min }] }]
+            requests:
+              - { name: farm, delivery: { at: [62km, 0km], window: 08:00-09:30 } }
+              - { name: mill, delivery: { at: [20km, 0km], window: 13:00-14:00 } }
+            """;
+        Run(Day);
+
+        Run(Day, "--from-plan", Save("kept.json", Export("plan.json")));
+
+        Sheet("what order late_min")[1..3].ShouldBe(["charge", "visit farm 0.0"]);
     }
 
     [Fact]
