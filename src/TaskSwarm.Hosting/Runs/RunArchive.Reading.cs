@@ -33,7 +33,7 @@ internal sealed partial class RunArchive
                 + "versions read: use that version.");
         }
 
-        Lazy<RunScenarioSequence> timeline = PersistedRun.TimelineOf(record, description, loader);
+        Lazy<RunScenarioSequence> timeline = PersistedRun.TimelineOf(record, description, _storedLoader);
         if (loadsAhead)
         {
             // A load error is ignored here; the Lazy rethrows it when the timeline is first used.

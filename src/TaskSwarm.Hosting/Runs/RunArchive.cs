@@ -28,6 +28,7 @@ internal sealed partial class RunArchive(
     RunStore store, ScenarioLoader loader, RunService service, StorageSettings? settings = null)
 {
     private readonly StorageSettings _settings = settings ?? new StorageSettings();
+    private readonly ScenarioLoader _storedLoader = loader.ForStoreIn(Path.GetDirectoryName(store.Address.SqlitePath));
 
     public RunStore Store => store;
 
@@ -103,7 +104,7 @@ internal sealed partial class RunArchive(
 
         ScenarioSegment last = PastOf(parent, at)[^1];
         changes = changes with { Lists = parent.Timeline.Last.Forks?.Lists };
-        ScenarioResult Load(params string[] more) => loader.LoadText(
+        ScenarioResult Load(params string[] more) => _storedLoader.LoadText(
             parent.Description.File, last.Document,
             changes with { Set = [.. changes.Set, .. more], IsFork = true, ForkedAt = at, IsStored = at.Micros > 0 },
             last.Companions);
@@ -139,7 +140,8 @@ internal sealed partial class RunArchive(
 
         var next = new ScenarioSegment(at.Micros, changed.Document, changed.Companions, changes.Set);
         RunDescription description = parent.Description with { Scenarios = [.. PastOf(parent, at), next] };
-        var fork = new NewRun(description, RunScenarioSequence.Of(description, loader), changed.Hash, parent.Record.Id);
+        var fork = new NewRun(
+            description, RunScenarioSequence.Of(description, _storedLoader), changed.Hash, parent.Record.Id);
         if (MayAppend(parent))
         {
             if (await TryShareAsync(parent, at, fork, request) is RecordedRun made)

@@ -25,6 +25,9 @@ internal sealed class CompanionFiles(string scenario, IDictionary<string, string
     /// <summary>Whether the scenario is that of a run under way, whose plans hold.</summary>
     public bool KeepsPlans { get; init; }
 
+    /// <summary>The folder of the store that holds the scenario; null if there is none.</summary>
+    public string? StoreFolder { get; init; }
+
     /// <summary>The paths that were looked up on this machine.</summary>
     public IReadOnlySet<string> Resolved => _resolved;
 

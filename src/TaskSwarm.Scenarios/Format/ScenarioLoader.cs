@@ -21,6 +21,12 @@ namespace TaskSwarm.Scenarios.Format;
 /// <param name="strategies">The available strategies.</param>
 public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, StrategyCatalog strategies)
 {
+    /// <inheritdoc cref="CompanionFiles.StoreFolder"/>
+    private string? StoreFolder { get; init; }
+
+    /// <summary>A loader for the runs of a store in a folder; null for a store on a server.</summary>
+    internal ScenarioLoader ForStoreIn(string? folder) => new(kinds, strategies) { StoreFolder = folder };
+
     /// <summary>Whether a kind is supported.</summary>
     public bool Knows(string kind) => kinds.Any(k => k.Name == kind);
 
@@ -145,6 +151,7 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
         var named = new CompanionFiles(source.File, files, added)
         {
             Admits = overrides.NamesNoNewFiles ? path => usual.Value.Contains(path) : null,
+            StoreFolder = StoreFolder,
             KeepsPlans = overrides.IsStored
                 || (overrides.ForkedAt > SimTime.Zero && files.Keys.Any(CompanionFiles.IsPlan)),
         };

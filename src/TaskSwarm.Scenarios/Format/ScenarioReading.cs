@@ -250,6 +250,12 @@ public abstract partial class ScenarioReading
     /// <summary>The path of a file that the scenario names, relative to the scenario's folder.</summary>
     public string Resolve(string path) => _context.Companions.Resolve(path);
 
+    /// <summary>The files that may be the one which a stored run has known by a full path, the likeliest first. Its
+    /// folder may have been renamed or moved since, so compare their contents with a checksum.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public IEnumerable<string> CandidatesFor(string path) =>
+        MovedFile.CandidatesFor(path, _context.Companions.StoreFolder);
+
     /// <summary>A plan that is made before a run and stored with it, so that forks and later versions have the same.
     /// </summary>
     /// <param name="subject">What is planned. A fork that changes this gets a new plan.</param>

@@ -37,15 +37,21 @@ internal static class MatrixFileSerializer
         return bytes.ToArray();
     }
 
+    /// <param name="bytes">What <see cref="Pack"/> has made.</param>
+    /// <param name="candidates">The files that may be the one which was at a path.</param>
+    /// <param name="read">Reads a file.</param>
     /// <exception cref="FileNotFoundException">Only a path is kept, and that file is gone or has changed.</exception>
     /// <exception cref="IOException">The bytes are damaged.</exception>
-    public static MatrixFile Unpack(byte[] bytes, Func<string, MatrixFile> read)
+    public static MatrixFile Unpack(
+        byte[] bytes, Func<string, IEnumerable<string>> candidates, Func<string, MatrixFile> read)
     {
         using var reader = new BinaryReader(new MemoryStream(bytes));
         if (reader.ReadByte() == Reference)
         {
             string path = reader.ReadString();
-            return Find(path, reader.ReadString(), read) ?? throw new FileNotFoundException(null, path);
+            string checksum = reader.ReadString();
+            return candidates(path).Select(at => Find(at, checksum, read)).FirstOrDefault(file => file is not null)
+                ?? throw new FileNotFoundException(null, path);
         }
 
         T[] List<T>(Func<T> item) => [.. Enumerable.Range(0, Count()).Select(_ => item())];

@@ -204,7 +204,7 @@ internal sealed class TravelModelBuilder(
         TravelProfile[] profiles =
             Travel is null ? [] : [Travel.Usual, .. (Travel.Profiles ?? []).Select(p => p.Value)];
         bool isOfDistances = profiles.Any(p => p.Distances?.Value == path.Value && p.Matrix?.Value != path.Value);
-        MatrixFile ReadTable(string at) => MatrixFile.Read(
+        MatrixFile ReadFile(string at) => VrplibReader.MatrixIn(at) ?? MatrixFile.Read(
             at, new MatrixColumnDetector(scenario.Mappings.Begin("matrix", path.Value), Travel, isOfDistances));
         MatrixFile? file = null;
         bool isStored = true;
@@ -215,8 +215,7 @@ internal sealed class TravelModelBuilder(
             {
                 isStored = false;
                 bool mayLack = path == scenario.Sections.Matrix;
-                return mayLack && !Path.Exists(at) ? []
-                    : MatrixFileSerializer.Pack(file = VrplibReader.MatrixIn(at) ?? ReadTable(at), at);
+                return mayLack && !Path.Exists(at) ? [] : MatrixFileSerializer.Pack(file = ReadFile(at), at);
             });
             if (stored.Length == 0)
             {
@@ -224,7 +223,7 @@ internal sealed class TravelModelBuilder(
                 return null;
             }
 
-            file ??= MatrixFileSerializer.Unpack(stored, ReadTable);
+            file ??= MatrixFileSerializer.Unpack(stored, scenario.CandidatesFor, ReadFile);
             if (MatrixFileSerializer.IsTooLarge(file))
             {
                 scenario.Note($"{path.Value} is too large to be stored with a run: keep it to resume, fork or verify");
@@ -232,8 +231,9 @@ internal sealed class TravelModelBuilder(
         }
         catch (FileNotFoundException e) when (isStored)
         {
-            scenario.Lack(
-                path.Problem($"that {e.FileName} is gone or has changed", "the file that the run was made with"));
+            scenario.Lack(path.Problem(
+                $"that {e.FileName} is gone or has changed",
+                "the file that the run was made with: there, beside the store, or in the working folder"));
         }
         catch (Exception e) when (
             e is IOException or InvalidDataException or UnauthorizedAccessException or ArgumentException

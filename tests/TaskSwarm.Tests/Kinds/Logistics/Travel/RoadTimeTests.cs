@@ -188,20 +188,45 @@ public sealed class RoadTimeTests : DispatcherTest
     [Trait("Category", "Long")]
     public void A_run_whose_large_matrix_has_changed_is_read_but_not_repeated()
     {
-        string[] names = ["hub", "a", "b", .. Enumerable.Range(0, 2900).Select(n => $"p{n}")];
-        void SaveAll(string minutes) => Save("table", $"min,{string.Join(',', names)}\n"
-            + string.Join(string.Concat(Enumerable.Repeat(minutes, names.Length)) + "\n", [.. names, ""]));
-        SaveAll(",5");
+        Save("table", Large(",5"));
         Run(OnRoads);
         Said.ShouldContain("too large to be stored");
         Do("replay", "last", "--verify");
         Do("runs", "copy", "last", "--to", Path.Combine(_folder, "copy.db"));
         Said.ShouldContain("the copy lacks a file");
 
-        SaveAll(",6");
+        Save("table", Large(",6"));
 
         Sheet("arrival").ShouldBe(["", "08:05", "08:10", "08:15"]);
         Try("replay", "last", "--verify").ShouldNotBe(ExitCode.Done);
         Said.ShouldContain("is gone or has changed");
+    }
+
+    /// <summary>The folder of the next day has taken the old name, and has another matrix.</summary>
+    [Fact]
+    [Trait("Category", "Long")]
+    public void A_run_with_a_large_matrix_verifies_and_forks_after_its_folder_is_renamed()
+    {
+        Directory.CreateDirectory(PathOf("today"));
+        Save("today/table", Large(",5"));
+        Call(Shipped.Catalog, "run", Save("today/day.yaml", Head + OnRoads), "--store", PathOf("today/runs.db"))
+            .ShouldBe(ExitCode.Done, Said);
+
+        Directory.Move(PathOf("today"), PathOf("monday"));
+        Directory.CreateDirectory(PathOf("today"));
+        Save("today/table", Both);
+
+        string[] store = ["--store", PathOf("monday/runs.db")];
+        Call(Shipped.Catalog, ["replay", "last", "--verify", .. store]).ShouldBe(ExitCode.Done, Said);
+        Call(Shipped.Catalog, ["fork", "last", "--at", "08:01", "--set", "network.loss=1%", .. store])
+            .ShouldBe(ExitCode.Done, Said);
+    }
+
+    /// <summary>A matrix that is too large to be stored, with the same cell everywhere.</summary>
+    private static string Large(string cell)
+    {
+        string[] names = ["hub", "a", "b", .. Enumerable.Range(0, 2900).Select(n => $"p{n}")];
+        return $"min,{string.Join(',', names)}\n"
+            + string.Join(string.Concat(Enumerable.Repeat(cell, names.Length)) + "\n", [.. names, ""]);
     }
 }
