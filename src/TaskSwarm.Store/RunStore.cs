@@ -21,11 +21,16 @@ public sealed class RunStore : IAsyncDisposable
     private static readonly TimeSpan CloseLimit = TimeSpan.FromSeconds(10);
 
     private readonly CancellationTokenSource _closing = new();
+    private readonly DeletionWatch _deletions;
     private ImmutableList<Task> _work = [];
     private string? _id;
     private bool _isMigrated;
 
-    private RunStore(Database database) => Database = database;
+    private RunStore(Database database)
+    {
+        Database = database;
+        _deletions = new DeletionWatch(this);
+    }
 
     /// <summary>The store's address.</summary>
     public StoreAddress Address => Database.Address;
@@ -90,9 +95,9 @@ public sealed class RunStore : IAsyncDisposable
             RunIdGenerator.Require(draft.Id);
         }
 
-        return await StartAsync(
+        return await _deletions.ExplainAsync(draft.Parent, () => StartAsync(
             claim => Database.RetryAsync("while a run was created", s => claim.CreateAsync(s, draft), cancellation),
-            draft.LayoutId);
+            draft.LayoutId));
     }
 
     /// <summary>Opens an interrupted run for writing, after verifying its last committed epoch.</summary>
@@ -108,7 +113,8 @@ public sealed class RunStore : IAsyncDisposable
     /// <exception cref="StoreCorruptException">The last epoch is damaged, or epochs are missing.</exception>
     /// <exception cref="StoreUnavailableException">The database failed for longer than the timeout.</exception>
     public Task<RunWriter> ContinueAsync(string runId, CancellationToken cancellation = default) =>
-        StartAsync(claim => claim.ContinueAsync(Database, runId, cancellation), layoutId: "");
+        _deletions.ExplainAsync(
+            runId, () => StartAsync(claim => claim.ContinueAsync(Database, runId, cancellation), layoutId: ""));
 
     /// <summary>The runs that match a filter, and the damaged ones.</summary>
     /// <param name="filter">The filter, or null for all runs.</param>
@@ -134,8 +140,13 @@ public sealed class RunStore : IAsyncDisposable
     /// <param name="cancellation">Cancels the reading.</param>
     /// <exception cref="RunNotFoundException">No run matches, or more than one; the message lists similar
     /// ids.</exception>
-    public Task<string> FindIdAsync(string idOrPrefix, CancellationToken cancellation = default) =>
-        RunTable.ResolveAsync(Reading("while a run was looked up", cancellation), idOrPrefix);
+    public async Task<string> FindIdAsync(string idOrPrefix, CancellationToken cancellation = default)
+    {
+        string id = await _deletions.ExplainAsync(
+            idOrPrefix, () => RunTable.ResolveAsync(Reading("while a run was looked up", cancellation), idOrPrefix));
+        _deletions.See(id);
+        return id;
+    }
 
     /// <summary>Reads a run with its description and ending.</summary>
     /// <param name="idOrPrefix">Its id, a unique prefix of it, or <see cref="Last"/>.</param>
@@ -146,12 +157,16 @@ public sealed class RunStore : IAsyncDisposable
     public async Task<RunRecord> FindAsync(string idOrPrefix, CancellationToken cancellation = default)
     {
         Session session = Reading("while a run was looked up", cancellation);
-        RunRow row = await RunTable.RequireAsync(session, await RunTable.ResolveAsync(session, idOrPrefix));
-        return await EpochChainVerifier.WithProgressAsync(session, row.Record) with
+        string id = await FindIdAsync(idOrPrefix, cancellation);
+        return await _deletions.ReadAsync(id, async () =>
         {
-            Description = await RunTable.BlobAsync(session, row.Id, RunTable.Description),
-            Ending = await RunTable.BlobAsync(session, row.Id, RunTable.Ending),
-        };
+            RunRow row = await RunTable.RequireAsync(session, id);
+            return await EpochChainVerifier.WithProgressAsync(session, row.Record) with
+            {
+                Description = await RunTable.BlobAsync(session, id, RunTable.Description),
+                Ending = await RunTable.BlobAsync(session, id, RunTable.Ending),
+            };
+        });
     }
 
     /// <summary>Reads a layout: the description of the fields in a run's serialized data.</summary>
@@ -181,13 +196,10 @@ public sealed class RunStore : IAsyncDisposable
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(fromEpoch, 1);
         Session session = Reading("while a run was read", cancellation);
-        foreach (EpochRange range in (await EpochChainVerifier.RangesAsync(session, runId))
-            .Where(s => s.To >= fromEpoch))
+        await foreach (EpochBlock block in EpochsAsync(
+            session, runId, fromEpoch, range => EpochChainVerifier.ReadAsync(session, range, fromEpoch)))
         {
-            await foreach (EpochBlock block in EpochChainVerifier.ReadAsync(session, range, fromEpoch))
-            {
-                yield return block;
-            }
+            yield return block;
         }
     }
 
@@ -199,28 +211,11 @@ public sealed class RunStore : IAsyncDisposable
     /// <returns>The snapshot, or null if there is none.</returns>
     /// <exception cref="RunNotFoundException">There is no such run.</exception>
     /// <exception cref="StoreCorruptException">The snapshot is damaged.</exception>
-    public async Task<SnapshotBlock?> LatestSnapshotAsync(
-        string runId, long? atOrBeforeMicros = null, bool skipCorrupt = false, CancellationToken cancellation = default)
-    {
-        Session session = Reading("while a snapshot was read", cancellation);
-        foreach (SnapshotPosition place in await SnapshotTable.AllPlacesAsync(session, runId))
-        {
-            try
-            {
-                if (!(place.UntilMicros > atOrBeforeMicros)
-                    && await SnapshotTable.OpenAsync(session, place) is SnapshotBlock found)
-                {
-                    return found;
-                }
-            }
-            catch (StoreCorruptException) when (skipCorrupt)
-            {
-                // Resume from an older snapshot; it only takes longer.
-            }
-        }
-
-        return null;
-    }
+    public Task<SnapshotBlock?> LatestSnapshotAsync(
+        string runId, long? atOrBeforeMicros = null, bool skipCorrupt = false,
+        CancellationToken cancellation = default) =>
+        _deletions.ReadAsync(runId, () => SnapshotTable.LatestAsync(
+            Reading("while a snapshot was read", cancellation), runId, atOrBeforeMicros, skipCorrupt));
 
     /// <summary>The snapshots of a run, including those shared with its parents, oldest first.</summary>
     /// <param name="runId">The run.</param>
@@ -234,14 +229,10 @@ public sealed class RunStore : IAsyncDisposable
         [EnumeratorCancellation] CancellationToken cancellation = default)
     {
         Session session = Reading("while a snapshot was read", cancellation);
-        List<SnapshotPosition> places = await SnapshotTable.AllPlacesAsync(session, runId);
-        foreach (SnapshotPosition place in Enumerable.Reverse(places).OrderBy(static p => p.Epoch)
-            .Where(p => p.UntilMicros is null || (p.UntilMicros >= fromMicros && p.UntilMicros <= toMicros)))
+        await foreach (SnapshotBlock block
+            in _deletions.ReadAsync(runId, SnapshotTable.BetweenAsync(session, runId, fromMicros, toMicros)))
         {
-            if (await SnapshotTable.OpenAsync(session, place) is SnapshotBlock block)
-            {
-                yield return block;
-            }
+            yield return block;
         }
     }
 
@@ -256,17 +247,22 @@ public sealed class RunStore : IAsyncDisposable
     public async Task CheckAsync(string runId, CancellationToken cancellation = default)
     {
         Session session = Reading("while a run was checked", cancellation);
-        foreach (EpochRange range
-            in await EpochChainVerifier.RangesAsync(session, (await FindAsync(runId, cancellation)).Id))
+        string id = (await FindAsync(runId, cancellation)).Id;
+        await _deletions.ReadAsync(id, async () =>
         {
-            await foreach (EpochBlock _ in EpochChainVerifier.ReadAsync(session, range, 1))
+            foreach (EpochRange range in await EpochChainVerifier.RangesAsync(session, id))
             {
-                // Reading an epoch verifies it.
+                await foreach (EpochBlock _ in EpochChainVerifier.ReadAsync(session, range, 1))
+                {
+                    // Reading an epoch verifies it.
+                }
+
+                await EpochChainVerifier.CheckTailAsync(session, range.Row, range.Row.Record.Epochs);
+                await SnapshotTable.CheckAsync(session, range);
             }
 
-            await EpochChainVerifier.CheckTailAsync(session, range.Row, range.Row.Record.Epochs);
-            await SnapshotTable.CheckAsync(session, range);
-        }
+            return true;
+        });
     }
 
     /// <summary>Size of the whole store on disk, in bytes.</summary>
@@ -284,7 +280,8 @@ public sealed class RunStore : IAsyncDisposable
     /// <exception cref="StoreException">The run has forks; the message names them.</exception>
     public async Task DeleteAsync(string runId, CancellationToken cancellation = default)
     {
-        await DeleteRowsAsync(runId, cancellation);
+        cancellation.ThrowIfCancellationRequested();
+        await DeleteRowsAsync(runId);
         await ReclaimAsync();
     }
 
@@ -298,35 +295,19 @@ public sealed class RunStore : IAsyncDisposable
 
     /// <summary>Like <see cref="ReadEpochsAsync"/>, but by plain SQL, since starting the persistence plugin takes
     /// longer than most reports.</summary>
-    internal async IAsyncEnumerable<EpochBlock> ScanEpochsAsync(
-        string runId, [EnumeratorCancellation] CancellationToken cancellation)
+    internal IAsyncEnumerable<EpochBlock> ScanEpochsAsync(string runId, CancellationToken cancellation)
     {
         Session session = Reading("while a run was read", cancellation);
-        foreach (EpochRange range in await EpochChainVerifier.RangesAsync(session, runId))
-        {
-            await foreach (EpochBlock block in EpochChainVerifier.ScanAsync(session, range))
-            {
-                yield return block;
-            }
-        }
+        return EpochsAsync(session, runId, 1, range => EpochChainVerifier.ScanAsync(session, range));
     }
 
-    /// <summary>Like <see cref="DeleteAsync"/>, but does not reclaim the space, so that one <see cref="ReclaimAsync"/>
+    /// <summary>Like <see cref="DeleteAsync"/>, but may leave space unreclaimed, so that one <see cref="ReclaimAsync"/>
     /// can follow many deletions.</summary>
-    internal Task DeleteRowsAsync(string runId, CancellationToken cancellation = default) =>
-        Database.ReadAsync("while a run was deleted", () => Database.UseAsync(async session =>
-        {
-            await RunTable.DeleteAsync(session, runId);
-            return true;
-        }, cancellation));
+    internal Task DeleteRowsAsync(string runId) =>
+        Database.DeleteAsync("while a run was deleted", session => RunTable.DeleteAsync(session, runId));
 
     /// <summary>Reclaims the space of deleted rows.</summary>
-    internal Task ReclaimAsync() => Database.ReadAsync("while space was reclaimed", () => Database.UseAsync(
-        async session =>
-        {
-            await Database.ReclaimAsync(session);
-            return true;
-        }, CancellationToken.None));
+    internal Task ReclaimAsync() => Database.ReclaimAsync("while space was reclaimed");
 
     /// <summary>Migrates the store, so that it can keep jobs. Only the first call needs the database.</summary>
     internal async Task MigrateAsync()
@@ -368,9 +349,30 @@ public sealed class RunStore : IAsyncDisposable
     /// </summary>
     /// <exception cref="StoreCorruptException">One is damaged.</exception>
     internal IAsyncEnumerable<ReadOnlyMemory<byte>> ReadAnswersAsync(string runId, CancellationToken cancellation) =>
-        ExternalAnswerTable.ReadAsync(Reading("while answers were read", cancellation), runId, cancellation);
+        _deletions.ReadAsync(runId, ExternalAnswerTable.ReadAsync(
+            Reading("while answers were read", cancellation), runId, cancellation));
 
     internal Session Reading(string during, CancellationToken stop) => new(Database, during, null, stop);
+
+    /// <summary>Reads the epochs of those runs of a lineage that have <paramref name="fromEpoch"/> or later ones.
+    /// </summary>
+    private IAsyncEnumerable<EpochBlock> EpochsAsync(
+        Session session, string runId, long fromEpoch, Func<EpochRange, IAsyncEnumerable<EpochBlock>> read)
+    {
+        async IAsyncEnumerable<EpochBlock> AllAsync()
+        {
+            List<EpochRange> ranges = await EpochChainVerifier.RangesAsync(session, runId);
+            foreach (EpochRange range in ranges.Where(range => range.To >= fromEpoch))
+            {
+                await foreach (EpochBlock block in read(range))
+                {
+                    yield return block;
+                }
+            }
+        }
+
+        return _deletions.ReadAsync(runId, AllAsync());
+    }
 
     private async Task<RunWriter> StartAsync(Func<RunClaim, Task<ClaimedRun>> claim, string layoutId)
     {

@@ -1,4 +1,6 @@
+using Microsoft.Data.Sqlite;
 using Shouldly;
+using TaskSwarm.Store.Jobs;
 using Xunit;
 
 namespace TaskSwarm.Store.Tests;
@@ -6,11 +8,19 @@ namespace TaskSwarm.Store.Tests;
 /// <summary>Fills a real disk of four megabytes. Needs permission to mount one.</summary>
 public sealed class FullDiskTests : IDisposable
 {
+    private const int EpochBytes = 40_000;
+
+    private static readonly StoreOptions Deleting = new() { CreateIfMissing = false, RetryTimeout = TimeSpan.Zero };
+
     private readonly TempFolder _folder = new();
     private readonly bool _mounted;
 
     public FullDiskTests() =>
         _mounted = Mounts.Run("mount", "-t", "tmpfs", "-o", "size=4m", "tmpfs", _folder.Root);
+
+    private string Ballast => Path.Combine(_folder.Root, "ballast");
+
+    private long FileBytes => new FileInfo(_folder.File).Length;
 
     public void Dispose()
     {
@@ -82,8 +92,141 @@ public sealed class FullDiskTests : IDisposable
             _folder.Address, new StoreOptions { CreateIfMissing = false });
 
         (await Some.CountAsync(full, "there")).ShouldBe(3);
-        (await Should.ThrowAsync<StoreUnavailableException>(() => full.DeleteAsync("there"))).Message
-            .ShouldContain("the disk is full");
+    }
+
+    /// <summary>The remaining run is the newer one, so its pages must move before the file can shrink.</summary>
+    [SkippableTheory]
+    [Trait("Category", "Long")]
+    [InlineData(0)]
+    [InlineData(32)]
+    [InlineData(64)]
+    [InlineData(400)]
+    public async Task A_run_is_deleted_from_a_full_disk_and_gives_its_space_back(int freeKilobytes)
+    {
+        Skip.IfNot(_mounted, "a small disk cannot be mounted here");
+        long bytes;
+        await using (RunStore store = await RunStore.OpenAsync(_folder.Address))
+        {
+            await WriteAsync(store, "old", 15);
+            await WriteAsync(store, "new", 15);
+            bytes = (await store.FindAsync("old")).Bytes;
+        }
+
+        long before = FileBytes;
+        Fill(freeKilobytes);
+        await DeleteAsync("old");
+
+        FileBytes.ShouldBeLessThan(before - (bytes * 9 / 10));
+        await using RunStore smaller = await RunStore.OpenAsync(_folder.Address);
+        (await Some.CountAsync(smaller, "new", EpochBytes)).ShouldBe(15);
+        ShouldBeSound();
+    }
+
+    /// <summary>The last commits are in the log, and the file cannot grow to take them.</summary>
+    [SkippableTheory]
+    [Trait("Category", "Long")]
+    [InlineData("old", false)]
+    [InlineData("old", true)]
+    [InlineData("full", false)]
+    public async Task A_run_is_deleted_from_a_disk_that_a_run_has_filled(string victim, bool losesIndex)
+    {
+        Skip.IfNot(_mounted, "a small disk cannot be mounted here");
+        await using (RunStore store = await RunStore.OpenAsync(_folder.Address))
+        {
+            await WriteAsync(store, "old", 15);
+        }
+
+        var epochs = new Dictionary<string, long> { ["old"] = 15 };
+        StoreOptions options = new Trouble { GivesUpAfter = "the disk is full" }.Options();
+        await using (RunStore store = await RunStore.OpenAsync(_folder.Address, options))
+        {
+            epochs["full"] = (await Should.ThrowAsync<StoreUnavailableException>(() => WriteAsync(store, "full", 500)))
+                .LastCommittedEpoch;
+        }
+
+        if (losesIndex)
+        {
+            File.Delete(_folder.File + "-shm");
+        }
+
+        Fill(0);
+        await DeleteAsync(victim);
+
+        new DriveInfo(_folder.Root).AvailableFreeSpace.ShouldBeGreaterThan(epochs[victim] * EpochBytes / 2);
+        await using RunStore smaller = await RunStore.OpenAsync(_folder.Address);
+        string other = (await smaller.ListAsync()).Runs.ShouldHaveSingleItem().Id;
+        (await Some.CountAsync(smaller, other, EpochBytes)).ShouldBe(epochs[other]);
+        ShouldBeSound();
+    }
+
+    [SkippableTheory]
+    [Trait("Category", "Long")]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    [InlineData(4)]
+    public async Task A_released_store_shrinks_on_a_full_disk_and_keeps_its_format(int version)
+    {
+        Skip.IfNot(_mounted, "a small disk cannot be mounted here");
+        Mounts.Run("mount", "-o", "remount,size=8m", _folder.Root).ShouldBeTrue();
+        Released.CopyTo(_folder, version);
+        long before = FileBytes;
+        Fill(0);
+
+        await using (RunStore full = await RunStore.OpenAsync(_folder.Address, Deleting))
+        {
+            IReadOnlyList<RunRecord> runs = (await full.ListAsync()).Runs;
+            await full.DeleteAsync(runs.Where(run => runs.All(r => r.Parent != run.Id)).MaxBy(run => run.Bytes)!.Id);
+        }
+
+        FileBytes.ShouldBeLessThan(before);
+        File.Delete(Ballast);
+        await using RunStore smaller = await RunStore.OpenAsync(_folder.Address, Deleting);
+        await Released.ContentAsync(smaller);
+        _folder.Execute("SELECT version FROM taskswarm_schema").ShouldBe(version);
+        ShouldBeSound();
+    }
+
+    [SkippableFact]
+    [Trait("Category", "Long")]
+    public async Task A_queue_deletes_a_job_from_a_full_disk()
+    {
+        Skip.IfNot(_mounted, "a small disk cannot be mounted here");
+        await using RunStore store = await RunStore.OpenAsync(_folder.Address);
+        var jobs = new DatabaseJobStore(store.Database);
+        await jobs.SaveAsync(JobTests.Job("job", 1, 2) with { Input = Some.Bytes(1 << 20, 1) });
+        Fill(0);
+
+        await jobs.DeleteAsync("job");
+        await store.ReclaimAsync();
+
+        new DriveInfo(_folder.Root).AvailableFreeSpace.ShouldBeGreaterThan(1 << 19);
+        await jobs.SaveAsync(JobTests.Job("next"));
+        (await jobs.ListAsync()).ShouldHaveSingleItem().Id.ShouldBe("next");
+    }
+
+    [SkippableFact]
+    [Trait("Category", "Long")]
+    public async Task A_full_store_that_another_program_has_open_is_not_changed_in_place()
+    {
+        Skip.IfNot(_mounted, "a small disk cannot be mounted here");
+        await using (RunStore store = await RunStore.OpenAsync(_folder.Address))
+        {
+            await WriteAsync(store, "old", 15);
+        }
+
+        await using var other = new SqliteConnection($"Data Source={_folder.File};Pooling=False");
+        await other.OpenAsync();
+        await using var read = new SqliteCommand("SELECT count(*) FROM taskswarm_runs", other);
+        await read.ExecuteScalarAsync();
+        Fill(0);
+        await using RunStore full = await RunStore.OpenAsync(
+            _folder.Address, new Trouble { GivesUpAfter = "is full" }.Options() with { CreateIfMissing = false });
+
+        (await Should.ThrowAsync<StoreUnavailableException>(() => full.DeleteAsync("old"))).Message
+            .ShouldContain("another program has the file open; stop it, or free a few megabytes");
+
+        await full.CheckAsync("old");
     }
 
     [SkippableFact]
@@ -104,5 +247,28 @@ public sealed class FullDiskTests : IDisposable
         File.Delete(ballast);
         await Some.RunAsync(store, 1);
         (await store.ListAsync()).Runs.Count.ShouldBe(Released.Runs + 1);
+    }
+
+    private static async Task WriteAsync(RunStore store, string run, int epochs)
+    {
+        await using RunWriter writer = await store.CreateAsync(Some.Draft(run));
+        await Some.WriteUpToAsync(writer, epochs, EpochBytes);
+        await writer.CompleteAsync(Some.Ending(epochs));
+    }
+
+    private async Task DeleteAsync(string run)
+    {
+        await using RunStore full = await RunStore.OpenAsync(_folder.Address, Deleting);
+        await full.DeleteAsync(run);
+    }
+
+    private void Fill(int freeKilobytes) => File.WriteAllBytes(
+        Ballast, new byte[new DriveInfo(_folder.Root).AvailableFreeSpace - (freeKilobytes << 10)]);
+
+    private void ShouldBeSound()
+    {
+        _folder.Execute("SELECT integrity_check = 'ok' FROM pragma_integrity_check").ShouldBe(1);
+        _folder.Execute("SELECT journal_mode = 'wal' FROM pragma_journal_mode").ShouldBe(1);
+        _folder.Execute("PRAGMA freelist_count").ShouldBe(0);
     }
 }

@@ -111,18 +111,18 @@ public sealed class JobTests(PostgresFixture postgres) : IClassFixture<PostgresF
         await using RunStore store = await OpenAsync(onServer: false);
         foreach ((string id, string? parent) in new[] { ("a", null), ("b", "a"), ("c", null), ("d", "c"), ("e", null) })
         {
-            await (await store.CreateAsync(Some.Draft(id) with { Parent = parent })).DisposeAsync();
+            await using RunWriter run = await store.CreateAsync(Some.Draft(id) with { Parent = parent });
+            await run.CompleteAsync(Some.Ending(0, id == "d" ? RunState.Interrupted : RunState.Completed));
         }
 
         await using RunWriter writer = await store.ContinueAsync("d");
         await (await TakeOverAsync(store)).SaveAsync(Job("e"));
 
-        RunDeletionPlan plan = await RunDeletionPlan.OfAsync(
-            store, await RunDeletionPlan.OlderThanAsync(store, DateTimeOffset.MaxValue));
+        RunDeletionPlan plan = await RunDeletionPlan.OlderThanAsync(store, DateTimeOffset.MaxValue);
 
         plan.Going.ShouldBe(["b", "a"]);
         plan.Kept.Select(run => (run.Id, run.IsRunning)).ShouldBe([("d", true), ("c", false), ("e", true)]);
-        (await RunDeletionPlan.OlderThanAsync(store, DateTimeOffset.UnixEpoch)).ShouldBeEmpty();
+        (await RunDeletionPlan.OlderThanAsync(store, DateTimeOffset.UnixEpoch)).Going.ShouldBeEmpty();
     }
 
     internal static JobUpdate Job(string id, params int[] trials) =>

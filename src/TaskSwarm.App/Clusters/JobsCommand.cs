@@ -142,10 +142,11 @@ internal sealed class JobsCommand(Terminal terminal, ScenarioCatalog catalog)
         using JobClient client = Connect(parsed);
         JobNews all = client.AskKeeper(new AskJobs(null));
         IEnumerable<JobRow> wanted = choice.Before is DateTimeOffset before
-            ? all.Rows.Where(row => row.HasEndedBefore(before))
+            ? all.Rows.Where(row => row.IsOlderThan(before))
             : choice.Names.Select(id => Find(all, id, changesIt: true));
         string[] ids = [.. wanted.Select(static row => row.Job).Distinct()];
-        JobNews[] plans = [.. ids.Chunk(JobsPerDeletion).Select(some => client.Ask(new DeleteJobs(some, true)))];
+        var request = new DeleteJobs([], IsDryRun: true, EndedBefore: choice.Before?.UtcTicks);
+        JobNews[] plans = [.. ids.Chunk(JobsPerDeletion).Select(some => client.Ask(request with { Jobs = some }))];
         JobRow[] going = [.. plans.SelectMany(static plan => plan.Rows)];
         HashSet<string> runs = [.. plans.SelectMany(static plan => plan.Deletion!.Runs)];
         _delete.Announce(choice, going.Length, () => JobListing.OfDeletion(going, runs));
@@ -153,18 +154,18 @@ internal sealed class JobsCommand(Terminal terminal, ScenarioCatalog catalog)
         List<string> refusals = [.. plans.SelectMany(static plan => plan.Deletion!.Refusals.Values)];
         if (!choice.IsDryRun)
         {
-            Delete(client, [.. going.Select(static row => row.Job)], refusals);
+            Delete(client, request with { IsDryRun = false }, [.. going.Select(static row => row.Job)], refusals);
         }
 
         return _delete.Finish(choice, refusals);
     }
 
     /// <summary>A job may have been retried since it was announced, which adds a refusal.</summary>
-    private void Delete(JobClient client, string[] ids, List<string> refusals)
+    private void Delete(JobClient client, DeleteJobs request, string[] ids, List<string> refusals)
     {
         foreach (string[] some in ids.Chunk(JobsPerDeletion))
         {
-            JobNews done = client.AskKeeper(new DeleteJobs(some, IsDryRun: false, Reclaims: some[^1] == ids[^1]));
+            JobNews done = client.AskKeeper(request with { Jobs = some, Reclaims = some[^1] == ids[^1] });
             IReadOnlyDictionary<string, string> refused = done.Deletion!.Refusals;
             refusals.AddRange(refused.Values);
             terminal.Out.WriteLines(some.Except(refused.Keys).Select(static id => $"deleted {id}"));

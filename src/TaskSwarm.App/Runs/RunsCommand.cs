@@ -95,23 +95,22 @@ internal sealed class RunsCommand(Terminal terminal, ScenarioCatalog catalog)
     private int Delete(RunStore store, DeleteOptions.Choice choice)
     {
         // Look up all ids before deleting any run, so that a mistyped id has no effect.
-        IReadOnlyList<string> ids = choice.Before is DateTimeOffset before
-            ? RunDeletionPlan.OlderThanAsync(store, before).GetAwaiter().GetResult()
-            : [.. choice.Names.Select(run => store.FindIdAsync(run).GetAwaiter().GetResult())];
-        RunDeletionPlan plan = RunDeletionPlan.OfAsync(store, ids).GetAwaiter().GetResult();
+        string[] ids = [.. choice.Names.Select(run => store.FindIdAsync(run).GetAwaiter().GetResult())];
+        RunDeletionPlan plan = (choice.Before is DateTimeOffset before
+            ? RunDeletionPlan.OlderThanAsync(store, before)
+            : RunDeletionPlan.OfAsync(store, ids)).GetAwaiter().GetResult();
         _delete.Announce(choice, plan.Going.Count, () => TableOf(store, plan.Going));
-        if (!choice.IsDryRun && plan.Going.Count > 0)
+        List<UndeletableRun> kept = [.. plan.Kept];
+        if (!choice.IsDryRun)
         {
-            foreach (string id in plan.Going)
-            {
-                store.DeleteRowsAsync(id).GetAwaiter().GetResult();
-                terminal.Out.WriteLine($"deleted {id}");
-            }
+            kept.AddRange(
+                plan.CarryOutAsync(store, id => terminal.Out.WriteLine($"deleted {id}")).GetAwaiter().GetResult());
 
+            // Also if nothing has gone: an earlier deletion may have been interrupted.
             store.ReclaimAsync().GetAwaiter().GetResult();
         }
 
-        return _delete.Finish(choice, [.. plan.Kept.Select(static run => run.Reason)]);
+        return _delete.Finish(choice, [.. kept.Select(static run => run.Reason)]);
     }
 
     private static string TableOf(RunStore store, IReadOnlyList<string> ids)

@@ -19,7 +19,10 @@ internal sealed record RetryJob(string Job, int Retries, double? TrialSeconds) :
 /// <param name="Jobs">The ids of the jobs.</param>
 /// <param name="IsDryRun">Whether to report what would be deleted, without deleting it.</param>
 /// <param name="Reclaims">Whether the store should then reclaim the space of all deleted rows.</param>
-internal sealed record DeleteJobs(IReadOnlyList<string> Jobs, bool IsDryRun, bool Reclaims = false) : ClusterMessage;
+/// <param name="EndedBefore">Keeps the jobs and runs that have not ended before this time, in ticks of UTC; null for
+/// any time.</param>
+internal sealed record DeleteJobs(
+    IReadOnlyList<string> Jobs, bool IsDryRun, bool Reclaims = false, long? EndedBefore = null) : ClusterMessage;
 
 /// <summary>The ids of the runs that are deleted with their jobs, and by job id the reason for each refused deletion.
 /// </summary>

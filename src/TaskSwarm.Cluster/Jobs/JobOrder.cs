@@ -49,6 +49,11 @@ internal sealed record JobRow(
     public JobRow EndedAt(DateTimeOffset time) =>
         this with { EndTime = time.ToString("O", CultureInfo.InvariantCulture) };
 
+    /// <summary>Whether the job has ended before a time or, if it has no end, may have been submitted before it.
+    /// </summary>
+    public bool IsOlderThan(DateTimeOffset time) => (EndTime ?? Submission?.Time) is not string last
+        || DateTimeOffset.Parse(last, CultureInfo.InvariantCulture) < time;
+
     public bool HasEndedBefore(DateTimeOffset time) =>
         EndTime is not null && DateTimeOffset.Parse(EndTime, CultureInfo.InvariantCulture) < time;
 }

@@ -178,10 +178,10 @@ internal sealed class JobQueue(
     private async Task DeleteAsync(DeleteJobs delete, IActorRef asker)
     {
         var deletion = new JobDeletion(_jobStore, store, health);
-        JobNews plan = await deletion.PlanAsync(delete.Jobs, _currentRun?.Job);
+        JobNews plan = await deletion.PlanAsync(delete, _currentRun?.Job);
         if (!delete.IsDryRun)
         {
-            await deletion.CarryOutAsync();
+            plan = await deletion.CarryOutAsync();
         }
 
         _answers.Send(delete, plan, asker);

@@ -69,6 +69,10 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
     /// time.</summary>
     public virtual Task LockInputsAsync(Session session) => Task.CompletedTask;
 
+    /// <summary>Locks a run's row until this transaction ends, so that nobody resumes or forks the run meanwhile.
+    /// SQLite needs no lock.</summary>
+    public virtual Task LockRunAsync(Session session, string run) => Task.CompletedTask;
+
     /// <summary>Updates the number of writes that are being retried: +1 when a retry begins, -1 when it ends.</summary>
     public void CountRetrying(int change) => Interlocked.Add(ref _retrying, change);
 
@@ -178,8 +182,11 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
 
     public abstract DatabaseError Explain(Exception exception);
 
+    /// <summary>Runs a transaction that deletes rows, and may be repeated. Once begun, it is completed.</summary>
+    public abstract Task DeleteAsync(string during, Func<Session, Task> delete);
+
     /// <summary>Reclaims the space of deleted rows.</summary>
-    public abstract Task ReclaimAsync(Session session);
+    public abstract Task ReclaimAsync(string during);
 
     /// <summary>Size of the whole store in bytes.</summary>
     public abstract Task<long> SizeAsync(Session session);

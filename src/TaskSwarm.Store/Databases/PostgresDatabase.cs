@@ -174,12 +174,31 @@ internal sealed partial class PostgresDatabase : Database
     public override Task LockInputsAsync(Session session) =>
         session.Sql("SELECT pg_advisory_xact_lock(pg_typeof(NULL::taskswarm_inputs)::oid::bigint)").RunAsync();
 
-    /// <summary>Runs <c>VACUUM</c> without a timeout, since its time grows with the size of the store.</summary>
-    public override async Task ReclaimAsync(Session session)
+    public override Task LockRunAsync(Session session, string run) =>
+        session.Sql("SELECT 1 FROM taskswarm_runs WHERE id = @run FOR UPDATE", ("run", run)).RunAsync();
+
+    public override Task DeleteAsync(string during, Func<Session, Task> delete) => ReadAsync(during, () => UseAsync(
+        async session =>
+        {
+            await delete(session);
+            return true;
+        }, CancellationToken.None));
+
+    /// <summary>Runs <c>VACUUM</c> without a timeout, since its time grows with the size of the store. If the server
+    /// has a timeout that cancels it, autovacuum does the rest.</summary>
+    public override Task ReclaimAsync(string during) => DeleteAsync(during, async session =>
     {
         Statement vacuum = session.Sql($"VACUUM {string.Join(", ", TablesOf(await VersionAsync(session)))}");
-        await (vacuum with { IsUnlimited = true }).RunAsync();
-    }
+        try
+        {
+            await (vacuum with { IsUnlimited = true }).RunAsync();
+        }
+        catch (PostgresException e)
+            when (e.SqlState is PostgresErrorCodes.QueryCanceled or PostgresErrorCodes.LockNotAvailable)
+        {
+            Note($"leaves the freed space to autovacuum ({e.MessageText})");
+        }
+    });
 
     public override async Task<long> SizeAsync(Session session) => await session
         .Sql($"SELECT sum(pg_total_relation_size(c.oid))::bigint {OurRelations} AND c.relkind = 'r'", InSchema)

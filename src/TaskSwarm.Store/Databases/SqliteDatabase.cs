@@ -22,6 +22,9 @@ internal sealed class SqliteDatabase(StoreAddress address, StoreOptions options)
     /// <summary>Why the file is read-only, worded as the end of a sentence; null if it is writable.</summary>
     private string? _obstacle;
 
+    /// <summary>Whether that obstacle is a full disk, from which rows can still be deleted.</summary>
+    private bool _isFull;
+
     public override string ProviderName => LinqToDB.ProviderName.SQLiteMS;
 
     protected override bool AllowsOthers => false;
@@ -116,10 +119,11 @@ internal sealed class SqliteDatabase(StoreAddress address, StoreOptions options)
         SqliteException cause => Classify(cause),
     };
 
-    /// <summary>Switches briefly to <c>auto_vacuum = FULL</c>, which frees all pages at once. <c>incremental_vacuum</c>
-    /// searches the free list for each page, which takes quadratic time.</summary>
-    public override Task ReclaimAsync(Session session) => session
-        .Sql("PRAGMA auto_vacuum = FULL; PRAGMA auto_vacuum = INCREMENTAL; PRAGMA wal_checkpoint(TRUNCATE)").RunAsync();
+    public override Task DeleteAsync(string during, Func<Session, Task> delete) =>
+        FreeAsync(during, space => space.DeleteAsync(delete));
+
+    public override Task ReclaimAsync(string during) =>
+        _obstacle is null || _isFull ? FreeAsync(during, static space => space.ReclaimAsync()) : Task.CompletedTask;
 
     public override Task<long> SizeAsync(Session session) => Task.FromResult(
         new[] { _path, _path + "-wal" }.Where(File.Exists).Sum(p => new FileInfo(p).Length));
@@ -138,6 +142,14 @@ internal sealed class SqliteDatabase(StoreAddress address, StoreOptions options)
     private static SqliteConnection Connect(string source, SqliteOpenMode mode, bool isPooled = false) => new(
         new SqliteConnectionStringBuilder { DataSource = source, Mode = mode, Pooling = isPooled, DefaultTimeout = 1 }
             .ToString());
+
+    /// <summary>Frees space, and waits for other programs as a writer does.</summary>
+    private Task<bool> FreeAsync(string during, Func<SqliteSpace, Task> free) => this.AttemptAsync(during, async _ =>
+    {
+        await free(new SqliteSpace(this, _path, isPooled =>
+            _obstacle is null || _isFull ? Connect(_path, SqliteOpenMode.ReadWrite, isPooled) : ConnectReadOnly()));
+        return true;
+    }, CancellationToken.None);
 
     private async Task LookAndOpenAsync(CancellationToken cancellation)
     {
@@ -187,6 +199,8 @@ internal sealed class SqliteDatabase(StoreAddress address, StoreOptions options)
             {
                 // The disk is full or failing: open read-only, so that the user can still list the runs.
                 _obstacle = Classify(e).Words;
+                _isFull = SqliteSpace.IsFull(e);
+                Reopen();
             }
         }
 
@@ -201,9 +215,9 @@ internal sealed class SqliteDatabase(StoreAddress address, StoreOptions options)
     /// </summary>
     private SqliteConnection ConnectReadOnly()
     {
+        string escaped = Uri.EscapeDataString(_path).Replace("%2F", "/", StringComparison.Ordinal);
         if (!SqliteFileInspector.HasLog(_path))
         {
-            string escaped = Uri.EscapeDataString(_path).Replace("%2F", "/", StringComparison.Ordinal);
             return Connect($"file:{escaped}?immutable=1", SqliteOpenMode.ReadOnly);
         }
 
@@ -213,7 +227,8 @@ internal sealed class SqliteDatabase(StoreAddress address, StoreOptions options)
                 + "cannot be read without write access. Copy both files to a writable folder, and give that address.");
         }
 
-        return Connect(_path, SqliteOpenMode.ReadOnly);
+        // With a read-only index, SQLite builds one in memory if the disk has no room for it.
+        return Connect(_isFull ? $"file:{escaped}?readonly_shm=1" : _path, SqliteOpenMode.ReadOnly);
     }
 
     private (long Length, DateTime Written) Stamp() =>

@@ -38,13 +38,16 @@ internal sealed class DatabaseJobStore(Database database) : IJobStore
 
     public Task SaveAsync(JobUpdate update) => CommitAsync(update.Results.Length, s => WriteAsync(s, update));
 
-    public Task DeleteAsync(string job) => CommitAsync(0, async session =>
+    public Task DeleteAsync(string job) => Task.Run(() => database.WatchAsync(Writing, async () =>
     {
-        await session.Sql(
-            "DELETE FROM taskswarm_results WHERE job = @job; DELETE FROM taskswarm_jobs WHERE id = @job", ("job", job))
-            .RunAsync();
-        await InputTable.DeleteAsync(session, OwnerOf(job));
-    });
+        await database.DeleteAsync(Writing, session => CommitAsync(session, 0, async () =>
+        {
+            await OwnedRows.Results.DeleteAsync(session, job);
+            await session.Sql("DELETE FROM taskswarm_jobs WHERE id = @job", ("job", job)).RunAsync();
+            await InputTable.DeleteAsync(session, OwnerOf(job));
+        }));
+        return true;
+    }));
 
     public Task<List<JobRecord>> ListAsync() =>
         UseAsync(Reading, session => session.Sql($"{Records} ORDER BY number").RowsAsync(RecordOf));
@@ -173,9 +176,12 @@ internal sealed class DatabaseJobStore(Database database) : IJobStore
         }
     }
 
+    private Task<long> CommitAsync(int results, Func<Session, Task> write) =>
+        UseAsync(Writing, session => CommitAsync(session, results, () => write(session)));
+
     /// <summary>Commits a change. It uses one sequence number, plus one for each result to record the results' order.
     /// </summary>
-    private Task<long> CommitAsync(int results, Func<Session, Task> write) => UseAsync(Writing, async session =>
+    private async Task<long> CommitAsync(Session session, int results, Func<Task> write)
     {
         long next = _sequence + 1 + results;
         await using DbTransaction transaction = await session.BeginAsync();
@@ -184,10 +190,10 @@ internal sealed class DatabaseJobStore(Database database) : IJobStore
             throw new StoreException("another node has changed the jobs since this one has read them");
         }
 
-        await write(session);
+        await write();
         await transaction.CommitAsync(session.Cancellation);
         return _sequence = next;
-    });
+    }
 
     private Task<T> VerifyAsync<T>(string job, Func<Session, Task<T>> read) => UseAsync(Reading, async session =>
     {
@@ -197,7 +203,11 @@ internal sealed class DatabaseJobStore(Database database) : IJobStore
         }
         catch (Exception e) when (Columns.IsDamage(e))
         {
-            throw new StoreCorruptException($"Job {job} in {database.Address} is damaged: {e.Message.TrimEnd('.')}.");
+            bool isThere = await session.Sql("SELECT 1 FROM taskswarm_jobs WHERE id = @job", ("job", job))
+                .NumberAsync() is not null;
+            throw isThere
+                ? new StoreCorruptException($"Job {job} in {database.Address} is damaged: {e.Message.TrimEnd('.')}.")
+                : new StoreException($"Job {job} was deleted from {database.Address} while it was read.");
         }
     });
 

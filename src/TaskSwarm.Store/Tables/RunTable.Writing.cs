@@ -191,27 +191,24 @@ internal static partial class RunTable
         }
     }
 
+    /// <summary>Deletes a run in one commit, so that a reader finds all of it or nothing.</summary>
     /// <exception cref="StoreException">A writer owns the run, or it has forks.</exception>
     public static async Task DeleteAsync(Session session, string id)
     {
+        await using DbTransaction transaction = await session.BeginAsync();
+        await session.Database.LockRunAsync(session, id);
         await RequireDeletableAsync(session, id, await ForksAsync(session, id));
-
-        // Once begun, the deletion is completed.
-        session = session with { Cancellation = CancellationToken.None };
+        await session.Sql("DELETE FROM taskswarm_runs WHERE id = @id", ("id", id)).RunAsync();
         foreach (PieceKey piece in await LargeValuePieceTable.AllAsync(session, id))
         {
             await LargeValuePieceTable.DeleteAsync(session, id, null, piece);
         }
 
-        await using DbTransaction transaction = await session.BeginAsync();
-        await session.Sql(
-            """
-            DELETE FROM taskswarm_runs WHERE id = @id;
-            DELETE FROM taskswarm_blobs WHERE run = @id;
-            DELETE FROM taskswarm_snapshots WHERE persistence_id = @id;
-            DELETE FROM taskswarm_journal WHERE persistence_id = @id
-            """,
-            ("id", id)).RunAsync();
+        foreach (OwnedRows rows in (OwnedRows[])[OwnedRows.Blobs, OwnedRows.Snapshots, OwnedRows.Journal])
+        {
+            await rows.DeleteAsync(session, id);
+        }
+
         await InputTable.DeleteAsync(session, id);
         await transaction.CommitAsync(session.Cancellation);
     }

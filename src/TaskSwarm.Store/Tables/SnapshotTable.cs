@@ -27,6 +27,43 @@ internal static class SnapshotTable
         return places;
     }
 
+    /// <summary>The newest snapshot at or before a simulated time, in microseconds; null if there is none.</summary>
+    public static async Task<SnapshotBlock?> LatestAsync(
+        Session session, string runId, long? atOrBeforeMicros, bool skipCorrupt)
+    {
+        foreach (SnapshotPosition place in await AllPlacesAsync(session, runId))
+        {
+            try
+            {
+                if (!(place.UntilMicros > atOrBeforeMicros) && await OpenAsync(session, place) is SnapshotBlock found)
+                {
+                    return found;
+                }
+            }
+            catch (StoreCorruptException) when (skipCorrupt)
+            {
+                // Resume from an older snapshot; it only takes longer.
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>The snapshots between two simulated times, in microseconds, oldest first.</summary>
+    public static async IAsyncEnumerable<SnapshotBlock> BetweenAsync(
+        Session session, string runId, long fromMicros, long toMicros)
+    {
+        List<SnapshotPosition> places = await AllPlacesAsync(session, runId);
+        foreach (SnapshotPosition place in Enumerable.Reverse(places).OrderBy(static p => p.Epoch)
+            .Where(p => p.UntilMicros is null || (p.UntilMicros >= fromMicros && p.UntilMicros <= toMicros)))
+        {
+            if (await OpenAsync(session, place) is SnapshotBlock block)
+            {
+                yield return block;
+            }
+        }
+    }
+
     /// <summary>Verifies the snapshots within a range of epochs.</summary>
     public static async Task CheckAsync(Session session, EpochRange range)
     {

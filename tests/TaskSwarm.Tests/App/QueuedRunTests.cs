@@ -110,9 +110,26 @@ public sealed class QueuedRunTests : CommandLineTest, IAsyncLifetime
 
         JobNews deleted = Ask<JobNews>(new DeleteJobs([First, Second], IsDryRun: false));
 
-        deleted.Notes.ShouldBe([$"The stored run {Second} is not deleted, since its forks need it."]);
+        deleted.Notes.ShouldHaveSingleItem().ShouldContain($"Run {Second} cannot be deleted: fork forks from it");
         Ask<JobNews>(new AskJobs(null)).Rows.ShouldBeEmpty();
         (await _store.ListAsync()).Runs.Select(run => run.Id).ShouldBe([Second, "fork"], ignoreOrder: true);
+    }
+
+    [Fact]
+    [Trait("Category", "Long")]
+    public async Task Deleting_by_age_keeps_open_jobs_and_the_run_of_a_cancelled_job_that_can_be_resumed()
+    {
+        await (await _store.CreateAsync(new RunDraft { Id = First, Scenario = "a", Kind = "drill" })).DisposeAsync();
+        Ask<JobNews>(new CancelJob(First));
+        var request = new DeleteJobs([First, Second], IsDryRun: false);
+
+        Ask<JobNews>(request with { EndedBefore = DateTimeOffset.UnixEpoch.UtcTicks }).Rows.ShouldBeEmpty();
+        JobNews deleted = Ask<JobNews>(request with { EndedBefore = DateTimeOffset.MaxValue.UtcTicks });
+
+        deleted.Rows.ShouldHaveSingleItem().Job.ShouldBe(First);
+        deleted.Deletion!.Refusals.Keys.ShouldBe([Second]);
+        deleted.Notes.ShouldHaveSingleItem().ShouldContain($"Run {First} is kept, since it has not ended");
+        (await _store.ListAsync()).Runs.ShouldHaveSingleItem().Id.ShouldBe(First);
     }
 
     private async Task ShouldStartAsync(string run, params long[] lives)
