@@ -81,8 +81,11 @@ internal sealed class ModelCommand(Terminal terminal)
         }
 
         var sgd = new SgdSettings(parsed.GetValue(_rate) ?? 0.1, Epochs: parsed.GetValue(_epochs) ?? 5);
-        TrainedPerceptron model = Fit(sizes, data.Training, members, sgd, (ulong)(parsed.GetValue(_seed) ?? 1));
-        string Cure(bool hasDiverged) => TrainingAdvice.Cure(data.Training, sgd.Rate, hasDiverged, "--");
+        InputScaling? scaling = TableImport.IsTable(name) ? new(data.Training) : null;
+        LabelledImages training = scaling?.Scaled ?? data.Training;
+        TrainedPerceptron model = Fit(sizes, training, members, sgd, (ulong)(parsed.GetValue(_seed) ?? 1));
+        model = scaling?.ForUnscaled(model) ?? model;
+        string Cure(bool hasDiverged) => TrainingAdvice.Cure(training, sgd.Rate, hasDiverged, "--");
         if (!Perceptron.AreFinite(model.Parameters))
         {
             terminal.Error.WriteLine($"{file}: not written: training diverged; {Cure(hasDiverged: true)}");
