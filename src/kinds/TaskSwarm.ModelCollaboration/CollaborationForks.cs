@@ -4,6 +4,7 @@ using TaskSwarm.Kernel.Time;
 using TaskSwarm.ModelCollaboration.Audits;
 using TaskSwarm.ModelCollaboration.Consensus;
 using TaskSwarm.ModelCollaboration.DataSharing;
+using TaskSwarm.ModelCollaboration.Federated;
 using TaskSwarm.ModelCollaboration.Gossip;
 
 namespace TaskSwarm.ModelCollaboration;
@@ -32,6 +33,12 @@ internal sealed class CollaborationForks(ProtocolSection protocol, ModelPlan pla
             yield return new ForkLimit(
                 "collaboration",
                 "members train only at the start, with the initial rate, batch, epochs, momentum and proximal");
+        }
+
+        if (before.Protocol is FederatedSection { Adjust: var adjust } && protocol is FederatedSection now
+            && (adjust is null) != (now.Adjust is null))
+        {
+            yield return new ForkLimit("collaboration.adjust", "its images are held out at the start");
         }
 
         // Members that share data make their models at the end.

@@ -116,26 +116,36 @@ internal sealed class EarlyStopping(double target, int rounds)
     private double _best;
     private int _bestRound;
 
-    /// <summary>Finishes the run, and returns true, if the round was the last one needed.</summary>
-    public bool Finishes(AgentContext context, int round, double accuracy)
+    /// <summary>Whether a test accuracy meets a target. A target of 1 is none: a training that ended with the first
+    /// lucky round would report more than its model can do.</summary>
+    public static bool Meets(double accuracy, double target) => target < 1 && accuracy >= target;
+
+    /// <summary>Notes a round's accuracy on the held-out images, which alone says whether the training stalls.
+    /// </summary>
+    public void Validate(AgentContext context, int round, double accuracy)
     {
+        context.Emit(new RoundValidated(round, accuracy));
         if (accuracy > _best)
         {
             _best = accuracy;
             _bestRound = round;
         }
+    }
 
-        if (accuracy < target && round < rounds)
+    /// <summary>Finishes the run, and returns true, if the round was the last one needed.</summary>
+    public bool Finishes(AgentContext context, int round, double accuracy)
+    {
+        bool isMet = Meets(accuracy, target);
+        if (!isMet && round < rounds)
         {
             return false;
         }
 
-        context.FinishRun(
-            accuracy >= target ? "the model is as accurate as it has to be" : "all rounds are over");
+        context.FinishRun(isMet ? "the model is as accurate as it has to be" : "all rounds are over");
         return true;
     }
 
-    /// <summary>Rounds since the best accuracy so far, or since <see cref="Restart"/>.</summary>
+    /// <summary>Rounds since the best held-out accuracy, or since <see cref="Restart"/>.</summary>
     public int Stalled(int round) => round - _bestRound;
 
     /// <summary>Restarts the count of stalled rounds after a change of the training terms.</summary>

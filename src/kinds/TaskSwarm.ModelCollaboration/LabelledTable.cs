@@ -8,8 +8,8 @@ namespace TaskSwarm.ModelCollaboration;
 
 /// <summary>Reads a table with a row for each example and a column for its class.</summary>
 /// <remarks>Classes are numbered from 0, in sorted order. A text column with up to 50 different values is one-hot
-/// encoded, and other text columns are dropped. An empty cell in a column of numbers gets the mean of that
-/// column.</remarks>
+/// encoded, and other text columns are dropped. An empty cell in a column of numbers gets the mean of that column.
+/// All that is known of a column of inputs comes from the rows to learn from, so no test row shapes a model.</remarks>
 /// <param name="file">The file's name.</param>
 /// <param name="problems">Receives its errors.</param>
 /// <param name="note">Receives what was understood.</param>
@@ -22,6 +22,10 @@ internal sealed class LabelledTable(string file, List<Problem> problems, Action<
     /// <summary>Every fifth example of a class is for tests, whatever the seed: runs are judged by the same ones.
     /// </summary>
     private const int TestEvery = 5;
+
+    /// <summary>The most standard deviations of an input. Only a test row can exceed it, and would overflow models.
+    /// </summary>
+    private const double MaxDeviations = 1e9;
 
     private static readonly string[] Labels = ["label", "target", "class", "klasse", "species", "diagnosis", "outcome"];
 
@@ -43,7 +47,7 @@ internal sealed class LabelledTable(string file, List<Problem> problems, Action<
         {
             foreach (Column column in columns)
             {
-                column.Add(row);
+                column.Add(row, rows);
             }
 
             rows++;
@@ -61,7 +65,9 @@ internal sealed class LabelledTable(string file, List<Problem> problems, Action<
                     + string.Join(" or ", fit.DefaultIfEmpty("NAME")));
         }
 
-        Column[] inputs = [.. columns.Where(c => c != label && c.Width > 0)];
+        Column[] others = [.. columns.Where(c => c != label).Select(c => new Column(c.Name, c.Place))];
+        int learnt = Fit(table, label, others);
+        Column[] inputs = [.. others.Where(c => c.Width > 0)];
         note($"{file}: label {label.Name}: {string.Join(", ", label.Values.Select((name, i) => $"{i} = {name}"))}"
             + (chosen is null ? "; label: COLUMN under data chooses another" : ""));
         foreach (Column column in inputs.Append(label).Where(column => column.Slips.Count > 0))
@@ -75,10 +81,10 @@ internal sealed class LabelledTable(string file, List<Problem> problems, Action<
             { IsCounter: true } => "left out, since they count up like row numbers",
             { Width: 0 } => "left out",
             { IsNumeric: false } => "categories",
-            _ when column.Count < rows => numbers + ", with the mean in gaps",
+            _ when column.Count < learnt => numbers + ", with the mean in gaps",
             _ => numbers,
         };
-        foreach (IGrouping<string, Column> alike in columns.Where(c => c != label).GroupBy(Treatment))
+        foreach (IGrouping<string, Column> alike in others.GroupBy(Treatment))
         {
             note($"{file}: {alike.Key}: {string.Join(", ", alike.Take(12).Select(c => c.Name))}"
                 + (alike.Count() > 12 ? Invariant($" and {alike.Count() - 12} more") : ""));
@@ -93,22 +99,52 @@ internal sealed class LabelledTable(string file, List<Problem> problems, Action<
         return problems.Count > 0 ? null : Split(table, label, inputs, scales);
     }
 
+    /// <summary>The rows with their classes, and whether they are for tests. The class is -1 without a label.</summary>
+    private static IEnumerable<(TableRow Row, int Class, bool IsTest)> Partition(TextTable table, Column label)
+    {
+        int[] seen = new int[MaxClasses];
+        foreach (TableRow row in table.Rows)
+        {
+            int own = label.IsGap(row) ? -1 : label.IndexIn(row);
+            yield return (row, own, own >= 0 && ++seen[own] % TestEvery == 2);
+        }
+    }
+
+    /// <summary>Shows columns the rows to learn from, and returns the number of those.</summary>
+    private static int Fit(TextTable table, Column label, Column[] columns)
+    {
+        int learnt = 0;
+        foreach ((int number, (TableRow row, int own, bool isTest)) in Partition(table, label).Index())
+        {
+            if (own < 0 || isTest)
+            {
+                continue;
+            }
+
+            learnt++;
+            foreach (Column column in columns)
+            {
+                column.Add(row, number);
+            }
+        }
+
+        return learnt;
+    }
+
     private DataSet? Split(TextTable table, Column label, Column[] inputs, bool scales)
     {
         (List<float> Numbers, List<byte> Classes) training = ([], []);
         (List<float> Numbers, List<byte> Classes) testing = ([], []);
-        int[] seen = new int[MaxClasses];
         List<int> skipped = [];
-        foreach (TableRow row in table.Rows)
+        foreach ((TableRow row, int own, bool isTest) in Partition(table, label))
         {
-            if (label.IsGap(row))
+            if (own < 0)
             {
                 skipped.Add(row.Line);
                 continue;
             }
 
-            int own = label.IndexIn(row);
-            (List<float> numbers, List<byte> classes) = ++seen[own] % TestEvery == 2 ? testing : training;
+            (List<float> numbers, List<byte> classes) = isTest ? testing : training;
             classes.Add((byte)own);
             foreach (Column input in inputs)
             {
@@ -129,14 +165,19 @@ internal sealed class LabelledTable(string file, List<Problem> problems, Action<
         return null;
     }
 
-    /// <summary>What a first pass over the rows tells about a column.</summary>
+    /// <summary>What some rows tell about a column.</summary>
     private sealed class Column(string name, int place)
     {
         private readonly Dictionary<string, (double? Number, int Count)> _values = new(StringComparer.Ordinal);
         private (int Count, double Mean, double Squares) _numbers;
-        private (double? Last, int Steps) _counter;
+
+        /// <summary>The last value and its row, and over how many rows the values have risen by one a row.</summary>
+        private (double? Last, int Row, int Steps) _counter;
+        private int _firstRow;
 
         public string Name => name;
+
+        public int Place => place;
 
         public string Key { get; } = TableColumn.Fold(name);
 
@@ -156,12 +197,12 @@ internal sealed class LabelledTable(string file, List<Problem> problems, Action<
             select KeyValuePair.Create(word, usual));
 
         /// <summary>A few words among numbers are slips, which are refused.</summary>
-        public bool IsNumeric => _numbers.Count > 0.8 * Count;
+        public bool IsNumeric => Count > 0 && _numbers.Count >= 0.75 * Count;
 
         public bool AreClasses => _values.Count <= MaxClasses && Values.Length > 1 && 2 * Values.Length <= Count
             && _values.Values.All(value => double.IsInteger(value.Number ?? 0));
 
-        public bool IsCounter => _counter.Steps > Math.Max(8, 0.9 * Count);
+        public bool IsCounter => _counter.Steps > Math.Max(8, 0.9 * (_counter.Row - _firstRow + 1));
 
         /// <summary>Its number of inputs. An id has none: in a sorted table it would give the class away.</summary>
         public int Width
@@ -179,21 +220,26 @@ internal sealed class LabelledTable(string file, List<Problem> problems, Action<
                     return 1;
                 }
 
-                return _values.Count <= Math.Min(MaxCategories, Count / 2) ? Values.Length : 0;
+                // Two cells for each value, if the test rows are like those that were seen.
+                int cells = Count + ((Count + TestEvery - 2) / (TestEvery - 1));
+                return _values.Count <= Math.Clamp(cells / 2, 2, MaxCategories) ? Values.Length : 0;
             }
         }
 
-        public void Add(TableRow row)
+        /// <summary>Takes a row, whose place counts the rows that are left out too.</summary>
+        public void Add(TableRow row, int rowPlace)
         {
             if (IsGap(row))
             {
                 return;
             }
 
+            _firstRow = Count == 0 ? rowPlace : _firstRow;
             Count++;
             double? number = NumberIn(row);
             bool isNew = !_values.TryGetValue(row.Cells[place], out (double? Number, int Count) seen);
-            _counter = (number, _counter.Steps + (isNew && number - _counter.Last == 1 ? 1 : 0));
+            int rows = rowPlace - _counter.Row;
+            _counter = (number, rowPlace, _counter.Steps + (isNew && number - _counter.Last == rows ? rows : 0));
             if (_values.Count <= MaxClasses)
             {
                 _values[row.Cells[place]] = (number, seen.Count + 1);
@@ -212,19 +258,28 @@ internal sealed class LabelledTable(string file, List<Problem> problems, Action<
         {
             if (!IsNumeric)
             {
-                to.AddRange(Values.Select(value => value == WordIn(row) ? 1f : 0f));
+                string word = WordIn(row);
+                to.AddRange(Values.Select(value => value == word ? 1f : 0f));
                 return;
             }
 
             double number = IsGap(row) ? _numbers.Mean : NumberIn(row) ?? Refuse(row, "a number, as in other rows");
             double deviation = _numbers.Squares > 0 ? Math.Sqrt(_numbers.Squares / _numbers.Count) : 1;
-            to.Add((float)(scales ? (number - _numbers.Mean) / deviation : number));
+            double standard = Math.Clamp((number - _numbers.Mean) / deviation, -MaxDeviations, MaxDeviations);
+            to.Add((float)(scales ? standard : number));
         }
 
         public bool IsGap(TableRow row) => row.Cells[place] is "" or "?" or "NA" or "N/A" or "NaN" or "nan" or "null"
             or "NULL" or "n/a" or "<NA>" or "#N/A" or "#NA" or "#NV" or "#N/D" or "#NAME?" or ['#', _, .., '!'];
 
-        private string WordIn(TableRow row) => Slips.GetValueOrDefault(row.Cells[place], row.Cells[place]);
+        /// <summary>A test row may have a slip of its own, or a word that no model knows.</summary>
+        private string WordIn(TableRow row)
+        {
+            string cell = row.Cells[place];
+            return _values.ContainsKey(cell)
+                ? Slips.GetValueOrDefault(cell, cell)
+                : Array.Find(Values, value => value.Equals(cell, StringComparison.OrdinalIgnoreCase)) ?? cell;
+        }
 
         /// <summary>Prices and shares count without their signs, which also hide their marks from the table.</summary>
         private double? NumberIn(TableRow row)

@@ -22,7 +22,7 @@ namespace TaskSwarm.ModelCollaboration;
 /// <param name="Shape">The default layers of a model.</param>
 /// <param name="Training">The images of all members.</param>
 /// <param name="Testing">The images for evaluation.</param>
-/// <param name="HeldOut">Training images for fitting fusion rules and calibration; null if there are none.</param>
+/// <param name="HeldOut">Training images that no member trains on, for fitting and validation; null for none.</param>
 /// <param name="Shards">The image indices of each member.</param>
 [Immutable]
 internal record ModelPlan(
@@ -108,7 +108,8 @@ internal record ModelPlan(
         var evaluation = Evaluation.Of(Shape, model.AsSpan(), Testing);
         context.Emit(new RoundJudged(
             round, updates, evaluation.Accuracy, FiniteLoss(evaluation.Loss), ModelFingerprint.Of(model.AsSpan())));
-        double operations = ((double)Shape.ForwardOperations * Testing.Count) + (2.0 * updates * Shape.ParameterCount);
+        double images = Testing.Count + (HeldOut?.Count ?? 0);
+        double operations = (Shape.ForwardOperations * images) + (2.0 * updates * Shape.ParameterCount);
         ScheduleEvaluation(context, round, operations, speed);
         return evaluation.Accuracy;
     }

@@ -26,7 +26,8 @@ internal sealed class ModelPlanBuilder(ScenarioReading<CollaborationSections> sc
         if (heldOut is null && _sections.Collaboration.HeldOutShare > 0)
         {
             scenario.Problem(
-                nameof(_sections.Collaboration), "a heldOut that rounds to no example", "a greater share");
+                nameof(_sections.Collaboration), "a held-out share that rounds to no example",
+                "more examples, or a greater heldOut");
             return null;
         }
 

@@ -44,6 +44,11 @@ internal sealed record RoundJudged(int Round, int Updates, double Accuracy, doub
     EventNote? INotableEvent.Note => new(Invariant($"ends round {Round}: {Accuracy:0.0%} are right"));
 }
 
+/// <summary>A round's model was evaluated on the held-out images, before the test images.</summary>
+/// <param name="Round">Its number.</param>
+/// <param name="Accuracy">Share of held-out images classified correctly.</param>
+internal sealed record RoundValidated(int Round, double Accuracy) : DomainEvent;
+
 /// <summary>A member of a decentralised protocol evaluated its model on the test images.</summary>
 /// <param name="IsFinal">Whether the evaluation was after collaboration; else before.</param>
 /// <param name="Accuracy">Share of test images classified correctly.</param>

@@ -49,6 +49,9 @@ internal sealed class TrainingAudit(ModelPlan plan, TrainingTerms terms)
     private double _accuracy;
     private double _best;
 
+    /// <summary>The best accuracy on held-out images; zero if rounds are not validated.</summary>
+    private double _bestValidated;
+
     public override IReadOnlyList<string> Rules => terms.Rounds > 0 ? [Rounds, Targets] : [];
 
     public IReadOnlyList<string> Troubles => _now == SimTime.Zero || IsOnTarget ? [] : [.. Omissions()];
@@ -56,7 +59,7 @@ internal sealed class TrainingAudit(ModelPlan plan, TrainingTerms terms)
     public IReadOnlyList<string> Advice =>
         [.. new[] { _health.Judge(Accuracy), IsOnTarget ? null : CureOfRounds() }.OfType<string>()];
 
-    private bool IsOnTarget => _ended > 0 && _accuracy >= terms.Target;
+    private bool IsOnTarget => _ended > 0 && EarlyStopping.Meets(_accuracy, terms.Target);
 
     /// <summary>The rounds that were due: fewer than all if the scenario lets a stagnating training end.</summary>
     private int Due =>
@@ -103,6 +106,10 @@ internal sealed class TrainingAudit(ModelPlan plan, TrainingTerms terms)
         {
             case RoundBegan began:
                 Begin(began, record.Time);
+                break;
+            case RoundValidated validated when validated.Accuracy > _bestValidated:
+                _bestValidated = validated.Accuracy;
+                _bestRound = validated.Round;
                 break;
             case RoundJudged judged:
                 End(judged.Round, judged.Updates, judged.Accuracy, record.Time);
@@ -191,7 +198,7 @@ internal sealed class TrainingAudit(ModelPlan plan, TrainingTerms terms)
         if (accuracy > _best)
         {
             _best = accuracy;
-            _bestRound = round;
+            _bestRound = _bestValidated > 0 ? _bestRound : round;
         }
     }
 

@@ -21,12 +21,17 @@ internal sealed record FederatedSection(
     [Aggregation("how the models of a round are aggregated", Default = "average")]
     Located<IAggregationRule> Aggregation,
     [Inline] RoundSection Round,
-    [Field("adjustment when accuracy stops improving")] AdjustmentSection? Adjust,
+    [Field("adjustment when the accuracy on a held-out tenth of the training images stops improving")]
+    AdjustmentSection? Adjust,
     [Operations("the server", Default = 1000)] double ServerSpeed,
     [Field("how members compress their updates", Default = "none")] Located<CompressionSection> Compression,
     [Field("secure aggregation: the server sees no single update")] Located<SecureAggregationSection>? Secure,
     [Field("servers between members and the cloud")] Located<EdgeSection>? Edges) : ProtocolSection
 {
+    private const double ValidationShare = 0.1;
+
+    internal override double HeldOutShare => Adjust is null ? 0 : ValidationShare;
+
     internal override IReadOnlyList<string> Servers =>
         Edges is { Value.Count: var count } ? ["server", .. NumberedNames.Of("edge", count)] : ["server"];
 

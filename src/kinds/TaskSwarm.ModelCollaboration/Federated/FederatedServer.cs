@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Learning.Models;
 
 namespace TaskSwarm.ModelCollaboration.Federated;
 
@@ -93,6 +94,12 @@ internal sealed class FederatedServer : Agent
     {
         if (_aggregator.OnGathered(context) is int updates)
         {
+            if (_plan.HeldOut is { } heldOut)
+            {
+                double accuracy = Evaluation.Of(_plan.Shape, _aggregator.Model.AsSpan(), heldOut).Accuracy;
+                _stopping.Validate(context, _aggregator.Round, accuracy);
+            }
+
             _accuracy = _plan.EvaluateRound(
                 context, _aggregator.Round, updates, _aggregator.Model, _plan.Options.ServerSpeed);
         }

@@ -10,7 +10,7 @@ namespace TaskSwarm.ModelCollaboration.Fusion;
 
 /// <summary>
 /// Requests predictions from members, fuses them by a rule fitted on held-out images, evaluates the result, lets
-/// members continue training, and tries the next rule when accuracy stagnates.
+/// members continue training, and tries the next rule when the held-out accuracy stagnates.
 /// </summary>
 internal sealed class Combiner(ModelPlan plan, FusionSection options, SimDuration deadline) : Agent
 {
@@ -115,6 +115,7 @@ internal sealed class Combiner(ModelPlan plan, FusionSection options, SimDuratio
         float[][] testing = [.. _predictions.Values.Select(p => ImmutableCollectionsMarshal.AsArray(p.Testing)!)];
         float[][] heldOut = [.. _predictions.Values.Select(p => ImmutableCollectionsMarshal.AsArray(p.HeldOut)!)];
         var fused = FusedPrediction.Make(form, heldOut, plan.HeldOut!, testing, classes);
+        _stopping.Validate(context, _round, fused.HeldOutAccuracy);
         double best = 0;
         foreach ((int at, int member) in _predictions.Keys.Index())
         {
@@ -161,6 +162,9 @@ internal sealed record FusedPrediction(
 {
     private const int StackingSteps = 500;
 
+    /// <summary>The share of the held-out images that the rule classifies correctly.</summary>
+    public double HeldOutAccuracy { get; private init; }
+
     /// <summary>Fits a rule on the held-out images, and fuses the members' predictions for the test images.</summary>
     public static FusedPrediction Make(
         FusionForm form, IReadOnlyList<float[]> heldOut, LabelledImages images, IReadOnlyList<float[]> testing,
@@ -176,7 +180,7 @@ internal sealed record FusedPrediction(
         double said = (double)testing.Count * testing[0].Length;
         double fitted = (double)heldOut.Count * heldOut[0].Length;
         float[] outputs = rule.Fuse(testing, classes);
-        return rule switch
+        FusedPrediction fused = rule switch
         {
             LeastSquaresFusion { Solution: var fit } => new FusedPrediction(
                 outputs, fit.Weights, fit.KktResidual, (2 * said) + (2 * fitted * heldOut.Count)),
@@ -184,6 +188,10 @@ internal sealed record FusedPrediction(
                 outputs, [], 0, (2 * classes * said) + (4 * classes * fitted * StackingSteps)),
             _ => new FusedPrediction(
                 outputs, [.. Enumerable.Repeat(1.0 / testing.Count, testing.Count)], 0, 2 * said),
+        };
+        return fused with
+        {
+            HeldOutAccuracy = Evaluation.Of(rule.Fuse(heldOut, classes), images.Labels, classes).Accuracy,
         };
     }
 }

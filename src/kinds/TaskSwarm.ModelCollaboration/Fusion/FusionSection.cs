@@ -16,12 +16,12 @@ internal sealed record FusionSection(
         "fallback rules, tried in order when accuracy stops improving", MaxItems = 10, Default = "[]")]
     IReadOnlyList<FusionForm> Otherwise,
     [Field(
-        "rounds without a new best accuracy before the next rule is tried, or the run ends", Min = 1,
-        Max = 1_000_000, Default = 3)]
+        "rounds without a new best held-out accuracy before the next rule is tried, or the run ends",
+        Min = 1, Max = 1_000_000, Default = 3)]
     int Patience,
     [Field("maximum number of rounds; members train in each", Min = 1, Max = 1_000_000, Default = 10)] int Rounds,
     [Field(
-        "share of the training images that is held out to fit the rule", Above = "0", Max = "0.9",
+        "share of the training images that is held out to fit and judge the rule", Above = "0", Max = "0.9",
         Default = "20%", FixedAtStart = "images are held out at the start")]
     double HeldOut,
     [Inline] TrainingSection Training,
