@@ -17,6 +17,11 @@ internal sealed class OutcomeReader(ScenarioReading scenario, OutcomesSection se
 
     private const int MaxNamed = 3;
 
+    /// <summary>The answers that have no price, and those that have no time, and so were given their model's mean.
+    /// </summary>
+    private readonly HashSet<(int Model, int Task)> _unpriced = [];
+    private readonly HashSet<(int Model, int Task)> _untimed = [];
+
     private string File => section.Table.Value[0];
 
     /// <summary>The table; null if problems were reported.</summary>
@@ -43,6 +48,31 @@ internal sealed class OutcomeReader(ScenarioReading scenario, OutcomesSection se
         }
 
         return null;
+    }
+
+    /// <summary>Fills the gaps of the tasks that are learnt from anew, from these tasks alone if they record anything.
+    /// The mean over all tasks would tell agents of those on which they are tested.</summary>
+    public void RefillGaps(OutcomeTable table, int[] learnt)
+    {
+        for (int model = 0; model < table.Models.Length; model++)
+        {
+            Span<RecordedOutcome> outcomes = table.OutcomesOf(model);
+            RecordedOutcome[] recorded = [.. learnt.Select(task => Recorded(table, model, task))];
+            double usd = MeanOf(recorded, static outcome => outcome.Usd);
+            float seconds = (float)MeanOf(recorded, static outcome => outcome.Seconds);
+            foreach (int task in learnt)
+            {
+                if (_unpriced.Contains((model, task)) && !double.IsNaN(usd))
+                {
+                    outcomes[task] = outcomes[task] with { Usd = usd };
+                }
+
+                if (_untimed.Contains((model, task)) && !float.IsNaN(seconds))
+                {
+                    outcomes[task] = outcomes[task] with { Seconds = seconds };
+                }
+            }
+        }
     }
 
     private static string Some(IReadOnlyList<string> names) => string.Join(", ", names.Take(MaxNamed))
@@ -130,6 +160,17 @@ internal sealed class OutcomeReader(ScenarioReading scenario, OutcomesSection se
         return table;
     }
 
+    /// <summary>An outcome with its gaps.</summary>
+    private RecordedOutcome Recorded(OutcomeTable table, int model, int task)
+    {
+        RecordedOutcome outcome = table.OutcomesOf(model)[task];
+        return outcome with
+        {
+            Usd = _unpriced.Contains((model, task)) ? double.NaN : outcome.Usd,
+            Seconds = _untimed.Contains((model, task)) ? float.NaN : outcome.Seconds,
+        };
+    }
+
     private void Judge(OutcomeTable table)
     {
         double[] scores = [.. table.Outcomes.Where(o => !o.IsMissing).Select(o => o.Score).Distinct().Order()];
@@ -173,7 +214,7 @@ internal sealed class OutcomeReader(ScenarioReading scenario, OutcomesSection se
                 Apply(listed, price, table.Models[model], table.OutcomesOf(model));
             }
 
-            double mean = FillPrices(table.Models[model], table.OutcomesOf(model));
+            double mean = FillPrices(table, model);
             if (double.IsNaN(mean))
             {
                 unpriced.Add(table.Models[model]);
@@ -240,23 +281,26 @@ internal sealed class OutcomeReader(ScenarioReading scenario, OutcomesSection se
 
     /// <summary>Gives answers without a price the model's mean.</summary>
     /// <returns>That mean; NaN if no answer has a price.</returns>
-    private double FillPrices(string model, Span<RecordedOutcome> outcomes)
+    private double FillPrices(OutcomeTable table, int model)
     {
+        Span<RecordedOutcome> outcomes = table.OutcomesOf(model);
         double mean = MeanOf(outcomes, static outcome => outcome.Usd);
         int filled = 0;
-        foreach (ref RecordedOutcome outcome in outcomes)
+        for (int task = 0; task < outcomes.Length; task++)
         {
-            if (double.IsNaN(outcome.Usd))
+            if (double.IsNaN(outcomes[task].Usd))
             {
-                outcome = outcome with { Usd = mean };
+                outcomes[task] = outcomes[task] with { Usd = mean };
+                _unpriced.Add((model, task));
                 filled++;
             }
         }
 
         if (filled > 0 && !double.IsNaN(mean))
         {
+            string name = table.Models[model];
             scenario.Note(
-                Invariant($"{File}: {filled} answers of {model} have no price, and cost its mean of {mean:G3} USD"));
+                Invariant($"{File}: {filled} answers of {name} have no price, and cost its mean of {mean:G3} USD"));
         }
 
         return mean;
@@ -302,11 +346,13 @@ internal sealed class OutcomeReader(ScenarioReading scenario, OutcomesSection se
                 mean = UsualSeconds;
             }
 
-            foreach (ref RecordedOutcome outcome in table.OutcomesOf(model))
+            Span<RecordedOutcome> outcomes = table.OutcomesOf(model);
+            for (int task = 0; task < outcomes.Length; task++)
             {
-                if (float.IsNaN(outcome.Seconds))
+                if (float.IsNaN(outcomes[task].Seconds))
                 {
-                    outcome = outcome with { Seconds = mean };
+                    outcomes[task] = outcomes[task] with { Seconds = mean };
+                    _untimed.Add((model, task));
                 }
             }
         }

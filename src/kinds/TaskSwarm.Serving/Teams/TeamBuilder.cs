@@ -37,7 +37,8 @@ internal sealed partial class TeamBuilder(ScenarioReading scenario, OutcomesSect
             return null;
         }
 
-        if (new OutcomeReader(scenario, section).Read() is not OutcomeTable table
+        var reader = new OutcomeReader(scenario, section);
+        if (reader.Read() is not OutcomeTable table
             || MembersOf(table) is not TeamMember[] members
             || CountLearnt(table, members) is not int learnt
             || !HasColumns(table, members) || !CanVote(table, members.Length))
@@ -47,6 +48,7 @@ internal sealed partial class TeamBuilder(ScenarioReading scenario, OutcomesSect
 
         int[] order = [.. Enumerable.Range(0, table.Tasks.Length)];
         new RandomStream(scenario.Seed, "outcomes", "order").Shuffle(order.AsSpan());
+        reader.RefillGaps(table, order[..learnt]);
         var traits = new TaskTraits(table, section.Columns.Describe, order[..learnt]);
         var plan = new TeamPlan(section, table, members, traits, order[..learnt], order[learnt..], scenario.Seed);
         plan = plan with { Experience = new Experience(plan) };

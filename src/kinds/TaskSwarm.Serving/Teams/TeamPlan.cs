@@ -102,7 +102,8 @@ internal sealed record TeamPlan(
                 Learnt.Average(row => OutcomeOf(model, row).Seconds));
         }
 
-        double input = (Doing.Length + Table.Column(OutcomeTable.Prompt)!.Average(text => text.Length)) / BytesPerToken;
+        double letters = Learnt.DefaultIfEmpty(Tasks[0]).Average(row => Table.Column(OutcomeTable.Prompt)![row].Length);
+        double input = (Doing.Length + letters) / BytesPerToken;
         return new Prospect(Even, PriceOf(model, input, live.MaxTokens / 2.0), live.Time.Seconds);
     }
 

@@ -26,6 +26,10 @@ internal sealed class TaskTraits
     /// <summary>Numbers with so few values are labels, such as levels.</summary>
     private const int FewValues = 10;
 
+    /// <summary>The most different values of a column of labels, as a share of the tasks that are learnt from.
+    /// </summary>
+    private const double MaxShareOfLabels = 0.75;
+
     private const int LeastTasksOfWord = 3;
 
     private readonly List<TaskCondition> _conditions = [];
@@ -35,18 +39,18 @@ internal sealed class TaskTraits
 
     /// <param name="table">The tasks.</param>
     /// <param name="chosen">The titles of the columns to take; null for all that tell something.</param>
-    /// <param name="learnt">The tasks that give the ranges and the words.</param>
+    /// <param name="learnt">The tasks that alone decide which conditions there are.</param>
     public TaskTraits(OutcomeTable table, IReadOnlyList<string>? chosen, int[] learnt)
     {
         List<TaskCondition[]> traits = [];
-        Known = [.. table.Descriptions.Where(column => MayDescribe(column, table, chosen))];
+        Known = [.. table.Descriptions.Where(column => MayDescribe(column, table, chosen, learnt))];
         foreach (TaskColumn column in Known)
         {
             // Another text might be a model's answer, or a solution.
             bool mayBeText = chosen is not null || column.Title == table.PromptTitle;
             TaskCondition[][] own = [.. TraitsOf(column, mayBeText, learnt).Where(trait => trait.Length > 0)];
             bool isEcho =
-                own is [[{ Kind: ConditionKind.Is }, ..]] && _columns.Exists(known => AreAlike(known, column));
+                own is [[{ Kind: ConditionKind.Is }, ..]] && _columns.Exists(known => AreAlike(known, column, learnt));
             if (own is not [] && !isEcho && _columns.Count < MaxColumns)
             {
                 _columns.Add(column);
@@ -81,18 +85,23 @@ internal sealed class TaskTraits
         _columns.ToDictionary(column => column.Title, column => column.Values[row], StringComparer.Ordinal);
 
     /// <summary>A column that names models says which one is best, which only hindsight knows.</summary>
-    private static bool MayDescribe(TaskColumn column, OutcomeTable table, IReadOnlyList<string>? chosen) =>
-        chosen?.Contains(column.Title) ?? !column.Values.Intersect(table.Models).Any();
+    private static bool MayDescribe(
+        TaskColumn column, OutcomeTable table, IReadOnlyList<string>? chosen, int[] learnt) =>
+        chosen?.Contains(column.Title) ?? !ValuesOf(column, learnt).Intersect(table.Models).Any();
+
+    private static string[] ValuesOf(TaskColumn column, int[] rows) => [.. rows.Select(row => column.Values[row])];
 
     private static TaskCondition[][] TraitsOf(TaskColumn column, bool mayBeText, int[] learnt)
     {
-        (string title, string[] values) = column;
+        string title = column.Title;
+        string[] values = ValuesOf(column, learnt);
         string[] distinct = [.. ByFrequency(values.Select(value => value.Trim()), least: 1)];
-        FieldValue[] known = [.. learnt.Select(row => new FieldValue(values[row]))];
+        FieldValue[] known = [.. values.Select(value => new FieldValue(value))];
         if (distinct.Length > FewValues && distinct.All(text => text == "" || new FieldValue(text).Number is not null))
         {
-            // Whole numbers that are all different are ids.
-            bool areIds = distinct.Length == values.Length && distinct.All(value => value.All(char.IsAsciiDigit));
+            // Whole numbers that are all different, and about as close together as the table's rows, are ids.
+            bool areIds = distinct.Length == values.Length && distinct.All(value => value.All(char.IsAsciiDigit))
+                && known.Max(value => value.Number) - known.Min(value => value.Number) < column.Values.Length;
             return areIds ? [] : [RangesOf(title, ConditionKind.AtLeast, known.Select(value => value.Number))];
         }
 
@@ -110,7 +119,7 @@ internal sealed class TaskTraits
             ];
         }
 
-        return distinct.Length < 2 || distinct.Length > values.Length / 2
+        return distinct.Length < 2 || distinct.Length > MaxShareOfLabels * values.Length
             ? []
             : [[.. distinct.Take(MaxConditions).Select(value => new TaskCondition(title, ConditionKind.Is, value))]];
     }
@@ -129,9 +138,9 @@ internal sealed class TaskTraits
     }
 
     /// <summary>Whether two columns divide the tasks in the same way, so that the second says nothing new.</summary>
-    private static bool AreAlike(TaskColumn one, TaskColumn other) =>
-        one.Values.Zip(other.Values).Distinct().Count() is int pairs
-        && pairs == one.Values.Distinct().Count() && pairs == other.Values.Distinct().Count();
+    private static bool AreAlike(TaskColumn one, TaskColumn other, int[] rows) =>
+        rows.DistinctBy(row => (one.Values[row], other.Values[row])).Count() is int pairs
+        && pairs == ValuesOf(one, rows).Distinct().Count() && pairs == ValuesOf(other, rows).Distinct().Count();
 
     private int[] FindMet(int row)
     {
