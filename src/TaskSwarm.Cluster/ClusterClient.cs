@@ -7,6 +7,7 @@ using TaskSwarm.Cluster.Connections;
 using TaskSwarm.Cluster.Jobs;
 using TaskSwarm.Cluster.Members;
 using TaskSwarm.Cluster.Messages;
+using TaskSwarm.Cluster.Runs;
 
 namespace TaskSwarm.Cluster;
 
@@ -104,7 +105,12 @@ public sealed class ClusterClient : IAsyncDisposable
     public async Task<ClusterRunOutcome> RunAsync(
         RunOrder order, Action<ClusterProgress> progress, Action<TimeSpan> silence, CancellationToken stop)
     {
-        order = order with { Trace = order.Trace ?? Activity.Current?.Id, Submission = Submission.Now() };
+        order = order with
+        {
+            Store = NodeCredentials.ForSending(order.Store, _system),
+            Trace = order.Trace ?? Activity.Current?.Id,
+            Submission = Submission.Now(),
+        };
         var notice = new SilenceNotice(HasSeeds ? LongSilence : LongLocalSilence, silence, ExplainSilence);
         var changes = new RunProgressMerger();
         var ended = new TaskCompletionSource<ClusterMessage>(TaskCreationOptions.RunContinuationsAsynchronously);

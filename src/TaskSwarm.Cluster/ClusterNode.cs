@@ -132,9 +132,11 @@ public sealed class ClusterNode : IAsyncDisposable
         string me = Akka.Cluster.Cluster.Get(system).SelfAddress.ToString();
         var nodes = new AvailableNodes();
         var placement = new RegionPlacement(nodes, me);
+        var credentials = new NodeCredentials(settings.StoreOfCommand ?? settings.Store?.Address);
         var current = new CurrentRunPart(load, log)
         {
             System = system,
+            Credentials = credentials,
         };
         current.Links = new ReportLinks(
             system.Settings.Config.GetString(ClusterConfiguration.Transport + ".hostname"),
@@ -146,11 +148,11 @@ public sealed class ClusterNode : IAsyncDisposable
         system.RegisterOnTermination(current.Links.Dispose);
         IActorRef? node = null;
         void Send(string to, ClusterMessage message) => NodeActor.Send(system, to, message, node);
-        var runs = new RunStoreDependent();
+        var runs = new RunStoreDependent(credentials);
         Func<RunOrder, RunFailoverLoop> drive = order =>
         {
             var driver = new RunFailoverLoop(
-                order, nodes, load, loader, log,
+                order, nodes, load, loader, credentials, log,
                 started => new DistributedRunExecutor(order, nodes, placement, current, Send, started))
             {
                 Node = settings.EndsWithClients ? null : ClusterMember.At(Akka.Actor.Address.Parse(me)),

@@ -19,19 +19,26 @@ public sealed class StoreAddress
     /// <summary>The user's default store: <c>taskswarm/runs.db</c> in <c>$XDG_DATA_HOME</c> or
     /// <c>~/.local/share</c>.</summary>
     /// <exception cref="StoreException">Neither folder is known.</exception>
-    public static StoreAddress OfUser()
-    {
-        string? data = Environment.GetEnvironmentVariable("XDG_DATA_HOME");
-        if (string.IsNullOrEmpty(data) || !Path.IsPathRooted(data))
-        {
-            string home = Home;
-            data = Path.IsPathRooted(home) && Directory.Exists(home)
-                ? Path.Combine(home, ".local", "share")
-                : throw new StoreException($"Runs are stored in your home folder, and '{home}' does not exist: name a "
-                    + "store, or set XDG_DATA_HOME to a folder of your own.");
-        }
+    public static StoreAddress OfUser() => UserFolder is string folder
+        ? new StoreAddress(Path.Combine(folder, "runs.db"), null)
+        : throw new StoreException($"Runs are stored in your home folder, and '{Home}' does not exist: name a "
+            + "store, or set XDG_DATA_HOME to a folder of your own.");
 
-        return new StoreAddress(Path.Combine(data, "taskswarm", "runs.db"), null);
+    /// <summary>The folder of the user's default store; null if there is no home folder for it.</summary>
+    internal static string? UserFolder
+    {
+        get
+        {
+            if (Environment.GetEnvironmentVariable("XDG_DATA_HOME") is string data && Path.IsPathRooted(data))
+            {
+                return Path.Combine(data, "taskswarm");
+            }
+
+            string home = Home;
+            return Path.IsPathRooted(home) && Directory.Exists(home)
+                ? Path.Combine(home, ".local", "share", "taskswarm")
+                : null;
+        }
     }
 
     /// <summary>Full path of the SQLite file, or null for PostgreSQL.</summary>
@@ -44,6 +51,9 @@ public sealed class StoreAddress
 
     internal IReadOnlyList<string> IgnoredOptions => _postgres?.Ignored ?? [];
 
+    /// <summary>Whether this is a server's address for which this process knows no password.</summary>
+    internal bool HasNoPassword => _postgres is { Password: null };
+
     // DoNotVerify, since a missing home folder would otherwise be returned as "", which means the working directory.
     private static string Home => Environment.GetFolderPath(
         Environment.SpecialFolder.UserProfile, Environment.SpecialFolderOption.DoNotVerify);
@@ -54,6 +64,11 @@ public sealed class StoreAddress
     /// <summary>The address for a process with another working directory and environment. It contains the password,
     /// even one from <c>PGPASSWORD</c> or a password file.</summary>
     internal string ForOtherProcess() => _postgres?.WithCredentials() ?? ToString();
+
+    /// <summary>This address with the passwords that it lacks from another, if that names the same servers and user.
+    /// </summary>
+    internal StoreAddress WithPasswordsOf(StoreAddress? other) =>
+        other?._postgres is { } known && _postgres?.WithPasswordsOf(known) is string text ? ParsePlain(text) : this;
 
     /// <summary>Removes the passwords from an address as the user typed it, and keeps all other options, so that it can
     /// be shown and typed again.</summary>

@@ -114,7 +114,7 @@ public sealed class CoordinatorTests : TestKit
         {
             _drivers++;
             return new RunFailoverLoop(
-                order, _nodes, _ => Tasks, Shipped.Loader, Serilog.Core.Logger.None,
+                order, _nodes, _ => Tasks, Shipped.Loader, NodeCredentials.None, Serilog.Core.Logger.None,
                 _ => throw new InvalidOperationException("There is no node to divide the run among."));
         };
         var placement = new RegionPlacement(_nodes, "a");

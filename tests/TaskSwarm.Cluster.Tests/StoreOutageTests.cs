@@ -60,7 +60,7 @@ public sealed class StoreOutageTests : IDisposable
     [Trait("Category", "Long")]
     public void A_node_whose_store_is_silent_leaves_its_part_of_a_snapshot_to_the_coordinator()
     {
-        using var store = new SnapshotPartWriter(Order, default);
+        using var store = new SnapshotPartWriter(Order, NodeCredentials.None, default);
 
         store.Add(new ReadOnlySequence<byte>(new byte[100_000])).ShouldBeNull();
     }
@@ -69,7 +69,7 @@ public sealed class StoreOutageTests : IDisposable
     [Trait("Category", "Long")]
     public async Task A_run_that_has_begun_waits_for_its_store_until_it_is_stopped()
     {
-        var access = new StoreAccess(Order, Logger.None);
+        var access = new StoreAccess(Order, NodeCredentials.None, Logger.None);
         using var stop = new CancellationTokenSource(TimeSpan.FromMinutes(1));
         Task running = access.UseAsync(Task.FromResult, stop.Token);
 

@@ -13,7 +13,7 @@ namespace TaskSwarm.Store.Tests;
 public sealed class PostgresServer : IDisposable
 {
     private const string User = "taskswarm";
-    private static readonly string[] Programs = ["initdb", "pg_ctl", "postgres", "createdb"];
+    private static readonly string[] Programs = ["initdb", "pg_ctl", "postgres", "createdb", "psql"];
 
     private readonly string _programs;
     private readonly string _root;
@@ -83,6 +83,18 @@ public sealed class PostgresServer : IDisposable
         string name = string.Create(CultureInfo.InvariantCulture, $"test_{Interlocked.Increment(ref _databases)}");
         RunAsOwner("createdb", "-h", "127.0.0.1", "-p", PortText, "-U", User, name);
         return $"postgresql://{User}@127.0.0.1:{PortText}/{name}";
+    }
+
+    /// <summary>Adds a superuser who must give a password, by a method of <c>pg_hba.conf</c>.</summary>
+    public void AddUser(string name, string password, string method)
+    {
+        RunAsOwner(
+            "psql", "-h", "127.0.0.1", "-p", PortText, "-U", User, "-d", "postgres", "-c",
+            $"CREATE USER {name} SUPERUSER PASSWORD '{password}'");
+        string rules = Path.Combine(Data, "pg_hba.conf");
+        File.WriteAllText(rules, $"host all {name} 127.0.0.1/32 {method}\n{File.ReadAllText(rules)}");
+        RunAsOwner("pg_ctl", "-D", Data, "-w", "-t", "600", "stop");
+        Start();
     }
 
     /// <summary>Starts the server; returns when it accepts connections.</summary>

@@ -169,8 +169,8 @@ internal sealed record ClusterRunSettings(ClusterSettings Cluster, int Nodes, Ti
         return ClusterClient.Start(Cluster, terminal.Error.WriteLine);
     }
 
-    public LocalNodes? StartNodes(ClusterClient of) =>
-        JoinsCluster ? null : new(of.Seed, Nodes, Cluster, JoinTimeout, Log);
+    public LocalNodes? StartNodes(ClusterClient of, string? store = null) =>
+        JoinsCluster ? null : new(of.Seed, Nodes, Cluster, JoinTimeout, Log, store);
 
     /// <summary>The options that resume a run on the same cluster; none for local nodes, which are gone by then.
     /// </summary>

@@ -84,7 +84,7 @@ internal sealed class ClusterRun(Terminal terminal, ClusterRunSettings settings,
             terminal.Error.WriteLine(advice);
         }
 
-        using LocalNodes? nodes = settings.StartNodes(client);
+        using LocalNodes? nodes = settings.StartNodes(client, order.Store);
         try
         {
             var progress = new RunProgress();

@@ -3,6 +3,7 @@ using System.Reflection;
 using System.Text;
 using TaskSwarm.App.Output;
 using TaskSwarm.Cluster;
+using TaskSwarm.Cluster.Runs;
 using TaskSwarm.Hosting.Telemetry;
 
 namespace TaskSwarm.App.Clusters;
@@ -25,11 +26,13 @@ internal sealed class LocalNodes : IDisposable
     private readonly CancellationTokenSource _gone = new();
     private readonly List<Process> _nodes = [];
     private readonly string[] _arguments;
+    private readonly string? _store;
     private int _spare;
     private bool _over;
 
     /// <exception cref="UsageException">This process should be a node itself.</exception>
-    public LocalNodes(string seed, int count, ClusterSettings cluster, TimeSpan joinTimeout, LogSettings log)
+    public LocalNodes(
+        string seed, int count, ClusterSettings cluster, TimeSpan joinTimeout, LogSettings log, string? store)
     {
         // Each node would start nodes of its own, without end.
         if (Environment.GetCommandLineArgs() is [_, "node", "--seed-nodes", _, "--once", ..])
@@ -44,6 +47,7 @@ internal sealed class LocalNodes : IDisposable
             .. cluster.ConfigurationFile is string file ? (string[])["--config", file] : [],
             .. LogOptions.WordsOf(log),
         ];
+        _store = store;
         _spare = count;
         lock (_lock)
         {
@@ -176,7 +180,10 @@ internal sealed class LocalNodes : IDisposable
 
     private void StartNode()
     {
-        Process node = Process.Start(Again(_arguments))!;
+        // The address may hold a password, and other users can read a process's arguments.
+        ProcessStartInfo start = Again(_arguments);
+        start.Environment[NodeCredentials.Variable] = _store;
+        Process node = Process.Start(start)!;
         _nodes.Add(node);
         _ = WatchAsync(node);
     }

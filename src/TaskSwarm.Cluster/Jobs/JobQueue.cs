@@ -2,6 +2,7 @@ using Akka.Actor;
 using Serilog;
 using TaskSwarm.Cluster.Members;
 using TaskSwarm.Cluster.Messages;
+using TaskSwarm.Cluster.Runs;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Store;
@@ -337,7 +338,7 @@ internal sealed class JobQueue(
             {
                 RunOrder order = next.Order!.Run! with
                 {
-                    Store = store?.Address.ForOtherProcess(),
+                    Store = NodeCredentials.ForSending(store?.Address.ForOtherProcess(), Context.System),
                     HasBegun = next.Row.State == "running",
                     Request = _request,
                 };

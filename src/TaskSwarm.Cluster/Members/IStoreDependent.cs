@@ -18,14 +18,14 @@ internal interface IStoreDependent
 
 /// <summary>The coordinator as a store user. Its store is that of its current run, so other nodes get the address with
 /// the probe.</summary>
-internal sealed class RunStoreDependent : IStoreDependent
+internal sealed class RunStoreDependent(NodeCredentials credentials) : IStoreDependent
 {
     /// <summary>The store access of the last run that this node coordinated.</summary>
     internal volatile StoreAccess? Access;
 
     public string? AwaitedStore => Access is { IsAwaited: true } access ? access.Address : null;
 
-    public Task<bool> ReachesAsync(string store) => StoreProbe.ReachesAsync(StoreAddress.Parse(store));
+    public Task<bool> ReachesAsync(string store) => StoreProbe.ReachesAsync(credentials.Complete(store));
 
     public void NoteReachedByPeer() => Access?.NoteReachedByPeer();
 }

@@ -15,7 +15,8 @@ namespace TaskSwarm.Cluster.Messages;
 /// <param name="File">The scenario's file, for messages.</param>
 /// <param name="Document">The scenario as JSON, with all overrides applied.</param>
 /// <param name="Companions">The texts of the files that the scenario references.</param>
-/// <param name="Store">The address of the store, as the coordinator reads it; null for none.</param>
+/// <param name="Store">The address of the store, as the coordinator reads it; null for none. Its passwords are sent
+/// only over TLS.</param>
 /// <param name="Keep">How much of the run is stored; see <see cref="RunKeep"/>.</param>
 /// <param name="Nodes">Number of nodes required before the run starts.</param>
 /// <param name="Workers">Worker threads per node; 0 for one per processor.</param>

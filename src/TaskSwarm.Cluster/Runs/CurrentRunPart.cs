@@ -23,6 +23,8 @@ internal sealed class CurrentRunPart(Func<RunOrder, Simulation> load, ILogger lo
     /// <summary>The node's actor system, in which its agents live.</summary>
     public required ActorSystem System { get; init; }
 
+    public NodeCredentials Credentials { get; init; } = NodeCredentials.None;
+
     /// <summary>Direct connections to the other nodes of the part. Set right after this is created.</summary>
     public ReportLinks Links { get; set; } = null!;
 
@@ -142,7 +144,13 @@ internal sealed class CurrentRunPart(Func<RunOrder, Simulation> load, ILogger lo
                 Direct = Links.TrySend,
                 Borders = new HaloTracker(part, plan: null),
             };
-            using var store = new SnapshotPartWriter(part.Order, exchange.Broken);
+            if (part.Order.Store is string address)
+            {
+                _ = Credentials.WarnOfLackAsync(
+                    ClusterMember.At(Akka.Cluster.Cluster.Get(System).SelfAddress), address, log);
+            }
+
+            using var store = new SnapshotPartWriter(part.Order, Credentials, exchange.Broken);
             exchange.StorePart = store.Add;
             run.Distribute(part.MyRegions, commitsEvents: false, exchange);
             run.Stopping = exchange.Broken;

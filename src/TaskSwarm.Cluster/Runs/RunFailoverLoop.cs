@@ -10,6 +10,7 @@ using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Store;
+using TaskSwarm.Store.Databases;
 
 namespace TaskSwarm.Cluster.Runs;
 
@@ -18,8 +19,8 @@ namespace TaskSwarm.Cluster.Runs;
 /// </summary>
 /// <remarks>The callback that is passed to <c>divide</c> receives the progress of each division.</remarks>
 internal sealed class RunFailoverLoop(
-    RunOrder order, AvailableNodes nodes, Func<RunOrder, Simulation> load, ScenarioLoader loader, ILogger log,
-    Func<Action<RunProgress>, DistributedRunExecutor> divide) : IDisposable
+    RunOrder order, AvailableNodes nodes, Func<RunOrder, Simulation> load, ScenarioLoader loader,
+    NodeCredentials credentials, ILogger log, Func<Action<RunProgress>, DistributedRunExecutor> divide) : IDisposable
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
 
@@ -31,7 +32,7 @@ internal sealed class RunFailoverLoop(
     private volatile bool _otherWriter;
     private bool _mayGather = order.MayGather;
 
-    public StoreAccess StoreAccess { get; } = new(order, log);
+    public StoreAccess StoreAccess { get; } = new(order, credentials, log);
 
     /// <summary>This node, <c>HOST:PORT</c>; null if the command has started it on its own machine.</summary>
     public string? Node { get; init; }
@@ -122,6 +123,12 @@ internal sealed class RunFailoverLoop(
             ScenarioResult loaded = order.Load(loader);
             return StoreAccess.UseAsync(store => RunWithStoreAsync(loaded, store), _stop.Token)
                 .GetAwaiter().GetResult();
+        }
+        catch (StoreException e) when (Node is not null && PostgresDatabase.IsMissingPassword(e))
+        {
+            string lack = NodeCredentials.Lack(Node, order.Store!);
+            log.Warning("{Problem:l}", lack);
+            return new RunFailed(order.RunId, lack, HasBegun ? FailureOnceLost : RunFailureKind.Invalid);
         }
         catch (StoreUnavailableException e) when (e.IsTransient && Node is not null)
         {

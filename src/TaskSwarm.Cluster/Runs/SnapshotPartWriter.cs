@@ -7,7 +7,8 @@ namespace TaskSwarm.Cluster.Runs;
 
 /// <summary>Writes a node's parts of snapshots directly to the store, so that the coordinator need not receive or hold
 /// them. While the node cannot reach the store, the coordinator stores them instead.</summary>
-internal sealed class SnapshotPartWriter(RunOrder order, CancellationToken stop) : IDisposable
+internal sealed class SnapshotPartWriter(RunOrder order, NodeCredentials credentials, CancellationToken stop)
+    : IDisposable
 {
     /// <summary>A part below this size is cheaper to send to the coordinator than to commit here.</summary>
     private const int SmallBytes = 64 << 10;
@@ -22,7 +23,7 @@ internal sealed class SnapshotPartWriter(RunOrder order, CancellationToken stop)
     private volatile Task<bool> _isReachable = Task.FromResult(true);
     private volatile bool _isRefused;
 
-    private StoreAddress Address => StoreAddress.Parse(order.Store!);
+    private StoreAddress Address => credentials.Complete(order.Store!);
 
     /// <summary>Stores a part. Blocks until it is stored, the store is found unreachable, or the wait is cancelled.
     /// Thread-safe.</summary>

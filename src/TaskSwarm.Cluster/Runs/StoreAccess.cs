@@ -8,7 +8,7 @@ namespace TaskSwarm.Cluster.Runs;
 
 /// <summary>Opens a run's store for its coordinator, and again after each outage that has outlasted a writer's retries.
 /// </summary>
-internal sealed class StoreAccess(RunOrder order, ILogger log)
+internal sealed class StoreAccess(RunOrder order, NodeCredentials credentials, ILogger log)
 {
     /// <summary>The lease on the run. A new coordinator must wait for it to expire, so it is not much longer than the
     /// cluster takes to remove a node.</summary>
@@ -46,7 +46,7 @@ internal sealed class StoreAccess(RunOrder order, ILogger log)
     {
         try
         {
-            return await RepeatAsync(StoreAddress.Parse(Address!), work, stop);
+            return await RepeatAsync(credentials.Complete(Address!), work, stop);
         }
         finally
         {

@@ -119,6 +119,12 @@ internal sealed partial class PostgresOptionTranslator
 
     public IReadOnlyList<string> Ignored => _ignored;
 
+    /// <summary>The password with which this process would connect; null if it knows none.</summary>
+    public string? Password => Settings.Password ?? _variables.Password
+        ?? PasswordFile.Find(Settings.Passfile ?? _variables.PasswordFile, Endpoints[0], Settings.Database!, User);
+
+    private string User => Settings.Username ?? _variables.User ?? Environment.UserName;
+
     private (string Host, int Port)[] Endpoints { get; }
 
     /// <summary>The given options that <see cref="ToString"/> leaves out.</summary>
@@ -139,7 +145,15 @@ internal sealed partial class PostgresOptionTranslator
         var settings = new NpgsqlConnectionStringBuilder(Settings.ConnectionString);
         if (settings.GssEncryptionMode == GssEncryptionMode.Disable)
         {
-            settings.Username ??= _variables.User ?? Environment.UserName;
+            settings.Username = User;
+        }
+
+        // With the method "password", a server gets the password as it is. Only these modes are sure to use TLS.
+        bool isEncrypted = settings.SslMode is SslMode.Require or SslMode.VerifyCA or SslMode.VerifyFull
+            || settings.GssEncryptionMode == GssEncryptionMode.Require;
+        if (!isEncrypted && !Array.TrueForAll(Endpoints, static e => e.Host[0] == '@' || Path.IsPathRooted(e.Host)))
+        {
+            settings.RequireAuth ??= "!Password";
         }
 
         return settings;
@@ -148,16 +162,20 @@ internal sealed partial class PostgresOptionTranslator
     /// <summary>A URI with all options but passwords.</summary>
     public string WithoutPassword() => WithQuery(QueryOptions.Where(option => !IsSecret(option)));
 
+    /// <summary>A URI with all options, and the passwords that only another address has; null if that one names other
+    /// servers or another user.</summary>
+    public string? WithPasswordsOf(PostgresOptionTranslator other) =>
+        User == other.User && Endpoints.SequenceEqual(other.Endpoints)
+            ? WithQuery([.. other.QueryOptions.Where(IsSecret), .. QueryOptions])
+            : null;
+
     /// <summary>A URI with all options, the full paths of certificates, and the user and password with which this
     /// process would connect. If it knows no password, the process that gets the URI looks for its own.</summary>
     public string WithCredentials()
     {
-        string user = Settings.Username ?? _variables.User ?? Environment.UserName;
         (string Name, string? Value)[] resolved =
         [
-            ("user", user),
-            ("password", Settings.Password ?? _variables.Password ?? PasswordFile.Find(
-                Settings.Passfile ?? _variables.PasswordFile, Endpoints[0], Settings.Database!, user)),
+            ("user", User), ("password", Password),
             ("sslcert", FullPath(Settings.SslCertificate)), ("sslkey", FullPath(Settings.SslKey)),
             ("sslrootcert", FullPath(Settings.RootCertificate)),
         ];

@@ -25,6 +25,10 @@ internal sealed partial class PostgresDatabase : Database
     /// <summary>How Npgsql's message begins when the server asks for a password, and there is none.</summary>
     private const string NoPassword = "No password has been provided";
 
+    /// <summary>How Npgsql's message begins when the server asks for a password in clear, and that is forbidden.
+    /// </summary>
+    private const string ClearPassword = "\"Password\" authentication method is not allowed";
+
     private const string IdleInTransactionTimeout = "25P03";
 
     /// <summary>After a server restart, each request that still holds an old connection fails once and marks the host
@@ -205,6 +209,10 @@ internal sealed partial class PostgresDatabase : Database
     /// <summary>With several hosts, Npgsql skips a failed one for ten seconds, even if no other host is up.</summary>
     public override void ForgetFailedHosts() => (_source as NpgsqlMultiHostDataSource)?.ClearDatabaseStates();
 
+    /// <summary>Whether the cause of a failure is that the server asks for a password, and there is none.</summary>
+    public static bool IsMissingPassword(Exception exception) =>
+        exception.GetBaseException().Message.Contains(NoPassword, StringComparison.Ordinal);
+
     public override DatabaseError Explain(Exception exception)
     {
         if (DatabaseError.Find<PostgresException>(exception) is PostgresException answer)
@@ -222,7 +230,13 @@ internal sealed partial class PostgresDatabase : Database
             return DatabaseError.General(timeout);
         }
 
-        if (exception.GetBaseException().Message.Contains(NoPassword, StringComparison.Ordinal))
+        if (exception.GetBaseException().Message.Contains(ClearPassword, StringComparison.Ordinal))
+        {
+            return new(DatabaseErrorKind.Permanent, "the server asks for the password in clear; add sslmode=require "
+                + "to the address, or let the server use scram-sha-256");
+        }
+
+        if (IsMissingPassword(exception))
         {
             return new(DatabaseErrorKind.Permanent, "the server needs a password; set PGPASSWORD, add it to "
                 + "~/.pgpass, or write it after the user and a colon in the address");
