@@ -100,9 +100,6 @@ public sealed record RunRecord : RunDefinition
 
     /// <summary>The caller's data stored at the run's end. Empty in lists, and while it runs.</summary>
     public ReadOnlyMemory<byte> Ending { get; init; }
-
-    /// <summary>Whether it was copied from another store.</summary>
-    internal bool IsCopy { get; init; }
 }
 
 /// <summary>The properties of a run that are known at its end.</summary>

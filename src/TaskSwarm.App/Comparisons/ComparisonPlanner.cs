@@ -5,6 +5,7 @@ using TaskSwarm.App.Output;
 using TaskSwarm.App.Scenarios;
 using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Hosting;
+using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Fleets;
@@ -39,6 +40,9 @@ internal sealed class ComparisonPlanner(
 
     /// <summary>Whether a run of the plan asks a program outside.</summary>
     public bool AsksOutside { get; private set; }
+
+    /// <summary>The language models that the runs of the plan ask.</summary>
+    public List<ChatEndpoint> ChatEndpoints { get; } = [];
 
     /// <summary>The scenario of the first column.</summary>
     public Simulation? Simulation => _first?.Simulation;
@@ -129,6 +133,7 @@ internal sealed class ComparisonPlanner(
             problems.Add([.. loaded.Problems.Select(problem => import?.AtItsRow(problem) ?? problem)]);
             _notes.AddRange([.. loaded.Notes.Except(_notes)]);
             AsksOutside |= loaded.Simulation?.AsksOutside == true;
+            ChatEndpoints.AddRange(loaded.Simulation?.ChatEndpoints ?? []);
             foreach ((string name, string content) in loaded.Companions.Where(one => !CompanionFiles.IsPlan(one.Key)))
             {
                 companions.TryAdd(name, content);

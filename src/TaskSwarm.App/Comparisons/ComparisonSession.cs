@@ -89,6 +89,7 @@ internal sealed class ComparisonSession(
         ExternalQuerySettings access = options.Outside.Read(parsed, terminal, hasNodes: nodes is not null);
         if (nodes is null)
         {
+            options.Outside.AllowKeys(parsed, terminal, access.Keys, planner.ChatEndpoints);
             return MakeHere(plan, workers ?? Environment.ProcessorCount, access);
         }
 

@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using System.Text;
 using TaskSwarm.App.Output;
 using TaskSwarm.Hosting.Answers;
+using TaskSwarm.Kernel.Answers;
 
 namespace TaskSwarm.App.Runs;
 
@@ -17,10 +18,13 @@ internal sealed class OutsideOptions
     private readonly Option<double?> _maxUsd = Options.NumberAboveZero(
         "--max-usd", MostUsd, "Stop before live models have cost more US dollars (default: 1)");
 
+    private readonly Option<bool> _askLive = Options.Flag(
+        "--ask-live", "Allow the scenario's API keys to go to the servers that it names, now and later");
+
     public Option<bool> Stdio { get; } = Options.Flag(
         "--ask-stdio", "Ask for outside bids, awards or protocols on standard output and input");
 
-    public Option[] All => [_maxTokens, _maxUsd, Stdio];
+    public Option[] All => [_maxTokens, _maxUsd, _askLive, Stdio];
 
     /// <exception cref="UsageException">Nodes would have to reach this process's streams.</exception>
     public ExternalQuerySettings Read(ParseResult parsed, Terminal terminal, bool hasNodes)
@@ -39,6 +43,24 @@ internal sealed class OutsideOptions
             Clients = terminal.ChatClients,
             Notice = terminal.Error.WriteLine,
         };
+    }
+
+    /// <summary>Lets the user allow the uses of keys that are new. A run stops if it needs one that is not allowed.
+    /// </summary>
+    public void AllowKeys(ParseResult parsed, Terminal terminal, AllowedKeys keys, IEnumerable<ChatEndpoint> models)
+    {
+        foreach (KeyUse use in models.Select(KeyUse.Of).OfType<KeyUse>().Distinct())
+        {
+            string what = $"the key in {use.Variable} to {use.Server}";
+            if (keys.Contains(use) || !(parsed.GetValue(_askLive) || terminal.Agrees($"Send {what}, now and later?")))
+            {
+                continue;
+            }
+
+            terminal.Error.WriteLine(keys.Add(use) is string trouble
+                ? $"warning: only this process may send {what}, since the answer cannot be kept: {trouble}"
+                : $"Allowed to send {what}. To undo that, delete its line in {keys.FilePath}.");
+        }
     }
 
     private static ExternalProgramResponder OnStandardStreams() => new(

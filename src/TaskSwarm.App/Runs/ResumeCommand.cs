@@ -6,7 +6,6 @@ using TaskSwarm.App.Scenarios;
 using TaskSwarm.App.Swarms;
 using TaskSwarm.App.Viewing;
 using TaskSwarm.Cluster.Messages;
-using TaskSwarm.Hosting.Answers;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Hosting.Telemetry;
 using TaskSwarm.Kernel.Runs;
@@ -106,13 +105,10 @@ internal sealed class ContinuationOptions(Terminal terminal, ScenarioCatalog cat
     private readonly Option<bool> _view = ViewCommand.OptionOfRuns();
     private readonly StoreOption _store = new(terminal, catalog);
 
-    private readonly Option<bool> _askLive = Options.Flag(
-        "--ask-live", "Let a copied run ask the live models that its scenario names");
-
     public Argument<string> Run { get; } = StoreOption.Run();
 
     public IReadOnlyList<Option> All =>
-        [_format, _all, _strict, _view, _store, .. _host.All, .. _nodes.All, .. _outside.All, _askLive, .. _log.All];
+        [_format, _all, _strict, _view, _store, .. _host.All, .. _nodes.All, .. _outside.All, .. _log.All];
 
     /// <summary>Opens the stored run for a command, and returns its exit code.</summary>
     public int Use(ParseResult parsed, Func<Continuation, int> use)
@@ -163,13 +159,6 @@ internal sealed class ContinuationOptions(Terminal terminal, ScenarioCatalog cat
         Func<RunRequest, Task<RecordedRun>> make)
     {
         (ParseResult parsed, RunArchive archive, PersistedRun run, ClusterRunSettings? nodes) = from;
-        bool mayAsk = !run.Description.IsFromCopy || parsed.GetValue(_askLive);
-        if (!mayAsk && nodes is not null && simulation.ChatEndpoints.Count > 0)
-        {
-            throw new UsageException(
-                $"Run {run.Record.Id} is not sent to nodes: {ResponderSession.WhyNotAsked(simulation)}.");
-        }
-
         string? store = parsed.GetValue(_store);
         string id = fork is null ? run.Record.Id : RunStore.NewId();
         var spec = new RunSpec(RunReport.Version)
@@ -181,8 +170,9 @@ internal sealed class ContinuationOptions(Terminal terminal, ScenarioCatalog cat
         };
         var request = new RunRequest(spec, HostOptions.For(_host.Read(parsed), simulation))
         {
-            Outside = _outside.Read(parsed, terminal, hasNodes: nodes is not null) with { MayAskModels = mayAsk },
+            Outside = _outside.Read(parsed, terminal, hasNodes: nodes is not null),
         };
+        _outside.AllowKeys(parsed, terminal, request.Outside.Keys, simulation.ChatEndpoints);
         VersionCheck? versions = run.HasSameBuildAs(spec) ? null : new(terminal, from, store);
         terminal.Error.WriteLines(versions is null ? [] : KeptValues.Warnings(run, catalog));
         if (fork is not null && versions?.BeforeFork(fork, id) == false)

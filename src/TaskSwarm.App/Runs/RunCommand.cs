@@ -134,7 +134,12 @@ internal sealed class RunCommand(Terminal terminal, ScenarioCatalog catalog)
             IsStrict = parsed.GetValue(_strict),
             PlanAdvice = file => NextSteps.FromPlan(terminal, options, file),
         };
-        options = options with { Outside = _outside.Read(parsed, terminal, hasNodes: options.Nodes is not null) };
+        ExternalQuerySettings outside = _outside.Read(parsed, terminal, hasNodes: options.Nodes is not null);
+        options = options with
+        {
+            Outside = outside,
+            AllowKeys = simulation => _outside.AllowKeys(parsed, terminal, outside.Keys, simulation.ChatEndpoints),
+        };
         ReplacedSettings.Warn(terminal, options.Overrides with { Set = parsed.GetValue(_set) ?? [] });
         return new ScenarioRun(terminal, catalog, options, output, detaches).Make();
     }
@@ -181,6 +186,9 @@ internal sealed record RunOptions(string File, ScenarioOverrides Overrides, Host
     public (string? Vehicles, TableChoices? Choices, string[] Words) Tables { get; init; } = (null, null, []);
 
     public ExternalQuerySettings Outside { get; init; } = new();
+
+    /// <summary>Lets the user allow the API keys of the loaded scenario.</summary>
+    public Action<Simulation> AllowKeys { get; init; } = static _ => { };
 
     public MappingRequest Mapping { get; init; } = new();
 
@@ -322,6 +330,7 @@ internal sealed class ScenarioRun(
                     .Concat(options.Fleet.Run is null ? [] : ShellCommand.StoreWithoutPassword(options.Store))
                     .Select(word => " " + ShellCommand.Quote(word))),
         };
+        options.AllowKeys(simulation);
         var request = new RunRequest(spec, HostOptions.For(host, simulation)) { Outside = options.Outside };
         var scenario = new ScenarioSegment(0, loaded.Document, loaded.Companions, []);
         ClusterRun? cluster = options.Nodes is null ? null : new(terminal, options.Nodes, options.Store);

@@ -29,18 +29,14 @@ internal sealed class ChatConnection : IDisposable
     }
 
     /// <summary>A client for a server of the OpenAI protocol.</summary>
-    /// <exception cref="UnansweredException">The environment variable for the API key is not set.</exception>
-    public ChatConnection(ChatEndpoint endpoint)
+    /// <exception cref="UnansweredException">The user has not allowed the API key for this server, or its environment
+    /// variable is not set.</exception>
+    public ChatConnection(ChatEndpoint endpoint, AllowedKeys allowed)
     {
-        _key = endpoint.KeyFrom is null ? null : Environment.GetEnvironmentVariable(endpoint.KeyFrom)?.Trim();
-        if (endpoint.KeyFrom is not null && string.IsNullOrEmpty(_key))
-        {
-            throw new UnansweredException($"{endpoint.Name} needs a key: set the variable {endpoint.KeyFrom}");
-        }
-
+        _key = KeyUse.Of(endpoint) is KeyUse use ? ReadKey(endpoint.Name, use, allowed) : null;
         var handler = new SocketsHttpHandler
         {
-            // A redirect would lead to an address that the user has not named.
+            // A redirect would lead to an address that the user has not allowed.
             AllowAutoRedirect = false,
             UseProxy = !endpoint.Url!.IsLoopback,
 
@@ -71,6 +67,18 @@ internal sealed class ChatConnection : IDisposable
     {
         _http?.Dispose();
         _renaming?.Dispose();
+    }
+
+    private static string ReadKey(string model, KeyUse use, AllowedKeys allowed)
+    {
+        if (Environment.GetEnvironmentVariable(use.Variable)?.Trim() is not { Length: > 0 } key)
+        {
+            throw new UnansweredException($"{model} needs a key: set the variable {use.Variable}");
+        }
+
+        return allowed.Contains(use) ? key : throw new UnansweredException(
+            $"the key in {use.Variable} is not allowed to go to {use.Server}; if you trust that server, add --ask-live"
+            + (allowed.FilePath is null ? "" : $", or write the line '{use.Line}' into {allowed.FilePath}"));
     }
 
     /// <summary>Stops the OpenAI library from sending the operating system, processor and .NET version to servers,

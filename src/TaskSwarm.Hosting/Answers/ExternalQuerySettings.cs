@@ -17,9 +17,8 @@ internal sealed record ExternalQuerySettings
     /// <summary>The maximum that language models may cost in a run, in US dollars.</summary>
     public double MaxUsd { get; init; } = UsualMaxUsd;
 
-    /// <summary>Whether language models may be queried. False for a run copied from another store until the user allows
-    /// it, because that run's scenario decides which API key is sent to which server.</summary>
-    public bool MayAskModels { get; init; } = true;
+    /// <summary>The servers to which API keys may go.</summary>
+    public AllowedKeys Keys { get; init; } = new();
 
     /// <summary>The external program that computes bids and awards; null for none.</summary>
     public IResponder? Rules { get; init; }

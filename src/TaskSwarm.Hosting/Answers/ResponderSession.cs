@@ -15,11 +15,6 @@ internal sealed class ResponderSession(ExternalQuerySettings? access, ResponseCa
     public IEnumerable<string> Troubles =>
         _gateways.Select(static open => open.Gateway.FailureMessage).OfType<string>().Distinct();
 
-    /// <summary>The message that a copied run needs <c>--ask-live</c>. It lists every model, address and key variable
-    /// that the option would allow.</summary>
-    public static string WhyNotAsked(Simulation simulation) => "a run from another store needs --ask-live to ask "
-        + string.Join(", and ", simulation.ChatEndpoints.Select(TextOf));
-
     /// <summary>The <see cref="AnswerGateway"/> through which a simulation's questions are answered. Without an
     /// <see cref="ExternalQuerySettings"/>, it serves only cached answers.</summary>
     public AnswerGateway GatewayFor(Simulation simulation)
@@ -73,12 +68,6 @@ internal sealed class ResponderSession(ExternalQuerySettings? access, ResponseCa
         }
     }
 
-    private static string TextOf(ChatEndpoint endpoint)
-    {
-        string key = endpoint.KeyFrom is null ? "" : $", with the key in {endpoint.KeyFrom}";
-        return endpoint.Url is null ? endpoint.Name : $"{endpoint.Name} at {endpoint.Url}{key}";
-    }
-
     private static IEnumerable<string> RulesOf(Simulation simulation)
     {
         if (simulation.HasUserBids)
@@ -97,7 +86,7 @@ internal sealed class ResponderSession(ExternalQuerySettings? access, ResponseCa
         Dictionary<string, IResponder> responders = FunctionResponder.AllOf(simulation);
         foreach (ChatEndpoint endpoint in simulation.ChatEndpoints)
         {
-            var connection = new Lazy<ChatConnection>(() => Connect(endpoint, simulation));
+            var connection = new Lazy<ChatConnection>(() => Connect(endpoint));
             _models.Add(new ChatResponder(endpoint, connection, _limit, access!.Notice));
             responders[endpoint.Name] = _models[^1];
         }
@@ -112,21 +101,17 @@ internal sealed class ResponderSession(ExternalQuerySettings? access, ResponseCa
         return responders;
     }
 
-    private ChatConnection Connect(ChatEndpoint endpoint, Simulation simulation)
+    private ChatConnection Connect(ChatEndpoint endpoint)
     {
-        if (!access!.MayAskModels)
-        {
-            throw new UnansweredException(WhyNotAsked(simulation));
-        }
-
         if (endpoint.Url is null)
         {
-            return access.Clients.GetValueOrDefault(endpoint.Name)?.Invoke() ?? throw new UnansweredException(
+            return access!.Clients.GetValueOrDefault(endpoint.Name)?.Invoke() ?? throw new UnansweredException(
                 $"{endpoint.Name} has no url, and this program has added no client of that name");
         }
 
-        var connection = new ChatConnection(endpoint);
-        access.Notice($"Asking {TextOf(endpoint)}.");
+        var connection = new ChatConnection(endpoint, access!.Keys);
+        string key = endpoint.KeyFrom is null ? "" : $", with the key in {endpoint.KeyFrom}";
+        access.Notice($"Asking {endpoint.Name} at {endpoint.Url}{key}.");
         return connection;
     }
 

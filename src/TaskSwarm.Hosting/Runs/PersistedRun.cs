@@ -21,7 +21,7 @@ internal sealed class PersistedRun
         FormerLayout? formerEnding = null, Lazy<RunScenarioSequence>? timeline = null)
     {
         Record = record;
-        Description = record.IsCopy ? description with { IsFromCopy = true } : description;
+        Description = description;
         Former = former;
         _isForeign = !loader.Knows(record.Kind);
         _timeline = timeline ?? TimelineOf(record, description, loader);

@@ -25,11 +25,6 @@ internal sealed record RunDescription(
     /// <summary>The <see cref="BuildId"/> that has started the run; null if its version did not store one.</summary>
     public string? Build { get; init; }
 
-    /// <summary>Whether the scenario was copied from another store, and so may be untrusted. The store marks the copied
-    /// run itself; this flag passes the mark on to runs that are derived from the copy.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool IsFromCopy { get; init; }
-
     /// <summary>The schedule on which the agents' positions are stored.</summary>
     [JsonIgnore]
     public Sampling Sampling => new(new SimDuration(SampleMicros));

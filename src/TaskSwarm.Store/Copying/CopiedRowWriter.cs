@@ -11,7 +11,7 @@ internal sealed class CopiedRowWriter(VerifiedRunRowKeys run, Session to, Action
 {
     private string Id => run.Row.Id;
 
-    /// <summary>Adds a run that the target lacks, and marks it as a copy.</summary>
+    /// <summary>Adds a run that the target lacks.</summary>
     public async Task AddAsync()
     {
         RunRecord record = run.Row.Record;
@@ -28,7 +28,6 @@ internal sealed class CopiedRowWriter(VerifiedRunRowKeys run, Session to, Action
             ("keep", (int)record.Keep), ("parent", record.Parent), ("fork", record.ForkEpoch),
             ("parentSum", run.Row.ParentSum), ("started", RunTable.Micros(record.StartedAt)),
             ("genesis", run.Row.Genesis)).RunAsync();
-        await AddBlobAsync(RunTable.CopyMark, PayloadCompression.Pack([], 0));
         await FillAsync();
     }
 
@@ -39,12 +38,12 @@ internal sealed class CopiedRowWriter(VerifiedRunRowKeys run, Session to, Action
         Statement clear = to.Sql(
             """
             UPDATE taskswarm_runs SET seal = NULL, epochs = fork_epoch WHERE id = @id;
-            DELETE FROM taskswarm_blobs WHERE run = @id AND name <> @mark;
+            DELETE FROM taskswarm_blobs WHERE run = @id;
             DELETE FROM taskswarm_pieces WHERE run = @id;
             DELETE FROM taskswarm_snapshots WHERE persistence_id = @id;
             DELETE FROM taskswarm_journal WHERE persistence_id = @id
             """,
-            ("id", Id), ("mark", RunTable.CopyMark));
+            ("id", Id));
         await (clear with { IsUnlimited = true }).RunAsync();
         await InputTable.DeleteAsync(to, Id);
         await FillAsync();

@@ -15,8 +15,8 @@ namespace TaskSwarm.Store.Databases;
 /// parent's checksum. That of each epoch includes the one before, and that of a snapshot includes its epoch's.
 /// <c>seal</c> covers the chain, the final metadata and the ending.</para>
 /// <para><c>taskswarm_blobs</c> holds each run's description, from which it was started, its ending, which records its
-/// result, and the answers of live models and Python functions, in batches. An empty blob named <c>copied</c> marks a
-/// run that has come from another store.</para>
+/// result, and the answers of live models and Python functions, in batches. Older stores may have an empty blob named
+/// <c>copied</c>, which nothing reads.</para>
 /// <para><c>taskswarm_journal</c> and <c>taskswarm_snapshots</c> belong to Akka.Persistence.Sql. The journal holds
 /// epochs and marks: a state in one byte, by which a new writer takes the next sequence number from a former
 /// one. A snapshot's sequence number is its epoch minus <c>fork_epoch</c>. <see cref="StoredRecord"/> has the layout of

@@ -11,17 +11,13 @@ internal static partial class RunTable
     public const string Description = "description";
     public const string Ending = "ending";
 
-    /// <summary>The name of the empty blob that marks a run as copied from another store.</summary>
-    public const string CopyMark = "copied";
-
     private const string AllColumns = """
         r.id, r.scenario, r.kind, r.strategy, r.seed, r.scenario_hash, r.version, r.keep, r.parent, r.fork_epoch,
         r.parent_sum, r.started_at, r.genesis, r.state, r.epochs, r.bytes, r.owner, r.owner_machine, r.owner_process,
         r.lease_until, r.ended_at, r.digest, r.events, r.simulated, r.head_sum, r.seal,
         (SELECT coalesce(sum(length(s.snapshot)), 0) FROM taskswarm_snapshots s WHERE s.persistence_id = r.id),
         (SELECT b.sum FROM taskswarm_blobs b WHERE b.run = r.id AND b.name = 'description'),
-        (SELECT b.sum FROM taskswarm_blobs b WHERE b.run = r.id AND b.name = 'ending'),
-        (SELECT b.sum FROM taskswarm_blobs b WHERE b.run = r.id AND b.name = 'copied')
+        (SELECT b.sum FROM taskswarm_blobs b WHERE b.run = r.id AND b.name = 'ending')
         """;
 
     private const string PieceBytes =
@@ -205,12 +201,11 @@ internal static partial class RunTable
             StartedAt = Time(reader.GetInt64(11)),
             State = stored == RunState.Running && !alive ? RunState.Interrupted : stored,
             Epochs = reader.GetInt64(14),
-            Bytes = bytes + reader.Number(26) + reader.Number(30),
+            Bytes = bytes + reader.Number(26) + reader.Number(29),
             EndedAt = reader.IsDBNull(20) ? null : Time(reader.GetInt64(20)),
             Digest = reader.GetString(21),
             Events = reader.GetInt64(22),
             SimulatedMicros = reader.GetInt64(23),
-            IsCopy = !reader.IsDBNull(29),
         };
         return new RunRow(
             record, reader.BytesOrNull(10) ?? [], reader.BytesOrNull(12) ?? [], reader.BytesOrNull(24) ?? [],

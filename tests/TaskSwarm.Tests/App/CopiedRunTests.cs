@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using Microsoft.Data.Sqlite;
 using Shouldly;
 using TaskSwarm.App;
 using TaskSwarm.Hosting.Runs;
@@ -44,36 +45,61 @@ public sealed class CopiedRunTests : TeamTest
 
     [Fact]
     [Trait("Category", "Long")]
-    public void An_unfinished_copy_asks_only_when_it_is_told_to()
+    public void An_unfinished_copy_can_be_verified_and_resumed()
     {
         using var server = new ChatServer();
         string run = MakeAndCopy(server, ExitCode.Interrupted, "--max-tokens", "1");
         _error.ToString().ShouldContain("its copy is unfinished");
 
         Say(ExitCode.Done, "replay", run, "--verify", "--store", Copy);
-        Say(ExitCode.Usage, "resume", run, "--nodes", "2", "--store", Copy);
-        JsonNode stopped = Json(ExitCode.Interrupted, "resume", run, "--store", Copy);
-        ((string)stopped["reason"]!).ShouldContain($"needs --ask-live to ask live at {server.Url}");
         server.Requests.ShouldBeEmpty();
 
-        Say(ExitCode.Done, "resume", run, "--ask-live", "--store", Copy);
+        Say(ExitCode.Done, "resume", run, "--store", Copy);
         server.Requests.Count.ShouldBe(Tasks);
     }
 
     [Fact]
     [Trait("Category", "Long")]
-    public void A_fork_of_a_copy_is_as_careful_as_the_copy()
+    public void A_second_copy_changes_nothing_and_says_that_a_fork_is_the_last_run()
     {
         using var server = new ChatServer();
         string run = MakeAndCopy(server, ExitCode.Done);
+        Say(ExitCode.Done, ["fork", run, .. NewQuestions, "--store", Copy]);
 
-        Say(ExitCode.Interrupted, ["fork", run, .. NewQuestions, "--store", Copy]);
-        Say(ExitCode.Interrupted, "resume", "last", "--store", Copy);
-
-        server.Requests.Count.ShouldBe(Tasks);
         JsonNode again = Json(ExitCode.Done, "runs", "copy", run, "--store", Store, "--to", Copy);
+
         ((string?)again["runs"]![0]!["outcome"]).ShouldBe("unchanged");
         _error.ToString().ShouldContain("'last' means run");
+    }
+
+    [Fact]
+    [Trait("Category", "Long")]
+    public void A_run_with_the_former_mark_of_copies_is_verified_copied_and_resumed()
+    {
+        using var server = new ChatServer();
+        string run = MakeAndCopy(server, ExitCode.Interrupted, "--max-tokens", "1");
+        using (var store = new SqliteConnection($"Data Source={Copy};Pooling=False"))
+        {
+            store.Open();
+            using SqliteCommand mark = store.CreateCommand();
+            mark.CommandText = "INSERT INTO taskswarm_blobs SELECT id, 'copied', x'00', x'00' FROM taskswarm_runs";
+            mark.ExecuteNonQuery().ShouldBe(1);
+        }
+
+        Say(ExitCode.Done, "replay", run, "--verify", "--store", Copy);
+        Say(ExitCode.Done, "resume", run, "--store", Copy);
+        Say(ExitCode.Done, "runs", "copy", run, "--store", Copy, "--to", Store);
+    }
+
+    [Fact]
+    public void A_description_with_the_former_flag_of_copies_is_read()
+    {
+        var described = new RunDescription(
+            "a.yaml", "", 1, [new ScenarioSegment(0, "{}", new Dictionary<string, string>(), [])]);
+        JsonNode json = JsonNode.Parse(described.ToBytes())!;
+        json["IsFromCopy"] = true;
+
+        RunDescription.Read(Encoding.UTF8.GetBytes(json.ToJsonString())).File.ShouldBe("a.yaml");
     }
 
     [Theory]

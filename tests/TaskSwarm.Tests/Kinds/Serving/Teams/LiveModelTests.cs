@@ -426,7 +426,7 @@ public sealed class LiveModelTests : TeamTest
         server.Reply = (request, context) => request.Task == "say 1"
             ? ChatServer.Fail(context, HttpStatusCode.BadRequest, $"bad {request.Authorization}")
             : ChatServer.Say(context, $$"""{ "answer": "{{request.Authorization}}" }""");
-        string[] logged = ["-vv", "--log-file", Path.Combine(_folder, "log.jsonl")];
+        string[] logged = ["--ask-live", "-vv", "--log-file", Path.Combine(_folder, "log.jsonl")];
 
         string said = Say(
             ExitCode.Done, ["run", Scenario(server, $"keyFrom: {KeyVariable}"), "--store", Store, .. logged]) + _error;
