@@ -132,7 +132,7 @@ public sealed class ClusterNode : IAsyncDisposable
         string me = Akka.Cluster.Cluster.Get(system).SelfAddress.ToString();
         var nodes = new AvailableNodes();
         var placement = new RegionPlacement(nodes, me);
-        var credentials = new NodeCredentials(settings.StoreOfCommand ?? settings.Store?.Address);
+        var credentials = NodeCredentials.OfNode(settings.Store?.Address);
         var current = new CurrentRunPart(load, log)
         {
             System = system,

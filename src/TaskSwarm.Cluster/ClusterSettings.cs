@@ -44,9 +44,6 @@ public sealed record ClusterSettings
     /// <summary>The store of a node's jobs; null to keep them in memory.</summary>
     internal Store.RunStore? Store { get; init; }
 
-    /// <summary>The address of the store of the command that has started this node; null for none.</summary>
-    internal Store.StoreAddress? StoreOfCommand { get; init; }
-
     /// <summary>How the node announces its <see cref="Store"/>; set when it starts.</summary>
     internal NamedStore? StoreName { get; init; }
 

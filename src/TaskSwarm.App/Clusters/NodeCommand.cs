@@ -13,7 +13,6 @@ using TaskSwarm.Cluster.Connections;
 using TaskSwarm.Cluster.Jobs;
 using TaskSwarm.Cluster.Members;
 using TaskSwarm.Cluster.Messages;
-using TaskSwarm.Cluster.Runs;
 using TaskSwarm.Hosting.Telemetry;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Store;
@@ -188,13 +187,7 @@ internal sealed class NodeCommand(Terminal terminal, ScenarioCatalog catalog)
             throw new UsageException(objection);
         }
 
-        settings = settings with
-        {
-            Store = store,
-            StoreOfCommand = Environment.GetEnvironmentVariable(NodeCredentials.Variable) is { Length: > 0 } given
-                ? StoreAddress.Parse(given)
-                : null,
-        };
+        settings = settings with { Store = store };
         await using var serving = new ServingNode(settings, other => ClusterNode.Start(other, catalog.Loader, log));
         await using HealthEndpoint? health = parsed.GetValue(_health) is int port
             ? await HealthEndpoint.StartAsync(

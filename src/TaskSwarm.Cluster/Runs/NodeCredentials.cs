@@ -15,6 +15,10 @@ internal sealed class NodeCredentials(StoreAddress? own)
 
     public static NodeCredentials None { get; } = new(null);
 
+    /// <summary>Those of a node with a store of jobs, or with none.</summary>
+    public static NodeCredentials OfNode(StoreAddress? jobs) =>
+        new(Environment.GetEnvironmentVariable(Variable) is { Length: > 0 } given ? StoreAddress.Parse(given) : jobs);
+
     /// <summary>The address of a store as a member may put it into a message.</summary>
     public static string? ForSending(string? store, ActorSystem sender) =>
         store is null || sender.Settings.Config.GetBoolean(ClusterConfiguration.Transport + ".enable-ssl", false)
