@@ -69,7 +69,7 @@ internal sealed class MetricCurves(Simulation simulation)
             if (isAffordable)
             {
                 _cost += _events;
-                _points.Add((end, _replay.Report().Values));
+                _points.Add((end, _replay.Report(isInterim: true).Values));
             }
 
             if (_points.Count > (isAffordable ? MaxPoints : FewPoints))

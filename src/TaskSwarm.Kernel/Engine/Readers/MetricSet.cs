@@ -12,6 +12,10 @@ public sealed class MetricSet
     /// </summary>
     public SimTime At { get; init; }
 
+    /// <summary>Whether this is one of many sets for the curves of a playback. A reader then leaves out a metric that
+    /// is costly, and only meant for the end of a run.</summary>
+    public bool IsInterim { get; init; }
+
     /// <summary>All metrics, ordered by name.</summary>
     public IReadOnlyDictionary<string, double> Values => _values;
 

@@ -75,9 +75,12 @@ public sealed class MetricReplay(Simulation simulation)
         _readers.OfType<IActivitySource>().FirstOrDefault()?.Activities() ?? [];
 
     /// <summary>The metrics after the last window.</summary>
-    public MetricSet Report()
+    public MetricSet Report() => Report(isInterim: false);
+
+    /// <summary>The metrics after the last window; see <see cref="MetricSet.IsInterim"/>.</summary>
+    internal MetricSet Report(bool isInterim)
     {
-        var metrics = new MetricSet { At = _now };
+        var metrics = new MetricSet { At = _now, IsInterim = isInterim };
         foreach (IRunReader reader in _readers)
         {
             reader.Report(metrics);

@@ -34,13 +34,19 @@ internal static class FlightMetrics
         }
 
         Formation(reader, metrics);
-        Cohesion(plan, reader, metrics);
         if (!double.IsNaN(reader.DelayMargin))
         {
             metrics.Set(DroneMetrics.ConsensusDelayMarginSeconds, reader.DelayMargin);
             metrics.Set(DroneMetrics.ConsensusDelayIndependent, double.IsInfinity(reader.DelayMargin) ? 1 : 0);
         }
 
+        // The spectra of graphs take cubic time.
+        if (metrics.IsInterim)
+        {
+            return;
+        }
+
+        Cohesion(plan, reader, metrics);
         if (plan is { Control.Law: LawFamily.Consensus, Ideal: true, Graph: { } graph }
             && HasSpectrum(plan.Control.Graph.Value, graph.Count))
         {
