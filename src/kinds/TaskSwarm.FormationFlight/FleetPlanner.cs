@@ -29,13 +29,18 @@ internal static class FleetPlanner
     private static DroneType TypeOf(DronesSection type, int first, Air air)
     {
         double rating = (type.MaxTakeOffMass / type.Model.Mass) ?? 1;
-        DroneModel stated = type.Model with { ThrustToWeight = type.Model.ThrustToWeight * rating };
+        DroneModel stated = type.Model with
+        {
+            ThrustToWeight = type.Model.ThrustToWeight * rating,
+            Reserve = type.Reserve ?? DroneModel.UsualReserve,
+        };
         PowerModelFitter? fit = type.Maker is null ? null : new PowerModelFitter(stated, type.Maker);
         DroneModel bare = fit?.Solve() ?? stated;
         DroneModel model = bare.Carrying(type.Payload).InAir(air.DensityAt(0));
         GpsSection gps = type.Dynamics == Dynamics.Ideal ? GpsSection.Off : type.Gps;
         return new DroneType(first, model, gps, type.Sensor ?? 0)
         {
+            HasStatedReserve = type.Reserve is not null,
             Skills = type.Skills,
             Payload = type.Payload,
             MaxTakeOffMass = type.MaxTakeOffMass,

@@ -116,7 +116,6 @@ internal static class FlightPlanner
         if (legs.Any(leg => leg is VisitLeg))
         {
             plan = plan with { Visits = VisitSettings.Of(scenario, plan) };
-            plan = plan with { VisitForecast = new VisitForecast(plan) };
         }
 
         foreach (string sentence in plan.Findings)
@@ -127,10 +126,37 @@ internal static class FlightPlanner
         PreflightCheck.Run(scenario, plan);
         FlightConditionsCheck.Run(scenario, plan);
         PadPlanner.Check(scenario, plan);
+        plan = WithReserves(plan, ProcedureOf(scenario, plan));
+        if (plan.Visits is not null)
+        {
+            plan = plan with { VisitForecast = new VisitForecast(plan) };
+        }
+
         plan = plan with { Clearances = [.. GroundClearance.Of(plan)] };
-        return plan is { Guard: not null, Legs.Count: > 0, Drones.Count: > 1, Sensing: not Sensing.Exact }
-            ? plan with { LostLink = new LostLinkPlan(plan, scenario.Link, hasStation: !scenario.HasPeers) }
-            : plan;
+        return plan with { LostLink = ProcedureOf(scenario, plan) };
+    }
+
+    private static LostLinkPlan? ProcedureOf(ScenarioReading scenario, FlightPlan plan) =>
+        plan is { Guard: not null, Legs.Count: > 0, Drones.Count: > 1, Sensing: not Sensing.Exact }
+            ? new LostLinkPlan(plan, scenario.Link, hasStation: !scenario.HasPeers)
+            : null;
+
+    /// <summary>Gives each type without a stated reserve the one that the lost-link procedure needs.</summary>
+    private static FlightPlan WithReserves(FlightPlan plan, LostLinkPlan? procedure)
+    {
+        if (procedure is null)
+        {
+            return plan;
+        }
+
+        var check = new LostLinkCheck(procedure);
+        DroneType[] types =
+        [
+            .. plan.Types.Select(type => type.HasStatedReserve || !type.Model.CanLift
+                ? type
+                : type with { Model = type.Model with { Reserve = check.ReserveFor(type) } }),
+        ];
+        return plan with { Types = types, Model = FleetPlanner.Weakest([.. types.Select(type => type.Model)]) };
     }
 
     private static InteractionGraph? GraphOf(ScenarioReading scenario, int slots, ControlSection control)

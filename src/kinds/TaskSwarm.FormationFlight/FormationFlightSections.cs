@@ -57,6 +57,11 @@ internal sealed record DronesSection(
         Default = "full")]
     Dynamics Dynamics,
     [Inline] DroneModel Model,
+    [Field(
+        "share of the battery that must remain after landing at home (default: what the lost-link procedure needs, "
+        + "and at least 10%)",
+        Unit = "%")]
+    double? Reserve,
     [Field("figures of the data sheet, from which drag, rotorArea, efficiency and avionics follow")]
     DataSheetFigures? Maker,
     [Field("mass that each drone carries beside its own", Min = "0kg", Max = "1t", Default = "0kg")] double Payload,

@@ -79,20 +79,23 @@ internal static class PadPlanner
                 Field, "pads for a flock, a show, peers or ideal dynamics",
                 "none, or a mission or search with a ground station and full dynamics");
         }
-        else if (plan.HasPads && !EnergyBudget.IsTooWindy(plan))
+        else if (FirstOutOfRange(plan) is (MissionLeg leg, Vec3 place))
         {
-            foreach ((MissionLeg leg, Vec3 place) in plan.Legs.Where(leg => OutOfRange(plan, leg).Any())
-                .SelectMany(leg => OutOfRange(plan, Unplanned(plan, leg)).Select(place => (leg, place))).Take(1))
-            {
-                const double Stay = PadReachability.ShortestStint;
-                string drones = leg.Group is { } group ? $"the drones of {group.Name}" : "the drones";
-                scenario.Problem(
-                    Field, Invariant($"none in range of [{place.X:0}, {place.Y:0}] in leg {leg.Number + 1}"),
-                    Invariant($"a pad from which {drones} get there, stay {Stay:0.#} s, and return with their reserve"),
-                    "add a nearer pad, or enlarge drones.battery");
-            }
+            const double Stay = PadReachability.ShortestStint;
+            string drones = leg.Group is { } group ? $"the drones of {group.Name}" : "the drones";
+            scenario.Problem(
+                Field, Invariant($"none in range of [{place.X:0}, {place.Y:0}] in leg {leg.Number + 1}"),
+                Invariant($"a pad from which {drones} get there, stay {Stay:0.#} s, and return with their reserve"),
+                "add a nearer pad, or enlarge drones.battery");
         }
     }
+
+    /// <summary>The first place of a mission with pads that is in range of none; null if there is no such place.
+    /// </summary>
+    public static (MissionLeg Leg, Vec3 Place)? FirstOutOfRange(FlightPlan plan) =>
+        !plan.HasPads || EnergyBudget.IsTooWindy(plan) ? null : plan.Legs.Where(leg => OutOfRange(plan, leg).Any())
+            .SelectMany(leg => OutOfRange(plan, Unplanned(plan, leg)), (leg, at) => ((MissionLeg, Vec3)?)(leg, at))
+            .FirstOrDefault();
 
     /// <summary>
     /// Replaces a search's optimised strips by strips along the area's longest side, so that the range check does not

@@ -285,6 +285,12 @@ internal sealed record FlightPlan
 /// <summary>A run of identical drones, numbered from <paramref name="First"/>.</summary>
 internal sealed record DroneType(int First, DroneModel Model, GpsSection Gps, double SensorRange)
 {
+    /// <summary>Whether the scenario gives its reserve. Otherwise that follows from the lost-link procedure.</summary>
+    public bool HasStatedReserve { get; init; }
+
+    /// <summary>Whether the lost-link procedure has made its reserve larger than usual.</summary>
+    public bool HasRaisedReserve => !HasStatedReserve && Model.Reserve > DroneModel.UsualReserve;
+
     /// <summary>Capabilities that visit points may require, such as a camera.</summary>
     public IReadOnlyList<string> Skills { get; init; } = [];
 

@@ -97,6 +97,19 @@ internal sealed class LostLinkCheck(LostLinkPlan procedure)
     public double MostJoulesOf(DroneType type) =>
         Ways.Select(way => JoulesOf(_plan.For(type.First), way)).DefaultIfEmpty().Max();
 
+    /// <summary>The reserve that a type of drone needs, as a share of its battery: its own if that suffices, else in
+    /// whole percent. A drone turns home in time to land with its reserve, so the reserve must cover what the way out
+    /// needs beyond the usual way home.</summary>
+    public double ReserveFor(DroneType type)
+    {
+        FlightPlan own = _plan.For(type.First);
+        double lacking = Ways.Select(way => JoulesOf(own, way) - EnergyBudget.ForHome(own, way.Start, way.Spot))
+            .DefaultIfEmpty().Max();
+        return lacking > 0
+            ? Math.Min(1, Math.Ceiling(100 * (own.Model.Reserve + (lacking / own.Model.Battery))) / 100)
+            : own.Model.Reserve;
+    }
+
     private static string PlaceOf(WayOut way) => Invariant($"[{(int)way.Start.X}, {(int)way.Start.Y}]");
 
     private static IEnumerable<Vec3> PlacesOn(MissionLeg leg)
@@ -137,18 +150,15 @@ internal sealed class LostLinkCheck(LostLinkPlan procedure)
         return string.Join(" to ", ends.Select(end => Invariant($"{Math.Round(end, digits)}")).Distinct()) + " m";
     }
 
-    /// <summary>A warning if the reserve of a drone type is too small; else null. A drone turns home in time to land
-    /// with its reserve, so the reserve must cover what the way out needs beyond the usual way home, unless the mission
-    /// leaves more energy anyway.</summary>
+    /// <summary>A warning if the stated reserve of a drone type is too small, unless the mission leaves enough energy
+    /// anyway; else null.</summary>
     private string? LackOfEnergyOf(DroneType type)
     {
-        FlightPlan own = _plan.For(type.First);
-        double battery = own.Model.Battery;
-        double reserve = battery * own.Model.Reserve;
-        double extra = reserve + Ways.Max(way => JoulesOf(own, way) - EnergyBudget.ForHome(own, way.Start, way.Spot));
-        return extra > reserve && extra > battery - EnergyEstimate.Of(_plan, type).Joules
+        double needed = ReserveFor(type);
+        return type.HasStatedReserve && needed > type.Model.Reserve
+            && needed > 1 - (EnergyEstimate.Of(_plan, type).Joules / type.Model.Battery)
             ? _plan.PrefixOf(type) + "with a low battery, drones without a link may land on the way, or collide; "
-                + Invariant($"they need a drones.reserve of {Math.Ceiling(100 * extra / battery)}%")
+                + Invariant($"they need a drones.reserve of {needed:0%}")
             : null;
     }
 }

@@ -68,6 +68,7 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
             AddEnergy(type);
         }
 
+        AddReserves();
         AddSome("warning", lostLink?.Warnings ?? WarningsWithoutProcedure());
         return _rows.OrderBy(row => row.Topic != "warning").Select(row => $"  {row.Topic,-10}{row.Text}")
             .Prepend("pre-flight report");
@@ -416,6 +417,17 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
         else if (!plan.HasPads && need.ToFinish > usable)
         {
             Add("warning", $"{who}{Shortage(type, need, usable)}");
+        }
+    }
+
+    private void AddReserves()
+    {
+        DroneType[] raised = [.. plan.Types.Where(type => type.HasRaisedReserve)];
+        AddSome("reserve", raised.Select(
+            type => Invariant($"{plan.PrefixOf(type)}{type.Model.Reserve:0%}, for the way home without a link")));
+        if (raised.Length > 0 && PadPlanner.FirstOutOfRange(plan) is (_, Vec3 at))
+        {
+            Add("warning", $"the reserve leaves no pad in range of [{at.X:0}, {at.Y:0}]; {plan.BatteryRemedy}");
         }
     }
 

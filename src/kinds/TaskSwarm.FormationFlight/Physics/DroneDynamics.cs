@@ -21,7 +21,6 @@ internal sealed record DroneModel(
         Min = 1.05, Max = 30, Default = 2)]
     double ThrustToWeight,
     [Field("energy of a full battery", Above = "0J", Default = "50Wh")] double Battery,
-    [Field("share of the battery that must remain after landing at home", Default = "10%")] double Reserve,
     [Field("area swept by all rotors, m^2", Above = 0, Max = 1000, Default = 0.2)] double RotorArea,
     [Field("ratio of ideal to real hover power", Above = "0", Unit = "%", Default = 0.5)] double Efficiency,
     [Field("constant power of computer and radio", Default = "8W")] double Avionics,
@@ -37,6 +36,9 @@ internal sealed record DroneModel(
     /// <summary>The least ground speed that a drone is taken to keep against a wind near its limit, m/s.</summary>
     public const double MinGroundSpeed = 0.5;
 
+    /// <summary>The least <see cref="Reserve"/> of a drone whose scenario gives none.</summary>
+    public const double UsualReserve = 0.1;
+
     /// <summary>The share of its thrust that a drone counts on for braking; the rest is for the wind.</summary>
     private const double BrakingShare = 0.6;
 
@@ -44,6 +46,9 @@ internal sealed record DroneModel(
     private const double LeastLift = 1.02;
 
     private const double UsableShare = 0.9;
+
+    /// <summary>The share of the battery that must remain after landing at home.</summary>
+    public double Reserve { get; init; } = UsualReserve;
 
     /// <summary>Density of the air around the drone, kg/m^3.</summary>
     public double Density { get; private init; } = AirDensity;

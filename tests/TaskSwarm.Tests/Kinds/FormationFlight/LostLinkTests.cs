@@ -102,7 +102,7 @@ public sealed class LostLinkTests
     [Theory]
     [InlineData("no height is free", "mission.at=[30, 0, 4]", "fence.ceiling=8m", "mission.legs[0].waypoints=[]")]
     [InlineData("no way home", "mission.ground=[[90, 0, 0], [90, 50, 0], [45, 25, 25]]", "fence.ceiling=20m")]
-    [InlineData("they need a drones.reserve of", "drones.battery=3.5Wh")]
+    [InlineData("they need a drones.reserve of", "drones.battery=3.5Wh", "drones.reserve=10%")]
     public void The_report_warns_where_no_safe_way_out_exists(string warning, params string[] settings) =>
         SomeFlight.Of(Flight("line", ""), settings).Briefing!().ShouldContain(line => line.Contains(warning));
 

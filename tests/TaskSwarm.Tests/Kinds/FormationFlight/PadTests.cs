@@ -240,7 +240,7 @@ public sealed class PadTests
 
     /// <summary>Two slots fly 300 m east in 200 s, the left one through a zone between two values of x.</summary>
     private static FlownMission AlongZone(int drones, int from, int to) => FlownMission.Of(
-        Watch, $"drones={{ count: {drones}, slots: 2, battery: 6Wh }}", "pads=[{ swap: 10s }]",
+        Watch, $"drones={{ count: {drones}, slots: 2, battery: 6Wh, reserve: 10% }}", "pads=[{ swap: 10s }]",
         $"fence={{ keepOut: [[[{from}, 3], [{to}, 3], [{to}, 60], [{from}, 60]]] }}", "mission.at=[0, 0, 10]",
         "mission.legs[0]={ formation: line, waypoints: [[300, 0, 10]], speed: 1.5m/s }");
 }

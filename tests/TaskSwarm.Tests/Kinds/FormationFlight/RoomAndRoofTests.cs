@@ -38,7 +38,9 @@ public sealed class RoomAndRoofTests
     [InlineData]
     [InlineData("mission.at=[45, 0, 5]")]
     [InlineData("obstacles=[{ name: tower, cylinder: [32, 4, 0], radius: 9m, height: 12m }]")]
-    [InlineData("drones.battery=3Wh", "pads=[{ swap: 1s }]", "mission.at=[50, 0, 20]", "mission.legs[0].hold=80s")]
+    [InlineData(
+        "drones.battery=3Wh", "drones.reserve=10%", "pads=[{ swap: 1s }]", "mission.at=[50, 0, 20]",
+        "mission.legs[0].hold=80s")]
     public void Drones_stand_on_the_roof_from_which_they_start_and_land_there_again(params string[] set)
     {
         var flown = FlownMission.Of(Roof, set);

@@ -81,7 +81,8 @@ public sealed class TakeOffTests
     public void The_report_warns_if_the_battery_is_too_small_for_the_outermost_slot(string battery, bool tooSmall)
     {
         var flown = FlownMission.Of(
-            Far, $"drones={{ count: 5, battery: {battery} }}", "formations={ f: { shape: line, spacing: 60m } }",
+            Far, $"drones={{ count: 5, battery: {battery}, reserve: 10% }}",
+            "formations={ f: { shape: line, spacing: 60m } }",
             "mission={ at: [0, 0, 30], legs: [{ formation: f, speed: 10m/s, stops: [1, 2, 3], "
             + "waypoints: [[150, 0, 30], [150, 150, 30], [0, 150, 30], [0, 0, 30]] }, { land: home }] }");
 
