@@ -124,8 +124,8 @@ internal sealed class EnergyEstimate
     public static EnergyEstimate Of(FlightPlan plan, DroneType type)
     {
         (double, double)[]? times = plan.Groups.Count > 0 ? TimesOfLegs(plan) : null;
-        return Itinerary.WithVisits(plan, type).Select(itinerary => new EnergyEstimate(itinerary, times))
-            .MaxBy(need => need.ToFinish)!;
+        return Itinerary.WithVisits(plan, type).SelectMany(InAnyPlace)
+            .Select(itinerary => new EnergyEstimate(itinerary, times)).MaxBy(need => need.ToFinish)!;
     }
 
     /// <summary>The mean energy for flying from the work to the nearest pad and back.</summary>
@@ -136,6 +136,17 @@ internal sealed class EnergyEstimate
         double ThereAndBack(Vec3 place) => range.ForReturn(place)
             + EnergyBudget.ForWay(_plan, range.Spot(range.Nearest(place)), place, _plan.CruiseSpeed);
         return places.Where((_, i) => i % (1 + (2 * (places.Length / MaxPlaces))) == 0).Average(ThereAndBack) - Reserve;
+    }
+
+    /// <summary>An itinerary as it is, and above that at the height of the highest slot or spare of each formation.
+    /// </summary>
+    private static IEnumerable<Itinerary> InAnyPlace(Itinerary itinerary)
+    {
+        var heights = new FlightPhaseHeights(itinerary.Plan);
+        Vec3 Lift(FormationLeg leg) => VectorMath.Up * heights.HighestIn(leg).Z;
+        return itinerary.Plan.LegsOf(itinerary.Drone).OfType<FormationLeg>().Any(leg => Lift(leg).Z > 0)
+            ? [itinerary, itinerary with { OffsetIn = Lift }]
+            : [itinerary];
     }
 
     /// <summary>
@@ -211,12 +222,15 @@ internal sealed class EnergyEstimate
     /// </summary>
     private void AddFormation(FormationLeg leg, Vec3 from, Vec3 to)
     {
-        // All wait for the drone with the outermost slot, which may also have the longest way home.
+        // All wait for the drone with the outermost slot, which may also have the farthest pad.
         double outermost = leg.Shape.With(leg.Slots).Radius / _plan.CruiseSpeed;
-        double farther = EnergyBudget.ForHover(_plan, outermost);
+        double fromOtherPad = EnergyBudget.ForHover(_plan, BeyondOwnPad(leg) / _plan.CruiseSpeed);
+        double farther = EnergyBudget.ForHover(_plan, outermost) + fromOtherPad;
+        Vec3 lift = to - leg.Course.At(0).Origin;
         Hover(SignalSeconds + (leg.Slots > 1 ? Math.Min(outermost, Lateness(leg)) + (SettlingSeconds / 2) : 0));
-        TaskSpec slot = leg.MakeTask(0, "", SimTime.Zero, to);
-        Require(EnergyBudget.ForTask(_plan, slot, from, _pad, flown: 0) + farther);
+
+        // A bid counts the way to the slot as well as the way home. Either may begin at another drone's place.
+        Require(ForBid(leg, from) + fromOtherPad + (leg.Awaits.Count == 0 ? fromOtherPad : farther));
         Travel(from, to);
         IReadOnlyList<Course.Line> lines = leg.Detoured.Lines;
         Hover(leg.Detoured.Seconds - lines.Sum(line => line.Profile.Seconds));
@@ -229,16 +243,31 @@ internal sealed class EnergyEstimate
                 // The drone must accelerate before it gets nearer to home. The line's own ramps cannot be used for that
                 // time: they are fitted to its duration, and can be almost flat between two rounded corners.
                 double starting = EnergyBudget.ForHover(_plan, line.Profile.Peak / segments[k].Step.Acceleration);
-                Require(EnergyBudget.ForLanding(_plan, line.From, _pad) + farther + starting);
-                PassOneWay(line, farther, Math.Max(1, MaxPlaces / lines.Count));
+                Require(EnergyBudget.ForLanding(_plan, line.From + lift, _pad) + farther + starting);
+                PassOneWay(line with { From = line.From + lift }, farther, Math.Max(1, MaxPlaces / lines.Count));
             }
 
             Fly(line.From, line.Direction, line.Profile);
         }
 
         Hover(leg.Route.Hold.Seconds);
-        Require(EnergyBudget.ForLanding(_plan, leg.Course.End.Origin, _pad) + farther);
+        Require(EnergyBudget.ForLanding(_plan, leg.Course.End.Origin + lift, _pad) + farther);
     }
+
+    /// <summary>The energy that a drone at a place must have to bid for the costliest slot of a leg.</summary>
+    private double ForBid(FormationLeg leg, Vec3 from)
+    {
+        IReadOnlyList<Vec3> offsets = leg.Shape.With(leg.Slots).Offsets;
+        Vec3[] outer = [.. SlotPositionSampler.Outermost(leg), offsets.MaxBy(offset => offset.Z)];
+        return offsets.Index().Where(slot => outer.Contains(slot.Item))
+            .Select(slot => leg.MakeTask(slot.Index, "", SimTime.Zero, leg.Course.At(0).Place(slot.Item)))
+            .Max(task => EnergyBudget.ForTask(_plan, task, from, _pad, flown: 0));
+    }
+
+    /// <summary>How much farther than this drone's pad another's can be from an end of a leg, m.</summary>
+    private double BeyondOwnPad(FormationLeg leg) => new[] { leg.Course.At(0).Origin, leg.Course.End.Origin }.Max(
+        end => _plan.DronesOf(leg).Max(drone => VectorMath.Horizontal(end - _plan.Pads[drone.Index]).Length)
+            - VectorMath.Horizontal(end - _pad).Length);
 
     /// <summary>
     /// The extra energy that a slot needs in the course's turns compared with the origin, since outer slots fly faster.
@@ -328,7 +357,15 @@ internal sealed class EnergyEstimate
     {
         ForeseenRoute[] all = [.. _plan.VisitForecast!.RoutesOf(leg)];
         double ahead = all[0].Terms.Origin.Seconds - _flown;
+        double ends = all.Max(static other => other.Forecast.End) - ahead;
         double before = Joules;
+        bool WaitsInTheAir() => !leg.EndsAtHome(_plan) && _plan.Airspace.Terrain.HeightOf(at) > 0;
+        if (WaitsInTheAir())
+        {
+            // In flight, the bids may leave this drone without a point.
+            Require((Error * EnergyBudget.ForHover(_plan, ends - _flown)) + EnergyBudget.ForLanding(_plan, at, _pad));
+        }
+
         foreach (VisitPoint point in route)
         {
             bool waitsOnGround = _plan.Airspace.Terrain.HeightOf(at) <= 0;
@@ -340,9 +377,10 @@ internal sealed class EnergyEstimate
         }
 
         _chosen += _plan.HasPads ? 0 : Joules - before;
-        if (!leg.EndsAtHome(_plan) && _plan.Airspace.Terrain.HeightOf(at) > 0)
+        if (WaitsInTheAir())
         {
-            Hover(Math.Max(0, all.Max(static other => other.Forecast.End) - ahead - _flown));
+            Hover(Math.Max(0, ends - _flown));
+            Require(EnergyBudget.ForLanding(_plan, at, _pad));
         }
     }
 

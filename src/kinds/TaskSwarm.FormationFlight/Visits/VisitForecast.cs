@@ -57,12 +57,17 @@ internal sealed class VisitForecast
         {
             int[] drones = [.. _plan.DronesOf(leg).Select(static drone => drone.Index)];
             SimTime begins = drones.Max(drone => states[drone].At);
+            foreach (int drone in drones)
+            {
+                states[drone] = Waiting(drone, states[drone], begins);
+            }
+
             ForeseenRoute[] shares = leg is VisitLeg visit
-                ? Share(visit, [.. drones.Select(drone => TermsOf(drone, visit, states[drone] with { At = begins }))])
+                ? Share(visit, [.. drones.Select(drone => TermsOf(drone, visit, states[drone]))])
                 : [];
             foreach ((int k, int drone) in drones.Index())
             {
-                states[drone] = After(leg, drone, states[drone] with { At = begins }, shares.ElementAtOrDefault(k));
+                states[drone] = After(leg, drone, states[drone], shares.ElementAtOrDefault(k));
                 if (shares is [_, ..])
                 {
                     routes[(leg.Number, drone)] = shares[k];
@@ -76,6 +81,13 @@ internal sealed class VisitForecast
     private DroneStart AtHome(int drone, SimTime at, double joules) => new(
         at, _plan.Pads[drone], _plan.Airspace.Terrain.HeightOf(_plan.Pads[drone]) > 0,
         Math.Min(joules, _plan.TypeOf(drone).Model.Battery));
+
+    /// <summary>The state after a wait for the other drones. With pads, a drone waits on the ground.</summary>
+    private DroneStart Waiting(int drone, DroneStart state, SimTime until)
+    {
+        double hovering = state.IsAirborne && !_plan.HasPads ? (until - state.At).Seconds : 0;
+        return state with { At = until, Joules = state.Joules - EnergyBudget.ForHover(_plan.For(drone), hovering) };
+    }
 
     private RouteTerms TermsOf(int drone, VisitLeg leg, DroneStart start)
     {
@@ -101,24 +113,32 @@ internal sealed class VisitForecast
         return [.. drones.Zip(routes, (terms, route) => new ForeseenRoute(terms, route, problem.HasCut))];
     }
 
+    /// <summary>The state after a formation leg. The drone's slot is not known yet, so its battery pays for the way to
+    /// the outermost one and back.</summary>
+    private static DroneStart After(FormationLeg leg, FlightPlan own, DroneStart before)
+    {
+        Vec3 first = leg.Course.At(0).Origin;
+        double hovering = FormingSeconds + leg.Route.Hold.Seconds;
+        double outermost = 2 * leg.Shape.With(leg.Slots).Radius / own.CruiseSpeed;
+        double joules = EnergyBudget.ForWay(own, before.Place, first, own.CruiseSpeed)
+            + EnergyBudget.ForCourse(own, leg.Detoured) + EnergyBudget.ForHover(own, hovering + outermost);
+        double seconds = hovering + (before.Place.DistanceTo(first) / own.CruiseSpeed) + leg.Course.Seconds;
+        return new DroneStart(
+            before.At + SimDuration.FromSeconds(seconds), leg.Course.End.Origin, IsAirborne: true,
+            before.Joules - (EnergyBudget.Margin * joules));
+    }
+
     private DroneStart After(MissionLeg leg, int drone, DroneStart before, ForeseenRoute? route)
     {
         switch (leg)
         {
             case FormationLeg flown:
-                FlightPlan own = _plan.For(drone);
-                Vec3 first = flown.Course.At(0).Origin;
-                double hovering =
-                    FormingSeconds + flown.Route.Hold.Seconds + (before.Place.DistanceTo(first) / own.CruiseSpeed);
-                double joules =
-                    before.Joules - EnergyBudget.ForCourse(own, flown.Detoured) - EnergyBudget.ForHover(own, hovering);
-                return new DroneStart(
-                    before.At + SimDuration.FromSeconds(hovering + flown.Course.Seconds), flown.Course.End.Origin,
-                    IsAirborne: true, joules);
+                return After(flown, _plan.For(drone), before);
             case VisitLeg visit when route is { Points: [.., int last] }:
+                double margin = (EnergyBudget.Margin - 1) * Math.Max(0, before.Joules - route.Forecast.Joules);
                 return new DroneStart(
                     SimTime.FromSeconds(route.Forecast.End), visit.Points[last].At, IsAirborne: true,
-                    route.Forecast.Joules);
+                    route.Forecast.Joules - margin);
             case LandingLeg:
                 return AtHome(drone, before.At, before.Joules);
             default:

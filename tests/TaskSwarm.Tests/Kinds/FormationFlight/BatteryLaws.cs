@@ -33,22 +33,80 @@ public sealed class BatteryLaws
             - { land: home }
         """);
 
+    [Theory]
+    [MemberData(nameof(Seeds))]
+    [InlineData(131)]
+    public void It_lasts_for_tall_shapes_spares_mixed_types_groups_and_points_among_hills_and_obstacles(int seed) =>
+        FlyTightly(RandomFleetMission.Of(seed));
+
+    [Fact]
+    public void It_lasts_for_the_top_row_of_a_wall() => Judge("""
+        drones: { count: 4 }
+        control: { tick: 100ms }
+        formations: { wall: { shape: custom, offsets: [[0, 0, 0], [0, 0, 12], [0, 0, 24], [0, 0, 36]] } }
+        mission: { at: [50, 0, 20], legs: [{ formation: wall, hold: 90s }, { land: home }] }
+        """);
+
     private static void Judge(string mission)
     {
-        FlightPlan plan =
-            SomeFlight.Of(FlownMission.Text(mission)).CreateReaders().OfType<FlightReader>().Single().Plan;
-        var need = EnergyEstimate.Of(plan, plan.Types[0]);
-        Simulation tight = SomeFlight.Of(
-            FlownMission.Text(mission), "duration=1h", Invariant($"drones.battery={(need.ToFinish / 0.9) + 1:0}J"));
+        (FlownMission flown, FlightPlan plan) = FlyTightly(mission);
+
+        double estimate = EnergyEstimate.Of(plan, plan.Types[0]).Joules;
+        Assert.InRange(estimate / flown.Samples.Max(sample => sample.Event.Energy), 0.85, 1.2);
+    }
+
+    private static (FlownMission Flown, FlightPlan Plan) FlyTightly(string mission)
+    {
+        Simulation tight = WithLeastBatteries(mission);
+        FlightPlan plan = PlanOf(tight);
+        string report = string.Join('\n', tight.Briefing!());
 
         var flown = FlownMission.Of(tight);
 
-        // So small a battery can have too little reserve for a lost link, which a calm flight does not need.
-        tight.Briefing!().Where(line => !line.Contains("without a link", StringComparison.Ordinal))
-            .ShouldNotContain(line => line.Contains("battery"), mission);
-        Assert.False(flown.HasFailed || flown.Of<DroneRetired>().Any(), mission);
-        Assert.InRange(need.Joules / flown.Samples.Max(sample => sample.Event.Energy), 0.85, 1.2);
+        string batteries = string.Join(", ", plan.Types.Select(type => Invariant($"{type.Model.Battery}J")));
+        string context = $"{mission}\n{batteries}\n{report}\n{string.Join('\n', flown.Troubles)}";
+        report.ShouldNotContain("batter", customMessage: context);
+        flown.Of<DroneRetired>().ShouldBeEmpty(context);
+        flown.HasFailed.ShouldBeFalse(context);
+        flown.Result.EndReason.ShouldBe("the mission is flown", context);
+        return (flown, plan);
     }
+
+    /// <summary>The reserve and the routes of visits depend on the batteries, so these grow until the report passes
+    /// them.</summary>
+    private static Simulation WithLeastBatteries(string mission)
+    {
+        const int MaxRounds = 100;
+        Simulation flight = SomeFlight.Of(FlownMission.Text(mission));
+        FlightPlan plan = PlanOf(flight);
+        double[] batteries = [.. plan.Types.Select(type => Math.Ceiling(EnergyEstimate.Of(plan, type).ToFinish / 0.9))];
+        string FieldOf(int type) => batteries.Length > 1 ? Invariant($"drones[{type}].battery") : "drones.battery";
+        for (int round = 0; round < MaxRounds; round++)
+        {
+            flight = SomeFlight.Of(
+                FlownMission.Text(mission),
+                ["duration=1h", .. batteries.Select((joules, type) => Invariant($"{FieldOf(type)}={joules}J"))]);
+            plan = PlanOf(flight);
+            double[] lacks = [.. plan.Types.Select(type =>
+                EnergyEstimate.Of(plan, type).ToFinish - (type.Model.Battery * (1 - type.Model.Reserve)))];
+            if (lacks.Any(lack => lack > 0))
+            {
+                batteries = [.. batteries.Zip(lacks, (joules, lack) => lack > 0 ? joules + (int)lack + 10 : joules)];
+            }
+            else if (flight.Briefing!().Any(line => line.Contains("batter", StringComparison.Ordinal)))
+            {
+                batteries = [.. batteries.Select(joules => Math.Ceiling(1.02 * joules))];
+            }
+            else
+            {
+                break;
+            }
+        }
+
+        return flight;
+    }
+
+    private static FlightPlan PlanOf(Simulation flight) => flight.CreateReaders().OfType<FlightReader>().Single().Plan;
 
     private static string MissionOf(int seed)
     {
