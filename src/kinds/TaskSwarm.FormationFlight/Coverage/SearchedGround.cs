@@ -26,5 +26,5 @@ internal sealed class SearchedGround(FlightPlan plan) : GroundCoverageTracker(pl
         : null;
 
     protected override double SwathOf(int drone, DroneSampled sample) =>
-        _search!.Detection[drone] > 0 ? _search.SwathAt(sample.Position.Z) : 0;
+        _search!.Detection[drone] > 0 ? _search.SwathAt(Plan.Airspace.Terrain.HeightOf(sample.Position)) : 0;
 }

@@ -2,6 +2,7 @@ using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Coverage;
@@ -9,13 +10,17 @@ namespace TaskSwarm.FormationFlight.Coverage;
 /// <summary>The ground that drones in slots have seen on formation legs that have a swath.</summary>
 internal sealed class SurveyedGround(FlightPlan plan) : GroundCoverageTracker(plan)
 {
+    /// <summary>Caches <see cref="FormationLeg.SwathHeightOver"/> for each leg.</summary>
+    [Transient]
+    private readonly double?[] _plannedHeights = new double?[plan.Legs.Count];
+
     public override string Metric => DroneMetrics.FormationCoverage;
 
     public override string Name => "field";
 
     public override bool IsAsked => Legs.Any() && Area.Any();
 
-    public override double Height => Legs.First().SwathHeight;
+    public override double Height => Legs.First().Top;
 
     public override IEnumerable<IReadOnlyList<Vec3>> Area =>
         Plan.Field is { } given ? [given] : Legs.SelectMany(BandsOf);
@@ -46,8 +51,9 @@ internal sealed class SurveyedGround(FlightPlan plan) : GroundCoverageTracker(pl
             return 0;
         }
 
-        double ground = Plan.Airspace.Terrain.LevelAt(sample.Position);
-        return SensorFootprint.SwathAt(swath, leg.SwathHeight - ground, sample.Position.Z - ground);
+        Terrain terrain = Plan.Airspace.Terrain;
+        double planned = _plannedHeights[leg.Number] ??= leg.SwathHeightOver(terrain);
+        return SensorFootprint.SwathAt(swath, planned, terrain.HeightOf(sample.Position));
     }
 
     /// <summary>The lines of the course, without the vertical ones.</summary>

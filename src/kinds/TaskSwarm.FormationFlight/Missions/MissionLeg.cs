@@ -1,5 +1,6 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -72,8 +73,17 @@ internal sealed record FormationLeg(
     /// <summary>Where the slots come to rest, m.</summary>
     public IEnumerable<Vec3> EndPlaces => Shape.With(Slots).Offsets.Select(Course.End.Place);
 
-    /// <summary>The height for which its swath is given, m: that of its highest waypoint.</summary>
-    public double SwathHeight { get; } = Route.Waypoints.DefaultIfEmpty(Course.End.Origin).Max(place => place.Z);
+    /// <summary>The height of its highest waypoint, m.</summary>
+    public double Top { get; } = Route.Waypoints.DefaultIfEmpty(Course.End.Origin).Max(place => place.Z);
+
+    /// <summary>The height above the ground for which its swath is given, m: the greatest at a waypoint or at its
+    /// start. A start above <see cref="Top"/> counts as no higher, since the leg descends from there to its work.
+    /// </summary>
+    public double SwathHeightOver(Terrain terrain)
+    {
+        Vec3 start = Course.At(0).Origin;
+        return Route.Waypoints.Append(start with { Z = Math.Min(start.Z, Top) }).Max(terrain.HeightOf);
+    }
 
     /// <summary>Where the slots come to rest if only <paramref name="slots"/> are left, m.</summary>
     public Vec3[] EndPlacesOf(int slots) => [.. EndPlaces.Take(slots)];

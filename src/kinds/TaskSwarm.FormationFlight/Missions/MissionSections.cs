@@ -196,9 +196,10 @@ internal enum LandingPlace
 [Section("the search")]
 internal sealed record SearchSection(
     [Place("corners of the area", Dimensions = 2, MinItems = 3, MaxItems = 10_000)] IReadOnlyList<Vec3> Area,
-    [Field("width of the ground that a drone sees", Above = "0m", Max = "10km")] double Swath,
+    [Field("width of the ground that a drone sees, if that is as far below it as height", Above = "0m", Max = "10km")]
+    double Swath,
     [Field("share of the swath that neighbouring strips have in common", Max = "90%", Default = "10%")] double Overlap,
-    [Field("flight height", Above = "0m", Max = "10km", Default = "30m")] double Height,
+    [Field("flight height above the launch point", Above = "0m", Max = "10km", Default = "30m")] double Height,
     [Field("speed along a strip", Above = "0m/s", Max = "100m/s", Default = "6m/s")] double Speed,
     [Field(
         "sensors for the search; drones without one do not bid for strips", MinItems = 1, MaxItems = 100,

@@ -240,12 +240,33 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
             int routes = leg.Survey.Routes().Count();
             string shared = routes > 1 ? Invariant($" in {routes} routes") : "";
             Add("strips", $"{leg.Strips.Count}{shared}, at most {leg.Spacing:0.#} m apart{why}");
+            AddGaps(leg);
         }
     }
 
-    private static string DescribeSwath(FormationLeg leg)
+    /// <summary>Warns if the ground comes so near to the strips that their swaths no longer meet.</summary>
+    private void AddGaps(SearchLeg leg)
     {
-        string own = Invariant($"{leg.Route.Swath:0.#} m from a height of {leg.SwathHeight:0.#} m");
+        Terrain terrain = plan.Airspace.Terrain;
+        if (!terrain.IsStated)
+        {
+            return;
+        }
+
+        Vec3 lowest = leg.Strips.SelectMany(strip => terrain.Along(strip.From, strip.To)).MinBy(terrain.HeightOf);
+        double height = terrain.HeightOf(lowest);
+        if (height > 0 && leg.SwathAt(height) < leg.Spacing)
+        {
+            string where = Invariant($"at [{lowest.X:0}, {lowest.Y:0}] the strips are {height:0} m above the ground");
+            const string Remedy = "expect gaps, or raise search.overlap";
+            Add("warning", $"{where}, where a drone sees only {leg.SwathAt(height):0.#} m; {Remedy}");
+        }
+    }
+
+    private string DescribeSwath(FormationLeg leg)
+    {
+        double height = leg.SwathHeightOver(plan.Airspace.Terrain);
+        string own = Invariant($"{leg.Route.Swath:0.#} m from a height of {height:0.#} m");
         if (SurveyedGround.SidesOf(leg).ToArray() is not [var (left, right), ..] sides)
         {
             return own;

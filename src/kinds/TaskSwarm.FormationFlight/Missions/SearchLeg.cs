@@ -27,7 +27,7 @@ internal sealed record SearchLeg(SearchSection Search, Survey Survey, double Spa
     /// <summary>The targets, as seen from above.</summary>
     public PointTree Targets { get; } = new(Search.Targets.Select(VectorMath.Horizontal));
 
-    /// <summary>The width of the ground that a drone sees from a height, m.</summary>
+    /// <summary>The width of the ground that a drone sees from a height above it, m.</summary>
     public double SwathAt(double height) => SensorFootprint.SwathAt(Search.Swath, Search.Height, height);
 
     /// <summary>The height at which drones pass below each other's routes, m; null if there is no need or no room.

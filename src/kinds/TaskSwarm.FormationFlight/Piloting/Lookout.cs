@@ -39,7 +39,7 @@ internal sealed class Lookout(FlightPlan plan, int number)
         Vec3 position = body.State.Position;
         Vec3 below = VectorMath.Horizontal(position);
         _passing.RemoveAll(target => search.Search.Targets[target].DistanceTo(below) > search.Search.Swath);
-        search.Targets.Within(below, search.SwathAt(position.Z) / 2, _inSight);
+        search.Targets.Within(below, search.SwathAt(plan.Airspace.Terrain.HeightOf(position)) / 2, _inSight);
         foreach (int target in _inSight)
         {
             if (_passing.Contains(target) || Found.Contains(target))

@@ -68,6 +68,8 @@ internal sealed class StripLog
         Vec3 along = (_to - _from).Normalized();
         double flown = Math.Clamp(along.Dot(position - _from), 0, _from.DistanceTo(_to));
         double aside = Math.Abs(VectorMath.RightOf(along).Dot(position - _from));
+
+        // Only flying below the strip counts: a gap that high ground causes would stay in a second pass.
         double narrower = (leg.Search.Swath - leg.SwathAt(position.Z)) / 2;
         _flown = Math.Max(_flown, flown);
         if (aside + narrower > SlackOf(leg, tolerance))

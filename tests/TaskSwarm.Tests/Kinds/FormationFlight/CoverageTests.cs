@@ -46,6 +46,38 @@ public sealed class CoverageTests
         flown.Metric("formation.coverage").ShouldBe((100 + (200 * 0.75)) / 300, 0.005);
     }
 
+    /// <summary>The ground rises from 0 to 10 m below a level line at 20 m, so the swath narrows from 10 m to 5 m.
+    /// </summary>
+    [Fact]
+    public void The_swath_of_a_formation_narrows_over_rising_ground() =>
+        FlownMission.Of(Line, "drones.count=1", "mission.ground=[[20, 0, 0], [100, 0, 10]]")
+            .Metric("formation.coverage").ShouldBe((20 + (80 * 0.75)) / 100, 0.01);
+
+    [Fact]
+    public void A_formation_that_follows_the_ground_keeps_its_swath() => FlownMission.Of(
+            Line, "drones.count=1", "mission.ground=[[20, 0, 0], [100, 0, 30]]",
+            "mission.legs[0].waypoints=[[20, 0, 20], [100, 0, 50]]")
+        .Metric("formation.coverage").ShouldBe(1, 0.01);
+
+    /// <summary>From 10 m instead of 30 m, a drone sees 5 m of its 15 m. The one strip runs along the middle of the
+    /// area, which is 12 m wide, and 5 m from the target.</summary>
+    [Fact]
+    public void A_search_over_a_plateau_sees_a_narrower_strip_and_the_report_warns()
+    {
+        var flown = FlownMission.Of("""
+            drones: { count: 1, gps: off, start: { at: [-80, 6, 0] } }
+            control: { tick: 100ms }
+            mission: { ground: [[-30, 6, 20], [130, 6, 20]], legs: [{ land: here }] }
+            search: { area: [[0, 0], [100, 0], [100, 12], [0, 12]], swath: 15m, height: 30m, targets: [[50, 11]],
+                      sensors: [{ name: camera, detection: 100% }] }
+            """);
+
+        flown.Metric("search.coverage").ShouldBe(5.0 / 12, 0.02);
+        flown.Metric("search.targets.found").ShouldBe(0);
+        flown.Result.Simulation.Briefing!()
+            .ShouldContain(line => line.Contains("10 m above the ground, where a drone sees only 5 m"));
+    }
+
     [Fact]
     [Trait("Category", "Long")]
     public void Strips_overlap_as_the_noise_requires()
