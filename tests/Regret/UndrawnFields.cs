@@ -47,6 +47,7 @@ internal sealed record UndrawnFields(string Kind, string Reason, params string[]
         new("logistics", "regret sets it for the rules", "reauction.enabled"),
         new("formation-flight", File, "drones.paths"),
         new("formation-flight", Text, "mission.legs.items"),
+        new("formation-flight", "only for exported plans", "mission.legs.commands", "mission.rally"),
         new("model-collaboration", File, "data.file", "data.label", "members.onnx"),
         new("model-collaboration", "regret sets it to choose the rule own", "collaboration(serving).first"),
         new("serving", Training, "learning"),

@@ -114,6 +114,7 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
         scenario.ObjectiveText = plan.Legs.OfType<VisitLeg>().FirstOrDefault()?.ObjectiveText;
         bool hasOwnClimb = scenario.States("drones", "maxClimb");
         bool hasStation = !scenario.HasPeers;
+        MissionSection? mission = scenario.Sections.Mission;
         Simulation? simulation = hasStation ? AssembleAround(scenario, plan) : AssemblePeers(scenario, plan);
         if (hasStation && simulation?.Faults.OfType<Fault.Lie>().Any() == true)
         {
@@ -132,10 +133,14 @@ public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
             CreateReferee = () => new FlightStormReferee(plan, simulation),
             Forks = new FlightForkPolicy(scenario.Sections),
             Safeguard = FlightStressLevels.Of(scenario, plan),
-            Scene = () => hasStation
-                ? FlightAnimationScenery.Of(plan)
-                : FlightAnimationScenery.Of(plan) with { Agents = [] },
+            Scene = () => SceneOf(plan, mission, hasStation),
         };
+    }
+
+    private static Scene SceneOf(FlightPlan plan, MissionSection? mission, bool hasStation)
+    {
+        Scene scene = FlightAnimationScenery.Of(plan);
+        return scene with { Agents = hasStation ? scene.Agents : [], Autopilot = CommandTimer.ItemsOf(plan, mission) };
     }
 
     private static void NoteUndoneLies(ScenarioReading scenario, FlightPlan plan)

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Tasks;
@@ -23,6 +24,10 @@ public sealed record Scene
 
     /// <summary>The greatest height at which agents may fly, m; null if there is none.</summary>
     public double? Ceiling { get; init; }
+
+    /// <summary>What flight plans hold beside the paths; null for nothing.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public AutopilotItems? Autopilot { get; init; }
 
     /// <summary>The positions of agents that have no physical body to provide one.</summary>
     public IReadOnlyList<AgentPlace> Agents { get; init; } = [];

@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Reports.Export.Trajectories;
@@ -22,6 +23,9 @@ internal sealed class FlightPath(string name)
     public string Name => name;
 
     public FlightMilestones Milestones { get; } = new();
+
+    /// <summary>The commands for its autopilot, in their order.</summary>
+    public List<AutopilotCommand> Commands { get; } = [];
 
     public bool IsEmpty => _times.Count == 0;
 

@@ -66,6 +66,9 @@ internal sealed record TrajectoryFormat(
         string?[] notes =
         [
             !HasLights && set.Agents.Any(agent => agent.HasLights) ? $"Lights are omitted: {Name} has none." : null,
+            !HasPlans && (set.RallyPoints.Count > 0 || set.Agents.Any(agent => agent.Commands.Count > 0))
+                ? "Camera commands and rally points are omitted: only qgc has them."
+                : null,
             .. HasPlans ? PlanFiles.Notes(set, onlyFile) : [],
             steps > MaxSteps
                 ? Invariant($"Each file has {steps} pieces, and a Crazyflie holds {MaxSteps}: lower --rate.")

@@ -1,11 +1,12 @@
 using System.Text.Json;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Reports.Export.Trajectories;
 
 /// <summary>A part of an agent's trajectory as a <c>.plan</c> of QGroundControl, for a multicopter: takeoff, waypoints
-/// with their speeds and waits, a landing if it landed, and the fence. No item lies above the ceiling. Heights in
-/// the file count from its home, where it takes off.</summary>
+/// with their speeds and waits, the mission's commands, a landing if it landed, the fence and the rally points. No
+/// waypoint lies above the ceiling. Heights in the file count from its home, where it takes off.</summary>
 internal sealed class TrajectoryPlan
 {
     // Numbers of MAVLink's MAV_CMD.
@@ -46,6 +47,9 @@ internal sealed class TrajectoryPlan
     private const double LeastHeight = 0.02;
 
     private readonly List<object> _items = [];
+
+    /// <summary>The commands that are yet to be added, with their times since the start of the export.</summary>
+    private readonly Queue<AutopilotCommand> _commands;
     private readonly TrajectorySet _set;
     private readonly FlightPath _agent;
     private readonly Vec3 _home;
@@ -66,11 +70,15 @@ internal sealed class TrajectoryPlan
         _home = points[0].Body.Position with { Z = set.Roofs.LevelAt(points[0].Body.Position) };
         _fastest = points.Max(point => point.Body.Velocity.Length);
         _seconds = points[0].Seconds;
+        _commands = new Queue<AutopilotCommand>(CommandsDuring(points));
         int[] rests = [.. Enumerable.Range(0, points.Count).Where(i => IsLanded(set, points[i]))];
         foreach ((int from, int to) in rests.Prepend(0).Zip(rests.Append(points.Count - 1)))
         {
             Fly(points[from..(to + 1)]);
         }
+
+        // A plan without a flight stays empty.
+        AddCommands(_ => _items.Count > 0);
     }
 
     public int Items => _items.Count;
@@ -153,7 +161,7 @@ internal sealed class TrajectoryPlan
                     items = _items,
                 },
                 geoFence,
-                rallyPoints = new { version = 2, points = Array.Empty<int>() },
+                rallyPoints = new { version = 2, points = _set.RallyPoints.Select(CoordinatesOf) },
             },
             PlainJson.Indented);
     }
@@ -161,6 +169,16 @@ internal sealed class TrajectoryPlan
     /// <summary>A flight into a valley passes the height of its pad too, but not at rest.</summary>
     private static bool IsLanded(TrajectorySet set, TrajectoryPoint point) =>
         Math.Abs(set.Roofs.HeightOf(point.Body.Position)) < 0.1 && point.Body.Velocity.Length < Slowest;
+
+    /// <summary>The commands of a part of the flight. A landing may be reported after the last point of the run.
+    /// </summary>
+    private IEnumerable<AutopilotCommand> CommandsDuring(List<TrajectoryPoint> points)
+    {
+        double start = _set.Request.From.Seconds;
+        double end = points[^1].Millis < _set.Millis ? points[^1].Seconds : _set.Request.To.Seconds - start;
+        return _agent.Commands.Select(command => command with { Seconds = command.Seconds - start })
+            .Where(command => command.Seconds >= points[0].Seconds && command.Seconds < end);
+    }
 
     /// <summary>Adds the flight between two times on the ground.</summary>
     private void Fly(List<TrajectoryPoint> points)
@@ -181,6 +199,7 @@ internal sealed class TrajectoryPlan
             && (away.Z >= Math.Min(SafeHeight, top - Tolerance) || away.Length > 2 * SafeHeight);
         int first = start.Z - level >= Tolerance ? 0 : Math.Max(0, points.FindIndex(point => IsClear(point, start)));
         int last = Math.Max(first, points.FindLastIndex(point => !lands || IsClear(point, end)));
+        AddCommands(command => command.Seconds <= points[first].Seconds && PlaceOf(command).Z - level < Tolerance);
         if (points[0].Seconds - _seconds >= ShortestWait)
         {
             Add(Delay, NoPlace, [Math.Round(points[0].Seconds - _seconds, 1), -1, -1, -1, 0, 0, 0]);
@@ -210,16 +229,10 @@ internal sealed class TrajectoryPlan
         var waypoints = new PlanWaypoints(points[first..(last + 1)]);
         foreach (PlanWaypoint waypoint in IsTimed ? waypoints.All() : waypoints.Needed())
         {
-            if (waypoint.Cruise is double cruise)
-            {
-                CruiseTo(waypoint, cruise);
-            }
-            else
-            {
-                FlyOnTime(Waypoint, waypoint);
-            }
+            FlyWithCommands(waypoint);
         }
 
+        AddCommands(command => command.Seconds <= points[^1].Seconds && PlaceOf(command).DistanceTo(end) >= Tolerance);
         EndsInTheAir = !lands;
         EndsAtFault = IsAnyDuring(_agent.Milestones.Faults, points)
             && end.DistanceTo(_agent.At(0).Position) > PadRadius;
@@ -235,6 +248,65 @@ internal sealed class TrajectoryPlan
     private bool IsAnyDuring(IEnumerable<double> times, List<TrajectoryPoint> flight) => times
         .Select(seconds => seconds - _set.Request.From.Seconds)
         .Any(seconds => seconds >= flight[0].Seconds && seconds <= flight[^1].Seconds + ReportSeconds);
+
+    /// <summary>Flies to a waypoint. An autopilot carries out a command once it is done with the waypoint before, so
+    /// the line and the wait are divided wherever one is due.</summary>
+    private void FlyWithCommands(PlanWaypoint waypoint)
+    {
+        while (_commands.TryPeek(out AutopilotCommand? next) && next.Seconds <= waypoint.Departure)
+        {
+            double due = next.Seconds;
+            Vec3 line = waypoint.At - _at;
+            Vec3 place = _at + (line.Normalized() * Math.Max(0, (PlaceOf(next) - _at).Dot(line.Normalized())));
+            bool hasArrived = due >= waypoint.Arrival || place.DistanceTo(_at) > line.Length - Tolerance;
+            FlyTo(new PlanWaypoint(
+                hasArrived ? waypoint.At : place, Math.Min(due, waypoint.Arrival), due, waypoint.Cruise));
+            AddCommands(command => command.Seconds <= due);
+            waypoint = waypoint with { Arrival = Math.Max(due, waypoint.Arrival) };
+        }
+
+        FlyTo(waypoint);
+    }
+
+    private void FlyTo(PlanWaypoint waypoint)
+    {
+        if (waypoint.Cruise is double cruise)
+        {
+            CruiseTo(waypoint, cruise);
+        }
+        else
+        {
+            FlyOnTime(Waypoint, waypoint);
+        }
+    }
+
+    /// <summary>Where the drone was when a command was due, m.</summary>
+    private Vec3 PlaceOf(AutopilotCommand command) => _agent.At(_set.Request.From.Seconds + command.Seconds).Position;
+
+    /// <summary>Adds the next commands, as long as they are due.</summary>
+    private void AddCommands(Predicate<AutopilotCommand> isDue)
+    {
+        const int BeforePlace = 4;
+        while (_commands.TryPeek(out AutopilotCommand? next) && isDue(next))
+        {
+            _commands.Dequeue();
+            if (next.At is Vec3 place)
+            {
+                Add(next.Command, AboveHome, [.. next.Parameters.Take(BeforePlace), .. CoordinatesOf(place)]);
+            }
+            else
+            {
+                Add(next.Command, NoPlace, [.. next.Parameters]);
+            }
+        }
+    }
+
+    /// <summary>Latitude, longitude and the height above home, m.</summary>
+    private double[] CoordinatesOf(Vec3 place)
+    {
+        GeoPoint point = TrajectoryMap.OnEarth(_set.Map!, place);
+        return [point.Latitude, point.Longitude, Math.Round(place.Z - _home.Z, 2)];
+    }
 
     private void CruiseTo(PlanWaypoint to, double cruise)
     {

@@ -37,6 +37,9 @@ internal sealed record TrajectorySet(IReadOnlyList<FlightPath> Agents, Trajector
     /// <summary>The greatest height at which they may fly, m; null if there is none.</summary>
     public double? Ceiling { get; private init; }
 
+    /// <summary>The places at which an autopilot may land instead of at home, m.</summary>
+    public IReadOnlyList<Vec3> RallyPoints { get; private init; } = [];
+
     public LaunchRoofs Roofs { get; private init; } = new([], []);
 
     /// <summary>Reads the trajectories of a run.</summary>
@@ -76,10 +79,16 @@ internal sealed record TrajectorySet(IReadOnlyList<FlightPath> Agents, Trajector
         }
 
         Scene scene = run.Facts.Simulation.Scene();
+        foreach (AutopilotCommand command in scene.Autopilot?.CommandsIn(run.Events()) ?? [])
+        {
+            agents.GetValueOrDefault(command.Agent.Index)?.Commands.Add(command);
+        }
+
         var set = new TrajectorySet(moving, request with { Map = request.Map ?? run.Facts.Simulation.Map })
         {
             Fence = [.. scene.Areas.Where(a => a.Form == AreaForm.Polygon && (a.IsObstacle || a.Name == "fence"))],
             Ceiling = scene.Ceiling,
+            RallyPoints = scene.Autopilot?.RallyPoints ?? [],
             Roofs = new LaunchRoofs(scene.Areas, moving),
         };
         return set.Millis > 0 ? set : throw new RunArchiveException(Invariant(

@@ -114,6 +114,11 @@ internal static class FlightFileFields
             file.Note("left out its terrain; import writes that as mission.ground");
         }
 
+        if (map.HasAutopilotItems)
+        {
+            file.Note("left out its camera commands and rally points; import keeps them for exported plans");
+        }
+
         if (map.Stops.Any(s => s.Speed is not null) || map.Routes.Any(r => r.Hold > 0 || r.End != RouteEnd.FlyOn))
         {
             file.Note("took only its places; import makes legs of its speeds, waits and landings too");

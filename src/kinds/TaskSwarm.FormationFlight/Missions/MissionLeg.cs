@@ -38,6 +38,9 @@ internal abstract record MissionLeg(string Name, int Tasks)
     /// each other's places, so such legs are flown one after the other.</summary>
     public IReadOnlyList<int> Rivals { get; init; } = [];
 
+    /// <summary>Its commands for exported plans, in the order of their waypoints.</summary>
+    public IReadOnlyList<CommandSection> Commands { get; init; } = [];
+
     public bool IsFlownBy(AgentId drone) => Group?.Has(drone) != false;
 
     public bool EndsAtHome(FlightPlan plan) => plan.LegAt(Next) is LandingLeg { Place: LandingPlace.Home };

@@ -84,6 +84,7 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
                 continue;
             }
 
+            flown = flown with { Commands = [.. leg.Commands.OrderBy(command => command.Waypoint)] };
             legs.Add(group is null ? flown : flown with { Group = group, Name = $"{group.Name}-{flown.Name}" });
         }
 

@@ -27,7 +27,9 @@ internal sealed record MissionSection(
     [Place(
         "points of the ground in the order of the course, with heights above the launch point (default: flat)",
         MaxItems = 100_000, Default = "[]", FixedAtStart = "drones may have landed on it")]
-    IReadOnlyList<Vec3> Ground) : ICheckedSection
+    IReadOnlyList<Vec3> Ground,
+    [Place("rally points for exported plans; simulated drones do not use them", MaxItems = 1000, Default = "[]")]
+    IReadOnlyList<Vec3> Rally) : ICheckedSection
 {
     public void Check(SectionProblems problems)
     {
@@ -71,6 +73,8 @@ internal sealed record LegSection(
         "waypoints at which the formation stops instead of flying through, counted from 1", Min = 1,
         MaxItems = LegSection.MaxWaypoints, Default = "[]")]
     IReadOnlyList<int> Stops,
+    [Field("commands for cameras, gimbals and servos, which exported plans keep", MaxItems = 100_000, Default = "[]")]
+    IReadOnlyList<CommandSection> Commands,
     [Field(
         "fixed heading for the whole leg (default: the direction of flight)", Min = -1e6,
         Max = 1e6, Dimensions = 2)]
@@ -103,6 +107,7 @@ internal sealed record LegSection(
     [
         nameof(Formation), nameof(Land), nameof(At), nameof(Waypoints), nameof(Speed), nameof(Speeds),
         nameof(Heading), nameof(FormWithin), nameof(ArriveWithin), nameof(OnTheWay), nameof(Light), nameof(Swath),
+        nameof(Commands),
     ];
 
     private static readonly (string Name, int Rgb)[] Colours =
@@ -140,6 +145,11 @@ internal sealed record LegSection(
             problems.Add(nameof(Stops), $"waypoint {Stops.Max()}", $"at most {Waypoints.Count}, the leg's last one");
         }
 
+        if (Commands.FirstOrDefault(command => command.Waypoint > Waypoints.Count) is { Waypoint: int beyond })
+        {
+            problems.Add(nameof(Commands), $"waypoint {beyond}", $"at most {Waypoints.Count}, the leg's last one");
+        }
+
         if (Formation is null && Land is null && Visit is null)
         {
             problems.Add(
@@ -165,6 +175,27 @@ internal sealed record LegSection(
 
         MissionSection.RequireDirection(problems, nameof(Heading), Heading);
     }
+}
+
+/// <summary>An entry of a leg's <c>commands</c>.</summary>
+[Section("a command")]
+internal sealed record CommandSection(
+    [Field(
+        "the waypoint at which it is due, counted from 1; 0 for the beginning of the leg, or after a landing", Min = 0,
+        Default = 0)]
+    int Waypoint,
+    [Duration("time from the arrival at the waypoint", Default = "0s")] SimDuration After,
+    [Field("its number in MAVLink's MAV_CMD", Min = 100, Max = 65_535)] int Command,
+    [Field(
+        "its parameters; the rest of the seven are 0", Min = -1e20, Max = 1e20, MaxItems = CommandSection.Size,
+        Default = "[]")]
+    IReadOnlyList<double> Params,
+    [Field("the parameters that are NaN instead, counted from 1", Min = 1, Max = CommandSection.Size, Default = "[]")]
+    IReadOnlyList<int> Unset,
+    [Place("the place that it points at, instead of its last three parameters")] Vec3? At)
+{
+    /// <summary>The number of parameters of every MAVLink command.</summary>
+    public const int Size = 7;
 }
 
 /// <summary>An entry of a leg's <c>visit</c>.</summary>

@@ -28,6 +28,13 @@ internal sealed record FlightMap
     /// <summary>The points of the ground that a mission states, in its order.</summary>
     public IReadOnlyList<Vec3> Ground { get; init; } = [];
 
+    /// <summary>The rally points of a mission.</summary>
+    public IReadOnlyList<Vec3> Rally { get; init; } = [];
+
+    /// <summary>Whether it has commands or rally points, which only an imported mission keeps.</summary>
+    public bool HasAutopilotItems =>
+        Rally.Count > 0 || Routes.Any(route => route.Commands.Count + route.AfterLanding.Count > 0);
+
     /// <summary>A ceiling that belongs to no polygon, as in an exported plan; null if there is none.</summary>
     public double? Ceiling { get; init; }
 
@@ -119,7 +126,20 @@ internal sealed record MapRoute(string Name, IReadOnlyList<MapWaypoint> Stops)
 
     /// <summary>What follows the last waypoint.</summary>
     public RouteEnd End { get; init; }
+
+    /// <summary>The commands up to its landing, in order.</summary>
+    public IReadOnlyList<MapCommand> Commands { get; init; } = [];
+
+    /// <summary>The commands on the ground after its landing.</summary>
+    public IReadOnlyList<MapCommand> AfterLanding { get; init; } = [];
 }
+
+/// <summary>A command that moves no drone.</summary>
+/// <param name="Item">The command as the file has it.</param>
+/// <param name="At">The place that it points at; null if it has none.</param>
+/// <param name="Waypoint">The waypoint of its route that it follows, counted from 1; 0 on the ground.</param>
+/// <param name="After">The time since the arrival there, s.</param>
+internal sealed record MapCommand(MissionItem Item, Vec3? At, int Waypoint = 0, double After = 0);
 
 internal enum RouteEnd
 {

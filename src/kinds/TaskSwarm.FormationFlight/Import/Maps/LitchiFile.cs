@@ -8,7 +8,7 @@ namespace TaskSwarm.FormationFlight.Import.Maps;
 /// <summary>Reads the CSV files of Litchi's Mission Hub. A row's speed holds until the next waypoint.</summary>
 internal static class LitchiFile
 {
-    private const int StayFor = 0;
+    private const int StayFor = 0, TakePhoto = 1, StartRecording = 2, StopRecording = 3, TiltCamera = 5;
 
     private static readonly string[] Actions = [.. Enumerable.Range(1, 15).Select(i => Invariant($"{i}"))];
 
@@ -42,9 +42,24 @@ internal static class LitchiFile
             items.Add(waypoint.AtSpeed(i == 0 ? (double?)row["speed"] : speed));
             items.Add(waypoint with { MustStop = acts });
             speed = (double?)row["speed"];
-            if (acts)
+            foreach (string n in Actions.Where(n => Code("actiontype" + n) > StayFor))
             {
-                file.Note("left out actions other than waits");
+                MissionItem? action = Code("actiontype" + n) switch
+                {
+                    TakePhoto => waypoint.TakePhoto(),
+                    StartRecording => waypoint.StartVideo(),
+                    StopRecording => waypoint.StopVideo(),
+                    TiltCamera => waypoint.Tilt(Code("actionparam" + n) ?? 0),
+                    _ => null,
+                };
+                if (action is null)
+                {
+                    file.Note("left out actions other than waits and those of the camera");
+                }
+                else
+                {
+                    items.Add(action);
+                }
             }
         }
 

@@ -130,6 +130,11 @@ internal static partial class MapScenarioWriter
             text.Field("  ground", PlaceJsonWriter.Of(map.Ground, 0));
         }
 
+        if (map.Rally.Count > 0)
+        {
+            text.Field("  rally", PlaceJsonWriter.Of(map.Rally, 0));
+        }
+
         text.Line($"  legs:");
         foreach (MapRoute route in routes)
         {
@@ -157,9 +162,11 @@ internal static partial class MapScenarioWriter
                 text.Field("      stops", new JsonArray([.. stops]));
             }
 
+            WriteCommands(text, route.Commands);
             if (route.End != RouteEnd.FlyOn)
             {
                 text.Line($"    - land: {(route.End == RouteEnd.LandHome ? "home" : "here")}");
+                WriteCommands(text, route.AfterLanding);
             }
         }
 
@@ -172,6 +179,31 @@ internal static partial class MapScenarioWriter
 
         text.Fence(MapFence.Of(file, zones, home, map.Ceiling));
         return text.ToString();
+    }
+
+    private static void WriteCommands(ScenarioTextBuilder text, IReadOnlyList<MapCommand> commands)
+    {
+        const int BeforePlace = 4;
+        if (commands.Count > 0)
+        {
+            text.Line($"      commands:");
+        }
+
+        foreach ((MissionItem item, Vec3? at, int waypoint, double after) in commands)
+        {
+            double[] parameters = [.. item.Parameters.Take(at is null ? CommandSection.Size : BeforePlace)];
+            parameters = parameters[..(Array.FindLastIndex(parameters, value => value != 0) + 1)];
+            var fields = new JsonObject(new KeyValuePair<string, JsonNode?>[]
+            {
+                new("waypoint", waypoint > 0 ? waypoint : null),
+                new("after", after > 0 ? Invariant($"{after:0.###}s") : null),
+                new("command", (int)item.Command),
+                new("params", parameters.Length > 0 ? new JsonArray([.. parameters]) : null),
+                new("unset", item.Unset.Count > 0 ? new JsonArray([.. item.Unset]) : null),
+                new("at", at is Vec3 place ? PlaceJsonWriter.Of(place, 0) : null),
+            }.Where(field => field.Value is not null));
+            text.Line($"        - {TableImport.ToYaml(fields)}");
+        }
     }
 
     /// <summary>The routes with every height filled in. If the file has no launch point, the last route ends with a

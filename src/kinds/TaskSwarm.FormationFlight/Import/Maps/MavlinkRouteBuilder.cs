@@ -26,6 +26,7 @@ internal sealed class MavlinkRouteBuilder(
     private readonly List<MapRoute> _routes = [];
     private readonly SortedDictionary<int, int> _jumps = [];
     private List<MapWaypoint> _way = [];
+    private List<MapCommand> _commands = [];
     private Vec3 _at = home;
     private double? _speed = usualSpeed;
     private double? _climb;
@@ -76,8 +77,10 @@ internal sealed class MavlinkRouteBuilder(
         ];
         var flight =
             new MavlinkRouteBuilder(file, site, site.ToMetres(home.Value) with { Z = 0 }, speed) { Ground = ground };
-        flight.Follow([.. items.Where(item => !item.IsFence)]);
-        return map with { Home = flight._home, Routes = flight._routes, Ground = ground };
+        flight.Follow([.. items.Where(item => !item.IsFence && item.Command != MissionItem.RallyPoint)]);
+        Vec3[] rally =
+            [.. items.Where(item => item.Command == MissionItem.RallyPoint).Select(at => site.ToMetres(at.FixedPlace))];
+        return map with { Home = flight._home, Routes = flight._routes, Ground = ground, Rally = rally };
     }
 
     /// <summary>The altitude of the known terrain nearest to a launch point, m; null if the items give none. Ground
@@ -141,11 +144,12 @@ internal sealed class MavlinkRouteBuilder(
         }
 
         EndRoute(0, RouteEnd.FlyOn);
-        foreach (IGrouping<bool, int> others in items.Where(item => !Enum.IsDefined(item.Command))
-            .GroupBy(item => item.ShapesFlight, item => (int)item.Command))
+        int[] others =
+            [.. items.Where(item => !Enum.IsDefined(item.Command) && !item.IsKept).Select(item => (int)item.Command)];
+        if (others.Length > 0)
         {
-            string effect = others.Key ? "would change the flight" : "move no drone";
-            file.Note($"left out commands that {effect}: MAV_CMD {string.Join(", ", others.Distinct().Order())}");
+            string numbers = string.Join(", ", others.Distinct().Order());
+            file.Note($"left out commands that would change the flight: MAV_CMD {numbers}");
         }
 
         if (items.Any(item => item.HasPlace && item.FollowsTerrain))
@@ -230,6 +234,26 @@ internal sealed class MavlinkRouteBuilder(
             case MavCommand.ChangeSpeed when item.Parameters[1] is > 0 or MissionItem.UsualSpeed:
                 ChangeSpeed(first, item.Parameters[1] > 0 ? item.Parameters[1] : null);
                 break;
+            case var _ when item.IsKept:
+                Keep(new MapCommand(item, item.PointsAtPlace ? site.ToMetres(item.FixedPlace) : null));
+                break;
+        }
+    }
+
+    private void Keep(MapCommand command)
+    {
+        if (_way.Count > 0 || _routes is not [.., var last])
+        {
+            _commands.Add(command with { Waypoint = _way.Count });
+        }
+        else if (_isFlying)
+        {
+            command = command with { Waypoint = last.Stops.Count, After = last.Hold };
+            _routes[^1] = last with { Commands = [.. last.Commands, command] };
+        }
+        else
+        {
+            _routes[^1] = last with { AfterLanding = [.. last.AfterLanding, command] };
         }
     }
 
@@ -337,8 +361,9 @@ internal sealed class MavlinkRouteBuilder(
     {
         if (_way.Count > 0)
         {
-            _routes.Add(new MapRoute("", _way) { Delay = _delay, Hold = hold, End = end });
+            _routes.Add(new MapRoute("", _way) { Delay = _delay, Hold = hold, End = end, Commands = _commands });
             _way = [];
+            _commands = [];
             _delay = 0;
         }
         else if (_routes is [.., { End: RouteEnd.FlyOn } last])

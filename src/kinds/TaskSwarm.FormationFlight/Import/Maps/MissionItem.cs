@@ -51,6 +51,12 @@ internal sealed record MissionItem(
     /// </summary>
     public const double UsualSpeed = -2;
 
+    /// <summary>The command of a rally point, which is no step of the mission.</summary>
+    public const MavCommand RallyPoint = (MavCommand)5100;
+
+    /// <summary>The parameters that are NaN in the file, counted from 1.</summary>
+    public IReadOnlyList<int> Unset { get; init; } = [];
+
     /// <summary>Whether a vehicle that is higher keeps its height.</summary>
     public bool OnlyClimbs { get; init; }
 
@@ -81,6 +87,15 @@ internal sealed record MissionItem(
     public bool ShapesFlight =>
         (int)Command is < 100 or 113 or 176 or 179 or 185 or 186 or 190 or 192 or 193 or 601 or 42_702 or 42_703;
 
+    /// <summary>Whether the command is not simulated, but kept for exported plans, as those for cameras are.</summary>
+    public bool IsKept => !Enum.IsDefined(Command) && !ShapesFlight && (int)Command is not 5000 and <= ushort.MaxValue;
+
+    /// <summary>Whether the command points the camera at a place: DO_SET_ROI_LOCATION or DO_SET_ROI.</summary>
+    public bool PointsAtPlace => (int)Command is 195 or 201 && (Parameters[4] != 0 || Parameters[5] != 0);
+
+    /// <summary>The <see cref="Place"/> of an item that is not flown to, whose altitude of zero means zero.</summary>
+    public GeoPlace FixedPlace => (this with { Zero = 0 }).Place;
+
     public GeoPlace Place =>
         Math.Abs(Parameters[4]) > GeoPlace.MaxLatitude || Math.Abs(Parameters[5]) > 180
         || Math.Abs(Parameters[6]) > GeoPlace.MaxHeight
@@ -104,7 +119,28 @@ internal sealed record MissionItem(
     public MissionItem Then(MavCommand command, double second = 0, double height = 0) =>
         new(Number, command, Relative, [0, second, 0, 0, 0, 0, height], Error);
 
+    public MissionItem TakePhoto() => Payload(2000, 0, 0, 1);
+
+    /// <summary>Takes a photo every so many seconds, until <see cref="StopPhotos"/>.</summary>
+    public MissionItem PhotosByTime(double seconds) => Payload(2000, 0, seconds);
+
+    public MissionItem StopPhotos() => Payload(2001);
+
+    /// <summary>Takes a photo now and then every so many metres; 0 ends that.</summary>
+    public MissionItem PhotosByDistance(double metres) => Payload(206, metres, 0, metres > 0 ? 1 : 0);
+
+    public MissionItem StartVideo() => Payload(2500);
+
+    public MissionItem StopVideo() => Payload(2501);
+
+    /// <summary>Tilts the gimbal to an angle above the horizon, in degrees.</summary>
+    public MissionItem Tilt(double pitch) => Payload(205, pitch, 0, 0, 0, 0, 0, 2);
+
     public MissionItem AtSpeed(double? speed) => Then(MavCommand.ChangeSpeed, speed > 0 ? speed.Value : UsualSpeed);
 
     public MissionItem Climb(double height) => Then(MavCommand.Takeoff, height: height) with { OnlyClimbs = true };
+
+    /// <summary>A follow-up command for the payload, by its number in MAV_CMD and its first parameters.</summary>
+    private MissionItem Payload(int command, params double[] first) =>
+        new(Number, (MavCommand)command, Relative, [.. first, .. new double[Parameters.Count - first.Length]], Error);
 }

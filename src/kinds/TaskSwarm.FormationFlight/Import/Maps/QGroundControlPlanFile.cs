@@ -3,7 +3,7 @@ using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.FormationFlight.Import.Maps;
 
-/// <summary>Reads the <c>.plan</c> files of QGroundControl: mission and geofence.</summary>
+/// <summary>Reads the <c>.plan</c> files of QGroundControl: mission, geofence and rally points.</summary>
 internal static class QGroundControlPlanFile
 {
     private const int FixedWing = 1;
@@ -26,15 +26,12 @@ internal static class QGroundControlPlanFile
         GeoPlace? home = written.IsList && (written[0].Optional != 0 || written[1].Optional != 0)
             ? new GeoPlace(PointOf(written), written[2].Optional ?? double.NaN)
             : null;
-        if (root["rallyPoints"]["points"].Items.Any())
-        {
-            file.Note("left out the rally points");
-        }
-
+        IEnumerable<MissionItem> rally = root["rallyPoints"]["points"].Items
+            .Select(point => At(point, MissionItem.RallyPoint, PointOf(point), point[2].Optional ?? 0));
         double? speed = mission[mission["vehicleType"].Optional == FixedWing ? "cruiseSpeed" : "hoverSpeed"].Optional;
         FlightMap map = MavlinkRouteBuilder.Read(
             file, site, home,
-            [.. mission["items"].Items.SelectMany(item => ItemsOf(file, item)), .. FenceOf(root["geoFence"])],
+            [.. mission["items"].Items.SelectMany(item => ItemsOf(file, item)), .. FenceOf(root["geoFence"]), .. rally],
             speed > 0 ? speed : null);
         if (mission["homeHeight"].Optional is double height && Math.Abs(height) <= GeoPlace.MaxHeight)
         {
@@ -74,7 +71,10 @@ internal static class QGroundControlPlanFile
             : new MissionItem(
                 (int)(item["doJumpId"].Or(item["id"]).Optional ?? -1), (MavCommand)item["command"].Number(0, 65_535),
                 (int)item["frame"].Number(0, 255), [.. parameters.Select(p => p.Exists ? p.Number(-1e39, 1e39) : 0)],
-                expected => item.Error(expected));
+                expected => item.Error(expected))
+            {
+                Unset = [.. Enumerable.Range(1, 7).Where(number => !parameters[number - 1].Exists)],
+            };
     }
 
     /// <summary>Adds the item's height above the terrain, if QGroundControl has looked the terrain up. In other

@@ -35,14 +35,16 @@ internal static class WaypointsFile
         InputException Error(string expected) =>
             file.Error(line.Number, "item", InstanceText.Quoted(line.Text.Replace('\t', ' ')), expected);
 
+        static bool IsNaN(string cell) => cell.Equals("nan", StringComparison.OrdinalIgnoreCase);
+
+        string[] cells = line.Text.Split('#')[0].Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries);
         double[] numbers =
-        [
-            .. line.Text.Split('#')[0].Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries).Select(
-                cell => FlightImportFile.NumberIn(cell)
-                    ?? (cell.Equals("nan", StringComparison.OrdinalIgnoreCase) ? 0 : throw Error(Row))),
-        ];
+            [.. cells.Select(cell => FlightImportFile.NumberIn(cell) ?? (IsNaN(cell) ? 0 : throw Error(Row)))];
         return numbers.Length is 11 or 12
             ? new MissionItem((int)numbers[0], (MavCommand)(int)numbers[3], (int)numbers[2], numbers[4..11], Error)
+            {
+                Unset = [.. Enumerable.Range(1, 7).Where(number => IsNaN(cells[3 + number]))],
+            }
             : throw Error(Row);
     }
 }

@@ -19,6 +19,13 @@ internal sealed class WpmlFile(FlightImportFile file, XElement root, XElement te
 
     private readonly List<MissionItem> _items = [];
 
+    /// <summary>The actions that have become commands.</summary>
+    private readonly HashSet<XElement> _kept = [];
+
+    /// <summary>The commands that end series of photos on the present wayline, with the index of their waypoint.
+    /// </summary>
+    private readonly List<(double Index, MissionItem Stop)> _series = [];
+
     public static bool IsIn(XElement root) => WaypointsIn(root).Any();
 
     public FlightMap Read(MapCoordinateConverter site)
@@ -39,12 +46,15 @@ internal sealed class WpmlFile(FlightImportFile file, XElement root, XElement te
                     Inside(mark, "hoverTime").Sum(Number), expected => file.Error(mark, "a waypoint", expected)));
                 _items.AddRange([waypoints[^1].AtSpeed(speed), .. waypoints is [var first] ? Approach(first) : []]);
                 _items.Add(waypoints[^1] with { MustStop = StopsAt(mark, turnMode) });
+                EndSeries(Number(mark, "index") ?? 0);
+                AddActions(mark, waypoints[^1]);
 
                 // Mission generators leave useGlobalSpeed in waylines too, where drones ignore it.
                 bool isUsual = Child(mark, "useGlobalSpeed") == "1" && Child(mark, "executeHeight") is null;
                 speed = !isUsual && Number(mark, "waypointSpeed") is > 0 and var own ? own : usual;
             }
 
+            EndSeries(double.PositiveInfinity);
             if (waypoints.Count > line.Count())
             {
                 file.Note("its waylines are flown one after another");
@@ -52,7 +62,8 @@ internal sealed class WpmlFile(FlightImportFile file, XElement root, XElement te
         }
 
         Finish(waypoints[0], waypoints[^1]);
-        string[] actions = [.. Inside(root, "actionActuatorFunc").Select(e => e.Value.Trim()).Except(["hover"])];
+        string[] actions =
+            [.. Inside(root, "actionActuatorFunc").Except(_kept).Select(e => e.Value.Trim()).Except(["hover"])];
         file.Note("left out headings, the shapes of curves and the reaction to a lost link");
         if (actions.Length > 0)
         {
@@ -72,6 +83,45 @@ internal sealed class WpmlFile(FlightImportFile file, XElement root, XElement te
         string? mode = (Child(mark, "useGlobalTurnParam") == "1" ? globalMode : null)
             ?? Text(mark, "waypointTurnMode") ?? globalMode;
         return mode?.StartsWith("toPointAndStop", StringComparison.Ordinal) == true;
+    }
+
+    /// <summary>Adds the actions of a waypoint that have an equivalent in MAVLink.</summary>
+    private void AddActions(XElement mark, MissionItem waypoint)
+    {
+        foreach (XElement function in Inside(mark, "actionActuatorFunc"))
+        {
+            XElement action = function.Parent!;
+            XElement group = action.Parent!;
+            double every = Number(group, "actionTriggerParam") ?? 0;
+            (MissionItem? command, MissionItem? stop) = (function.Value.Trim(), Text(group, "actionTriggerType")) switch
+            {
+                ("takePhoto", "multipleTiming") => (waypoint.PhotosByTime(every), waypoint.StopPhotos()),
+                ("takePhoto", "multipleDistance") => (waypoint.PhotosByDistance(every), waypoint.PhotosByDistance(0)),
+                ("takePhoto", _) => (waypoint.TakePhoto(), null),
+                ("startRecord", _) => (waypoint.StartVideo(), null),
+                ("stopRecord", _) => (waypoint.StopVideo(), null),
+                ("gimbalRotate", _) when Text(action, "gimbalYawRotateEnable") != "1"
+                    && Text(action, "gimbalPitchRotateEnable") != "0"
+                    && Number(action, "gimbalPitchRotateAngle") is double pitch => (waypoint.Tilt(pitch), null),
+                _ => default((MissionItem?, MissionItem?)),
+            };
+            if (command is not null)
+            {
+                _items.Add(command);
+                _kept.Add(function);
+            }
+
+            if (stop is not null)
+            {
+                _series.Add((Number(group, "actionGroupEndIndex") ?? double.PositiveInfinity, stop));
+            }
+        }
+    }
+
+    private void EndSeries(double index)
+    {
+        _items.AddRange(_series.Where(series => series.Index <= index).Select(series => series.Stop));
+        _series.RemoveAll(series => series.Index <= index);
     }
 
     private GeoPlace? Launch()

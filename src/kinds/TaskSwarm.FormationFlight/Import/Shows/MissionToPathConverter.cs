@@ -29,6 +29,11 @@ internal static class MissionToPathConverter
             show.Note("left out the terrain; validate each plan by itself");
         }
 
+        if (plans.Any(plan => plan.HasAutopilotItems))
+        {
+            show.Note("left out camera commands and rally points; a plan that is run by itself keeps them");
+        }
+
         IEnumerable<Vec3> fence = plans[0].Zones.SelectMany(zone => zone.Corners);
         bool shareFence = plans.All(plan => plan.Zones.SelectMany(zone => zone.Corners).SequenceEqual(fence));
         if (!shareFence)

@@ -40,7 +40,24 @@ public sealed class DjiMissionTests
         map.Waypoints.ShouldBeAt(0, 0, 60, East, 0, 60, East, 0, 54, 2 * East, 0, 0, 2 * East, 0, 80);
         map.Stops.Select(stop => (stop.Item, stop.Speed)).ShouldBe([(1, 9), (1, 9), (1, 9), (2, 12), (2, 12)]);
         map.Routes.Select(route => (route.Hold, route.End)).ShouldBe([(4, RouteEnd.FlyOn), (0, RouteEnd.LandHome)]);
-        _notes.ShouldContain("waylines.wpml: left out the actions takePhoto");
+        map.Routes[0].Commands.Select(command => ((int)command.Item.Command, command.Waypoint, command.After))
+            .ShouldBe([(2000, 4, 4)]);
+    }
+
+    [Fact]
+    public void Photos_by_distance_end_at_the_last_waypoint_of_their_group_and_other_actions_are_named()
+    {
+        string waylines = Wpml(Waypoints.Replace("<w:waypointSpeed>", """
+            <w:actionGroup><w:actionGroupEndIndex>1</w:actionGroupEndIndex><w:actionTrigger>
+              <w:actionTriggerType>multipleDistance</w:actionTriggerType><w:actionTriggerParam>9</w:actionTriggerParam>
+              </w:actionTrigger><w:action><w:actionActuatorFunc>takePhoto</w:actionActuatorFunc></w:action>
+              <w:action><w:actionActuatorFunc>focus</w:actionActuatorFunc></w:action></w:actionGroup><w:waypointSpeed>
+            """, StringComparison.Ordinal));
+
+        Kmz(Wpml(""), waylines).Routes[0].Commands
+            .Select(command => ((int)command.Item.Command, command.Item.Parameters[0], command.Waypoint))
+            .ShouldBe([(206, 9, 1), (206, 0, 2), (2000, 0, 2)]);
+        _notes.ShouldContain("waylines.wpml: left out the actions focus");
     }
 
     [Fact]
@@ -79,6 +96,7 @@ public sealed class DjiMissionTests
         map.Waypoints.ShouldBeAt(0, 0, 15.24, East / 5, 0, 15.24, East / 5, North / 5, 30.48);
         map.Stops.Select(stop => stop.Speed).ShouldBe([10, 10, null]);
         map.Routes.Single().Hold.ShouldBe(1.5);
+        map.Routes.Single().Commands.Single().Item.Parameters.ShouldBe([-90, 0, 0, 0, 0, 0, 2]);
         _notes.ShouldContain("a.csv: left out the columns curvesize(ft)");
     }
 

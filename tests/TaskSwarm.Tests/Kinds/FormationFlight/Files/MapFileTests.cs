@@ -21,11 +21,8 @@ public sealed class MapFileTests
         map.Routes.Select(r => (r.Hold, r.End)).ShouldBe([(3, RouteEnd.FlyOn), (0, RouteEnd.LandHome)]);
         map.Stops.Select(stop => (stop.Item, stop.Speed)).ShouldBe([(1, 4), (2, 4), (4, 8)]);
         map.Waypoints.ShouldBeAt(0, 0, 10, East / 5, 0, 12, East / 5, North / 5, 12);
-        _notes.ShouldBe(
-        [
-            "a.plan: the plan has no speed for the way home, which is flown at 80 % of the top speed",
-            "a.plan: left out commands that move no drone: MAV_CMD 206",
-        ]);
+        map.Routes[1].Commands.Select(command => ((int)command.Item.Command, command.Waypoint)).ShouldBe([(206, 1)]);
+        _notes.ShouldBe(["a.plan: the plan has no speed for the way home, which is flown at 80 % of the top speed"]);
     }
 
     [Fact]
