@@ -1,4 +1,4 @@
-#:package TaskSwarm.App@0.3.0
+#:package TaskSwarm.App@0.4.0
 // A team of AI models counts the complaints among some reviews. The tutorial is docs/agents/model-team.md.
 using TaskSwarm.Kernel.Answers;
 

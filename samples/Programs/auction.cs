@@ -1,4 +1,4 @@
-#:package TaskSwarm.App@0.3.0
+#:package TaskSwarm.App@0.4.0
 // Five sellers offer one item after another to 25 buyers, in sealed-bid second-price auctions (Vickrey).
 // Prices fall as the buyers run out of money.
 var swarm = new Swarm(seed: 1, latency: 10.Milliseconds());

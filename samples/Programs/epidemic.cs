@@ -1,4 +1,4 @@
-#:package TaskSwarm.App@0.3.0
+#:package TaskSwarm.App@0.4.0
 // An SIR epidemic among 2,000 people. The sick meet somebody every two days on average, and recover after six:
 // each infects three others while nobody is immune.
 var swarm = new Swarm(seed: 1, latency: 1.Hours());

@@ -1,4 +1,4 @@
-#:package TaskSwarm.App@0.3.0
+#:package TaskSwarm.App@0.4.0
 // A continuous double auction with traders who quote at random, but never at a loss. Values and costs are spread
 // from 50 to 150, so supply meets demand at 100; after ten minutes buyers value the good 40 more, and they meet at 120.
 var swarm = new Swarm(seed: 1, latency: 5.Milliseconds());

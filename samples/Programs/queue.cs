@@ -1,4 +1,4 @@
-#:package TaskSwarm.App@0.3.0
+#:package TaskSwarm.App@0.4.0
 // A bank with two tellers, an M/M/2 queue: a customer comes every minute on average, and needs a teller for 96 s.
 // By Erlang's C formula, 2.84 customers wait in the long run.
 using TaskSwarm.Processes;

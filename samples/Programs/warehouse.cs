@@ -1,4 +1,4 @@
-#:package TaskSwarm.App@0.3.0
+#:package TaskSwarm.App@0.4.0
 // Ten robots fetch orders from a conveyor, take them to two pickers, and share two chargers.
 using TaskSwarm.Processes;
 

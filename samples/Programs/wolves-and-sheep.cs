@@ -1,4 +1,4 @@
-#:package TaskSwarm.App@0.3.0
+#:package TaskSwarm.App@0.4.0
 // Predators and prey on a torus of 100 m by 100 m. Sheep breed where there is room; wolves breed when they are fed.
 var swarm = new Swarm(seed: 1, latency: 1.Hours()) { World = new WorldSpec { WrapX = 100, WrapY = 100 } };
 swarm.Add("sheep", 300, _ => new Sheep(), position: i => new Vec3(i * 61.8 % 100, i / 3.0, 0));

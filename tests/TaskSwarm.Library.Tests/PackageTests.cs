@@ -36,7 +36,7 @@ public sealed class PackageTests : IDisposable
         string told = await _stranger.TypeAsync(Stranger.CommandsUnder("The command"));
         told.ShouldContain("my-town completed");
         (told.Split("three-tasks completed").Length - 1).ShouldBe(2, told);
-        (await _stranger.TypeAsync(Stranger.CommandsUnder("Update and remove"))).ShouldContain("0.3.0+");
+        (await _stranger.TypeAsync(Stranger.CommandsUnder("Update and remove"))).ShouldContain("0.4.0+");
         await TryTemplatesAsync();
 
         // Each of these builds a program, and starts it without native code. The system tests run the same sources.
@@ -137,7 +137,7 @@ public sealed class PackageTests : IDisposable
     private async Task TryAllCommandsAsync()
     {
         string program = await File.ReadAllTextAsync(WorkingCopy.PathOf("samples", "Warehouse", "Program.cs"));
-        await File.WriteAllTextAsync(_stranger.PathOf("warehouse.cs"), "#:package TaskSwarm.App@0.3.0\n" + program);
+        await File.WriteAllTextAsync(_stranger.PathOf("warehouse.cs"), "#:package TaskSwarm.App@0.4.0\n" + program);
         File.Copy(WorkingCopy.PathOf("samples", "Warehouse", "depot.yaml"), _stranger.PathOf("depot.yaml"));
 
         (await WarehouseAsync("validate depot.yaml")).ShouldContain("valid (warehouse, 9 agents");

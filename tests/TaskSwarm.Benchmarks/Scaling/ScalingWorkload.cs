@@ -61,7 +61,7 @@ internal static class ScalingWorkload
                 Invariant($"| {Path.GetFileNameWithoutExtension(file)} | {alone:0.0} ")
                 + Invariant($"| {alone / four.Seconds.Max():0.0} | {alone / eight.Seconds.Max():0.0} ")
                 + Invariant($"| {one.Megabytes[0]} | {four.Megabytes[0]}, {eight.Megabytes[0]} ")
-                + Invariant($"| {four.Megabytes[1..].Max()}, {eight.Megabytes[1..].Max()} |"));
+                + Invariant($"| {four.Megabytes.AsSpan(1..).Max()}, {eight.Megabytes.AsSpan(1..).Max()} |"));
         }
 
         return 0;

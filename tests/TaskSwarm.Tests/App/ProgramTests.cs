@@ -46,7 +46,7 @@ public sealed class ProgramTests : CommandLineTest
             """{"total":1,"done":1,"failed":0,"expired":0,"cancelled":0,"dropped":0,"open":0}""");
         json["metrics"]!["tasks.success.rate"]!.GetValue<double>().ShouldBe(1);
         json["run"]!.GetValue<string>().ShouldMatch("^[a-z0-9]{6}$");
-        json["version"]!.GetValue<string>().ShouldStartWith("0.3.0");
+        json["version"]!.GetValue<string>().ShouldStartWith("0.4.0");
         json["error"].ShouldBeNull();
     }
 
