@@ -227,10 +227,11 @@ internal sealed class EnergyEstimate
         double fromOtherPad = EnergyBudget.ForHover(_plan, BeyondOwnPad(leg) / _plan.CruiseSpeed);
         double farther = EnergyBudget.ForHover(_plan, outermost) + fromOtherPad;
         Vec3 lift = to - leg.Course.At(0).Origin;
-        Hover(SignalSeconds + (leg.Slots > 1 ? Math.Min(outermost, Lateness(leg)) + (SettlingSeconds / 2) : 0));
+        Hover(SignalSeconds);
 
         // A bid counts the way to the slot as well as the way home. Either may begin at another drone's place.
         Require(ForBid(leg, from) + fromOtherPad + (leg.Awaits.Count == 0 ? fromOtherPad : farther));
+        Hover(leg.Slots > 1 ? Math.Min(outermost, Lateness(leg)) + (SettlingSeconds / 2) : 0);
         Travel(from, to);
         IReadOnlyList<Course.Line> lines = leg.Detoured.Lines;
         Hover(leg.Detoured.Seconds - lines.Sum(line => line.Profile.Seconds));
