@@ -2,6 +2,7 @@ using Akka.Actor;
 using Serilog;
 using TaskSwarm.Cluster.Members;
 using TaskSwarm.Cluster.Messages;
+using TaskSwarm.Cluster.Runs;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Store;
@@ -178,10 +179,10 @@ internal sealed class JobQueue(
     private async Task DeleteAsync(DeleteJobs delete, IActorRef asker)
     {
         var deletion = new JobDeletion(_jobStore, store, health);
-        JobNews plan = await deletion.PlanAsync(delete.Jobs, _currentRun?.Job);
+        JobNews plan = await deletion.PlanAsync(delete, _currentRun?.Job);
         if (!delete.IsDryRun)
         {
-            await deletion.CarryOutAsync();
+            plan = await deletion.CarryOutAsync();
         }
 
         _answers.Send(delete, plan, asker);
@@ -337,7 +338,7 @@ internal sealed class JobQueue(
             {
                 RunOrder order = next.Order!.Run! with
                 {
-                    Store = store?.Address.ForOtherProcess(),
+                    Store = NodeCredentials.ForSending(store?.Address.ForOtherProcess(), Context.System),
                     HasBegun = next.Row.State == "running",
                     Request = _request,
                 };

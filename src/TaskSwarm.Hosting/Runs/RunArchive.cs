@@ -28,6 +28,7 @@ internal sealed partial class RunArchive(
     RunStore store, ScenarioLoader loader, RunService service, StorageSettings? settings = null)
 {
     private readonly StorageSettings _settings = settings ?? new StorageSettings();
+    private readonly ScenarioLoader _storedLoader = loader.ForStoreIn(Path.GetDirectoryName(store.Address.SqlitePath));
 
     public RunStore Store => store;
 
@@ -103,7 +104,7 @@ internal sealed partial class RunArchive(
 
         ScenarioSegment last = PastOf(parent, at)[^1];
         changes = changes with { Lists = parent.Timeline.Last.Forks?.Lists };
-        ScenarioResult Load(params string[] more) => loader.LoadText(
+        ScenarioResult Load(params string[] more) => _storedLoader.LoadText(
             parent.Description.File, last.Document,
             changes with { Set = [.. changes.Set, .. more], IsFork = true, ForkedAt = at, IsStored = at.Micros > 0 },
             last.Companions);
@@ -139,7 +140,8 @@ internal sealed partial class RunArchive(
 
         var next = new ScenarioSegment(at.Micros, changed.Document, changed.Companions, changes.Set);
         RunDescription description = parent.Description with { Scenarios = [.. PastOf(parent, at), next] };
-        var fork = new NewRun(description, RunScenarioSequence.Of(description, loader), changed.Hash, parent.Record.Id);
+        var fork = new NewRun(
+            description, RunScenarioSequence.Of(description, _storedLoader), changed.Hash, parent.Record.Id);
         if (MayAppend(parent))
         {
             if (await TryShareAsync(parent, at, fork, request) is RecordedRun made)
@@ -175,6 +177,7 @@ internal sealed partial class RunArchive(
         ReplayData past = await PastAsync(
             parent, shared.Id, snapshot, epoch, request.Cancellation, !parent.HasSameBuildAs(request.Spec));
         past = past with { Answers = await AnswersOfAsync(parent, request.Cancellation) };
+        past.Answers.RepeatsInheritedPast = true;
         Task<RunWriter> creating = CreateAsync(fork with { Parent = shared.Id, ForkEpoch = epoch }, request.Spec);
         try
         {
@@ -215,7 +218,8 @@ internal sealed partial class RunArchive(
     /// </summary>
     private async Task<IEnumerable<string>> DifferenceAsync(PersistedRun run, RunRequest request) =>
         (await FirstDifferenceAsync(run, request.Cancellation))?.LinesAgainst(run)
-        ?? ["No event, message or position was found to differ; the difference may be in timers or names of agents."];
+        ?? ["No event, message or position was found to differ; the difference may be in timers, names of agents "
+            + "or the calls of a protocol."];
 
     private static void Report(IEnumerable<string> lines, RunRequest request)
     {

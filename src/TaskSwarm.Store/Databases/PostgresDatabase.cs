@@ -25,6 +25,10 @@ internal sealed partial class PostgresDatabase : Database
     /// <summary>How Npgsql's message begins when the server asks for a password, and there is none.</summary>
     private const string NoPassword = "No password has been provided";
 
+    /// <summary>How Npgsql's message begins when the server asks for a password in clear, and that is forbidden.
+    /// </summary>
+    private const string ClearPassword = "\"Password\" authentication method is not allowed";
+
     private const string IdleInTransactionTimeout = "25P03";
 
     /// <summary>After a server restart, each request that still holds an old connection fails once and marks the host
@@ -174,12 +178,31 @@ internal sealed partial class PostgresDatabase : Database
     public override Task LockInputsAsync(Session session) =>
         session.Sql("SELECT pg_advisory_xact_lock(pg_typeof(NULL::taskswarm_inputs)::oid::bigint)").RunAsync();
 
-    /// <summary>Runs <c>VACUUM</c> without a timeout, since its time grows with the size of the store.</summary>
-    public override async Task ReclaimAsync(Session session)
+    public override Task LockRunAsync(Session session, string run) =>
+        session.Sql("SELECT 1 FROM taskswarm_runs WHERE id = @run FOR UPDATE", ("run", run)).RunAsync();
+
+    public override Task DeleteAsync(string during, Func<Session, Task> delete) => ReadAsync(during, () => UseAsync(
+        async session =>
+        {
+            await delete(session);
+            return true;
+        }, CancellationToken.None));
+
+    /// <summary>Runs <c>VACUUM</c> without a timeout, since its time grows with the size of the store. If the server
+    /// has a timeout that cancels it, autovacuum does the rest.</summary>
+    public override Task ReclaimAsync(string during) => DeleteAsync(during, async session =>
     {
         Statement vacuum = session.Sql($"VACUUM {string.Join(", ", TablesOf(await VersionAsync(session)))}");
-        await (vacuum with { IsUnlimited = true }).RunAsync();
-    }
+        try
+        {
+            await (vacuum with { IsUnlimited = true }).RunAsync();
+        }
+        catch (PostgresException e)
+            when (e.SqlState is PostgresErrorCodes.QueryCanceled or PostgresErrorCodes.LockNotAvailable)
+        {
+            Note($"leaves the freed space to autovacuum ({e.MessageText})");
+        }
+    });
 
     public override async Task<long> SizeAsync(Session session) => await session
         .Sql($"SELECT sum(pg_total_relation_size(c.oid))::bigint {OurRelations} AND c.relkind = 'r'", InSchema)
@@ -205,6 +228,10 @@ internal sealed partial class PostgresDatabase : Database
     /// <summary>With several hosts, Npgsql skips a failed one for ten seconds, even if no other host is up.</summary>
     public override void ForgetFailedHosts() => (_source as NpgsqlMultiHostDataSource)?.ClearDatabaseStates();
 
+    /// <summary>Whether the cause of a failure is that the server asks for a password, and there is none.</summary>
+    public static bool IsMissingPassword(Exception exception) =>
+        exception.GetBaseException().Message.Contains(NoPassword, StringComparison.Ordinal);
+
     public override DatabaseError Explain(Exception exception)
     {
         if (DatabaseError.Find<PostgresException>(exception) is PostgresException answer)
@@ -222,7 +249,13 @@ internal sealed partial class PostgresDatabase : Database
             return DatabaseError.General(timeout);
         }
 
-        if (exception.GetBaseException().Message.Contains(NoPassword, StringComparison.Ordinal))
+        if (exception.GetBaseException().Message.Contains(ClearPassword, StringComparison.Ordinal))
+        {
+            return new(DatabaseErrorKind.Permanent, "the server asks for the password in clear; add sslmode=require "
+                + "to the address, or let the server use scram-sha-256");
+        }
+
+        if (IsMissingPassword(exception))
         {
             return new(DatabaseErrorKind.Permanent, "the server needs a password; set PGPASSWORD, add it to "
                 + "~/.pgpass, or write it after the user and a colon in the address");

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Net;
-using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Http;
@@ -426,7 +425,7 @@ public sealed class LiveModelTests : TeamTest
         server.Reply = (request, context) => request.Task == "say 1"
             ? ChatServer.Fail(context, HttpStatusCode.BadRequest, $"bad {request.Authorization}")
             : ChatServer.Say(context, $$"""{ "answer": "{{request.Authorization}}" }""");
-        string[] logged = ["-vv", "--log-file", Path.Combine(_folder, "log.jsonl")];
+        string[] logged = ["--ask-live", "-vv", "--log-file", Path.Combine(_folder, "log.jsonl")];
 
         string said = Say(
             ExitCode.Done, ["run", Scenario(server, $"keyFrom: {KeyVariable}"), "--store", Store, .. logged]) + _error;
