@@ -97,9 +97,7 @@ internal sealed class HaltPlanner(FlightPlan plan, Fleet fleet, SlotBook slots, 
     {
         // Do not go back to the same place twice: a detour that outlasts a battery would be restarted for ever.
         double back = RoomBefore(_progress[slot]);
-        bool repeats = back < Last.Seconds + FrameHalt.Loss && flown > back + SlotArrivals.MaxStallSeconds
-            && !HasRoomAt(flown);
-        return repeats ? flown : back;
+        return back < Last.Seconds + FrameHalt.Loss && !HasRoomAt(flown) ? flown : back;
     }
 
     /// <summary>

@@ -143,7 +143,7 @@ public sealed class PadTests
     {
         // A battery gives at least 160 - 2 x 30 s of travel - 20 s of landing = 80 s in a slot. So each of the two
         // slots takes three for its 200 s, and one more for the waits. A relief by a spare in reserve takes under 15 s.
-        FlownMission flown = AlongZone(drones: 4, from: 60, to: 130);
+        FlownMission flown = AlongZone(drones: 4, from: 60, to: 130, "drones.reserve=10%");
 
         flown.Troubles.ShouldBeEmpty();
         flown.Metric("battery.swaps").ShouldBeLessThanOrEqualTo(8);
@@ -239,8 +239,11 @@ public sealed class PadTests
             .Of<TaskStarted>().ShouldHaveSingleItem().Drone.ShouldBe(1);
 
     /// <summary>Two slots fly 300 m east in 200 s, the left one through a zone between two values of x.</summary>
-    private static FlownMission AlongZone(int drones, int from, int to) => FlownMission.Of(
-        Watch, $"drones={{ count: {drones}, slots: 2, battery: 6Wh, reserve: 10% }}", "pads=[{ swap: 10s }]",
-        $"fence={{ keepOut: [[[{from}, 3], [{to}, 3], [{to}, 60], [{from}, 60]]] }}", "mission.at=[0, 0, 10]",
-        "mission.legs[0]={ formation: line, waypoints: [[300, 0, 10]], speed: 1.5m/s }");
+    private static FlownMission AlongZone(int drones, int from, int to, params string[] settings) => FlownMission.Of(
+        Watch,
+        [
+            $"drones={{ count: {drones}, slots: 2, battery: 6Wh }}", "pads=[{ swap: 10s }]",
+            $"fence={{ keepOut: [[[{from}, 3], [{to}, 3], [{to}, 60], [{from}, 60]]] }}", "mission.at=[0, 0, 10]",
+            "mission.legs[0]={ formation: line, waypoints: [[300, 0, 10]], speed: 1.5m/s }", .. settings,
+        ]);
 }
