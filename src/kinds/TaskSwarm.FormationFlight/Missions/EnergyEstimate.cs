@@ -39,12 +39,6 @@ internal sealed class EnergyEstimate
     /// </summary>
     private double _peak;
 
-    /// <summary>
-    /// The joules of its routes in visit legs. These need no margin, since the drone accepts only points that it can
-    /// fly.
-    /// </summary>
-    private double _chosen;
-
     /// <summary>The seconds that it has been in the air.</summary>
     private double _flown;
 
@@ -111,7 +105,7 @@ internal sealed class EnergyEstimate
     /// <summary>The usable battery energy that the drone needs so as not to turn back.</summary>
     public double ToFinish => Math.Max(WithMargin, _peak);
 
-    public double WithMargin => ((Joules - _chosen) * EnergyBudget.Margin) + _chosen;
+    public double WithMargin => Joules * EnergyBudget.Margin;
 
     /// <summary>
     /// The distance along a one-way flight after which the drone cannot get home, m; null if it always can.
@@ -124,8 +118,15 @@ internal sealed class EnergyEstimate
     public static EnergyEstimate Of(FlightPlan plan, DroneType type)
     {
         (double, double)[]? times = plan.Groups.Count > 0 ? TimesOfLegs(plan) : null;
-        return Itinerary.WithVisits(plan, type).SelectMany(InAnyPlace)
-            .Select(itinerary => new EnergyEstimate(itinerary, times)).MaxBy(need => need.ToFinish)!;
+        (Itinerary busiest, EnergyEstimate need) = Itinerary.WithVisits(plan, type).SelectMany(InAnyPlace)
+            .Select(itinerary => (itinerary, Need: new EnergyEstimate(itinerary, times)))
+            .MaxBy(estimated => estimated.Need.ToFinish);
+        foreach (Itinerary other in busiest.WithOtherRoutes())
+        {
+            need._peak = Math.Max(need._peak, new EnergyEstimate(other, times).ToFinish);
+        }
+
+        return need;
     }
 
     /// <summary>The mean energy for flying from the work to the nearest pad and back.</summary>
@@ -359,7 +360,6 @@ internal sealed class EnergyEstimate
         ForeseenRoute[] all = [.. _plan.VisitForecast!.RoutesOf(leg)];
         double ahead = all[0].Terms.Origin.Seconds - _flown;
         double ends = all.Max(static other => other.Forecast.End) - ahead;
-        double before = Joules;
         bool WaitsInTheAir() => !leg.EndsAtHome(_plan) && _plan.Airspace.Terrain.HeightOf(at) > 0;
         if (WaitsInTheAir())
         {
@@ -377,7 +377,6 @@ internal sealed class EnergyEstimate
             at = point.At;
         }
 
-        _chosen += _plan.HasPads ? 0 : Joules - before;
         if (WaitsInTheAir())
         {
             Hover(Math.Max(0, ends - _flown));

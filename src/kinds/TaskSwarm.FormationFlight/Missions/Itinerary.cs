@@ -67,6 +67,18 @@ internal sealed record Itinerary(FlightPlan Plan, int Drone, IReadOnlyList<Strip
     }
 
     /// <summary>
+    /// This itinerary with the longest routes of other drones, in each visit after which it has more to fly. The bids
+    /// may deal the routes out otherwise than the forecast, and a bid keeps only the energy to get home.
+    /// </summary>
+    public IEnumerable<Itinerary> WithOtherRoutes() =>
+        from leg in Plan.LegsOf(Drone).OfType<VisitLeg>()
+        where !leg.EndsAtHome(Plan) && leg != Plan.LegsOf(Drone).Last()
+        from route in Plan.VisitForecast!.RoutesOf(leg).OrderByDescending(route => route.Forecast.Done).Take(MaxRoutes)
+        let points = route.Points.Select(point => leg.Points[point]).ToArray()
+        where points.All(point => point.LackOf(Plan.TypeOf(Drone)) is null)
+        select this with { PointsIn = visit => visit.Number == leg.Number ? points : PointsIn(visit) };
+
+    /// <summary>
     /// The itineraries of a type's drones with the longest search routes, and one for each other sequence of legs.
     /// </summary>
     public static IEnumerable<Itinerary> Of(FlightPlan plan, DroneType type)

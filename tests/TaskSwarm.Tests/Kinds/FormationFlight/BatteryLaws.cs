@@ -2,6 +2,7 @@ using Shouldly;
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Metrics;
 using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Tests.Kinds.FormationFlight.Surveys;
 using Xunit;
@@ -36,6 +37,8 @@ public sealed class BatteryLaws
     [Theory]
     [MemberData(nameof(Seeds))]
     [InlineData(131)]
+    [InlineData(1043)]
+    [InlineData(1047)]
     public void It_lasts_for_tall_shapes_spares_mixed_types_groups_and_points_among_hills_and_obstacles(int seed) =>
         FlyTightly(RandomFleetMission.Of(seed));
 
@@ -64,7 +67,8 @@ public sealed class BatteryLaws
         var flown = FlownMission.Of(tight);
 
         string batteries = string.Join(", ", plan.Types.Select(type => Invariant($"{type.Model.Battery}J")));
-        string context = $"{mission}\n{batteries}\n{report}\n{string.Join('\n', flown.Troubles)}";
+        string context = $"{mission}\n{batteries}\n{report}\n{string.Join('\n', flown.Troubles)}\n"
+            + string.Join('\n', Shortfall.Of(flown.Result).Undone.Select(undone => undone.Why.Text));
         report.ShouldNotContain("batter", customMessage: context);
         flown.Of<DroneRetired>().ShouldBeEmpty(context);
         flown.HasFailed.ShouldBeFalse(context);
