@@ -91,10 +91,16 @@ internal readonly record struct GroundClearance(string Name, Vec3 At, double Met
         Terrain terrain = plan.Airspace.Terrain;
         GroundClearance At(string name, Vec3 place) => new(name, place, terrain.HeightOf(place));
 
-        // On the way to a point, a drone avoids the ground by itself.
+        // On the way to a point or a strip, a drone avoids the ground by itself.
         if (way.Leg is VisitLeg visit)
         {
             yield return visit.Places.Select((place, i) => At($"at {visit.LabelOf(i)}", place));
+            yield break;
+        }
+
+        if (way.Leg is SearchLeg search)
+        {
+            yield return search.Strips.Select(strip => At("along a strip", terrain.LowestOn(strip.From, strip.To)));
             yield break;
         }
 
@@ -108,11 +114,6 @@ internal readonly record struct GroundClearance(string Name, Vec3 At, double Met
             IEnumerable<Vec3> line = Terrain.EachMetreOf(risen, way.To);
             IEnumerable<Vec3> beyond = line.SkipWhile(place => terrain.LevelAt(place) == way.From.Z);
             yield return (takesOff ? beyond.Prepend(way.From) : line).Select(place => At(way.Name, place));
-        }
-
-        if (way.Leg is SearchLeg search)
-        {
-            yield return search.Strips.Select(strip => At("along a strip", terrain.LowestOn(strip.From, strip.To)));
         }
 
         if (way.Leg is FormationLeg leg)

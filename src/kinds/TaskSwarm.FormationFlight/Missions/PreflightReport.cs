@@ -258,7 +258,7 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
         if (height > 0 && leg.SwathAt(height) < leg.Spacing)
         {
             string where = Invariant($"at [{lowest.X:0}, {lowest.Y:0}] the strips are {height:0} m above the ground");
-            const string Remedy = "expect gaps, or raise search.overlap";
+            const string Remedy = "expect gaps, or raise search.height or search.overlap";
             Add("warning", $"{where}, where a drone sees only {leg.SwathAt(height):0.#} m; {Remedy}");
         }
     }

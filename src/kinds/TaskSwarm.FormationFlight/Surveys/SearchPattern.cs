@@ -22,9 +22,12 @@ internal static class SearchPattern
     /// <summary>The least length of such an extra strip, in swaths.</summary>
     private const double LeastAside = 3;
 
+    /// <summary>A strip ends where rising ground comes this near, m, or halfway up if the search is lower.</summary>
+    private const double GroundClearance = 5;
+
     /// <summary>
-    /// Strips along a unit vector, at most <paramref name="spacing"/> metres apart, without their parts in obstacles or
-    /// beyond the fence; null if there would be more than <see cref="MaxStrips"/>.
+    /// Strips along a unit vector, at most <paramref name="spacing"/> metres apart, without their parts in obstacles,
+    /// in hills or beyond the fence; null if there would be more than <see cref="MaxStrips"/>.
     /// </summary>
     public static List<Strip>? Strips(SearchSection search, FlightPlan plan, double spacing, Vec3 along)
     {
@@ -33,6 +36,9 @@ internal static class SearchPattern
         double low = corners.Min(c => c.Y) - widening;
         double high = corners.Max(c => c.Y) + widening;
         double rows = Math.Ceiling(((high - low) / spacing) - 1e-9);
+        double clearance = Math.Min(GroundClearance, search.Height / 2);
+        bool IsFree(Vec3 at) => plan.Airspace.IsFree(at)
+            && (!plan.Airspace.Terrain.IsStated || plan.Airspace.Terrain.HeightOf(at) >= clearance);
         List<Strip> strips = [];
         for (int row = 0; row < rows && rows <= MaxStrips; row++)
         {
@@ -48,9 +54,9 @@ internal static class SearchPattern
                     continue;
                 }
 
-                strips.AddRange(FreeParts(At(from), At(to), search.Swath * StepShare, plan.Airspace.IsFree));
-                strips.AddRange(Beside(At(from), At(to), aside, search, plan.Airspace));
-                strips.AddRange(Beside(At(from), At(to), aside * -1, search, plan.Airspace));
+                strips.AddRange(FreeParts(At(from), At(to), search.Swath * StepShare, IsFree));
+                strips.AddRange(Beside(At(from), At(to), aside, search, IsFree));
+                strips.AddRange(Beside(At(from), At(to), aside * -1, search, IsFree));
             }
         }
 
@@ -103,9 +109,9 @@ internal static class SearchPattern
 
     /// <summary>Where a strip runs just inside a zone, the part of its band outside needs a strip of its own.</summary>
     private static IEnumerable<Strip> Beside(
-        Vec3 from, Vec3 to, Vec3 aside, SearchSection search, Airspace airspace)
+        Vec3 from, Vec3 to, Vec3 aside, SearchSection search, Predicate<Vec3> isFree)
     {
-        bool IsMissed(Vec3 at) => airspace.IsFree(at) && !airspace.IsFree(at - aside);
+        bool IsMissed(Vec3 at) => isFree(at) && !isFree(at - aside);
         return FreeParts(from + aside, to + aside, search.Swath * StepShare, IsMissed)
             .Where(part => part.Length >= LeastAside * search.Swath);
     }

@@ -1,4 +1,5 @@
 using Shouldly;
+using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using Xunit;
@@ -58,6 +59,20 @@ public sealed class CoverageTests
             Line, "drones.count=1", "mission.ground=[[20, 0, 0], [100, 0, 30]]",
             "mission.legs[0].waypoints=[[20, 0, 20], [100, 0, 50]]")
         .Metric("formation.coverage").ShouldBe(1, 0.01);
+
+    [Fact]
+    public void A_search_keeps_clear_of_a_hill_that_is_higher_than_its_strips()
+    {
+        var flown = FlownMission.Of("""
+            drones: { count: 2 }
+            control: { tick: 100ms }
+            mission: { ground: [[0, 0, 0], [150, 50, 40], [250, 100, 0]], legs: [{ land: home }] }
+            search: { area: [[50, 0], [250, 0], [250, 100], [50, 100]], swath: 20m, height: 30m }
+            """, "duration=20min");
+
+        flown.Of<DroneLanded>().Select(landing => landing.Event.FromHome).ShouldBe([0, 0], tolerance: 1);
+        flown.Metric("clearance.ground.smallest.m").ShouldBeGreaterThan(1);
+    }
 
     /// <summary>From 10 m instead of 30 m, a drone sees 5 m of its 15 m. The one strip runs along the middle of the
     /// area, which is 12 m wide, and 5 m from the target.</summary>
