@@ -25,6 +25,7 @@ internal static class CsvText
     /// <summary>Each row has the number of the line on which it begins. The separator is an ASCII character.</summary>
     public static IEnumerable<RawRow> Rows(Func<TextReader> text, char separator)
     {
+        bool isUnclosed = false;
         using var reader = CsvReader.Create(text(), new CsvReaderOptions
         {
             Separator = separator,
@@ -33,19 +34,21 @@ internal static class CsvText
             TrimInsideQuotes = true,
             WhitespaceCharacters = " ",
             TrackLineNumbers = true,
+            OnMalformedRecord = record => isUnclosed = record.Reason != CsvMalformedReason.StrayQuote,
             // Many texts are one line, or are read only for their first rows.
             BufferSize = 4096,
         });
         while (reader.Read())
         {
             int line = (int)reader.LineNumber;
-            // A quotation mark that is never closed takes in all rows that follow.
-            if (reader.RawRecord.TrimEnd("\r\n"u8).ContainsAny("\r\n"u8) && reader.RawRecord.Count((byte)'"') % 2 == 1)
+            // A quotation mark that is not closed takes in the rows that follow, up to the next one.
+            if (isUnclosed && reader.RawRecord.TrimEnd("\r\n"u8).ContainsAny("\r\n"u8))
             {
                 yield return new RawRow(line, ["\""]);
                 yield break;
             }
 
+            isUnclosed = false;
             string[] cells = new string[reader.FieldCount];
             for (int i = 0; i < cells.Length; i++)
             {
