@@ -17,7 +17,7 @@ public sealed class SmallProgramTests
     {
         string[] lines = File.ReadAllLines(Path.Combine(Folder, name + ".cs"));
         lines.Length.ShouldBeInRange(30, 60);
-        lines[0].ShouldMatch(@"^#:package TaskSwarm(\.App)?@0\.3\.0$");
+        lines[0].ShouldMatch(@"^#:package TaskSwarm(\.App)?@0\.4\.0$");
         string readme = File.ReadAllText(Path.Combine(Repository.Root, "src", "TaskSwarm", "README.md"));
         readme.ShouldContain($"samples/Programs/{name}.cs)");
         readme.ShouldContain($"docs/images/{name}.png)");

@@ -32,7 +32,7 @@ internal static class SqliteLog
     /// stale, and POSIX has dropped the lock with our handle.</param>
     /// <param name="path">The file.</param>
     /// <param name="frames">The number of committed frames, which SQLite has verified.</param>
-    public static void MoveIntoFile(Database database, SqliteConnection connection, string path, long frames)
+    public static async Task MoveIntoFileAsync(Database database, SqliteConnection connection, string path, long frames)
     {
         SqliteException.ThrowExceptionForRC(
             raw.sqlite3_db_config(connection.Handle, NoCheckpointOnClose, 1, out _), connection.Handle);
@@ -53,11 +53,11 @@ internal static class SqliteLog
             log.SetLength(frames == 0 ? 0 : start);
             for (int index = count - 1; index >= 0; index--)
             {
-                ReadOnlySpan<byte> frame = buffer.AsSpan(index * frameBytes, frameBytes);
-                int page = BinaryPrimitives.ReadInt32BigEndian(frame);
+                ReadOnlyMemory<byte> frame = buffer.AsMemory(index * frameBytes, frameBytes);
+                int page = BinaryPrimitives.ReadInt32BigEndian(frame.Span);
                 if (page <= filePages && written.Add(page))
                 {
-                    Write(database, file, frame[FrameHeaderBytes..], (page - 1L) * pageBytes);
+                    await WriteAsync(database, file, frame[FrameHeaderBytes..], (page - 1L) * pageBytes);
                 }
             }
         }
@@ -69,13 +69,13 @@ internal static class SqliteLog
 
     /// <summary>Never gives up, since the page is now only in memory. Another program may have taken the room.
     /// </summary>
-    private static void Write(Database database, SafeFileHandle file, ReadOnlySpan<byte> page, long offset)
+    private static async Task WriteAsync(Database database, SafeFileHandle file, ReadOnlyMemory<byte> page, long offset)
     {
         for (bool isReported = false; ; isReported = true)
         {
             try
             {
-                RandomAccess.Write(file, page, offset);
+                await RandomAccess.WriteAsync(file, page, offset);
                 return;
             }
             catch (IOException e)
@@ -85,7 +85,7 @@ internal static class SqliteLog
                     database.Report($"waits for room ({e.Message}). Free some; killing this command would damage it");
                 }
 
-                Thread.Sleep(Pause);
+                await Task.Delay(Pause);
             }
         }
     }

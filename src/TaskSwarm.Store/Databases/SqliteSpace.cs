@@ -143,8 +143,8 @@ internal sealed class SqliteSpace(SqliteDatabase database, string path, Func<boo
 
         // A signal takes effect when the file is whole again.
         var whole = new TaskCompletionSource();
-        PosixSignalRegistration[] delays =
-            [.. Signals.Select(signal => PosixSignalRegistration.Create(signal, _ => whole.Task.Wait()))];
+        void HoldBack(PosixSignalContext signal) => whole.Task.GetAwaiter().GetResult();
+        PosixSignalRegistration[] delays = [.. Signals.Select(one => PosixSignalRegistration.Create(one, HoldBack))];
         try
         {
             database.Reopen();
@@ -158,7 +158,10 @@ internal sealed class SqliteSpace(SqliteDatabase database, string path, Func<boo
         finally
         {
             whole.SetResult();
-            Array.ForEach(delays, static delay => delay.Dispose());
+            foreach (PosixSignalRegistration delay in delays)
+            {
+                delay.Dispose();
+            }
         }
     }
 
@@ -174,7 +177,7 @@ internal sealed class SqliteSpace(SqliteDatabase database, string path, Func<boo
         catch (SqliteException e) when (IsFull(e))
         {
             List<long> frames = await session.Sql("PRAGMA wal_checkpoint(NOOP)").RowsAsync(static r => r.Number(1));
-            SqliteLog.MoveIntoFile(database, connection, path, frames[0]);
+            await SqliteLog.MoveIntoFileAsync(database, connection, path, frames[0]);
         }
     }
 

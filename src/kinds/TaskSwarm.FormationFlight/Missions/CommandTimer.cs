@@ -66,7 +66,11 @@ internal sealed class CommandTimer(FlightPlan plan)
             }
         }
 
-        Array.ForEach(_drones, LeaveSlot);
+        foreach (Carrier drone in _drones)
+        {
+            LeaveSlot(drone);
+        }
+
         return _due;
     }
 

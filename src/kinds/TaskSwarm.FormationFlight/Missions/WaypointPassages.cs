@@ -34,7 +34,7 @@ internal sealed class WaypointPassages(FormationLeg leg)
                 return;
             }
 
-            _times.Add(double.Lerp(from.Seconds, to.Seconds, ShareOf(from.At, to.At, waypoint)));
+            _times.Add(from.Seconds + ((to.Seconds - from.Seconds) * ShareOf(from.At, to.At, waypoint)));
         }
     }
 
