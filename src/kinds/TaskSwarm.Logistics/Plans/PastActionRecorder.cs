@@ -10,7 +10,7 @@ namespace TaskSwarm.Logistics.Plans;
 
 /// <summary>Records a vehicle's past as <see cref="PastVehicleAction"/>s, and keeps the state from which its route
 /// continues. Times are microseconds, and are adjusted just enough to keep the steps in order.</summary>
-internal sealed class PastActionRecorder(VehicleSpec van, int index, TrafficModel traffic)
+internal sealed class PastActionRecorder(VehicleSpec van, int index, long now, TrafficModel traffic)
 {
     /// <summary>How long before or after a break's window a pause may begin and still count as that break.</summary>
     public const long BreakTolerance = 45 * PlannedTimes.Minute;
@@ -38,12 +38,18 @@ internal sealed class PastActionRecorder(VehicleSpec van, int index, TrafficMode
     /// <summary>The end of a break or a repair between two tours.</summary>
     private long _restsUntil;
 
+    /// <summary>When the vehicle last began a tour or reached a place.</summary>
+    private long _reached;
+
     /// <summary>Where the vehicle is, and from when on it is free.</summary>
     public RouteStart State { get; private set; } = new(van.Depot, 0, LoadVector.Zero, Driven: 0, InDepot: true);
 
     /// <summary>The sheet's <c>delay</c> rows: periods in which the driver was held up, which do not count as breaks.
     /// </summary>
     public (long? From, long? Until)[] Delays { get; set; } = [];
+
+    /// <summary>When the <see cref="Delays"/> hold the vehicle up on its way from its current place.</summary>
+    public Standstills Held => Standstills.Of(Delays, _reached, now);
 
     private DutyLog? Duty
     {
@@ -66,6 +72,15 @@ internal sealed class PastActionRecorder(VehicleSpec van, int index, TrafficMode
         var leg = new RoadLeg(index, State.Place, place, trip.Millimetres, departure, trip.Micros);
         return traffic.Arrival(leg, van.Roads);
     }
+
+    /// <summary>Like <see cref="ArrivalAt"/>, but with the <see cref="Delays"/> on the way.</summary>
+    public long DelayedArrivalAt(Vec3 place, long departure) =>
+        Held.ArrivalAfter(departure, ArrivalAt(place, departure) - departure);
+
+    /// <summary>The departure that an arrival at a place implies. Only delays of known length count.</summary>
+    public long DepartureFor(Vec3 place, long arrival) =>
+        Standstills.Of(Delays.Where(delay => delay is (not null, not null)), _reached, now)
+            .DepartureFor(arrival, MicrosTo(place));
 
     /// <summary>How much of a period the <see cref="Delays"/> cover. A delay without an end lasts until the end of the
     /// period.</summary>
@@ -96,6 +111,7 @@ internal sealed class PastActionRecorder(VehicleSpec van, int index, TrafficMode
         _begun.AddRange(loads.Select(request => (request.Id, at)));
         _aboard.AddRange(loads);
         long charged = HasLeft ? 0 : -van.UsedAtStartMillimetres;
+        _reached = at;
         HasLeft = true;
         IsOnTour = true;
         LoadVector load = loads.Aggregate(LoadVector.Zero, (sum, request) => sum + request.Load);
@@ -112,6 +128,7 @@ internal sealed class PastActionRecorder(VehicleSpec van, int index, TrafficMode
         _pauses.Add((State.Time, arrival, arrival - State.Time - (ArrivalAt(to, setsOut) - setsOut)));
         long left = Math.Clamp(departure ?? (arrival - MicrosTo(to)), State.Time, arrival);
         Cover(to, LengthOf(TripTo(to, left).Millimetres, stated), left, arrival);
+        _reached = arrival;
     }
 
     /// <summary>Records a drive towards <paramref name="goal"/> that ends at <paramref name="until"/>, or on arrival if
@@ -120,10 +137,10 @@ internal sealed class PastActionRecorder(VehicleSpec van, int index, TrafficMode
     {
         long left = Math.Max(departure, State.Time);
         Trip trip = TripTo(goal, left);
-        long micros = Math.Max(0, until - left);
+        long micros = Held.MovingWithin(left, until);
         if (micros >= trip.Micros)
         {
-            Drive(goal, left, left + trip.Micros);
+            Drive(goal, left, Held.ArrivalAfter(left, trip.Micros));
             return;
         }
 
@@ -131,7 +148,7 @@ internal sealed class PastActionRecorder(VehicleSpec van, int index, TrafficMode
         (Vec3 place, double done) = StreetPathFinder.WayOf(van, State.Place, goal, trip.Millimetres)?.After(share)
             ?? (State.Place + ((goal - State.Place) * share), share);
         long millimetres = (long)(done * trip.Millimetres);
-        Cover(place, millimetres, left, left + micros);
+        Cover(place, millimetres, left, Math.Max(left, until));
         _remainder = (goal, trip with { Millimetres = trip.Millimetres - millimetres, Micros = trip.Micros - micros });
     }
 
@@ -258,9 +275,8 @@ internal sealed class PastActionRecorder(VehicleSpec van, int index, TrafficMode
     /// <summary>Marks breaks without recorded times as taken, if the sheet says so or their windows are over. For a
     /// vehicle on tour, an unlisted break also needs a long enough pause near its window; otherwise it is still to be
     /// taken.</summary>
-    /// <param name="now">The time of the new plan.</param>
     /// <param name="stated">Whether the sheet says that the driver has had a break; null if it does not say.</param>
-    public void CountUnlistedBreaks(long now, Func<DriverBreak, bool?> stated)
+    public void CountUnlistedBreaks(Func<DriverBreak, bool?> stated)
     {
         foreach ((int number, DriverBreak rest) in (van.Duty?.Breaks ?? []).Index())
         {
@@ -291,8 +307,7 @@ internal sealed class PastActionRecorder(VehicleSpec van, int index, TrafficMode
     }
 
     /// <summary>Ends the recording, and returns the vehicle's past with the start of its remaining route.</summary>
-    /// <param name="now">The time of the new plan.</param>
-    public VehicleDayHistory Close(long now)
+    public VehicleDayHistory Close()
     {
         RouteStart start = State;
         if (!IsOnTour)
@@ -306,6 +321,11 @@ internal sealed class PastActionRecorder(VehicleSpec van, int index, TrafficMode
             ready = Math.Max(ready, _restsUntil);
             start = start with { Time = Math.Max(now, ready), InDepot = isInDepot, Driven = driven };
             start = isInDepot ? start with { Charged = HasLeft ? 0 : -van.UsedAtStartMillimetres } : start;
+        }
+
+        if (Held.AnyAfter(now))
+        {
+            start = start with { Time = Math.Max(start.Time, Held.FreeFrom(now)) };
         }
 
         return new VehicleDayHistory(_steps, start, _begun)

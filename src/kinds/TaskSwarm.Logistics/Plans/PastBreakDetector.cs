@@ -36,8 +36,7 @@ internal sealed class PastBreakDetector(VehicleSpec van, PastActionRecorder past
     }
 
     /// <summary>Marks breaks as taken that the driver has had although no time was recorded.</summary>
-    public void CountUnlisted(long now) =>
-        past.CountUnlistedBreaks(now, rest => _stated.GetValueOrDefault(rest)?.IsDone);
+    public void CountUnlisted() => past.CountUnlistedBreaks(rest => _stated.GetValueOrDefault(rest)?.IsDone);
 
     public void Expect(IEnumerable<PlanRow> rows) => _open.AddRange(rows);
 

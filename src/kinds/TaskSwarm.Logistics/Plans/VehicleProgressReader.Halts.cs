@@ -25,13 +25,26 @@ internal sealed partial class VehicleProgressReader
     /// </summary>
     private long LastMoment => Lasting?.Arrival ?? now;
 
+    /// <summary>Whether a delay lies after the last recorded step.</summary>
+    private bool IsHeldUp => _past.Held.AnyAfter(_past.State.Time);
+
     private static bool IsOffStop(PlanRow row) => row.What is PlanRow.Turn or PlanRow.Breakdown;
 
     /// <summary>Whether a row without an order is a failed attempt at a stop, and does not lie in the future.</summary>
     private bool IsAttempt(PlanRow row) => row.Attempted is not null && !(row.Arrival > now);
 
-    private void ReadBreakdowns(PlanTour[] tours)
+    /// <summary>Reads the breakdowns and delays, and finds the first of them that the planned times do not include.
+    /// </summary>
+    private void ReadHoldUps(PlanTour[] tours, PlanRow[] others)
     {
+        PlanRow[] delays =
+            Array.FindAll(others, row => row is { What: PlanRow.Delay, IsDenied: false } && TimeOf(row) is not null);
+        _past.Delays = [.. delays.Select(row => (row.Arrival, row.Departure))];
+        foreach (PlanRow row in delays.Where(row => row.Arrival > now))
+        {
+            warnings.Add(row, $"this delay of {van.Name} is not taken over; it counts once --now is later");
+        }
+
         PlanStop[] stops = [.. tours.SelectMany(tour => tour.Stops)];
         IEnumerable<PlanRow> ends = tours.SelectMany(
             tour => tour.Others.Where(row => row.What is "start" or "end"),
@@ -44,13 +57,20 @@ internal sealed partial class VehicleProgressReader
                 .Concat(ends.Select(row => (Row: row, Place: van.Depot)))
                 .Where(halt => TimeOf(halt.Row) is not null).OrderBy(halt => TimeOf(halt.Row)),
         ];
-        _plannedUntil = _repaired.FirstOrDefault(broken => !TimesAllowFor(broken, timed))?.Arrival ?? LastMoment;
+
+        // An export gives each row a place, so a delay without one was added after the times were planned.
+        IEnumerable<PlanRow> added =
+            from row in delays
+            where row is { At: null, IsDone: null } && row.Arrival <= now && timed.Any(halt => halt.Row.At is not null)
+            select row with { Tour = PlanRow.NoTour, Departure = row.Departure ?? now };
+        _plannedUntil = _repaired.Concat(added).Where(row => !TimesAllowFor(row, timed))
+            .Select(row => row.Arrival!.Value).Append(LastMoment).Min();
     }
 
     private static long? TimeOf(PlanRow row) => row.Arrival ?? row.Departure;
 
-    /// <summary>Whether the times of the stops around a breakdown leave room for it. They do not if the plan was made
-    /// before the breakdown.</summary>
+    /// <summary>Whether the times of the stops around a breakdown or delay leave room for it. They do not if the plan
+    /// was made before it.</summary>
     private bool TimesAllowFor(PlanRow broken, (PlanRow Row, Vec3 Place)[] timed)
     {
         int next = Array.FindIndex(timed, halt => TimeOf(halt.Row) > broken.Arrival);
@@ -160,7 +180,7 @@ internal sealed partial class VehicleProgressReader
     /// for them.</summary>
     private void PassAttempt(PlanRow attempt, Vec3 door)
     {
-        long earliest = (_leaves ?? _past.State.Time) + _past.MicrosTo(door);
+        long earliest = EarliestAt(door);
         long arrival = attempt.Arrival ?? Math.Min(attempt.Departure ?? earliest, LastMoment);
         _past.Drive(door, _leaves, arrival, attempt.LegMillimetres);
         RecordAttempt(attempt, arrival, OrderOf(attempt.Attempted!));

@@ -12,7 +12,7 @@ namespace TaskSwarm.Logistics.Plans;
 /// <c>refused</c> mean a failed attempt, and so do <c>no</c> and <c>open</c> with an actual departure. A further row
 /// of the order may schedule the retry. A stop that is being served has an actual arrival but no departure. A break
 /// counts as taken if its row has actual times, or if the times of the stops leave room for it; a <c>delay</c> row with
-/// actual times says that a gap was not a break.
+/// actual times says that the vehicle stood still, and that this was not a break.
 /// <para>A failed stop is otherwise retried at the end of the tour, or before the next pickup if its load is aboard,
 /// or at once if no other stop is left. An unknown status beside actual times counts as done, with a warning. Under
 /// <c>breakAfter</c>, any stay that exceeds its service time by the length of a break counts as a break, whatever the
@@ -37,7 +37,7 @@ internal sealed partial class VehicleProgressReader(
     /// </summary>
     private const long WaitForNewOrders = 5_000_000;
 
-    private readonly PastActionRecorder _past = new(van, index, traffic);
+    private readonly PastActionRecorder _past = new(van, index, now, traffic);
     private readonly Route _route = new(van);
 
     /// <summary>When the vehicle leaves its current place according to the sheet; null if the sheet does not say.
@@ -60,16 +60,10 @@ internal sealed partial class VehicleProgressReader(
         PlanStop[] stops, PlanRow[] others, Vec3? position)
     {
         _plannedUntil = LastMoment;
-        _past.Delays =
-        [
-            .. from row in others
-               where row is { What: PlanRow.Delay, IsDenied: false } && TimeOf(row) is not null
-               select (row.Arrival, row.Departure),
-        ];
         Breaks.NoteStated(others);
         ILookup<bool, PlanStop> isLoose = stops.ToLookup(stop => stop.Row.IsLoose && !IsVisited(stop));
         PlanTour[] tours = PlanTour.Of(isLoose[false], others);
-        ReadBreakdowns(tours);
+        ReadHoldUps(tours, others);
         int lastWithDone =
             Array.FindLastIndex(tours, tour => tour.Stops.Any(IsVisited) || tour.Others.Any(IsAttempt));
         PlanStop[] underWay = [];
@@ -87,7 +81,7 @@ internal sealed partial class VehicleProgressReader(
 
         if (!isBack)
         {
-            DriveUntilNow(position, underWay);
+            DriveUntilNow(position, underWay, HomeOf(isLast: begun == tours.Length));
         }
         else if (position?.DistanceTo(_past.State.Place) > AtHome && stops is [var first, ..])
         {
@@ -99,13 +93,13 @@ internal sealed partial class VehicleProgressReader(
         BreakDownInPlace(before: now + 1);
         RecordLasting(isBack);
         WarnOfIgnoredBreaks();
-        Breaks.CountUnlisted(now);
+        Breaks.CountUnlisted();
         if (!isBack && Lasting is null)
         {
             Breaks.WarnOfMissed(tours[begun - 1].FirstRow);
         }
 
-        return (_past.Close(now), underWay, [.. tours[begun..].SelectMany(tour => tour.Stops), .. isLoose[true]]);
+        return (_past.Close(), underWay, [.. tours[begun..].SelectMany(tour => tour.Stops), .. isLoose[true]]);
     }
 
     /// <summary>Whether the stop is a pickup without a row of its own. It then shares the delivery's row, whose times
@@ -214,7 +208,7 @@ internal sealed partial class VehicleProgressReader(
         int? firstRank = done.FirstOrDefault()?.Row.Rank;
         bool beginsUntimed = (done is [{ WasTried: true } tried, ..] && ArrivalAt(tried) is null)
             || tour.Others.Any(row => IsAttempt(row) && row.Arrival is null && !(row.Rank > firstRank));
-        return (first, place is { } at && !beginsUntimed ? first - _past.MicrosTo(at) : null);
+        return (first, !beginsUntimed && place is { } at && first is { } time ? _past.DepartureFor(at, time) : null);
     }
 
     /// <summary>Moves the stops of failed orders to the end of the tour, for a retry. A load that is aboard is instead
@@ -305,7 +299,7 @@ internal sealed partial class VehicleProgressReader(
             _leaves = Math.Max(_leaves ?? 0, _past.State.Time);
         }
 
-        long earliest = (_leaves ?? _past.State.Time) + _past.MicrosTo(stop.Place);
+        long earliest = EarliestAt(stop.Place);
         ServiceSite site = RouteSteps.SiteAfter(_past.State.Place, stop.Site);
         long arrival = Math.Min(by, site.BeginAt(Math.Max(earliest, stop.Request.ReleaseMicros)));
         long stay = site.ServiceMicros;
@@ -323,6 +317,15 @@ internal sealed partial class VehicleProgressReader(
         _leaves = times is null ? null : planned.Row.Departure;
     }
 
+    private long EarliestAt(Vec3 place) => _past.Held.ArrivalAfter(_leaves ?? _past.State.Time, _past.MicrosTo(place));
+
+    /// <summary>Where a tour ends whose stops are all done.</summary>
+    private Vec3 HomeOf(bool isLast)
+    {
+        Vec3 end = van.IsOpenEnded ? _past.State.Place : van.LastPlace;
+        return isLast ? end : van.Depot;
+    }
+
     /// <summary>Records a stay at a stop without service; <paramref name="failed"/> is the order that failed there, if
     /// any.</summary>
     private void RecordAttempt(PlanRow row, long arrival, int? failed) =>
@@ -332,18 +335,19 @@ internal sealed partial class VehicleProgressReader(
     /// tour's end yet.</summary>
     private bool TryReturn(PlanTour tour, bool isLast, bool isOver, Vec3? position)
     {
-        Vec3 end = van.IsOpenEnded ? _past.State.Place : van.LastPlace;
-        Vec3 home = isLast ? end : van.Depot;
+        Vec3 home = HomeOf(isLast);
         PassHalts(Math.Min(LastMoment, tour.End?.Arrival ?? now), position ?? home);
         long left = Math.Max(_leaves ?? 0, _past.State.Time);
-        long planned = left + _past.MicrosTo(home);
         long? stated = tour.End is { } row ? row.Arrival ?? row.Departure : null;
+        bool includesDelays = tour.End?.IsDone is null && stated <= _plannedUntil;
+        long trip = _past.MicrosTo(home);
+        long planned = includesDelays ? left + trip : _past.Held.ArrivalAfter(left, trip);
 
         // The sheet's return time is ignored if the driver is too late to meet it, unless it is marked as done.
         long? length = _plannedUntil < stated && _plannedUntil < now ? null : tour.End?.LegMillimetres;
         bool isCredible = stated >= planned - PlannedTimes.Minute || tour.End?.IsDone == true
             || (length is not null && stated >= _leaves && tour.Others.Any(IsOffStop));
-        long arrival = isCredible && stated is { } at ? at : _past.ArrivalAt(home, left);
+        long arrival = isCredible && stated is { } at ? at : _past.DelayedArrivalAt(home, left);
         bool isThere = position is { } place ? place.DistanceTo(home) <= AtHome : arrival <= LastMoment;
         bool isLostOnTour = tour.End is null && tour.Others is [.., { What: PlanRow.Breakdown } last]
             && !(last.Departure <= now);
@@ -358,10 +362,10 @@ internal sealed partial class VehicleProgressReader(
     }
 
     /// <summary>Records the drive to the current position of a vehicle on tour. Without a position, the vehicle
-    /// continues from its last stop.</summary>
-    private void DriveUntilNow(Vec3? position, PlanStop[] underWay)
+    /// continues from its last stop. A delay that is still going on is recorded to its end.</summary>
+    private void DriveUntilNow(Vec3? position, PlanStop[] underWay, Vec3 home)
     {
-        Vec3 goal = position ?? (underWay is [var first, ..] ? SiteOf(first).Place : van.Depot);
+        Vec3 goal = position ?? (underWay is [var first, ..] ? SiteOf(first).Place : home);
         PassHalts(LastMoment, goal);
         if (position is null && _leaves + PlannedTimes.Minute < now && BreakHereBefore(underWay) is { } rest)
         {
@@ -376,26 +380,56 @@ internal sealed partial class VehicleProgressReader(
         }
         else if (position is { } place && _past.State.Time < now)
         {
-            _past.Drive(place, _leaves, now);
+            _past.Drive(place, _leaves, _past.Held.FreeFrom(now));
         }
         else if (_leaves <= now && (halt?.At ?? (LosesGoal ? goal : null)) is { } towards)
         {
-            _past.DriveTowards(towards, _leaves.Value, now);
-            _past.Stand(now);
+            DrivePartOfWay(towards, _leaves.Value);
         }
         else if (_leaves is { } leaves)
         {
             _past.Stand(Math.Min(leaves, now + WaitForNewOrders));
-            Breaks.CountUnlisted(now);
+            Breaks.CountUnlisted();
 
             // If the vehicle must charge first, no drive is recorded: the new route plans the way to the charger.
             var ahead = new Route(van, _past.State, [.. underWay.Select(stop => stop.On(_route))]);
-            if (leaves <= now && underWay is [var next, ..] && ahead.NextCharge is null)
+            bool isDirect = ahead.NextCharge is null;
+            if (leaves <= now && underWay is [var next, ..] && isDirect)
             {
                 DriveToWaitAt(next, leaves);
             }
+            else if (leaves <= now && IsHeldUp)
+            {
+                long arrival = _past.DelayedArrivalAt(goal, leaves);
+                DriveThroughDelays(goal, leaves, isWhole: isDirect && !MayRestBefore(goal, arrival));
+            }
         }
     }
+
+    /// <summary>Records the drive towards a place until now, or until the end of a delay that is going on.</summary>
+    private void DrivePartOfWay(Vec3 goal, long left)
+    {
+        long until = _past.Held.FreeFrom(now);
+        _past.DriveTowards(goal, left, until);
+        _past.Stand(until);
+    }
+
+    /// <summary>Records a delayed drive, since a route knows no delays. It is recorded whole if nothing interrupts it,
+    /// because a matrix has no times from places on the way.</summary>
+    private void DriveThroughDelays(Vec3 goal, long left, bool isWhole)
+    {
+        if (!isWhole)
+        {
+            DrivePartOfWay(goal, left);
+            return;
+        }
+
+        _past.Drive(goal, left, _past.DelayedArrivalAt(goal, Math.Max(left, _past.State.Time)));
+        _past.Stand(now);
+    }
+
+    private bool MayRestBefore(Vec3 place, long time) =>
+        _past.OpenBreaks().Any(rest => rest.Window.Ready <= time) || _past.NeedsRestOnWayTo(place);
 
     /// <summary>The sheet's next halt, if it is a break after now at the vehicle's current place; else null. A break
     /// listed after further stops belongs to a later visit to this place.</summary>
@@ -412,11 +446,11 @@ internal sealed partial class VehicleProgressReader(
 
     /// <summary>Records the drive to the next stop for a driver who has already left, and who is early for the stop or
     /// should have reached it by now; a route would wait before the leg instead. Nothing is recorded if a break is due
-    /// first.</summary>
+    /// first, unless the driver is held up.</summary>
     private void DriveToWaitAt(PlanStop next, long left)
     {
         ServiceSite site = SiteOf(next);
-        long arrival = _past.ArrivalAt(site.Place, left);
+        long arrival = _past.DelayedArrivalAt(site.Place, left);
         long begin = Math.Max(now, site.BeginAt(arrival));
         if (!next.WasTried && now - site.BeginAt(arrival) > Overdue + site.ServiceMicros)
         {
@@ -425,9 +459,13 @@ internal sealed partial class VehicleProgressReader(
                 + "it is taken to be there now, unless you give its position");
         }
 
-        bool mayRest = _past.OpenBreaks().Any(rest => rest.Window.Ready <= begin) || _past.NeedsRestOnWayTo(site.Place);
+        bool mayRest = MayRestBefore(site.Place, begin);
         long planned = left + _past.MicrosTo(site.Place);
-        if (Math.Max(now, site.BeginAt(planned)) > planned + PlannedTimes.Rounding && !mayRest)
+        if (IsHeldUp)
+        {
+            DriveThroughDelays(site.Place, left, isWhole: !mayRest);
+        }
+        else if (Math.Max(now, site.BeginAt(planned)) > planned + PlannedTimes.Rounding && !mayRest)
         {
             _past.Drive(site.Place, left, arrival);
         }
