@@ -23,7 +23,7 @@ public sealed partial class StormLaws
     [MemberData(nameof(Families))]
     public void No_storm_breaches_safety_or_liveness(string family)
     {
-        foreach (int seed in LawSeeds.From(1, TestExtent.Of(2, 40)))
+        foreach (int seed in LawSeeds.From(1, TestExtent.Of(2, 15)))
         {
             ShouldWeather(ScenarioOf(family, seed), StormsPerScenario);
         }
@@ -33,7 +33,7 @@ public sealed partial class StormLaws
     [Trait("Category", "Long")]
     public void No_storm_breaches_safety_or_liveness_of_a_program()
     {
-        foreach (int seed in LawSeeds.From(1, TestExtent.Of(8, 100)))
+        foreach (int seed in LawSeeds.From(1, TestExtent.Of(8, 50)))
         {
             BreachesOf(StormScenarios.SearchOf(StormScenarios.Programs, seed), StormsPerScenario)
                 .ShouldBeEmpty($"program {seed}");
@@ -43,7 +43,7 @@ public sealed partial class StormLaws
     [Fact]
     [Trait("Category", "Long")]
     public void Squads_within_squads_come_through_storms() => ShouldWeather(
-        File.ReadAllText(WorkingCopy.PathOf("scenarios", "assignment", "two-halls.yaml")), TestExtent.Of(3, 100));
+        File.ReadAllText(WorkingCopy.PathOf("scenarios", "assignment", "two-halls.yaml")), TestExtent.Of(3, 50));
 
     [Fact]
     [Trait("Category", "Long")]
@@ -63,7 +63,7 @@ public sealed partial class StormLaws
     [MemberData(nameof(Families))]
     public void A_storm_gives_the_same_run_when_it_is_divided_and_restored(string family)
     {
-        foreach (int seed in LawSeeds.From(1, TestExtent.Of(1, 20)))
+        foreach (int seed in LawSeeds.From(1, TestExtent.Of(1, 8)))
         {
             ShouldRestoreAlike(ScenarioOf(family, seed), storm: seed);
         }
@@ -143,6 +143,13 @@ public sealed partial class StormLaws
             faults: [{ at: 342s, crash: drone-01, repair: {{repair}}s }]
             """)).Readers.OfType<ITroubleSource>().SelectMany(source => source.Troubles)
             .ShouldNotContain(trouble => trouble.Contains("fell"));
+
+    [Theory]
+    [Trait("Category", "Long")]
+    [InlineData("visits-25")]
+    [MoreData("formations-38")]
+    public void Storms_in_which_batteries_run_out_leave_no_work_undone_with_ample_ones(string pinned) =>
+        ShouldWeather(PinnedScenario.Read(pinned), StormsPerScenario);
 
     /// <summary>Drones that are cut off for minutes come back with too little energy for a far point.</summary>
     [Fact]

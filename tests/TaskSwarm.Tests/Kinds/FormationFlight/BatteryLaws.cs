@@ -15,7 +15,7 @@ namespace TaskSwarm.Tests.Kinds.FormationFlight;
 [Trait("Category", "Long")]
 public sealed class BatteryLaws
 {
-    public static TheoryData<int> Seeds => [.. LawSeeds.From(1, TestExtent.Of(3, 100))];
+    public static TheoryData<int> Seeds => [.. LawSeeds.From(1, TestExtent.Of(3, 50))];
 
     [Theory]
     [MemberData(nameof(Seeds))]

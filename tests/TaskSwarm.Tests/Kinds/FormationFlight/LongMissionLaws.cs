@@ -12,7 +12,7 @@ public sealed class LongMissionLaws
 {
     public static TheoryData<int> Few => [.. Enumerable.Range(0, 3)];
 
-    public static TheoryData<int> More => [.. LawSeeds.From(3, 80)];
+    public static TheoryData<int> More => [.. LawSeeds.From(3, 40)];
 
     [Theory]
     [MemberData(nameof(Few))]

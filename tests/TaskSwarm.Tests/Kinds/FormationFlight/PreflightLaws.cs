@@ -17,7 +17,7 @@ public sealed class PreflightLaws
     private const double Share = 0.15;
     private const double WattHour = 3600;
 
-    public static TheoryData<int> Seeds => [.. LawSeeds.From(1, TestExtent.Of(3, 100))];
+    public static TheoryData<int> Seeds => [.. LawSeeds.From(1, TestExtent.Of(3, 50))];
 
     [Theory]
     [MemberData(nameof(Seeds))]

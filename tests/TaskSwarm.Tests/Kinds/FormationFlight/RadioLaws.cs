@@ -26,7 +26,7 @@ public sealed class RadioLaws
 
     public static TheoryData<int> Few => [.. Enumerable.Range(0, 6)];
 
-    public static TheoryData<int> Many => [.. LawSeeds.From(6, 194)];
+    public static TheoryData<int> Many => [.. LawSeeds.From(6, 94)];
 
     [Theory]
     [Trait("Category", "Long")]

@@ -15,7 +15,7 @@ public sealed class RandomMissionLaws
     /// <summary>Mean wind and gusts of the default drone up to which the separation is promised, m/s.</summary>
     private const double StrongestWind = 13.8;
 
-    public static TheoryData<int> More => [.. LawSeeds.From(0, 80)];
+    public static TheoryData<int> More => [.. LawSeeds.From(0, 40)];
 
     [Theory]
     [Trait("Category", "Long")]

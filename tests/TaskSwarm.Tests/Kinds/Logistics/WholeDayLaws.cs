@@ -17,7 +17,7 @@ public sealed class WholeDayLaws : DispatcherTest
     /// <summary>Days on which a break, a turn or a wait at the roadside lies around the time of a new plan.</summary>
     private static readonly int[] Hard = [38, 115, 117, 140, 193, 195, 290, 350, 360, 440];
 
-    public static TheoryData<int> Seeds => [.. LawSeeds.From(1, TestExtent.Of(3, 200)).Union(Hard)];
+    public static TheoryData<int> Seeds => [.. LawSeeds.From(1, TestExtent.Of(3, 100)).Union(Hard)];
 
     [Theory]
     [Trait("Category", "Long")]

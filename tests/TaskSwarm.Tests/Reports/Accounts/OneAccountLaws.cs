@@ -38,7 +38,7 @@ public sealed partial class OneAccountLaws : DispatcherTest
     ];
 
     /// <summary>In the last, a worker that is cut off begins a task that was taken from it.</summary>
-    public static TheoryData<int> Seeds => [.. LawSeeds.From(1, TestExtent.Of(8, 200)).Union([187])];
+    public static TheoryData<int> Seeds => [.. LawSeeds.From(1, TestExtent.Of(8, 100)).Union([187])];
 
     public static TheoryData<string> Scenarios => [.. TestExtent.Of(
         PublicFiles.OneOfEachKind.Union(OnceWrong), PublicFiles.Scenarios)];

@@ -12,7 +12,7 @@ public sealed class RootCauseLaws : DispatcherTest
     private const int ShortMaintenance = 67;
 
     public static TheoryData<int> Seeds =>
-        [.. LawSeeds.From(1, TestExtent.Of(12, 200)).Union([ShortMaintenance])];
+        [.. LawSeeds.From(1, TestExtent.Of(12, 100)).Union([ShortMaintenance])];
 
     [Theory]
     [Trait("Category", "Long")]

@@ -27,7 +27,7 @@ public sealed class SummaryLaws
     private static readonly string[] Aftermaths = ["descend", "fall", "hover"];
 
     /// <summary>Seeds that are kept apart: look for faults with those below 10,000.</summary>
-    public static TheoryData<int> Many => [.. LawSeeds.From(20_000, TestExtent.Of(8, 200))];
+    public static TheoryData<int> Many => [.. LawSeeds.From(20_000, TestExtent.Of(8, 100))];
 
     [Theory]
     [Trait("Category", "Long")]

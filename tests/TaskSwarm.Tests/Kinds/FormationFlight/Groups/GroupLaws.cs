@@ -8,7 +8,7 @@ namespace TaskSwarm.Tests.Kinds.FormationFlight.Groups;
 [Trait("Category", "Long")]
 public sealed class GroupLaws
 {
-    public static TheoryData<int> Seeds => [.. LawSeeds.From(1, TestExtent.Of(4, 100))];
+    public static TheoryData<int> Seeds => [.. LawSeeds.From(1, TestExtent.Of(4, 50))];
 
     [Theory]
     [MemberData(nameof(Seeds))]

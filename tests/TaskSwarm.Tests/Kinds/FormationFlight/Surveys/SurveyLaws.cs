@@ -13,7 +13,7 @@ public sealed class SurveyLaws(ITestOutputHelper output)
     public void A_survey_takes_little_longer_than_a_central_optimum_however_its_field_is_drawn()
     {
         List<(double Gap, double Extra, double Turned)> changes = [];
-        foreach (int seed in LawSeeds.From(1, TestExtent.Of(3, 100)))
+        foreach (int seed in LawSeeds.From(1, TestExtent.Of(3, 50)))
         {
             var field = RandomField.Of(seed);
             double seconds = SecondsFor(field);

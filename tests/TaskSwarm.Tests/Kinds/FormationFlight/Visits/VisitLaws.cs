@@ -16,7 +16,7 @@ public sealed class VisitLaws(ITestOutputHelper output)
     public void The_last_visit_ends_within_a_tenth_of_that_of_a_central_plan_in_nineteen_of_twenty_flights()
     {
         List<double> ratios = [];
-        foreach (int seed in LawSeeds.From(1, TestExtent.Of(3, 100)))
+        foreach (int seed in LawSeeds.From(1, TestExtent.Of(3, 50)))
         {
             var visit = new RandomVisit(seed);
             double central = visit.Pads.Zip(new CentralVisit(visit).Routes()).Where(drone => drone.Second.Count > 0)

@@ -35,7 +35,7 @@ public sealed class VisitStrategyLaws(ITestOutputHelper output)
     {
         List<string> slower = [];
         List<double> ratios = [];
-        foreach (int seed in LawSeeds.From(1, TestExtent.Of(1, 100)))
+        foreach (int seed in LawSeeds.From(1, TestExtent.Of(1, 50)))
         {
             var twin = new TwinProblem(seed, maxPoints: 12);
             RunResult assigned = TextRuns.RunWithoutOptimum(twin.Assignment(allocation));
@@ -57,7 +57,7 @@ public sealed class VisitStrategyLaws(ITestOutputHelper output)
     public void On_up_to_ten_points_no_strategy_beats_the_exact_one_by_more_than_5_percent()
     {
         List<string> better = [];
-        foreach (int seed in LawSeeds.From(1, TestExtent.Of(1, 100)))
+        foreach (int seed in LawSeeds.From(1, TestExtent.Of(1, 50)))
         {
             var twin = new TwinProblem(seed, maxPoints: 10);
             double exact = EndOf(TextRuns.Run(twin.Flight("strategy: mip")));

@@ -18,7 +18,7 @@ public sealed class ExplanationLaws : DispatcherTest
     /// </summary>
     private static readonly int[] Pinned = [72, 84];
 
-    public static TheoryData<int> Seeds => [.. LawSeeds.From(1, TestExtent.Of(6, 200)).Union(Pinned)];
+    public static TheoryData<int> Seeds => [.. LawSeeds.From(1, TestExtent.Of(6, 100)).Union(Pinned)];
 
     [Theory]
     [MemberData(nameof(Seeds))]

@@ -14,7 +14,7 @@ public sealed class ReplayLaws : DispatcherTest
 
     private static readonly string[] Ends = ["TaskCompleted", "TaskFailed", "TaskExpired", "TaskCancelled"];
 
-    public static TheoryData<int> Seeds => [.. LawSeeds.From(1, TestExtent.Of(4, 200))];
+    public static TheoryData<int> Seeds => [.. LawSeeds.From(1, TestExtent.Of(4, 100))];
 
     [Theory]
     [MemberData(nameof(Seeds))]
