@@ -94,6 +94,11 @@ internal sealed class Failsafes(FlightPlan plan, int number, DroneAgent drone, D
             drone.Finish(context, ContactLost);
         }
 
+        if (LacksEnergyToTakeOff())
+        {
+            Withdraw(context, Shortage);
+        }
+
         body.IsOffPlan |= Link.IsDelayed || HasWithdrawn || Battery.IsAway;
         body.MustLand = IsEmergency;
         if (Landing != LandingPlace.Home)
@@ -134,6 +139,12 @@ internal sealed class Failsafes(FlightPlan plan, int number, DroneAgent drone, D
         context.Emit(new DroneLanded(Math.Round(fromHome, 1), isEmergency));
         IsEmergency |= plan.HasPads && pilot.Lander.IsStranded;
     }
+
+    /// <summary>Whether the drone stands on the ground with too little energy to take off and land again, as after a
+    /// long wait there. A formation's spares take off without a bid, which would have checked that.</summary>
+    private bool LacksEnergyToTakeOff() => !body.IsAirborne && Landing is null && pilot.Leg is FormationLeg
+        && !plan.Ideal && !UsesPads
+        && body.State.EnergyJoules < EnergyBudget.ForLanding(plan, drone.Position, plan.Pads[number]);
 
     private void CheckFitness(AgentContext context)
     {

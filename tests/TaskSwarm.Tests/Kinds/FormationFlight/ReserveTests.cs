@@ -1,4 +1,5 @@
 using Shouldly;
+using TaskSwarm.FormationFlight.Agents;
 using Xunit;
 using static System.FormattableString;
 
@@ -24,6 +25,23 @@ public sealed class ReserveTests
         unset.ShouldContain("reserve   23%");
         unset.ShouldContain("(usable 38.5 Wh)");
         unset.ShouldNotContain("may land on the way");
+    }
+
+    /// <summary>They land with about 1.3 Wh, and their avionics of 8 W use 1.2 Wh in the nine minutes that follow.
+    /// </summary>
+    [Fact]
+    public void Drones_whose_batteries_have_drained_on_the_ground_stay_there_when_the_link_returns()
+    {
+        var flown = FlownMission.Of("""
+            drones: { count: 3, battery: 5Wh }
+            control: { tick: 200ms }
+            formations: { l: { shape: line } }
+            mission: { at: [0, 0, 20], legs: [{ formation: l, speed: 10m/s, waypoints: [[300, 0, 20]] }] }
+            faults: [{ at: 42s, silence: "*", for: 10min }]
+            """, "duration=30min");
+
+        flown.Of<DroneFell>().ShouldBeEmpty();
+        flown.Samples.Where(sample => sample.Seconds > 200).ShouldAllBe(sample => sample.Event.Position.Z == 0);
     }
 
     [Fact]
