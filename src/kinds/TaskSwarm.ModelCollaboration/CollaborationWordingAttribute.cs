@@ -22,6 +22,7 @@ internal sealed class CollaborationWordingAttribute : EventWordingAttribute
         RecordsRefused e => $"refuses the records of {e.Origin}, whose format is too new",
         RecordsCounted e => $"counts its records before training: {e.Records}",
         EdgeAveraged e => $"averages its members' models of round {e.Round}; updates: {e.Updates}",
+        RoundValidated e => $"finds the model of round {e.Round} right in {100 * e.Accuracy} % of the held-out images",
         SumUnmasked e => $"unmasks the sum of {e.Members.Count} updates in round {e.Round}",
         OpinionJudged { Weight: < 0 } e => $"finds {e.Member} right in {100 * e.Accuracy} %",
         OpinionJudged e => $"finds {e.Member} right in {100 * e.Accuracy} %, and gives it the weight {e.Weight}",
