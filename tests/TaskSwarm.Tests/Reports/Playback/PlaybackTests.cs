@@ -3,6 +3,7 @@ using FsCheck.Fluent;
 using Shouldly;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
@@ -108,6 +109,25 @@ public sealed class PlaybackTests(StoredRun stored) : IClassFixture<StoredRun>
         byte[] file = PlaybackReader.Write(run, history.Facts, new PlaybackLimits { PackedBytes = bytes });
         PlaybackFile.Pack(file).Length.ShouldBeLessThanOrEqualTo(bytes);
         new PlaybackReader(file).Header.Tasks.Count.ShouldBe(400);
+    }
+
+    /// <summary>At each point of the curves, it would make the report of 200 drones take longer than their run.
+    /// </summary>
+    [Fact]
+    [Trait("Category", "Long")]
+    public void The_spectrum_of_a_fleet_is_computed_only_for_the_end_of_a_playback()
+    {
+        Simulation simulation = Shipped.Loader.LoadText(
+            "flight.yaml", Shipped.Kind("formation-flight").Template, ScenarioOverrides.None).Simulation!;
+        IRunHistory history = LiveHistory.Of(simulation, samplesEvery: 20);
+        var replay = new MetricReplay(simulation);
+        foreach (EventRecord record in history.Events())
+        {
+            replay.OnEvent(record);
+        }
+
+        replay.Report(isInterim: true).Find("order.connectivity.final").ShouldBeNull();
+        replay.Report().Find("order.connectivity.final").ShouldNotBeNull();
     }
 
     [Theory]
