@@ -1,6 +1,6 @@
 measure: [control.sensing, mission.area, "mission.legs[].swath"]
 describe: ["obstacles[](sphere).name", "obstacles[](cylinder).name", "obstacles[](box).name", "search.sensors[].name",
-           "mission.legs[].items", mission.rally, "mission.legs[].commands", "mission.legs[].commands[].waypoint",
+           "mission.legs[].items", mission.rally, "mission.legs[].commands[].waypoint",
            "mission.legs[].commands[].after", "mission.legs[].commands[].command", "mission.legs[].commands[].params",
            "mission.legs[].commands[].unset", "mission.legs[].commands[].at"]
 refuse: ["mission.groups[].name"]

@@ -35,7 +35,7 @@ public sealed class VisitStrategyLaws(ITestOutputHelper output)
     {
         List<string> slower = [];
         List<double> ratios = [];
-        foreach (int seed in LawSeeds.From(1, TestExtent.Of(1, 50)))
+        foreach (int seed in LawSeeds.From(1, TestExtent.Of(1, 100)))
         {
             var twin = new TwinProblem(seed, maxPoints: 12);
             RunResult assigned = TextRuns.RunWithoutOptimum(twin.Assignment(allocation));
