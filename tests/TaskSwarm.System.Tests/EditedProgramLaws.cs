@@ -104,7 +104,8 @@ public sealed class EditedProgramLaws : JobCluster
     {
         string program = Compile(new Edit("Add(\"hand\"", "Add(\"worker\""));
 
-        Run(program, "resume", CopyKilledRun()).Error.ShouldContain("timers, names of agents or the calls of a protocol");
+        Run(program, "resume", CopyKilledRun()).Error
+            .ShouldContain("timers, names of agents or the calls of a protocol");
     }
 
     [Fact]

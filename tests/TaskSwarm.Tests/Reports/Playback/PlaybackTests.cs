@@ -10,6 +10,7 @@ using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Reports.Playback;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Tests.AllKinds;
 using TaskSwarm.Tests.Hosting;
 using TaskSwarm.Tests.Kernel;
 using TaskSwarm.Tests.Reports.Export;
@@ -117,13 +118,25 @@ public sealed class PlaybackTests(StoredRun stored) : IClassFixture<StoredRun>
     [Trait("Category", "Long")]
     public void The_spectrum_of_a_fleet_is_computed_only_for_the_end_of_a_playback()
     {
-        Simulation simulation = Shipped.Loader.LoadText(
-            "flight.yaml", Shipped.Kind("formation-flight").Template, ScenarioOverrides.None).Simulation!;
-        IRunHistory history = LiveHistory.Of(simulation, samplesEvery: 20);
+        Simulation simulation = TextRuns.Load("""
+            taskswarm: 1
+            kind: formation-flight
+            name: hover
+            duration: 1min
+            drones: { count: 3 }
+            formations: { line: { shape: line } }
+            mission: { at: [0, 0, 10], legs: [{ formation: line, hold: 2s }] }
+            """);
         var replay = new MetricReplay(simulation);
-        foreach (EventRecord record in history.Events())
+        foreach (WindowRecord window
+            in LiveHistory.Of(simulation, samplesEvery: 20).Windows(SimTime.Zero, SimTime.Never))
         {
-            replay.OnEvent(record);
+            foreach (EventRecord record in window.Events)
+            {
+                replay.OnEvent(record);
+            }
+
+            replay.OnWindow(window.Window);
         }
 
         replay.Report(isInterim: true).Find("order.connectivity.final").ShouldBeNull();
