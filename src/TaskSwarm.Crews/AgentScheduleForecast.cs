@@ -166,9 +166,9 @@ internal sealed class AgentScheduleForecast(
     public bool HasRoomFor(double need) => _spent + need <= _self.Limit && _count < _self.MaxTasks;
 
     /// <summary>Says whether the task limit or the budget made <see cref="HasRoomFor"/> false.</summary>
-    public string RoomLeft(double need) => _count >= _self.MaxTasks
-        ? Invariant($"has the {_self.MaxTasks} tasks that it may do")
-        : Invariant($"has {Math.Max(0, _self.Budget - _spent):0.###} of its budget left where it takes {need:0.###}");
+    public CrewReason RoomLeft(double need) => _count >= _self.MaxTasks
+        ? new CrewReason.TaskLimit(_self.MaxTasks)
+        : new CrewReason.BudgetSpent(Math.Max(0, _self.Budget - _spent), need);
 
     /// <summary>When enough slots and memory are free for a task that is appended.</summary>
     public SimTime RoomFrom(int task) =>

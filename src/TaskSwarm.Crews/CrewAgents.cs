@@ -293,27 +293,22 @@ internal sealed class CrewScenarioFacts(CrewPlan plan)
         ulong missing = task.Skills & ~agent.Skills;
         if (missing != 0 && (!task.IsCoalition || missing == task.Skills))
         {
-            return new UnmetConstraint(Obstacle.Skill, $"lacks the {NamesOf(plan, missing, task.IsCoalition)}");
+            string names = string.Join(task.IsCoalition ? " or " : " and ", plan.SkillsOf(missing));
+            return new(Obstacle.Skill, new CrewReason.LacksSkills(names, BitOperations.PopCount(missing) > 1));
         }
 
         if (!double.IsFinite(whole.Duration[place, index]))
         {
-            return new UnmetConstraint(Obstacle.Skill, "is not among those that can do it");
+            return new UnmetConstraint(Obstacle.Skill, new CrewReason.NotEligible());
         }
 
         if (agent.Memory < task.Memory)
         {
-            return new UnmetConstraint(Obstacle.Room, "has too little memory");
+            return new UnmetConstraint(Obstacle.Room, new CrewReason.TooLittleMemory());
         }
 
         return agent.Slots < task.Slots
-            ? new UnmetConstraint(
-                Obstacle.Room, Invariant($"has room for {agent.Slots} at once where it takes {task.Slots}"))
-            : new UnmetConstraint(Obstacle.Room,
-                Invariant($"has a budget of {agent.Budget} where it takes {whole.Need[place, index]}"));
+            ? new UnmetConstraint(Obstacle.Room, new CrewReason.TooFewSlots(agent.Slots, task.Slots))
+            : new UnmetConstraint(Obstacle.Room, new CrewReason.BudgetTooSmall(agent.Budget, whole.Need[place, index]));
     }
-
-    private static string NamesOf(CrewPlan plan, ulong bits, bool any) =>
-        (BitOperations.PopCount(bits) == 1 ? "skill " : "skills ")
-        + string.Join(any ? " or " : " and ", plan.SkillsOf(bits));
 }

@@ -1,13 +1,10 @@
 using System.ComponentModel;
-using System.Runtime.CompilerServices;
 using TaskSwarm.Crews.Recovery;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Format;
-
-[assembly: TypeForwardedTo(typeof(TaskSwarm.Crews.StragglerModel))]
 
 namespace TaskSwarm.Crews;
 

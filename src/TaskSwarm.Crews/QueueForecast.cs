@@ -100,13 +100,13 @@ internal sealed class QueueForecast
         if (!Tasks.CanDo(_begun.Agent, task))
         {
             return BidDecision.Refuse(
-                "cannot do it", CrewScenarioFacts.Why(Tasks.Plan, _begun.Agent, Tasks.WholeOf(task)));
+                new CrewReason.Unable(), CrewScenarioFacts.Why(Tasks.Plan, _begun.Agent, Tasks.WholeOf(task)));
         }
 
         double need = Tasks.NeedOf(_begun.Agent, task, parts);
         if (!Whole.HasRoomFor(need))
         {
-            return BidDecision.Refuse("full", new UnmetConstraint(Obstacle.Room, Whole.RoomLeft(need)));
+            return BidDecision.Refuse(new CrewReason.Full(), new UnmetConstraint(Obstacle.Room, Whole.RoomLeft(need)));
         }
 
         QueuePlace best = Cheapest(new QueuedTask(task, parts, inputs, IsFixed: false));
@@ -118,8 +118,8 @@ internal sealed class QueueForecast
                 Start = best.Start,
                 End = best.End,
             })
-            : BidDecision.Refuse("too late", new UnmetConstraint(
-                Obstacle.Time, Invariant($"could do it from {best.Start} to {best.End} only")));
+            : BidDecision.Refuse(new CrewReason.TooLate(), new UnmetConstraint(
+                Obstacle.Time, new CrewReason.OutsideWindow(best.Start, best.End)));
     }
 
     /// <summary>The cheapest position for a task; the end of the queue unless another position is better.</summary>

@@ -1,26 +1,15 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Hosting.Stories;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Hosting;
 
-/// <summary>Rewrites times and reasons, by regular expressions, in text that reports receive already formatted: strings
+/// <summary>Rewrites times, by regular expressions, in text that reports receive already formatted: strings
 /// in stored events, messages, ledgers and audits, and the notes that kinds supply through the public API.</summary>
 internal static partial class RecordedTextRewriter
 {
-    private static Dictionary<string, Reason> Reasons => field ??= ReasonRewriter.Known.ToDictionary(r => r.Text);
-
-    /// <summary>Matches the text of a known <see cref="Reason"/> where it forms a whole clause.</summary>
-    private static Regex Clause => field ??= new Regex(
-        $@"(?<=^|[:,] |\(|because )(?:{string.Join('|', Reasons.Keys.Select(Regex.Escape))})(?=$|[.,:;)]| \()");
-
-    public static string InPlainWords(string text, string? holder = null) => Clause.Replace(
-        Silent().Replace(RecordedPhraseRewriter.Reword(text), "did not answer"),
-        clause => ReasonRewriter.Clause(Reasons[clause.Value], holder));
-
     /// <summary>Reformats the instants in a text with <paramref name="write"/>: <c>at 200s</c> becomes, for example,
     /// <c>at 08:03:20</c>.</summary>
     public static string WithInstants(string text, Func<SimTime, string>? write) =>
@@ -46,6 +35,10 @@ internal static partial class RecordedTextRewriter
     /// <summary>Like <see cref="Times"/>, but formats durations as the web viewer does.</summary>
     public static string Spans(string text, SimTimeFormatter clock) =>
         Replace(Seconds(), WithInstants(text, clock.LabelOf), Readable.Span);
+
+    /// <summary>Why an agent crashed or left; empty for a scripted crash without a stated cause.</summary>
+    public static string Cause(Reason cause, SimTimeFormatter clock) =>
+        CrashCause.IsUnstated(cause) ? "" : Spans(cause.Text, clock);
 
     /// <summary>Splits a note at the first word "it", which stands for the note's task; returns the whole note if there
     /// is no such word.</summary>
@@ -78,9 +71,6 @@ internal static partial class RecordedTextRewriter
 
     [GeneratedRegex(@"(?<=\b(?:at|until|since|from|from [0-9.]+s to) )[0-9]{1,9}(?:\.[0-9]+)?s\b")]
     private static partial Regex Instant();
-
-    [GeneratedRegex(@"(?<=(?:^|\(|, )[0-9]+ )silent(?=$|\))")]
-    private static partial Regex Silent();
 
     [GeneratedRegex("(?<=^[^:,]* )it(?=$|[ ,:])")]
     private static partial Regex It();

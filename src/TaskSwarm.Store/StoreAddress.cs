@@ -200,10 +200,6 @@ public sealed record StoreOptions
     /// <summary>How long a writer retries before it fails, counted from the first of consecutive failures.</summary>
     public TimeSpan RetryTimeout { get; init; } = TimeSpan.FromSeconds(60);
 
-    /// <inheritdoc cref="RetryTimeout"/>
-    [Obsolete("Use RetryTimeout.")]
-    public TimeSpan Patience { get => RetryTimeout; init => RetryTimeout = value; }
-
     /// <summary>Maximum number of epochs and snapshots queued for their commit; at least 1.</summary>
     public int Buffer { get; init; } = 4;
 

@@ -1,5 +1,6 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
 
@@ -42,7 +43,7 @@ internal sealed class TaskListInitiator(
     {
         if (OpenTasks == 0)
         {
-            context.FinishRun("all tasks are closed");
+            context.FinishRun(new TaskListClosed());
         }
     }
 
@@ -66,4 +67,13 @@ internal sealed class TaskListInitiator(
 
         return paths;
     }
+}
+
+[FormerSentence("all tasks are closed")]
+internal sealed record TaskListClosed : Ending
+{
+    public override string Text => Describe("task", isAllDone: false);
+
+    public override string Describe(string task, bool isAllDone) =>
+        $"all {task}s are {(isAllDone ? "done" : "closed")}";
 }

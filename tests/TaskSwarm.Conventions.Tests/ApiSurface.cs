@@ -16,8 +16,6 @@ namespace TaskSwarm.Conventions.Tests;
 /// </remarks>
 internal static class ApiSurface
 {
-    private const string Keep = "keep it and mark it [Obsolete(\"use X\")]";
-
     private const string Demand = "must ";
 
     private const string OurPrefix = "TaskSwarm";
@@ -31,11 +29,11 @@ internal static class ApiSurface
     /// <param name="now">The facts of today; null if the type is gone.</param>
     public static IEnumerable<string> Breaks(string type, IReadOnlySet<string> released, IReadOnlySet<string>? now) =>
         now is null
-            ? [$"{type} is gone: {Keep}"]
+            ? [$"{type} is gone"]
             :
             [
                 .. released.Where(fact => !IsDemand(fact) && !now.Contains(fact) && !IsOfRecord(type, fact, now))
-                    .Select(fact => $"{type}: \"{fact}\" is gone or changed: {Keep}"),
+                    .Select(fact => $"{type}: \"{fact}\" is gone or changed"),
                 .. now.Where(fact => IsDemand(fact) && !released.Contains(fact))
                     .Select(fact => $"{type}: \"{fact}\" is new, and programs do not: give it a default"),
             ];

@@ -2,6 +2,7 @@ using System.Reflection;
 using Shouldly;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using Xunit;
 
@@ -32,6 +33,20 @@ public sealed class EventHashTests
         .Where(p => p.SetMethod is not null)
         .Select(p => p.Name)
         .ShouldBe(Sample.Constructor(type).GetParameters().Select(p => p.Name!), ignoreOrder: true);
+
+    [Fact]
+    public void Every_reason_has_words_and_another_hash_than_the_rest_of_its_family()
+    {
+        ReasonData[] reasons =
+            [.. Source.Implementations(typeof(ReasonData), [.. Source.Deciding]).Select(Sample.Of).Cast<ReasonData>()];
+
+        reasons.Length.ShouldBeGreaterThan(200);
+        reasons.ShouldAllBe(reason => reason.Text != "");
+        foreach (IGrouping<Type?, ReasonData> family in reasons.GroupBy(reason => reason.GetType().BaseType))
+        {
+            family.Select(reason => Hash(new TaskFailed(new TaskId(0), reason))).ShouldBeUnique();
+        }
+    }
 
     private static ulong Hash(DomainEvent domainEvent) => EventHash.Fold(1, SimTime.Zero, domainEvent);
 }

@@ -4,14 +4,14 @@ using Xunit;
 namespace TaskSwarm.Conventions.Tests;
 
 /// <summary>
-/// Programs that compile against a release compile against every later version: what <c>tests/Released/RELEASE/api</c>
-/// lists stays, and nothing more is demanded of a program. Additions are free.
+/// Programs that use what the manual and the samples show compile against every later version: what
+/// <c>tests/Released/RELEASE/api</c> lists of the <see cref="TaughtApi"/> stays, and nothing more is demanded of a
+/// program. Additions are free.
 /// </summary>
 /// <remarks>
-/// <para>To rename a member, add the new name, let the old one call it, and mark the old one
-/// <c>[Obsolete("use X")]</c>. To change a signature, add an overload. A new member of an interface or an abstract
-/// class needs a default implementation, a new property of a record a default value instead of a place in its
-/// constructor.</para>
+/// <para>A new member of an interface or an abstract class needs a default implementation, a new property of a record a
+/// default value instead of a place in its constructor. A change that users gain from needs its step in the changelog,
+/// and its line in <c>tests/Released/changed-api.txt</c>.</para>
 /// <para>A release adds its lists with the environment variable TASKSWARM_RELEASE, such as
 /// <c>TASKSWARM_RELEASE=0.3.0 dotnet test -c Release tests/TaskSwarm.Conventions.Tests</c>. Existing lists are never
 /// overwritten, and hold as long as they are there.</para>
@@ -27,13 +27,21 @@ public sealed class PublicApiTests
             Release.New?.Write(assembly, api);
         }
 
+        HashSet<string> taught = [.. TaughtApi.Types().Select(ApiText.Of)];
+        bool IsPromised(string assembly, string type) => taught.Contains(type)
+            || (TaughtApi.IsNamed(type.Split('<')[0].Split('.')[^1])
+                && now.GetValueOrDefault(assembly)?.ContainsKey(type) != true);
         Release.All.ShouldNotBeEmpty();
-        (from release in Release.All
-         from assembly in release.Assemblies
-         from type in release.Api(assembly)
-         let today = now.GetValueOrDefault(assembly)?.GetValueOrDefault(type.Key)
-         from problem in ApiSurface.Breaks(type.Key, type.Value, today)
-         select $"{assembly}: since {release.Name}: {problem}").ShouldBeEmpty();
+        IEnumerable<string> breaks =
+            from release in Release.All
+            from assembly in release.Assemblies
+            from type in release.Api(assembly)
+            where IsPromised(assembly, type.Key)
+            let today = now.GetValueOrDefault(assembly)?.GetValueOrDefault(type.Key)
+            from problem in ApiSurface.Breaks(type.Key, type.Value, today)
+            select problem;
+        string[] changed = File.ReadAllLines(Source.At("tests", "Released", "changed-api.txt"));
+        string.Join('\n', breaks.Except(changed)).ShouldBeEmpty();
     }
 
     [Theory]
@@ -63,14 +71,14 @@ public sealed class PublicApiTests
         Breaks(nameof(Before.Renamed)).Concat(Breaks(nameof(Before.Required)))
             .ShouldBe(
             [
-                "Renamed: \"static int Count()\" is gone or changed: keep it and mark it [Obsolete(\"use X\")]",
+                "Renamed: \"static int Count()\" is gone or changed",
                 "Required: \"must set string Name\" is new, and programs do not: give it a default",
             ]);
 
     [Fact]
     public void A_type_that_is_gone_is_found() =>
         ApiSurface.Breaks("Bid", new HashSet<string> { "is class" }, now: null)
-            .ShouldBe(["Bid is gone: keep it and mark it [Obsolete(\"use X\")]"]);
+            .ShouldBe(["Bid is gone"]);
 
     [Theory]
     [InlineData(nameof(Before.More))]

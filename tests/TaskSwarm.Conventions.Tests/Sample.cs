@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Reflection;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.Conventions.Tests;
 
@@ -121,9 +122,14 @@ internal static class Sample
 
     private static object Make(Type type, object[] parts) => Constructor(type).Invoke(parts);
 
-    /// <summary>A message for a field that may hold several sorts; null for any other type.</summary>
+    /// <summary>A message or a reason for a field that may hold several sorts; null for any other type.</summary>
     private static Type? StandInFor(Type type)
     {
+        if (type == typeof(ReasonData))
+        {
+            return typeof(CommonEnding.OutOfTime);
+        }
+
         if (!type.IsAbstract || !type.IsAssignableTo(typeof(IMessage)))
         {
             return null;

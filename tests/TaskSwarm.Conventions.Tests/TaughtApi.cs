@@ -40,27 +40,34 @@ internal static partial class TaughtApi
     ];
 
     /// <summary>The identifiers in the code of the manual, the samples and the templates.</summary>
-    public static IReadOnlySet<string> Names { get; } = Code()
-        .SelectMany(code => Identifier().Matches(CommentOrText().Replace(code, " ")))
-        .Select(name => name.Value).ToHashSet();
+    public static IReadOnlySet<string> Names { get; } = Code().SelectMany(IdentifiersIn).ToHashSet();
 
-    public static HashSet<Type> Types()
+    public static HashSet<Type> Types() => WithSignatures(
+        [.. Implied, .. Public.Where(IsTaught)], member => !member.IsDefined(typeof(EditorBrowsableAttribute)));
+
+    /// <summary>Some types, and the public ones that the signatures of some of their members need.</summary>
+    public static HashSet<Type> WithSignatures(HashSet<Type> types, Func<MemberInfo, bool> counts)
     {
-        HashSet<Type> taught = [.. Implied, .. Public.Where(IsNamed)];
-        var open = new Queue<Type>(taught);
+        var open = new Queue<Type>(types);
         while (open.TryDequeue(out Type? type))
         {
-            foreach (Type needed in NeededFor(type).SelectMany(PartsOf).Intersect(Public))
+            foreach (Type needed in NeededFor(type, counts).SelectMany(PartsOf).Intersect(Public))
             {
-                if (taught.Add(needed))
+                if (types.Add(needed))
                 {
                     open.Enqueue(needed);
                 }
             }
         }
 
-        return taught;
+        return types;
     }
+
+    /// <summary>Whether the manual or a sample has the name of a type.</summary>
+    public static bool IsNamed(string type) => Names.Contains(type) && !Namesakes.Contains(type);
+
+    public static IEnumerable<string> IdentifiersIn(string code) =>
+        Identifier().Matches(CommentOrText().Replace(code, " ")).Select(name => name.Value);
 
     /// <summary>Whether editors leave out a type or member, or the type that contains it.</summary>
     public static bool IsHidden(MemberInfo member) =>
@@ -69,18 +76,18 @@ internal static partial class TaughtApi
 
     public static IEnumerable<MemberInfo> MembersOf(Type type) => type.GetMembers(Declared).Where(IsAccessible);
 
-    private static bool IsNamed(Type type)
+    private static bool IsTaught(Type type)
     {
         string name = type.Name.Split('`')[0];
-        bool occurs = Names.Contains(name) || Names.Contains(name.Replace("Attribute", "", StringComparison.Ordinal));
+        bool occurs = IsNamed(name) || IsNamed(name.Replace("Attribute", "", StringComparison.Ordinal));
         return type.Assembly == typeof(Swarm).Assembly || Families.Any(type.IsSubclassOf)
-            || (occurs && !type.IsNested && !Namesakes.Contains(name));
+            || (occurs && !type.IsNested);
     }
 
-    private static IEnumerable<Type> NeededFor(Type type) =>
+    private static IEnumerable<Type> NeededFor(Type type, Func<MemberInfo, bool> counts) =>
     [
         type.BaseType ?? type, type.DeclaringType ?? type, .. type.GetInterfaces(),
-        .. MembersOf(type).Where(member => !member.IsDefined(typeof(EditorBrowsableAttribute))).SelectMany(SignatureOf),
+        .. MembersOf(type).Where(counts).SelectMany(SignatureOf),
     ];
 
     private static bool IsAccessible(MemberInfo member) => member switch

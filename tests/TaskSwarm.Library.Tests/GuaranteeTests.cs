@@ -32,7 +32,7 @@ public sealed class GuaranteeTests
         _swarm.AddTasks([Job(1) with { Deadline = At(30) }, After(Job(2), 1), After(Job(3), 2)], Workers(1));
 
         Run().Tasks.Select(task => task.Reason)
-            .ShouldBe(["deadline passed", "job-1 was not done", "job-2 was not done"]);
+            .ShouldBe(["the deadline passed", "job-1 was not done", "job-2 was not done"]);
     }
 
     [Fact]
@@ -262,6 +262,11 @@ public sealed class GuaranteeTests
     [Theory]
     [InlineData("broke")]
     [InlineData("the part is bent")]
+    [InlineData("the part 1 has failed: bent")]
+    [InlineData("its winner is busy")]
+    [InlineData("its winner has won another task since its bid")]
+    [InlineData("the attempt has failed, and no retry is left")]
+    [InlineData("its earlier holder is back, and still at work on it")]
     public void A_task_that_everybody_fails_is_given_up_with_their_reason(string reason)
     {
         _swarm.AddTasks([Job(1)], _swarm.Add("cheap", 2, _ => new Unreliable(0, reason)));

@@ -8,6 +8,7 @@ using TaskSwarm.Cluster;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
 using TaskSwarm.Store;
@@ -66,7 +67,7 @@ internal sealed record RunReport(string Run, StoredRunResult Ending)
         ("failed", _) => App.ExitCode.Failed,
         (_, StoreException trouble) =>
             IsStored && trouble.LeavesRunResumable ? App.ExitCode.Interrupted : App.ExitCode.Failed,
-        ("interrupted", _) when !IsStored && Result.EndReason != Outcome => App.ExitCode.Failed,
+        ("interrupted", _) when !IsStored && Result.Ending.Data is not CommonEnding.Interrupted => App.ExitCode.Failed,
         ("interrupted", _) => App.ExitCode.Interrupted,
         _ => App.ExitCode.Done,
     };

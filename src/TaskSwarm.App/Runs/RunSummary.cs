@@ -100,7 +100,7 @@ internal static class RunSummary
         string outcome = report.Outcome;
         string task = SummaryFacts.TaskWord(report.Result);
         TaskLedger ledger = report.Result.Ledger;
-        string reason = simulation.Vocabulary.EndReason(report.Result.EndReason, ledger.IsAllDone);
+        string reason = simulation.Vocabulary.Describe(report.Result.Ending, ledger.IsAllDone);
         string late = SummaryFacts.Late(report.Result);
         var clock = SimTimeFormatter.Of(simulation);
         string lack = shortfall.IsNone ? "" : RecordedTextRewriter.Times(shortfall.TextWith(task), clock);
@@ -178,28 +178,28 @@ internal static class RunSummary
         screen.Rest(count - MaxListed, rest);
     }
 
-    private static bool IsLeaderLost(RunResult result) =>
-        result.EndReason.EndsWith(RunStopReasonTracker.LeaderLostEnd, StringComparison.Ordinal);
+    private static bool IsLeaderLost(RunResult result) => result.Ending.Data
+        is CommonEnding.OutOfTime { Leaderless.IsJournalCutOff: false }
+        or CommonEnding.NoEventsLeft { Leaderless.IsJournalCutOff: false };
 
     /// <summary>Whether more time could have helped. Without a leader, a run only idles until its end.</summary>
     private static bool IsOutOfTime(RunResult result) =>
-        result.EndReason.StartsWith(RunStopReasonTracker.OutOfTime, StringComparison.Ordinal) && !IsLeaderLost(result);
+        result.Ending.Data is CommonEnding.OutOfTime && !IsLeaderLost(result);
 
     /// <summary>The reason of a task that an agent still held, if the way in which the run ended explains it.</summary>
     private static string? ReasonByEnd(UndoneReason reason, RunResult result)
     {
         if (IsLeaderLost(result))
         {
-            return ReasonRewriter.WithoutLeader(reason);
+            return reason.WithoutLeader;
         }
 
-        return IsOutOfTime(result) ? ReasonRewriter.OutOfTime(reason) : null;
+        return IsOutOfTime(result) ? reason.OutOfTime : null;
     }
 
     private static string LineOf(UndoneTasks undone, string task, RunResult result, SimTimeFormatter clock)
     {
-        string reason = ReasonByEnd(undone.Why, result)
-            ?? RecordedTextRewriter.Times(ReasonRewriter.Outcome(undone.Why, clock), clock);
+        string reason = ReasonByEnd(undone.Why, result) ?? RecordedTextRewriter.Spans(undone.Why.Text, clock);
         string names = Some([.. undone.Tasks.Select(t => t.Name)]);
         return undone.Tasks.Count == 1
             ? $"{names}: {reason}"

@@ -1,6 +1,7 @@
 using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Audits;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using static TaskSwarm.Crews.CrewAgents;
 
@@ -64,7 +65,7 @@ internal sealed class DeadEnd(CrewState crew, TaskArrivals arrivals)
         if (_stranded.Count > 0 && crew.In(TaskPhase.Open).All(IsStuck) && crew.In(TaskPhase.Held).All(IsStuck)
             && arrivals.Unknown.All(behind.Contains))
         {
-            context.FinishRun(LostAgents.EndReason);
+            context.FinishRun(new CommonEnding.Hopeless());
         }
     }
 

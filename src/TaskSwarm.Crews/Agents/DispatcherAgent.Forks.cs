@@ -55,7 +55,7 @@ internal sealed partial class DispatcherAgent
         foreach (int task in Plan.Cancelled.SelectMany(whole => AnnouncedPartsOf(context, whole))
             .Where(task => Crew[task].Phase == TaskPhase.Open))
         {
-            ContractNet.CancelTask(context, new TaskId(task), Revision.Cancelled);
+            ContractNet.CancelTask(context, new TaskId(task), new TaskReason.RemovedFromScenario());
         }
     }
 

@@ -209,7 +209,7 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
         if (!wasHeld || next is not PlannedAward award || !award.Team.All(Crew.IsUp))
         {
             ContractNet.Reannounce(
-                context, spec.Id, wasHeld ? ReasonCode.HolderLost : "its holder does not know of it");
+                context, spec.Id, wasHeld ? ReasonCode.HolderLost : (Reason)new CrewReason.AwardUnknown());
             return;
         }
 
@@ -225,7 +225,7 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
     {
         int task = spec.Id.Number;
         TaskProgress progress = Crew[task];
-        if (reason.Detail is Teamwork.NotTogether or Teamwork.PartMissing)
+        if (reason.Data is CrewReason.TeamNotTogether or CrewReason.PartMissing)
         {
             progress.FailedTeams.Add([.. progress.Team.Order()]);
         }
@@ -467,7 +467,7 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
         }
         else if (_wayHome.IsOver(context))
         {
-            context.FinishRun("every task is closed");
+            context.FinishRun(new CommonEnding.AllClosed());
         }
 
         _deadEnd.EndRunIfReached(context);

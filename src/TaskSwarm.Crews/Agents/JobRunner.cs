@@ -291,7 +291,7 @@ internal sealed class JobRunner(
     {
         if (!fits || !queue.HasRoomFor(job.Task, job.Terms))
         {
-            teamwork.GiveUp(context, job, "an agent of its team was kept elsewhere");
+            teamwork.GiveUp(context, job, new CrewReason.MemberElsewhere());
             return;
         }
 

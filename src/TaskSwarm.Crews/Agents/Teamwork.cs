@@ -17,9 +17,6 @@ namespace TaskSwarm.Crews.Agents;
 internal sealed class Teamwork(
     WorkerPlanView member, WorkQueue queue, Supplies supplies, Alarms alarms, ContractNetParticipant participant)
 {
-    /// <summary>The reasons with which a leader returns a task because a member is silent.</summary>
-    public const string NotTogether = "its team did not come together", PartMissing = "a part was not done";
-
     /// <summary>How long a leader waits for a silent member.</summary>
     private SimDuration Timeout => member.InputTimeout + (member.Plan.ContractNet.RetryAfter * 2);
 
@@ -234,7 +231,7 @@ internal sealed class Teamwork(
         {
             if (SimTime.Max(asked, job.Heard.GetValueOrDefault(other)) < context.Now - Timeout)
             {
-                Abort(context, job, NotTogether);
+                Abort(context, job, new CrewReason.TeamNotTogether());
                 return;
             }
 
@@ -251,7 +248,7 @@ internal sealed class Teamwork(
         SimDuration limit = SeesUp(context, job.Terms.Team) ? Timeout + (job.End - job.Start) : Timeout;
         if (context.Now - job.End > limit)
         {
-            Abort(context, job, PartMissing);
+            Abort(context, job, new CrewReason.PartMissing());
             return;
         }
 

@@ -283,7 +283,7 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker, ISt
     {
         if (call.Terms is not CrewTerms terms)
         {
-            return BidDecision.Refuse("no terms");
+            return BidDecision.Refuse(new CrewReason.NoTerms());
         }
 
         SimTime ready = _supplies.ReadyAfterAward(terms, context.Now + Member.Plan.RoundTripTo(Member.Index));
@@ -452,10 +452,10 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker, ISt
                 Queue(context, order);
                 break;
             case RemakeCancelled cancelled when _queue.Find(cancelled.Task) is { IsRemake: true } job:
-                _teamwork.Dissolve(context, job, "its producer is back, and sends the output");
+                _teamwork.Dissolve(context, job, new CrewReason.ProducerBack());
                 break;
             case AnotherWasQuicker quicker when _queue.Find(quicker.Load) is { Running: true } job:
-                _teamwork.GiveUp(context, job, "its part is in another machine");
+                _teamwork.GiveUp(context, job, new CrewReason.PartElsewhere());
                 break;
             case OutputTaken taken:
                 _upkeep.OnOutputTaken(taken.Task);
@@ -519,7 +519,7 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker, ISt
             }
             else if (_contact.WaitsInVain(context, job, _journey.Leg))
             {
-                _teamwork.GiveUp(context, job, Teamwork.NotTogether);
+                _teamwork.GiveUp(context, job, new CrewReason.TeamNotTogether());
             }
             else if (!job.Running && job.WaitingSince < SimTime.Never
                 && (_supplies.AskAgain(context, job) || (job.IsTeamwork && context.Now >= job.Order.Start)))

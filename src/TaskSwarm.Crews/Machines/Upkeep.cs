@@ -124,7 +124,7 @@ internal sealed class Upkeep(WorkerPlanView member, WorkQueue queue, Supplies su
         IsBroken &= _repairedAt > context.Now;
         if (IsBroken)
         {
-            context.Emit(new AgentCrashed("breakdown", SupervisionDirective.Restart, _repairedAt));
+            context.Emit(new AgentCrashed(Reason.Breakdown, SupervisionDirective.Restart, _repairedAt));
             context.Schedule(_repairedAt - context.Now, new WorkerAgent.RepairedTag());
         }
     }
@@ -141,7 +141,7 @@ internal sealed class Upkeep(WorkerPlanView member, WorkQueue queue, Supplies su
         }
 
         context.Emit(new CheckFailed(job.Id, IsScrap: drawn < Plan.ScrapShare));
-        return drawn < Plan.ScrapShare ? ReasonCode.Scrapped : "it failed its check";
+        return drawn < Plan.ScrapShare ? ReasonCode.Scrapped : (Reason)new CrewReason.FailedCheck();
     }
 
     public void Buffer(int task, SimTime end)

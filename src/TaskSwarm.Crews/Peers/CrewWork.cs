@@ -117,7 +117,7 @@ internal sealed partial class CrewWork(CrewPeerTaskPlan plan, int index) : PeerW
     protected override BidDecision Quote(AgentContext context, TaskSpec task)
     {
         BidDecision bid = IsRetired
-            ? BidDecision.Refuse("retired")
+            ? BidDecision.Refuse(new CrewReason.Retired())
             : _worker.ForecastQueue(context).Bid(task.Id.Number, parts: 1, InputsAt(context, task));
         return bid.Refusal is null ? BidDecision.Propose(bid.Cost + PenaltyFor(task.Id), bid.Terms) : bid;
     }
@@ -154,7 +154,7 @@ internal sealed partial class CrewWork(CrewPeerTaskPlan plan, int index) : PeerW
     /// <summary>Answers as <see cref="WorkerUpdates"/> does for a dispatcher.</summary>
     protected override void OnSaid(AgentContext context, IMessage message)
     {
-        if (message is InformFailure { Reason.Detail: Teamwork.NotTogether or Teamwork.PartMissing } failure)
+        if (message is InformFailure { Reason.Data: CrewReason.TeamNotTogether or CrewReason.PartMissing } failure)
         {
             NoteFailure(failure.Conversation.Task.Number, _led[failure.Conversation.Task.Number]);
         }
@@ -194,7 +194,7 @@ internal sealed partial class CrewWork(CrewPeerTaskPlan plan, int index) : PeerW
         {
             foreach (Job job in _worker.Jobs.Where(job => job.Terms.Inputs.Any(IsAwaitedInVain)).ToArray())
             {
-                TakeBack(context, job.Id, "the maker of its input is silent");
+                TakeBack(context, job.Id, new CrewReason.ProducerSilent());
             }
 
             while (Board.Vacancies.SelectMany(vacancy => plan[vacancy.Task].Spec.After).Where(IsLost).Take(1).ToArray()
@@ -223,7 +223,7 @@ internal sealed partial class CrewWork(CrewPeerTaskPlan plan, int index) : PeerW
         foreach (Job job in _worker.Jobs.Where(job => job.Awaits(output) && !job.IsRemake).ToArray())
         {
             NoteFailure(job.Task, [index]);
-            TakeBack(context, job.Id, "its input does not arrive");
+            TakeBack(context, job.Id, new CrewReason.InputLate());
         }
     }
 

@@ -227,7 +227,8 @@ internal sealed class AuctionInitiator(CrewState crew, ContractNetInitiator cont
 
         int[] left = [.. _offered];
         EndAuction();
-        return [.. PutOff(left, new Reason(ReasonCode.NoBidInAuction, silent > 0 ? $"{silent} silent" : null))];
+        var noBid = new Reason(ReasonCode.NoBidInAuction) { Data = silent > 0 ? new MissingBids([], silent) : null };
+        return [.. PutOff(left, noBid)];
     }
 
     private PlannedAward[] AwardsOf(SimTime now, BundleBid winner)

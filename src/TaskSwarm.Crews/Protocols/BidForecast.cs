@@ -73,7 +73,7 @@ internal sealed class BidForecast(CrewState crew)
     {
         if (!crew.HasRoomFor(agent, task))
         {
-            return BidDecision.Refuse("full");
+            return BidDecision.Refuse(new CrewReason.Full());
         }
 
         QueuedTask Queued(int one) =>

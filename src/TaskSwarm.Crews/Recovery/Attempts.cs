@@ -83,7 +83,7 @@ internal sealed class Attempts(WorkerPlanView member, WorkQueue queue, Teamwork 
         Transfers.OnAnswer(context.Now, point);
         if (queue.Find(point.Task) is { Checkpoint: { } next } job && point.Share > next.Share)
         {
-            teamwork.GiveUp(context, job, "the store has a later checkpoint");
+            teamwork.GiveUp(context, job, new CrewReason.LaterCheckpoint());
         }
     }
 
@@ -101,7 +101,7 @@ internal sealed class Attempts(WorkerPlanView member, WorkQueue queue, Teamwork 
         }
 
         bool isFinal = failures > member.Tasks.RecoveryOf(job.Task).Failure?.Retries;
-        teamwork.GiveUp(context, job, isFinal ? Reason.NoRetriesLeft : Reason.AttemptFailed);
+        teamwork.GiveUp(context, job, isFinal ? new TaskReason.NoRetriesLeft() : new TaskReason.AttemptFailed());
     }
 
     internal sealed record ProgressTag(int Task, int Version) : IUnrecordedMessage;

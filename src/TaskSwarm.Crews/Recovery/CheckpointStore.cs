@@ -30,7 +30,7 @@ internal sealed class CheckpointStore(CrewState crew)
     /// <summary>Counts a failure, and tells the bidders how much is left of a task that has lost its holder.</summary>
     public void OnInterrupted(AgentContext context, int task, Reason reason)
     {
-        if (reason.Detail == Reason.AttemptFailed)
+        if (reason.Data is TaskReason.AttemptFailed)
         {
             crew.RestorePoints.AddFailure(task);
         }

@@ -69,7 +69,7 @@ internal sealed class CrewAudit(CrewTaskTable tasks) : RunAudit
             foreach (TaskInput input in Plan.Whole.Tasks[tasks.WholeOf(task.Id.Number)].Inputs)
             {
                 if (result.Ledger.Find(new TaskId(tasks.NumberOf(input.Task))) is { State: TaskState.Done } done
-                    && task.Reason == new Reason(ReasonCode.InputNotDone, done.Name).Text)
+                    && task.Why == new Reason(ReasonCode.InputNotDone, done.Name))
                 {
                     string cause = $"the dispatcher had not heard in time that {done.Name} was done";
                     yield return new TaskCause(task.Id, cause);

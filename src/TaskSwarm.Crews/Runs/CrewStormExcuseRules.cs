@@ -18,12 +18,12 @@ internal sealed class CrewStormExcuseRules(CrewTaskTable tasks) : StormReferee
 
     public override string? WhyImpossible(RunResult run, TaskId task, IReadOnlySet<AgentId> core)
     {
-        if (run.Ledger.Find(task)?.Reason == new Reason(ReasonCode.Scrapped).Text)
+        if (run.Ledger.Find(task)?.Why?.Code == ReasonCode.Scrapped)
         {
             return "the part has failed its check";
         }
 
-        if (run.Ledger.Find(task)?.Reason == Reason.NoRetriesLeft)
+        if (run.Ledger.Find(task)?.Why?.Data is TaskReason.NoRetriesLeft)
         {
             return "every attempt at the task has failed at random";
         }

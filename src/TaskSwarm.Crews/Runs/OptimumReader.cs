@@ -25,16 +25,8 @@ public sealed class OptimumReader : IRunMonitor, IBaselineReader
     /// <summary>Maximum number of tasks of a problem that is solved.</summary>
     public const int MaxTasks = 12;
 
-    /// <inheritdoc cref="MaxTasks"/>
-    [Obsolete("Use MaxTasks.")]
-    public const int MostTasks = MaxTasks;
-
     /// <summary>Maximum number of pairs of agent and task of a problem that is solved.</summary>
     public const int MaxPairs = 100;
-
-    /// <inheritdoc cref="MaxPairs"/>
-    [Obsolete("Use MaxPairs.")]
-    public const int MostPairs = MaxPairs;
 
     // Deterministic seconds of CP-SAT, which can be several seconds of processor time.
     private const double Effort = 0.5;

@@ -38,7 +38,7 @@ internal sealed class WorkHistory
                 attempt.End = work.End;
                 break;
             case WorkStopped stopped:
-                bool hasFailed = stopped.Reason.Detail is Reason.AttemptFailed or Reason.NoRetriesLeft;
+                bool hasFailed = stopped.Reason.Data is TaskReason.AttemptFailed or TaskReason.NoRetriesLeft;
                 Break(stopped.Task.Number, agent, hasFailed ? AttemptState.Failed : AttemptState.Stopped, record.Time);
                 break;
             case AgentCrashed when _begun.Remove(agent, out List<int>? tasks):

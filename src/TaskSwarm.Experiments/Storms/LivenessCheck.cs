@@ -1,3 +1,4 @@
+using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Hosting.Stories;
 using TaskSwarm.Kernel;
@@ -29,7 +30,7 @@ internal sealed class LivenessCheck(StormRun calm, StormRun run, SimTime due)
         from undone in Shortfall.Of(run.Ended).Undone
         from task in undone.Tasks
         where IsDemanded(task) && InputsOf(task.Id).All(static input => input.State == TaskState.Done)
-        select Judge(task, ReasonRewriter.Outcome(undone.Why, SimTimeFormatter.Of(run.Simulation)));
+        select Judge(task, RecordedTextRewriter.Spans(undone.Why.Text, SimTimeFormatter.Of(run.Simulation)));
 
     /// <summary>The tasks that are undone only because of the storm, whatever the verdict on them.</summary>
     public TaskId[] Undone() =>

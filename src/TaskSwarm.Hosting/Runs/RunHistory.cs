@@ -33,7 +33,7 @@ internal sealed record RunMetadata
 
     public required SimTime SimulatedTime { get; init; }
 
-    public string EndReason { get; init; } = "";
+    public Reason Ending { get; init; }
 
     /// <summary>Whether the run is still executing; <see cref="SimulatedTime"/> is then the end of its last committed
     /// epoch.</summary>
@@ -66,7 +66,7 @@ internal sealed record RunMetadata
         Simulation = result.Simulation,
         AgentNames = result.AgentNames,
         SimulatedTime = result.SimulatedTime,
-        EndReason = result.EndReason,
+        Ending = result.Ending,
         IsOver = result.Outcome != RunOutcome.Interrupted,
         Metrics = result.Metrics.Values,
         Digest = result.Digest,
@@ -85,7 +85,7 @@ internal sealed record RunMetadata
             Simulation = run.Simulation,
             AgentNames = [.. run.Simulation.Agents.Select(a => a.Name)],
             SimulatedTime = new SimTime(run.Record.SimulatedMicros),
-            EndReason = "cut off",
+            Ending = new CommonEnding.CutOff(),
         };
 
     /// <summary>An agent's name, or its number after <c>#</c>.</summary>

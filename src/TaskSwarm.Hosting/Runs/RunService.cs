@@ -8,6 +8,7 @@ using TaskSwarm.Hosting.Answers;
 using TaskSwarm.Hosting.Telemetry;
 using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.Hosting.Runs;
 
@@ -91,7 +92,7 @@ internal sealed class RunService(ILogger log)
         }
         catch (ActorRuntimeException e) when (e.InnerException is HostEndedException ended)
         {
-            return run.Finish(interrupted: true) with { EndReason = ended.Message };
+            return run.Finish(interrupted: true) with { Ending = Reason.FromText(ended.Message) };
         }
     }
 

@@ -106,7 +106,7 @@ internal static class RunWarnings
     /// whole duration.</summary>
     private static SimTime? StatedStartOf(Fault fault) => fault switch
     {
-        Fault.Crash { Cause: Reason.ScriptedCrash } crash => crash.At,
+        Fault.Crash { Cause.Data: CrashCause.Scripted } crash => crash.At,
         Fault.SlowDown slow => slow.At,
         Fault.Silence silence => silence.At,
         Fault.Lie lie => lie.At,

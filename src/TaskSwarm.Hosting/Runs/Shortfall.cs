@@ -38,7 +38,8 @@ internal sealed record Shortfall(int Tasks, IReadOnlyList<UndoneTasks> Undone, I
         bool isOver = result.Outcome != RunOutcome.Interrupted;
         IEnumerable<UndoneTasks> undone = result.Ledger.UndoneByReason(isOver)
             .SelectMany(same => same, (same, task) => (
-                Reason: result.Audit?.CauseOf(task.Id) is { } cause ? new UndoneReason(null, cause) : same.Key, task))
+                Reason: result.Audit?.CauseOf(task.Id) is { } cause ? new(null, Reason.FromText(cause)) : same.Key,
+                task))
             .GroupBy(one => one.Reason, one => one.task, (reason, tasks) => new UndoneTasks(reason, [.. tasks]));
         return new Shortfall(
             result.Ledger.Count, [.. undone.OrderByDescending(same => same.Tasks.Count)],

@@ -67,7 +67,7 @@ internal sealed record StoredRunResult(RunResult Result, HostSettings Settings, 
 /// <summary>The stored form of a run's result, metrics, task records and host settings.</summary>
 /// <remarks>Read by name: fields can be added, and renamed with <see cref="FormerNameAttribute"/>.</remarks>
 internal sealed record EndingData(
-    HostKind Host, int Workers, int Regions, double WallSeconds, string Reproduce, RunOutcome Outcome, string Reason,
+    HostKind Host, int Workers, int Regions, double WallSeconds, string Reproduce, RunOutcome Outcome, Reason Reason,
     RunFailure? Failure, string Digest, SimTime SimulatedTime, long Events, long Messages, long Windows,
     SimDuration Lookahead, IReadOnlyList<KeyValuePair<string, double>> Metrics, IReadOnlyList<Violation> Violations,
     IReadOnlyList<string> Agents, IReadOnlyList<SquadSize> Squads, IReadOnlyList<TaskRecord> Tasks,
@@ -85,7 +85,7 @@ internal sealed record EndingData(
         (RunResult result, HostSettings settings, _, _) = ending;
         return new EndingData(
             settings.Host, settings.Workers, settings.Regions, ending.WallSeconds, ending.Reproduce, result.Outcome,
-            result.EndReason, result.Failure, result.Digest, result.SimulatedTime, result.Events, result.Messages,
+            result.Ending, result.Failure, result.Digest, result.SimulatedTime, result.Events, result.Messages,
             result.Windows, result.Simulation.Network.Lookahead, [.. result.Metrics.Values], result.Violations,
             result.AgentNames, SquadSize.Of(result.Simulation), [.. result.Ledger.Records],
             result.Reader<IFileSource>()?.Files(result.AgentNames),
@@ -146,7 +146,7 @@ internal sealed record EndingData(
         {
             Simulation = WithOwnSettings(simulation),
             Outcome = Outcome,
-            EndReason = Reason,
+            Ending = Reason,
             Failure = Failure,
             Digest = Digest,
             SimulatedTime = SimulatedTime,

@@ -74,7 +74,7 @@ internal sealed class EventSentenceBuilder(SentenceValueFormatter writer)
             TaskAwarded e => new() { IsOwnTask = e.Winner == record.Agent && IsOwn(e.Task, e.Winner) },
             TaskStarted e => new() { IsOwnTask = IsOwn(e.Task, record.Agent) },
             TaskCompleted e => new() { IsOwnTask = IsOwn(e.Task, e.By) },
-            TaskReannounced e => new() { IsDueToHolder = ReasonRewriter.ConcernsHolder(e.Reason) },
+            TaskReannounced e => new() { IsDueToHolder = e.Reason.IsOfHolder },
             AgentCrashed { Directive: SupervisionDirective.Escalate } => new() { Squad = SquadOf(record.Agent) },
             _ => default,
         };
@@ -88,7 +88,7 @@ internal sealed class EventSentenceBuilder(SentenceValueFormatter writer)
         }
 
         string? holder = known.Holder is AgentId agent ? writer.NameOf(agent) : null;
-        return writer.PartsOf(sentence, reason => ReasonRewriter.Of(reason, holder));
+        return writer.PartsOf(sentence, reason => reason.Phrase(holder));
     }
 
     private static SentenceValueFormatter PageWriterOf(RunMetadata facts) => new(facts) { KeepsSeconds = true };

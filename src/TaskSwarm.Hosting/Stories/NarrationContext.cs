@@ -30,7 +30,7 @@ internal sealed class NarrationContext
         {
             if (run.World.HasLeft(agent) || run.World.DownSince(agent) < SimTime.Never)
             {
-                _outages.OnEvent(new EventRecord(SimTime.Zero, agent, Ordinal: 0, new AgentStopped("down")));
+                _outages.OnEvent(new EventRecord(SimTime.Zero, agent, Ordinal: 0, new AgentStopped(default)));
             }
         }
     }

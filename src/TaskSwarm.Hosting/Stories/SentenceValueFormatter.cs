@@ -75,8 +75,8 @@ internal sealed partial class SentenceValueFormatter(
     private string Word(object? value) => value switch
     {
         null => "none",
-        string text => WithTimes(RecordedTextRewriter.InPlainWords(text, "it")),
-        Reason reason => WithTimes(ReasonRewriter.Clause(reason, "it")),
+        string text => WithTimes(text),
+        Reason reason => WithTimes(reason.Clause("it")),
         AgentId agent => NameOf(agent),
         TaskId task => NameOf(task),
         TaskSpec task => task.Name,

@@ -56,7 +56,8 @@ internal sealed class KernelWordingAttribute : EventWordingAttribute
         RoundDecided { Proposals: > 0 } => EventImportance.Routine,
         TaskAwarded or TaskReannounced or TaskCancelled or RoundDecided or BidCameLate or PartAnnounced =>
             EventImportance.Negotiation,
-        TaskEvent or AgentStopped or FailureRecovered or ResultReceived or BidScored => EventImportance.Routine,
+        TaskEvent or SupervisorDecided or AgentStopped or FailureRecovered or ResultReceived or BidScored =>
+            EventImportance.Routine,
         InputReceived when !InputReceived.IsUnasked(domainEvent) => EventImportance.Routine,
         _ => base.ImportanceOf(domainEvent),
     };
@@ -91,8 +92,8 @@ internal sealed class KernelWordingAttribute : EventWordingAttribute
                 $"{agent} splits {e.Parent} into {parts.Count} parts: {parts}",
 
             // Another contractor may still need it.
-            TaskCancelled { Reason.Detail: Reason.ParentEnded } e => $"{agent} no longer needs {e.Task}",
-            TaskCancelled { Reason.DropCause: string cause } e => $"{e.Task} is dropped: {(Reason)cause}",
+            TaskCancelled { Reason.Data: TaskReason.ParentEnded } e => $"{agent} no longer needs {e.Task}",
+            TaskCancelled { Reason.Data: TaskReason.Dropped dropped } e => $"{e.Task} is dropped: {dropped.Why}",
             TaskCancelled e => $"{e.Task} is cancelled: {e.Reason}",
             FailureDetected e when known.IsFalseAlarm => $"{agent} suspects that {e.Failed} has failed, but it is up",
             AgentCrashed e when known.IsVacancy => $"{agent} stops leading{Aside(e.Cause)}",
@@ -100,6 +101,7 @@ internal sealed class KernelWordingAttribute : EventWordingAttribute
                 $"{agent} crashes{Aside(e.Cause)}, and the supervisor of squad {squad} escalates the failure",
             AgentCrashed { Directive: SupervisionDirective.Escalate } e =>
                 $"{agent} crashes{Aside(e.Cause)}, and its supervisor escalates the failure",
+            SupervisorDecided e => $"the supervisor of squad {e.Squad} {Verdict(e, agent)}{Rule(e.Rule)}",
             AgentRestarted when known.Holder is AgentId holder => $"{agent} goes on, now run by {holder}",
             RoleTakenOver e when e.Holder == agent => $"{agent} takes its role back, for term {e.Term}",
             _ => null,
@@ -111,7 +113,23 @@ internal sealed class KernelWordingAttribute : EventWordingAttribute
     public static bool IsFailure(Reason reason) => reason.Code is ReasonCode.HolderUnheard or ReasonCode.HolderRestarted
         or ReasonCode.HolderCrashed or ReasonCode.HolderBrokeDown or ReasonCode.HolderLost or ReasonCode.TeamMemberLost
         or ReasonCode.AwardNotConfirmed or ReasonCode.InitiatorRestarted
-        || reason.Detail is Reason.WorkResumed or Reason.AttemptFailed;
+        || reason.Data is TaskReason.WorkResumed or TaskReason.AttemptFailed;
+
+    private static FormattableString Verdict(SupervisorDecided e, AgentId failed) => (e.Directive, e.IsForSquad) switch
+    {
+        (SupervisionDirective.Escalate, _) => $"escalates the failure of {failed}",
+        (SupervisionDirective.Restart, true) => $"restarts the squad after the failure of {failed}",
+        (SupervisionDirective.Restart, false) => $"restarts {failed}",
+        (_, true) => $"stops the squad after the failure of {failed}",
+        _ => (FormattableString)$"stops {failed}",
+    };
+
+    private static FormattableString Rule(SupervisionRule rule) => rule switch
+    {
+        SupervisionRule.RestartLimit => $", since its limit of restarts is reached",
+        SupervisionRule.Decider => $", as its decider says",
+        _ => (FormattableString)$"",
+    };
 
     private static FormattableString Award(TaskAwarded e, AgentId by, in EventWordingContext known) => known switch
     {
@@ -148,8 +166,7 @@ internal sealed class KernelWordingAttribute : EventWordingAttribute
     /// <summary>
     /// The cause in parentheses; omitted for a scripted crash, where it would tell the reader nothing.
     /// </summary>
-    private static FormattableString Aside(string cause) =>
-        If(cause is not (Reason.ScriptedCrash or ""), $" ({cause})");
+    private static FormattableString Aside(Reason cause) => If(!CrashCause.IsUnstated(cause), $" ({cause})");
 
     private static FormattableString If(bool applies, FormattableString clause) =>
         applies ? clause : (FormattableString)$"";

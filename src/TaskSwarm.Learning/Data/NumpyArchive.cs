@@ -20,10 +20,6 @@ public static partial class NumpyArchive
     /// <summary>Maximum size in bytes of the four arrays together.</summary>
     public const long MaxBytes = 1L << 30;
 
-    /// <inheritdoc cref="MaxBytes"/>
-    [Obsolete("Use MaxBytes.")]
-    public const long MostBytes = MaxBytes;
-
     // The file is stored with every run and sent to every node.
     private const int MaxPackedBytes = 64 * 1024 * 1024;
 

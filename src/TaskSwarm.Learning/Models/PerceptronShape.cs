@@ -19,10 +19,6 @@ public sealed class PerceptronShape
     /// <summary>Maximum number of parameters of a model: 200 MB.</summary>
     public const int MaxParameters = 50_000_000;
 
-    /// <inheritdoc cref="MaxParameters"/>
-    [Obsolete("Use MaxParameters.")]
-    public const int MostParameters = MaxParameters;
-
     private readonly int[] _sizes;
     private readonly int[] _starts;
 

@@ -13,10 +13,6 @@ public static class OnnxFile
     /// <summary>Maximum file size in bytes: the file is sent to every node, and stored with every run.</summary>
     public const int MaxBytes = 64 * 1024 * 1024;
 
-    /// <inheritdoc cref="MaxBytes"/>
-    [Obsolete("Use MaxBytes.")]
-    public const int MostBytes = MaxBytes;
-
     /// <summary>Exports a classifier with the operators Gemm, Relu and Softmax, for any batch size.</summary>
     /// <returns>The bytes of the file, identical for identical parameters.</returns>
     public static byte[] Of(TrainedPerceptron model) => Of(model, "pixels", "probabilities", isSoftmax: true);

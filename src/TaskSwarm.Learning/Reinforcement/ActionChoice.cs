@@ -12,10 +12,6 @@ public static class ActionChoice
     /// <summary>Maximum number of actions.</summary>
     public const int MaxActions = 64;
 
-    /// <inheritdoc cref="MaxActions"/>
-    [Obsolete("Use MaxActions.")]
-    public const int MostActions = MaxActions;
-
     /// <summary>The set in which every action is allowed.</summary>
     public const ulong Any = ulong.MaxValue;
 

@@ -3,6 +3,7 @@ using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Elections;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Peers;
@@ -27,6 +28,7 @@ internal sealed class RunAccount
     /// <summary>The first number of each part by its key, and its life by each later number.</summary>
     private readonly Dictionary<long, TaskId> _parts = [];
     private readonly Dictionary<TaskId, TaskLife> _renumbered = [];
+    private readonly List<SupervisionStep> _decisions = [];
     private bool _isClosed;
 
     public RunAccount(Simulation simulation)
@@ -47,6 +49,9 @@ internal sealed class RunAccount
     public int TaskTotal => Ledger.Count + RunResultBuilder.Unannounced(Ledger, _simulation).Count();
 
     public Outages Outages { get; } = new();
+
+    /// <summary>What the supervisors have decided. The decisions about one failure go from its squad upwards.</summary>
+    public IEnumerable<SupervisionStep> Decisions => FormerDecisions.Of(_simulation, Outages).Concat(_decisions);
 
     public LeaderLog Leaders { get; }
 
@@ -76,6 +81,11 @@ internal sealed class RunAccount
             FollowTasks(record);
         }
 
+        if (stored.Event is SupervisorDecided decided)
+        {
+            _decisions.Add(new SupervisionStep(stored.Time, stored.Agent, decided));
+        }
+
         return counted;
     }
 
@@ -103,12 +113,12 @@ internal sealed class RunAccount
         }
 
         _isClosed = true;
-        RunResultBuilder.Close(Ledger, _simulation, facts.SimulatedTime, facts.EndReason);
+        RunResultBuilder.Close(Ledger, _simulation, facts.SimulatedTime, facts.Ending);
         foreach (TaskRecord task in Ledger.Tasks.Where(task => task.State == TaskState.Failed))
         {
             if (Find(task.Id) is { End: null } orphan)
             {
-                var end = new TaskFailed(task.Id, Reason.InitiatorLost);
+                var end = new TaskFailed(task.Id, new TaskReason.InitiatorLost());
                 OnStep(new EventRecord(task.EndedAt, orphan.Announcer, Ordinal: 0, end), end);
             }
         }
@@ -239,3 +249,6 @@ internal sealed class RunAccount
         }
     }
 }
+
+/// <summary>A supervisor's decision about the failure of an agent.</summary>
+internal sealed record SupervisionStep(SimTime At, AgentId Failed, SupervisorDecided Made);

@@ -133,8 +133,8 @@ internal sealed class CallDiagnosis(RunMetadata facts, RunAccount account)
         Exchange[] refusers = [.. max.OrderByDescending(IsSuited)];
         Reply first = refusers[0].Answer!;
         Sentence detail = first.UnmetConstraint is { } unmet
-            ? (Sentence)$"{new Quote(unmet.Detail)}"
-            : $"says: {(Reason)first.Refusal!}";
+            ? (Sentence)$"{unmet.Detail}"
+            : $"says: {first.Refusal}";
         string all;
         if (refusers.Length == furthest.Length)
         {
@@ -162,7 +162,7 @@ internal sealed class CallDiagnosis(RunMetadata facts, RunAccount account)
                 .MaxBy(g => (g.Key != Cause.NoSkill, g.Key != Cause.Full, g.Count()))!;
             return new Diagnosis(
                 max.Key, $"no agent can: {Describe(max.Key)}; {facts.Mention(max.First().Agent)} "
-                + $"{new Quote(max.First().Lack!.Detail)}");
+                + $"{max.First().Lack!.Detail}");
         }
 
         AgentId[] able = [.. agents.Where(a => a.Lack is null).Select(a => a.Agent)];

@@ -113,7 +113,7 @@ internal sealed record Exchange(CallRound Round, AgentId Agent)
 /// <param name="Together">Number of tasks in the bid.</param>
 /// <param name="Terms">The components of the bid.</param>
 /// <param name="Refusal">The reason for a refusal; null for a bid.</param>
-internal sealed record Reply(double Cost, int Together, BidTerms? Terms, string? Refusal = null)
+internal sealed record Reply(double Cost, int Together, BidTerms? Terms, Reason? Refusal = null)
 {
     /// <summary>A typed bid, whose score is the cost.</summary>
     public Payload? Offer { get; init; }
@@ -136,7 +136,7 @@ internal sealed record Reply(double Cost, int Together, BidTerms? Terms, string?
                 return CallDiagnosis.CauseOf(shortfall.Obstacle);
             }
 
-            if (Refusal?.StartsWith(OutsideRules.Declines, StringComparison.Ordinal) == true)
+            if (Refusal?.Data is CommonRefusal.Declined)
             {
                 return Cause.Declined;
             }

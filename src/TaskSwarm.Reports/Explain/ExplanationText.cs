@@ -45,7 +45,7 @@ internal static class ExplanationText
     public static Sentence? If(bool applies, Sentence clause) => applies ? clause : null;
 
     /// <summary>A reason in plain words for every reader.</summary>
-    public static Quote Plainly(Reason reason, string? holder) => new(ReasonRewriter.Of(reason, holder));
+    public static Quote Plainly(Reason reason, string? holder) => new(reason.Phrase(holder));
 
     /// <summary>What the run's kind calls a task.</summary>
     public static string TaskNoun(RunMetadata facts) => facts.Simulation.Vocabulary.TaskNoun;
@@ -56,7 +56,7 @@ internal static class ExplanationText
 
     /// <summary>Why the run has ended, for a task that is not done.</summary>
     public static Quote EndOf(RunMetadata facts) =>
-        new(facts.Simulation.Vocabulary.EndReason(facts.EndReason, isAllDone: false));
+        new(facts.Simulation.Vocabulary.Describe(facts.Ending, isAllDone: false));
 
     public static Sentence TooLate(Exchange bid) => bid.WasNotAwaited
         ? (Sentence)$"comes too late: it was not expected to be worth the wait"
@@ -83,7 +83,7 @@ internal static class ExplanationText
 
     /// <summary>The reason for a refusal, with details if available.</summary>
     public static Quote Refusal(Reply answer) =>
-        new(answer.UnmetConstraint is { } unmet ? $"{answer.Refusal}: {unmet.Detail}" : answer.Refusal ?? "");
+        new(answer.UnmetConstraint is { } unmet ? $"{answer.Refusal}: {unmet.Detail}" : $"{answer.Refusal}");
 
     /// <summary>The due time as the user wrote it: the recorded one includes a stop's service, or the planning.
     /// </summary>

@@ -78,9 +78,9 @@ internal static class LedgerExplainer
     private static Sentence End(RunMetadata facts, TaskRecord task, string? holder) => task.State switch
     {
         TaskState.Done => $"done by {holder}",
-        TaskState.Failed => $"not done: {Plainly(task.Reason ?? "", holder)}",
-        TaskState.Expired => $"not done: {ReasonRewriter.Expired}",
-        TaskState.Cancelled => $"cancelled: {Plainly(task.Reason ?? "", holder)}",
+        TaskState.Failed => $"not done: {Plainly(task.Why ?? default, holder)}",
+        TaskState.Expired => $"not done: {new TaskReason.DeadlinePassed()}",
+        TaskState.Cancelled => $"cancelled: {Plainly(task.Why ?? default, holder)}",
         _ => $"not done yet ({EndOf(facts)})",
     };
 
@@ -89,7 +89,7 @@ internal static class LedgerExplainer
         Sentence? again = If(
             task.Reannouncements > 0,
             $"; it was {Term.Announced} {task.Reannouncements + 1} times, the last time because "
-            + $"{(Reason)(task.Reason ?? "")}");
+            + $"{task.Why}");
         if (task.State != TaskState.Done)
         {
             return new Conclusion(

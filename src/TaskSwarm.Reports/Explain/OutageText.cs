@@ -1,3 +1,4 @@
+using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Hosting.Stories;
 using TaskSwarm.Kernel.Agents;
@@ -13,9 +14,9 @@ internal static class OutageText
 {
     /// <summary>The cause in brackets, after a space. That a crash is in the scenario tells the page's readers nothing.
     /// </summary>
-    public static Sentence Aside(this Outage outage) => outage.Cause == Reason.ScriptedCrash
+    public static Sentence Aside(this Outage outage) => CrashCause.IsUnstated(outage.Cause)
         ? (Sentence)$"{new Term($" ({outage.Cause})", "")}"
-        : $" ({(Reason)outage.Cause})";
+        : $" ({outage.Cause})";
 
     /// <summary>The end of a repair that outlasts the run; null for other outages.</summary>
     public static SimTime? PendingRepair(this Outage outage, RunMetadata facts) =>
@@ -33,8 +34,8 @@ internal static class OutageText
             AgentCrashed => "crashes",
             _ => "leaves the run",
         };
-        return $"{what}{ReasonRewriter.Aside(outage.Cause, SimTimeFormatter.Of(facts.Simulation))} "
-            + $"and {Outcome(outage, facts)}";
+        string cause = RecordedTextRewriter.Cause(outage.Cause, SimTimeFormatter.Of(facts.Simulation));
+        return $"{what}{(cause == "" ? "" : $" ({cause})")} and {Outcome(outage, facts)}";
     }
 
     private static Sentence Outcome(Outage outage, RunMetadata facts) => outage switch

@@ -251,7 +251,8 @@ internal sealed class PartDiagnosis(RunMetadata facts, RunTimes times)
     /// <summary>The awards that came to nothing: why, and how much time each has cost.</summary>
     private Diagnosis[] Failures(List<AwardRecord> awards) =>
     [
-        .. awards.Zip(awards.Skip(1)).Where(a => a.First.HasFailed && a.First.Reason != Reason.WorkResumed)
+        .. awards.Zip(awards.Skip(1)).Where(a => a.First.HasFailed
+            && a.First.Reason?.Data is not TaskReason.WorkResumed)
             .Select(a => _awards.Of(a.First) with { Took = a.Second.At - _awards.LostFrom(a.First) }),
     ];
 

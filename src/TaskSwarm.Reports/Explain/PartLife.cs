@@ -93,7 +93,7 @@ internal sealed class PartLife(TaskLife life, TaskLife parent)
         bool isOpen = life.End is null;
         if (isOpen || life.End is TaskCompleted)
         {
-            OnStep(record, new TaskCancelled(_latest, Reason.ParentEnded));
+            OnStep(record, new TaskCancelled(_latest, new TaskReason.ParentEnded()));
             _isEndAssumed = isOpen;
         }
     }

@@ -71,7 +71,7 @@ internal sealed class PartTree(TaskRecord task, PartTree[] parts)
             TaskState.Started => $"begun by {Agent} at {task.StartedAt}, not done",
             TaskState.Awarded => $"assigned to {Agent}, not begun",
             TaskState.Announced => $"not assigned",
-            _ => $"{task.State.Word()} at {task.EndedAt}{holder}: {Plainly(task.Reason ?? "", Agent)}",
+            _ => $"{task.State.Word()} at {task.EndedAt}{holder}: {Plainly(task.Why ?? default, Agent)}",
         };
     }
 }

@@ -30,10 +30,7 @@ internal sealed record Sentence(int LiteralLength, int FormattedCount)
         {
             Sentence clause => clause.ToText(timeOf, isPlain),
             SimTime time when timeOf is not null && SimTimeFormatter.HasLabel(time) => timeOf(time),
-            Reason reason =>
-                RecordedTextRewriter.WithInstants(isPlain ? ReasonRewriter.Clause(reason) : reason.Text, timeOf),
-            Quote quote => RecordedTextRewriter.WithInstants(
-                isPlain ? RecordedPhraseRewriter.Reword(quote.Text) : quote.Text, timeOf),
+            Reason or Quote => RecordedTextRewriter.WithInstants($"{part}", timeOf),
             Term term => isPlain ? term.Plain : term.Technical,
             _ => Convert.ToString(part, CultureInfo.InvariantCulture),
         }));
@@ -45,8 +42,7 @@ internal sealed record Sentence(int LiteralLength, int FormattedCount)
             Sentence clause => clause.ToRoundedText(clock),
             SimTime time when SimTimeFormatter.HasLabel(time) => clock.LabelOf(time),
             SimDuration span => Readable.RoundedTime(span.Seconds),
-            Reason reason => RecordedTextRewriter.Rounded(ReasonRewriter.Clause(reason), clock),
-            Quote quote => RecordedTextRewriter.Rounded(RecordedPhraseRewriter.Reword(quote.Text), clock),
+            Reason or Quote => RecordedTextRewriter.Rounded($"{part}", clock),
             Term term => term.Plain,
             _ => Convert.ToString(part, CultureInfo.InvariantCulture),
         }));
@@ -76,7 +72,10 @@ internal sealed record Sentence(int LiteralLength, int FormattedCount)
 
 /// <summary>A part of a sentence that comes as text, and may have instants; see <see cref="RecordedTextRewriter"/>.
 /// </summary>
-internal sealed record Quote(string Text);
+internal sealed record Quote(string Text)
+{
+    public override string ToString() => Text;
+}
 
 /// <summary>Words of the protocol, which route sheets export, and those that the page has instead.</summary>
 internal sealed record Term(string Technical, string Plain)

@@ -115,7 +115,7 @@ internal sealed class TaskDiagnosis(RunMetadata facts, RunTimes times)
             _ => $"was not done when the run ended at {facts.SimulatedTime}",
         };
         Diagnosis[] audited = facts.Audit?.CauseOf(task.Id) is string cause
-            ? [new(Cause.Audit, $"{(Reason)cause}")]
+            ? [new(Cause.Audit, $"{new Quote(cause)}")]
             : [];
         Sentence why = audited is [var found] ? (Sentence)$"; {found.Clause}" : $" because {diagnosis.Clause}";
         return new Conclusion(ExplanationOutcome.NotDone, diagnosis.Cause, $"Why not done: {task.Name} {how}{why}.")
@@ -127,9 +127,9 @@ internal sealed class TaskDiagnosis(RunMetadata facts, RunTimes times)
     private Diagnosis NotDone(TaskLife task)
     {
         Reason? reason = (task.End as TaskFailed)?.Reason;
-        if (task.End is TaskCancelled { Reason.DropCause: string dropped })
+        if (task.End is TaskCancelled { Reason.Data: TaskReason.Dropped dropped })
         {
-            return new Diagnosis(Cause.Cancelled, $"{(Reason)dropped}");
+            return new Diagnosis(Cause.Cancelled, $"{dropped.Why}");
         }
 
         if (task.End is TaskCancelled cancelled)

@@ -136,8 +136,8 @@ internal sealed partial class TaskLife
         Reply reply = bids switch
         {
             [var best, ..] => new Reply(best.Value, best.Together, best.Terms),
-            _ when talk.HighestWins => Refusal(record, "does not claim it") with { IsOutbid = true },
-            _ => Refusal(record, "does not bid for it"),
+            _ when talk.HighestWins => Refusal(record, new ImpliedRefusal.NoClaim()) with { IsOutbid = true },
+            _ => Refusal(record, new ImpliedRefusal.NoBid()),
         };
         round.With(participant).OnAnswer(record, reply);
     }
@@ -159,12 +159,12 @@ internal sealed partial class TaskLife
         }
 
         return score is null && !bid.HasPart
-            ? reply with { Cost = double.NaN, Refusal = $"it offers only {offer.Shortened()}, which is not acceptable" }
+            ? reply with { Cost = double.NaN, Refusal = new ImpliedRefusal.Unacceptable(offer) }
             : reply with { Cost = score ?? 0 };
     }
 
     /// <summary>A refusal, with the scenario's constraint if the agent has named none.</summary>
-    private Reply Refusal(in MessageRecord record, string reason, UnmetConstraint? unmet = null) =>
+    private Reply Refusal(in MessageRecord record, Reason reason, UnmetConstraint? unmet = null) =>
         new(double.NaN, 1, null, reason)
         {
             UnmetConstraint = unmet ?? (record.IsSent ? scenario?.WhyUnable(record.Agent, Id) : null),

@@ -70,7 +70,7 @@ internal sealed partial class TaskLife(TaskId id, IScenarioFacts? scenario)
     /// <summary>The event that ended it; null while it is open.</summary>
     public TaskEvent? End { get; private set; }
 
-    public bool IsDropped => End is TaskCancelled { Reason.DropCause: not null };
+    public bool IsDropped => End is TaskCancelled { Reason.Data: TaskReason.Dropped };
 
     /// <summary>When the task ended; for a completed task, when the work ended.</summary>
     public SimTime EndedAt { get; private set; } = SimTime.Never;
@@ -233,13 +233,13 @@ internal sealed partial class TaskLife(TaskId id, IScenarioFacts? scenario)
                 break;
             case TaskStarted:
                 break;
-            case TaskReannounced { Reason.Detail: Reason.WorkResumed or Reason.HolderBack } back
+            case TaskReannounced { Reason.Data: TaskReason.WorkResumed or TaskReason.HolderBack } back
                 when LastAward?.OverAt < SimTime.Never:
                 // Nobody loses the task, and nobody is called for it.
-                _isResuming = back.Reason == Reason.WorkResumed;
+                _isResuming = back.Reason.Data is TaskReason.WorkResumed;
                 break;
             case TaskReannounced again:
-                _isResuming = again.Reason == Reason.WorkResumed;
+                _isResuming = again.Reason.Data is TaskReason.WorkResumed;
                 CloseAward(record, again.Reason);
                 Reannouncements.Add((record.Time, again.Reason));
                 Change(record.Time, TaskChangeKind.Reannounced);

@@ -69,7 +69,7 @@ internal sealed class TaskTimeline(RunMetadata facts, TaskLife task, RunAccount 
     private string? NameOf(AgentId? agent) => agent is AgentId known ? facts.NameOf(known) : null;
 
     private void Note(HistoryEntry note) => _timeline.Add(
-        note.At, note.Kind, note.Agent, $"{Plainly($"{NameOf(note.Agent)} {note.Sentence}", "it")}");
+        note.At, note.Kind, note.Agent, $"{new Quote($"{NameOf(note.Agent)} {note.Sentence}")}");
 
     private void AddCalls(CallRound round)
     {
@@ -218,7 +218,8 @@ internal sealed class TaskTimeline(RunMetadata facts, TaskLife task, RunAccount 
         }
 
         bool HasFailed(AgentId agent) => task.Awards.Exists(
-            other => other.Winner == agent && other.At < award.At && other.GivenUp is { Detail: not Reason.StaleBid });
+            other => other.Winner == agent && other.At < award.At
+                && other.GivenUp is { Data: not TaskReason.StaleBid });
         if (rank > 1 && bids.Take(rank - 1).All(bid => HasFailed(bid.Agent)))
         {
             return ": whoever bid as well or better has given it back before";
@@ -294,8 +295,8 @@ internal sealed class TaskTimeline(RunMetadata facts, TaskLife task, RunAccount 
         {
             TaskCompleted => $"done by {facts.Mention(by)}{late}",
             TaskFailed failed => $"not done: {Plainly(failed.Reason, holder)}",
-            TaskExpired => $"not done: {ReasonRewriter.Expired}",
-            TaskCancelled { Reason.DropCause: string cause } => $"dropped: {(Reason)cause}",
+            TaskExpired => $"not done: {new TaskReason.DeadlinePassed()}",
+            TaskCancelled { Reason.Data: TaskReason.Dropped } dropped => $"{dropped.Reason}",
             TaskCancelled cancelled => $"cancelled: {Plainly(cancelled.Reason, holder)}",
             _ => facts.IsRunning ? (Sentence)$"the run goes on" : $"the run ends ({EndOf(facts)})",
         };

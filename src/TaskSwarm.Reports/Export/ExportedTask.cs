@@ -23,7 +23,7 @@ internal sealed class ExportedTask
     public ExportedTask(TaskRecord task, TaskLife? life)
     {
         Task = task;
-        string? dropCause = (life?.End as TaskCancelled)?.Reason.DropCause;
+        string? dropCause = ((life?.End as TaskCancelled)?.Reason.Data as TaskReason.Dropped)?.Why;
         State = dropCause is null ? (ReportedState)task.State : ReportedState.Dropped;
         Holder = task.Holder;
         if (!task.IsFinal && life is { End: null, AsPart: null, Changes: [.., TaskChange last] })
@@ -36,7 +36,7 @@ internal sealed class ExportedTask
         Why = dropCause ?? task.Reason;
 
         // An award that was answered with a new bid is no attempt.
-        _awards = life?.Awards.FindAll(static award => award.Reason?.Detail != Reason.StaleBid) ?? [];
+        _awards = life?.Awards.FindAll(static award => award.Reason?.Data is not TaskReason.StaleBid) ?? [];
         bool IsOfHolder(AwardRecord award) => Holder == AgentId.None || award.Winner == Holder;
         _described = _awards.Find(award => ReferenceEquals(award, life!.FinalAward) && IsOfHolder(award))
             ?? _awards.FindLast(IsOfHolder);

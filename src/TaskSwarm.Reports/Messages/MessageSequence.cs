@@ -65,7 +65,7 @@ internal sealed record MessageSequence(
         bool IsRepeated(TracedMessage one) => one.Content is InformDone or InformFailure or RelayedResult or Acknowledge
             && !reports.Add((one.From, one.To, one.Content, one.Received == SimTime.Never));
         ILookup<bool, TracedMessage> isFolded = trace.Messages.Where(IsWanted)
-            .ToLookup(message => !hasHeartbeats && (MessageWords.IsHeartbeat(message.Content) || IsRepeated(message)));
+            .ToLookup(message => !hasHeartbeats && (message.Content is IHeartbeatMessage || IsRepeated(message)));
         TracedMessage[] all = [.. isFolded[false]];
         int first = Math.Max(0, all.Count(message => message.Sent < at) - Side);
         int end = Math.Min(all.Length, first + (2 * Side));

@@ -23,11 +23,6 @@ internal sealed class MessageWords(MessageTrace trace, string? subject)
     private const int MaxItems = 6;
     private const int MaxLength = 200;
 
-    /// <summary>Whether a message only says again and again how things stand.</summary>
-    public static bool IsHeartbeat(IMessage message) =>
-        message is IStatusMessage or Gossip or LeaderProbe or LeaderPresent or InterimBeat or HolderReport
-        || message.GetType().Name.Contains("Heartbeat", StringComparison.Ordinal);
-
     /// <summary>The tasks that a message names. The page lists it under each, so a message of a user's protocol only
     /// has to contain the <see cref="TaskId"/>.</summary>
     public static TaskId[] TasksIn(IMessage message) => [.. TasksIn(message, MaxDepth).Distinct()];
@@ -46,8 +41,8 @@ internal sealed class MessageWords(MessageTrace trace, string? subject)
         RejectProposal no => $"rejection for {TaskOf(no)}: {Readable.Words(no.Reason.ToString())}",
         InformResult done => $"{TaskOf(done)} is done: {done.Value.Shortened()}",
         InformDone done => $"{TaskOf(done)} is done",
-        InformFailure failure => $"gives {TaskOf(failure)} back: {ReasonRewriter.Of(failure.Reason, null)}",
-        Cancel cancel => $"withdraws {TaskOf(cancel)}: {ReasonRewriter.Of(cancel.Reason, null)}",
+        InformFailure failure => $"gives {TaskOf(failure)} back: {failure.Reason.Phrase(null)}",
+        Cancel cancel => $"withdraws {TaskOf(cancel)}: {cancel.Reason.Phrase(null)}",
         CancelAnswer answer => $"{(answer.GivenUp ? "has given up" : "keeps")} {TaskOf(answer)}",
         Acknowledge receipt => $"acknowledges the report on {TaskOf(receipt)}",
         RelayedResult relayed => $"relays the {(relayed.IsReceipt ? "receipt" : "report")} of {TaskOf(relayed.Result)}",

@@ -54,7 +54,7 @@ internal sealed class StoredReaders(RunArchive archive, PersistedRun run, Cancel
         {
             Simulation = run.Simulation,
             Outcome = RunOutcome.Interrupted,
-            EndReason = facts.EndReason,
+            Ending = facts.Ending,
             Digest = facts.Digest,
             SimulatedTime = facts.SimulatedTime,
             Events = 0,

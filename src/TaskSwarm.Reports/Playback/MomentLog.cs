@@ -53,19 +53,19 @@ internal sealed class MomentLog(RunAccount account, SimTimeFormatter clock)
         TimelineMark? mark = record.Event switch
         {
             TaskAwarded awarded => new(at, "award", awarded.Winner.Index, awarded.Task, ""),
-            AgentCrashed crashed => new(at, "crash", agent, null, ReasonRewriter.Cause(crashed.Cause, clock)),
+            AgentCrashed crashed => new(at, "crash", agent, null, RecordedTextRewriter.Cause(crashed.Cause, clock)),
             AgentRestarted => new(at, "recovery", agent, null, ""),
             RoleTakenOver taken => new(at, "lead", taken.Holder.Index, null, "takes over the lead"),
             InterimBegan => new(at, "lead", agent, null, "cannot reach the leader's journal, and leads its side"),
             WorkWasRedundant again => new(at, "repetition", again.By.Index, again.Task, ""),
-            AgentStopped stopped => new(at, "stop", agent, null, ReasonRewriter.Cause(stopped.Reason, clock)),
+            AgentStopped stopped => new(at, "stop", agent, null, RecordedTextRewriter.Cause(stopped.Reason, clock)),
             FailureDetected detected => Detection(at, record.Agent, detected.Failed),
             TaskReannounced again when account.Find(again.Task)?.LostBy(at, again.Reason) is AgentId holder =>
                 Setback(at, "return", again.Task, again.Reason, holder),
             TaskReannounced again => Setback(at, "wait", again.Task, again.Reason, null),
             TaskFailed failed =>
                 Setback(at, "loss", failed.Task, failed.Reason, account.Find(failed.Task)?.LostBy(at, null)),
-            TaskExpired expired => Setback(at, "loss", expired.Task, Reason.DeadlinePassed, null),
+            TaskExpired expired => Setback(at, "loss", expired.Task, new TaskReason.DeadlinePassed(), null),
             TaskCompleted completed when account.Find(completed.Task) is { Late.Micros: > 0 } late
                 && late.End == completed =>
                 new(late.ShownChanges()[^1].At, "late", -1, late.Id, Readable.Span(late.Late.Seconds)),
@@ -94,5 +94,5 @@ internal sealed class MomentLog(RunAccount account, SimTimeFormatter clock)
     }
 
     private static TimelineMark Setback(SimTime at, string kind, TaskId task, Reason reason, AgentId? holder) =>
-        new(at, kind, holder?.Index ?? -1, task, ReasonRewriter.Of(reason, holder is null ? null : AgentsName));
+        new(at, kind, holder?.Index ?? -1, task, reason.Phrase(holder is null ? null : AgentsName));
 }

@@ -83,7 +83,7 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunMetadata facts, Pla
             density, Columns: [])
         {
             Mechanics = _isCrowd ? null : run.Supervision.Take(run.Account, now, limits.Faults),
-            Failures = _isCrowd ? [] : new SupervisorDecisions(simulation, run.Account.Outages).Take(limits.Awards),
+            Failures = _isCrowd ? [] : new SupervisorDecisions(simulation, run.Account).Take(limits.Awards),
             Placements = [.. (state.Placements ?? []).Select(PlacementOf)],
         });
     }
@@ -91,14 +91,14 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunMetadata facts, Pla
     private PlaybackRun RunOf(Simulation simulation, PlaybackState state, SimTimeFormatter clock) => new(
         facts.Name, simulation.Name, simulation.Kind, simulation.Strategy,
         FormattableString.Invariant($"{simulation.Seed}"), state.Word,
-        simulation.Vocabulary.EndReason(state.EndReason, IsAllDone(state)), state.Reproduce,
+        simulation.Vocabulary.Describe(state.Ending, IsAllDone(state)), state.Reproduce,
         facts.Fork is RunFork fork ? new PlaybackFork(fork.Parent, fork.At.Seconds, fork.Changes) : null,
         simulation.Description,
         RecordedTextRewriter.Spans(state.Shortfall?.TextWith(simulation.Vocabulary.TaskNoun) ?? "", clock),
         [.. (state.Shortfall?.Findings ?? []).Take(MaxFindings)
             .Select(text => RecordedTextRewriter.Spans(text, clock))],
         [.. (state.Shortfall?.Undone ?? []).Select(
-            undone => new PlaybackUndone(ReasonRewriter.Undone(undone.Why, clock), undone.Tasks.Count))])
+            undone => new PlaybackUndone(RecordedTextRewriter.Spans(undone.Why.Cause, clock), undone.Tasks.Count))])
     {
         Noun = simulation.Vocabulary.TaskNoun,
     };
@@ -265,10 +265,10 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunMetadata facts, Pla
 
 /// <summary>The state of a run.</summary>
 /// <param name="Word"><c>running</c>, <c>completed</c>, <c>failed</c> or <c>interrupted</c>.</param>
-/// <param name="EndReason">Why it ended; empty while it runs.</param>
+/// <param name="Ending">Why it ended; empty while it runs.</param>
 /// <param name="Reproduce">The command that repeats it; empty while it runs.</param>
 /// <param name="Shortfall">What it did not achieve; null while it runs.</param>
 /// <param name="Placements">Which node had which agents; null while it runs, and without a cluster.</param>
 internal sealed record PlaybackState(
-    string Word, string EndReason, string Reproduce, Shortfall? Shortfall = null,
+    string Word, Reason Ending, string Reproduce, Shortfall? Shortfall = null,
     IReadOnlyList<NodePlacement>? Placements = null);

@@ -93,7 +93,7 @@ internal sealed class RunPlayback(RunArchive archive, string id) : IDisposable
         _facts = new StoredHistory(archive, run).Facts;
         StoredRunResult? ending = isGoingOn ? null : run.Ending;
         _state = new PlaybackState(
-            run.Record.State.Word(), isGoingOn ? "" : _facts.EndReason, ending?.Reproduce ?? "",
+            run.Record.State.Word(), isGoingOn ? default : _facts.Ending, ending?.Reproduce ?? "",
             ending is null ? null : Shortfall.Of(ending.Result), ending?.Settings.Placements);
         _files.Clear();
     }

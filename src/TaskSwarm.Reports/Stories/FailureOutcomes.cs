@@ -115,7 +115,7 @@ internal sealed class FailureOutcomes(RunMetadata facts, StoryScope scope)
     /// <summary>Null unless the agent went down with the task, or lost it because it seemed to have.</summary>
     private Failure? FailureOf(TaskLife life, AwardRecord award, AgentId agent)
     {
-        bool isTakenBack = award.Reason is { Detail: not Reason.WorkResumed } reason
+        bool isTakenBack = award.Reason is { Data: not TaskReason.WorkResumed } reason
             && KernelWordingAttribute.IsFailure(reason);
         Outage? OutageOf(AgentId member) => _account.Outages.Within(member, award.At, award.OverAt);
         if (OutageOf(agent) is Outage outage

@@ -132,7 +132,6 @@ internal static class FleetMetrics
     public static KindVocabulary Vocabulary => field ??= new()
     {
         TaskNoun = "order",
-        EndReasons = [new("every request is closed", "every order is closed", "every order is done")],
         Rules = new FleetSummaryRules(),
         Metrics =
         [

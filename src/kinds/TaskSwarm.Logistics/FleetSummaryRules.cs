@@ -63,18 +63,17 @@ internal sealed class FleetSummaryRules : SummaryRules
     /// </summary>
     private static string? QueueLine(MetricSet metrics)
     {
-        const string Prefix = "place.";
-        const string Suffix = ".wait.max.seconds";
         if (metrics.Find(FleetMetrics.QueuesWaitSeconds) is not double total)
         {
             return null;
         }
 
-        (string name, double longest) =
-            metrics.Values.Where(metric => metric.Key.EndsWith(Suffix, StringComparison.Ordinal)).MaxBy(m => m.Value);
+        (string? place, double longest) = metrics.Values
+            .Select(metric => (FleetMetrics.PlaceWaitMaxSeconds.For(metric.Key)?.Part, metric.Value))
+            .Where(wait => wait.Part is not null).MaxBy(wait => wait.Value);
         return total == 0
             ? "no vehicle had to wait"
-            : $"{Span(total)} in all; the longest wait was {Span(longest)}, at {name[Prefix.Length..^Suffix.Length]}";
+            : $"{Span(total)} in all; the longest wait was {Span(longest)}, at {place}";
     }
 
     private static string Span(double seconds) => SimDuration.FromSeconds(seconds).InWords();

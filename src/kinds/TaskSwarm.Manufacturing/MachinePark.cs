@@ -4,6 +4,7 @@ using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
@@ -134,7 +135,7 @@ internal sealed class MachinePark(ScenarioReading<ManufacturingSections> scenari
             next.Remove((at, machine));
             int crew = Array.IndexOf(freeFrom, freeFrom.Min());
             freeFrom[crew] = SimTime.Max(at, freeFrom[crew]) + Draw(streams[machine], section.Mttr);
-            faults.Add(new Fault.Crash(new AgentId(machine + 1), at, "breakdown")
+            faults.Add(new Fault.Crash(new AgentId(machine + 1), at, Reason.Breakdown)
             {
                 RepairAfter = freeFrom[crew] - at,
             });

@@ -60,7 +60,6 @@ internal static class ShopMetrics
     public static KindVocabulary Vocabulary => field ??= CrewMetrics.Vocabulary with
     {
         TaskNoun = "operation",
-        EndReasons = [new("every task is closed", "every operation is closed", "every operation is done")],
         Rules = new ShopSummaryRules(),
         GroupFigures = ByProduct,
         Metrics =

@@ -1,6 +1,7 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.ModelCollaboration;
 
@@ -141,7 +142,8 @@ internal sealed class EarlyStopping(double target, int rounds)
             return false;
         }
 
-        context.FinishRun(isMet ? "the model is as accurate as it has to be" : "all rounds are over");
+        context.FinishRun(
+                isMet ? new CollaborationEnding.TargetMet() : (Reason)new CollaborationEnding.RoundsOver());
         return true;
     }
 

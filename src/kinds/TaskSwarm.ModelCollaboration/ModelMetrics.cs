@@ -140,7 +140,6 @@ internal static class ModelMetrics
 
     public static KindVocabulary Vocabulary => field ??= new()
     {
-        EndReasons = [new("they get", "the models get")],
         Metrics = MetricDefinition.AllIn(typeof(ModelMetrics)),
         Summary =
         [

@@ -82,11 +82,6 @@ internal static class ServingMetrics
 
     public static KindVocabulary Vocabulary => field ??= new()
     {
-        EndReasons =
-        [
-            new("all requests are answered or given up", IfAllDone: "all requests are answered"),
-            new("all tasks are answered or given up", IfAllDone: "all tasks are answered"),
-        ],
         Rules = new ServingSummaryRules(),
         GroupFigures = ByStream,
         Metrics =

@@ -152,5 +152,11 @@ internal sealed class TrafficFacts(TrafficPlan plan) : IScenarioFacts
         (uint)task.Number < (uint)plan.Trips.Count ? plan.Trips[task.Number].Name : null;
 
     public UnmetConstraint? WhyUnable(AgentId agent, TaskId task) =>
-        plan.Agents.VehicleOf(task.Number) == agent ? null : new UnmetConstraint(Obstacle.Other, "is another vehicle");
+        plan.Agents.VehicleOf(task.Number) == agent ? null : new UnmetConstraint(Obstacle.Other, new AnotherVehicle());
+}
+
+/// <summary>A trip belongs to one vehicle, so no other can make it.</summary>
+internal sealed record AnotherVehicle : ReasonData
+{
+    public override string Text => "is another vehicle";
 }

@@ -53,7 +53,8 @@ public sealed class TypedTaskTests
         IReadOnlyList<AgentId> experts = Experts(Usual with { Quality = 0 });
         _swarm.Add("asker", () => new Asker(experts, queries: 1));
 
-        (await RunAsync()).Agents<Asker>()[0].Failure.ShouldBe("1: no bids (1 refused: its bid is not acceptable)");
+        (await RunAsync()).Agents<Asker>()[0].Failure.ShouldBe(
+            "1: nobody made a bid (1 refused: its bid is not acceptable)");
     }
 
     [Fact]

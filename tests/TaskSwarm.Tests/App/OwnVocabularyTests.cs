@@ -7,6 +7,7 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Store;
@@ -95,6 +96,13 @@ public sealed class OwnVocabularyTests : CommandLineTest
 
     private sealed record SmithySections;
 
+    private sealed record FireOut : Ending
+    {
+        public override string Text => "cold";
+
+        public override string Describe(string task, bool isAllDone) => "the fire is out at last";
+    }
+
     private sealed class Smithy : IScenarioKind<SmithySections>
     {
         public string Name => "smithy";
@@ -105,7 +113,6 @@ public sealed class OwnVocabularyTests : CommandLineTest
 
         public KindVocabulary Vocabulary => new()
         {
-            EndReasons = [new("cold", "the fire is out")],
             Metrics = MetricDefinition.AllIn(typeof(OwnVocabularyTests)),
             Summary = [Heat, Burns, Saved],
         };
@@ -124,7 +131,7 @@ public sealed class OwnVocabularyTests : CommandLineTest
 
     private sealed class Smith : Agent
     {
-        public override void OnStart(AgentContext context) => context.FinishRun("cold at last");
+        public override void OnStart(AgentContext context) => context.FinishRun(new FireOut());
     }
 
     private sealed class SmithyLog : IRunReader

@@ -221,7 +221,7 @@ public sealed class ReplayStateTests : TwoRobotsTest
         File.ReadAllLines(PathOf("e/tasks.csv"))[1].ShouldMatch(@",20\.0,120\.0,,anna,1,2,.*,1$");
         string[] attempts = File.ReadAllLines(PathOf("e/attempts.csv"));
         attempts.Length.ShouldBe(3);
-        attempts[1].ShouldMatch(@"^0,pump,1,anna,1,[0-9.]+,20\.0,120\.0,done,holder unheard$");
+        attempts[1].ShouldMatch(@"^0,pump,1,anna,1,[0-9.]+,20\.0,120\.0,done,the agent stopped answering$");
         attempts[2].ShouldMatch("^0,pump,2,ben,2,.*,overtaken,$");
     }
 

@@ -69,7 +69,7 @@ public sealed class VideoTests : IDisposable
         DomainEvent[] events =
         [
             new TaskAnnounced(job, "job", at, SimTime.Never), new TaskAwarded(job, 1, van, 0),
-            new AgentCrashed(Reason.ScriptedCrash, default, SimTime.Never),
+            new AgentCrashed(new CrashCause.Scripted(), default, SimTime.Never),
             new TaskFailed(job, ReasonCode.HolderCrashed),
         ];
         var run = new PlaybackBuilder(Shipped.LoadTemplate("assignment", "contract-net").Simulation!);

@@ -131,7 +131,7 @@ public sealed class CrewMechanismTests
         result.Violations.ShouldBeEmpty();
         result.EndReason.ShouldBe("every task is closed");
         TaskRecord task = result.Ledger.Tasks.ShouldHaveSingleItem();
-        (task.State, task.Reason).ShouldBe((TaskState.Failed, "its team did not come together"));
+        (task.State, task.Reason).ShouldBe((TaskState.Failed, "the team did not come together"));
     }
 
     [Fact]

@@ -22,7 +22,7 @@ public sealed class ShortfallTests
         shortfall.Text.ShouldBe("2 of 3 tasks not done");
         shortfall.Undone.Select(u => u.Reason).ShouldBe(
         [
-            "awarded, but its agent had not reported an earlier task done",
+            "assigned, but its agent had not reported an earlier task done",
             "begun, but not reported done when the run ended",
         ]);
     }

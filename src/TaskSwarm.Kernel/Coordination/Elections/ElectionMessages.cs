@@ -15,14 +15,15 @@ internal abstract record ElectionMessage(AgentId Leader) : IControlMessage
 }
 
 /// <summary>Asks the current holder of the role whether it is alive.</summary>
-internal sealed record LeaderProbe(AgentId Leader) : ElectionMessage(Leader);
+internal sealed record LeaderProbe(AgentId Leader) : ElectionMessage(Leader), IHeartbeatMessage;
 
 /// <summary>Announces that the role has a holder that can reach the journal.</summary>
 /// <param name="Leader">The role.</param>
 /// <param name="Term">The holder's term.</param>
 /// <param name="IsAtRest">Whether the leader has no timer pending, and so does nothing until it gets a message.</param>
 /// <param name="Holder">The machine that holds the role.</param>
-internal sealed record LeaderPresent(AgentId Leader, int Term, bool IsAtRest, AgentId Holder) : ElectionMessage(Leader);
+internal sealed record LeaderPresent(AgentId Leader, int Term, bool IsAtRest, AgentId Holder)
+    : ElectionMessage(Leader), IHeartbeatMessage;
 
 /// <summary>Asks for a vote: the sender is a candidate for the role.</summary>
 internal sealed record VoteRequest(AgentId Leader) : ElectionMessage(Leader);
@@ -52,7 +53,7 @@ internal sealed record RelayedResult(AgentId Leader, AgentId Worker, InformDone 
 }
 
 /// <summary>The heartbeat of an interim leader, which asks all voters what they hold.</summary>
-internal sealed record InterimBeat(AgentId Leader, int Term) : ElectionMessage(Leader);
+internal sealed record InterimBeat(AgentId Leader, int Term) : ElectionMessage(Leader), IHeartbeatMessage;
 
 /// <summary>A voter's answer to an <see cref="InterimBeat"/>: the tasks that it holds and has finished.</summary>
 /// <param name="Leader">The role.</param>
@@ -61,7 +62,7 @@ internal sealed record InterimBeat(AgentId Leader, int Term) : ElectionMessage(L
 /// <param name="Results">See <see cref="ContractNetParticipant.Results"/>.</param>
 internal sealed record HolderReport(
     AgentId Leader, bool Follows, IReadOnlyList<HeldTask> Held, IReadOnlyList<InformDone> Results)
-    : ElectionMessage(Leader)
+    : ElectionMessage(Leader), IHeartbeatMessage
 {
     private const int TaskBytes = 160;
     private const int ResultBytes = 16;

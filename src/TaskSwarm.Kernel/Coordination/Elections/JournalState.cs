@@ -1,6 +1,7 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Elections;
@@ -49,7 +50,7 @@ internal sealed record EntryWritten(int Incarnation, Envelope Event) : FailoverP
 internal sealed record JournalLost(int Incarnation, SimTime Since) : FailoverProtocolCommand(Incarnation)
 {
     public override AgentCrash? Execute(RegionCore region, AgentCell role, SimTime now) =>
-        new LeaderJournal(region, role).StepDown(now, LeaderJournal.CutOff, Since);
+        new LeaderJournal(region, role).StepDown(now, new CrashCause.CutOffFromJournal(), Since);
 }
 
 /// <summary>The copy of a leader's journal has arrived at an elected machine.</summary>

@@ -3,6 +3,7 @@ using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Elections;
@@ -17,8 +18,6 @@ internal readonly struct LeaderJournal(RegionCore region, AgentCell role)
 {
     /// <summary>The size of an entry of the journal, or of the request for it.</summary>
     private const int EntryBytes = 96;
-
-    public const string CutOff = "cut off from its journal";
 
     /// <summary>The number of attempts to reach the journal after which the wait between attempts doubles.</summary>
     private const int TriesPerDoubling = 16;
@@ -104,10 +103,10 @@ internal readonly struct LeaderJournal(RegionCore region, AgentCell role)
         }
 
         var since = SimTime.Min(region.World.DownSince(role.Holder), now);
-        return StepDown(now, CrashCauses.HolderDown(region.Run.Agents.NameOf(role.Holder)), since);
+        return StepDown(now, new CrashCause.HolderDown(region.Run.Agents.NameOf(role.Holder)), since);
     }
 
-    public AgentCrash? StepDown(SimTime now, string cause, SimTime missedSince)
+    public AgentCrash? StepDown(SimTime now, Reason cause, SimTime missedSince)
     {
         role.Tenure.MissedSince = missedSince;
         region.Begin(role, now).Emit(new RoleVacated());
@@ -206,7 +205,9 @@ internal readonly struct LeaderJournal(RegionCore region, AgentCell role)
             return null;
         }
 
-        AgentCrash? deposed = isUp ? StepDown(now, CutOff, SimTime.Min(now, State.WrittenUntil)) : null;
+        AgentCrash? deposed = isUp
+            ? StepDown(now, new CrashCause.CutOffFromJournal(), SimTime.Min(now, State.WrittenUntil))
+            : null;
         if (Ask(claimant, AgentState.SizeOf(role.Agent), sentAt) is SimDuration copying)
         {
             int term = claim.Term > role.Tenure.Term ? claim.Term : Election.TermAfter(role.Tenure.Term, claimant);

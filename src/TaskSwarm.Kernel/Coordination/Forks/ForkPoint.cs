@@ -74,7 +74,5 @@ public sealed class ForkPoint
 public sealed record Revision(IReadOnlySet<int> Tasks, Action<RunCore> Mark)
 {
     /// <summary>Why an agent gives back a task that a fork has changed.</summary>
-    public static Reason Changed => "the scenario has changed";
-
-    internal static Reason Cancelled => "removed from the scenario";
+    public static Reason Changed => new TaskReason.ScenarioChanged();
 }

@@ -318,7 +318,7 @@ public sealed class ContractNetInitiator
             _tasks.Unreleased[task.Id.Number] = task;
         }
 
-        CancelTask(context, task.Id, Revision.Cancelled);
+        CancelTask(context, task.Id, new TaskReason.RemovedFromScenario());
     }
 
     /// <summary>Replaces an open task's specification with one of the <see cref="Revision.Tasks"/>. Unless work has
@@ -447,7 +447,8 @@ public sealed class ContractNetInitiator
         Propose propose => _rounds.Hear(context, sender, propose),
         Refuse refuse => _rounds.Hear(context, sender, refuse),
         ChangedBid changed => _rounds.Hear(context, sender, changed),
-        NotUnderstood odd => _rounds.Hear(context, sender, new Refuse(odd.Conversation, odd.Round, "not understood")),
+        NotUnderstood odd =>
+            _rounds.Hear(context, sender, new Refuse(odd.Conversation, odd.Round, new CommonRefusal.NotUnderstood())),
         InformDone done => _holders.Hear(context, sender, done),
         InformFailure failure => _holders.Hear(context, sender, failure),
         NewBid bid => _holders.Hear(context, sender, bid.Failure, bid),

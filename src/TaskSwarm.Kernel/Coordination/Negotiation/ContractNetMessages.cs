@@ -50,9 +50,8 @@ public record Propose(ConversationId Conversation, int Round, double Cost)
 /// <summary><c>refuse</c>: no bid, and the reason.</summary>
 /// <param name="Conversation">The conversation.</param>
 /// <param name="Round">The round it answers.</param>
-/// <param name="Reason">One of a few fixed texts, so that reasons can be counted: <c>out of range</c>,
-/// <c>full</c>.</param>
-public sealed record Refuse(ConversationId Conversation, int Round, string Reason)
+/// <param name="Reason">One of a few, so that equal reasons can be counted.</param>
+public sealed record Refuse(ConversationId Conversation, int Round, Reason Reason)
     : ContractNetMessage(Conversation, Round)
 {
     /// <summary>The unmet constraint, if provided.</summary>
@@ -133,7 +132,7 @@ public sealed record Acknowledge(ConversationId Conversation, int Round, int Att
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ParticipantHeartbeat(
     SimTime UpSince, SimTime SentAt, IReadOnlyList<(ConversationId Conversation, int Attempt)> Held)
-    : IUnrecordedMessage, IUrgentMessage
+    : IUnrecordedMessage, IUrgentMessage, IHeartbeatMessage
 {
     /// <summary>Registers the sender with the receiver's directory; null if the receiver has none.</summary>
     public AgentDescription? Description { get; init; }
@@ -154,7 +153,8 @@ public sealed record ParticipantHeartbeat(
 }
 
 /// <summary>Wraps the heartbeat of a participant whose previous heartbeats got no answer from the initiator.</summary>
-internal sealed record UnansweredHeartbeat(ParticipantHeartbeat Heartbeat) : IUnrecordedMessage, IUrgentMessage
+internal sealed record UnansweredHeartbeat(ParticipantHeartbeat Heartbeat)
+    : IUnrecordedMessage, IUrgentMessage, IHeartbeatMessage
 {
     public int SizeBytes => Heartbeat.SizeBytes;
 }
@@ -177,7 +177,7 @@ internal sealed record Available : IUnrecordedMessage;
 internal sealed record BidsOutdated : IUnrecordedMessage;
 
 /// <summary>Asks a silent agent to send heartbeats, since it may have forgotten the initiator in a crash.</summary>
-internal sealed record HeartbeatWanted : IUnrecordedMessage;
+internal sealed record HeartbeatWanted : IUnrecordedMessage, IHeartbeatMessage;
 
 /// <summary>Asks a winner whether its award message has arrived.</summary>
 internal sealed record AwardQuery(ConversationId Conversation, int Attempt) : IUnrecordedMessage;
@@ -191,7 +191,8 @@ internal sealed record AwardReceipt(AwardQuery Query, bool HasArrived) : IUnreco
 /// <param name="Confirmed">Conversation and attempt of each award that the participant still holds.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record HeartbeatHeard(
-    SimTime SentAt, IReadOnlyList<(ConversationId Conversation, int Attempt)> Confirmed) : IUrgentMessage
+    SimTime SentAt, IReadOnlyList<(ConversationId Conversation, int Attempt)> Confirmed)
+    : IUrgentMessage, IHeartbeatMessage
 {
     /// <inheritdoc/>
     public int SizeBytes => 48 + (16 * Confirmed.Count);
@@ -245,13 +246,13 @@ public sealed record BidTerms
 
 /// <summary>The constraint of a task that an agent does not meet, for explanations. It affects no decision.</summary>
 /// <param name="Obstacle">Category.</param>
-/// <param name="Detail">Text to be shown after the agent's name, such as <c>lacks the skill weld</c>.</param>
-public sealed record UnmetConstraint(Obstacle Obstacle, string Detail)
+/// <param name="Detail">What is shown after the agent's name, such as <c>lacks the skill weld</c>.</param>
+public sealed record UnmetConstraint(Obstacle Obstacle, Reason Detail)
 {
     /// <summary>The only constraint that affects a decision: the bidder is busy for another initiator, so the initiator
     /// keeps the refused task open.</summary>
     internal static UnmetConstraint BusyForAnother { get; } =
-        new(Obstacle.Other, "refuses while it is at work for another initiator");
+        new(Obstacle.Other, new CommonRefusal.BusyForAnother());
 }
 
 /// <summary>Category of an unmet constraint.</summary>

@@ -37,7 +37,7 @@ public sealed class ContractNetParticipant
 
     /// <summary>The cancellation reason that a holder gets when the initiator has stopped renewing an award's lease.
     /// </summary>
-    public static Reason LeaseExpired => "lease expired";
+    public static Reason LeaseExpired => new TaskReason.LeaseExpired();
 
     /// <summary>The held awards in order of arrival.</summary>
     public IReadOnlyList<HeldTask> Held => _held.All;
@@ -188,7 +188,7 @@ public sealed class ContractNetParticipant
     internal void Decline(AgentContext context, TaskId task)
     {
         bool isBusy = Held.Any(held => held.Task.Id != task);
-        Fail(context, task, isBusy ? Reason.Busy : "declined");
+        Fail(context, task, isBusy ? new TaskReason.Busy() : (Reason)new TaskReason.Declined());
         _responder.IsFull = isBusy && _held.Count > 0;
     }
 

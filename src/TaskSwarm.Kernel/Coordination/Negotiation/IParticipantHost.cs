@@ -70,7 +70,7 @@ public interface IParticipantHost
 /// <summary>A participant's answer to a call: a cost, or a refusal with its reason.</summary>
 public readonly record struct BidDecision
 {
-    private BidDecision(double cost, BidTerms? terms, string? refusal, UnmetConstraint? constraint)
+    private BidDecision(double cost, BidTerms? terms, Reason? refusal, UnmetConstraint? constraint)
     {
         Cost = cost;
         Terms = terms;
@@ -85,7 +85,7 @@ public readonly record struct BidDecision
     public BidTerms? Terms { get; }
 
     /// <summary>The reason of a refusal; null for a proposal.</summary>
-    public string? Refusal { get; }
+    public Reason? Refusal { get; }
 
     /// <summary>The unmet constraint, if provided.</summary>
     public UnmetConstraint? UnmetConstraint { get; }
@@ -102,9 +102,9 @@ public readonly record struct BidDecision
         : throw new ArgumentOutOfRangeException(nameof(cost), cost, "A bid must be finite; refuse instead.");
 
     /// <summary>Creates a refusal with the given reason.</summary>
-    /// <param name="reason">One of a few fixed texts, so that reasons can be counted.</param>
+    /// <param name="reason">One of a few, so that equal reasons can be counted.</param>
     /// <param name="constraint">The unmet constraint, for explanations.</param>
-    public static BidDecision Refuse(string reason, UnmetConstraint? constraint = null) =>
+    public static BidDecision Refuse(Reason reason, UnmetConstraint? constraint = null) =>
         new(double.NaN, null, reason, constraint);
 }
 

@@ -23,10 +23,14 @@ public static class OutsideRules
     /// <summary>The name of the function that chooses winners.</summary>
     public const string AwardRule = ResponderNames.Award;
 
-    /// <summary>The prefix of the refusal reason when the user's bid function or rule declines a task.</summary>
-    public const string Declines = "its bid function declines";
-
     private const string Nothing = "null";
+
+    /// <summary>Whether a refusal is that of the user's bid function or rule.</summary>
+    public static bool IsDeclined(Reason refusal) => refusal.Data is CommonRefusal.Declined;
+
+    /// <summary>Whether a call has brought no bid, and the user's bid function or rule has refused it.</summary>
+    public static bool IsAnyDeclined(Reason noBids) =>
+        noBids.Data is MissingBids missing && missing.Refusals.Any(static refusal => IsDeclined(refusal.Why));
 
     /// <summary>Replaces the agent's built-in bid with the bid of the user's rule or external function, if there is
     /// one. Refusals and typed bids are returned unchanged.</summary>
@@ -50,7 +54,7 @@ public static class OutsideRules
         // Scenario kinds act on a bid's terms and on particular refusal reasons, so a rule may set neither.
         return bid.Refusal is null
             ? BidDecision.Propose(bid.Cost, own.Terms)
-            : BidDecision.Refuse($"{Declines}: {bid.Refusal}");
+            : BidDecision.Refuse(new CommonRefusal.Declined(bid.Refusal));
     }
 
     private static BidDecision AskOutside(
@@ -70,7 +74,7 @@ public static class OutsideRules
             }
         }));
         return answer == Nothing
-            ? BidDecision.Refuse(Declines)
+            ? BidDecision.Refuse(new CommonRefusal.Declined(Why: null))
             : BidDecision.Propose(double.Parse(answer, CultureInfo.InvariantCulture), own.Terms);
     }
 

@@ -424,12 +424,15 @@ public abstract class Participant : Agent, IParticipantHost, IInterimWorker, IPr
         if ((task.Skills.Count > 0 || task.Demand != default)
             && FindUnmetConstraint(task, Describe(context)) is { } lack)
         {
-            return BidDecision.Refuse(lack.Obstacle == Obstacle.Skill ? "lacks a skill" : "too small", lack);
+            CommonRefusal why =
+                lack.Obstacle == Obstacle.Skill ? new CommonRefusal.Unskilled() : new CommonRefusal.TooSmall();
+            return BidDecision.Refuse(why, lack);
         }
 
         if (task.WindowEnd < SimTime.Never && _jobs.StartOf(context, task) > task.WindowEnd)
         {
-            return BidDecision.Refuse("too late", new UnmetConstraint(Obstacle.Time, "cannot begin within its window"));
+            return BidDecision.Refuse(
+                new CommonRefusal.TooLate(), new UnmetConstraint(Obstacle.Time, new CommonRefusal.MissesWindow()));
         }
 
         _parts?.Quotes.BeginBid(call);
@@ -454,11 +457,11 @@ public abstract class Participant : Agent, IParticipantHost, IInterimWorker, IPr
         bool isChecked = !task.IsTeamwork && !ReferenceEquals(own.Skills, Undescribed);
         if (isChecked && task.Skills.FirstOrDefault(skill => !own.Skills.Contains(skill)) is string missing)
         {
-            return new UnmetConstraint(Obstacle.Skill, $"lacks the skill {missing}");
+            return new UnmetConstraint(Obstacle.Skill, new CommonRefusal.LacksSkill(missing));
         }
 
         return own.Capacity is Demand capacity && !task.Demand.FitsIn(capacity)
-            ? new UnmetConstraint(Obstacle.Room, "has too little capacity")
+            ? new UnmetConstraint(Obstacle.Room, new CommonRefusal.LacksCapacity())
             : null;
     }
 

@@ -295,7 +295,7 @@ public sealed class KnownTask
     /// <summary>
     /// Why this peer will never take the task; set once that has been reported to the <see cref="PeerWorld"/>.
     /// </summary>
-    internal string? Refusal { get; set; }
+    internal Reason? Refusal { get; set; }
 
     /// <summary>Where the task's load may be; null while it is assumed to be at its origin.</summary>
     public LoadBelief? Load { get; set; }

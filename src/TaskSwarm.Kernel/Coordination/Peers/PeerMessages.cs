@@ -59,7 +59,7 @@ public sealed record PeerStatus(AgentId Agent, SimTime Beat, SimTime UpSince)
 }
 
 /// <summary>The statuses of the sender and of others that it has heard of.</summary>
-internal sealed record Gossip(ImmutableArray<PeerStatus> Statuses) : IMessage
+internal sealed record Gossip(ImmutableArray<PeerStatus> Statuses) : IHeartbeatMessage
 {
     public int SizeBytes { get; } = 24 + Statuses.Sum(static status => status.SizeBytes);
 }

@@ -79,7 +79,7 @@ public abstract partial class PeerWork
     /// <returns>The resulting vacancy; null if another peer also holds the task.</returns>
     internal Vacancy? OfferAgain(AgentContext context, TaskId task)
     {
-        TakeBack(context, task, "its protocol has given it up");
+        TakeBack(context, task, new TaskReason.GivenUpByProtocol());
         if (Board.VacancyOf(task) is not Vacancy vacancy)
         {
             return null;

@@ -109,12 +109,13 @@ public abstract partial class PeerWork
 
     internal BidDecision Bid(AgentContext context, TaskSpec task)
     {
-        if (Board.Find(task.Id)?.Refusal is string refusal)
+        if (Board.Find(task.Id)?.Refusal is Reason refusal)
         {
             return BidDecision.Refuse(refusal);
         }
 
-        BidDecision bid = Board.IsReady(task.Id) ? Quote(context, task) : BidDecision.Refuse("awaits its inputs");
+        BidDecision bid =
+            Board.IsReady(task.Id) ? Quote(context, task) : BidDecision.Refuse(new CommonRefusal.AwaitsInputs());
         bid = Reconsider(context, task, bid);
         return bid.Refusal is null ? BidDecision.Propose(bid.Cost * context.BidFactor, bid.Terms) : bid;
     }
@@ -135,7 +136,7 @@ public abstract partial class PeerWork
         foreach (Vacancy vacancy in VacanciesToJudge(context))
         {
             KnownTask known = Board.Find(vacancy.Task)!;
-            if (known.Refusal is null && Quote(context, Board.SpecOf(vacancy.Task)).Refusal is string reason)
+            if (known.Refusal is null && Quote(context, Board.SpecOf(vacancy.Task)).Refusal is Reason reason)
             {
                 known.Refusal = reason;
                 Deeds.Add(new Deed.Refused(vacancy.Task, reason));
@@ -270,7 +271,7 @@ public abstract partial class PeerWork
         {
             TaskId load = Board.Misplaced.Min;
             Board.Misplaced.Remove(load);
-            TakeBack(context, load, "its load is not there");
+            TakeBack(context, load, new TaskReason.LoadAbsent());
         }
 
         while (Board.Disputed.Count > 0)
@@ -283,7 +284,7 @@ public abstract partial class PeerWork
             }
             else
             {
-                TakeBack(context, task, "held by another or closed");
+                TakeBack(context, task, new TaskReason.HeldByAnother());
             }
         }
     }
@@ -348,7 +349,7 @@ public abstract partial class PeerWork
     }
 
     /// <summary>Takes a task back from the worker, if it has it.</summary>
-    protected void TakeBack(AgentContext context, TaskId task, string reason)
+    protected void TakeBack(AgentContext context, TaskId task, Reason reason)
     {
         if (Participant.Find(task) is HeldTask held)
         {

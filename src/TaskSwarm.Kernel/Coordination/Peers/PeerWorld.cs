@@ -153,7 +153,7 @@ public class PeerWorld(SwarmPlan plan) : Agent
     {
         if (Proceed(context, _awaited + _open.Count == 0 && !_busy.Any(peer => IsUp(context, peer))))
         {
-            context.FinishRun("every task is closed");
+            context.FinishRun(new CommonEnding.AllClosed());
         }
     }
 
@@ -307,7 +307,7 @@ public class PeerWorld(SwarmPlan plan) : Agent
                 Announce(context, task);
             }
 
-            CloseUndone(context, new TaskCancelled(task, Revision.Cancelled));
+            CloseUndone(context, new TaskCancelled(task, new TaskReason.RemovedFromScenario()));
         }
 
         if (cancelled.Length > 0)
@@ -423,7 +423,7 @@ public class PeerWorld(SwarmPlan plan) : Agent
             foreach (TaskId successor in plan.Successors[next.Task])
             {
                 ends.Enqueue(plan.Cancelled.Contains(successor.Number)
-                    ? new TaskCancelled(successor, Revision.Cancelled)
+                    ? new TaskCancelled(successor, new TaskReason.RemovedFromScenario())
                     : new TaskFailed(successor, reason));
             }
         }

@@ -12,7 +12,7 @@ namespace TaskSwarm.Kernel.Peers;
 /// </summary>
 /// <param name="Task">The task.</param>
 /// <param name="Obstacle">What is lacking; null when the stall has ended.</param>
-internal sealed record TaskStalled(TaskId Task, string? Obstacle) : DomainEvent, IExplainedEvent
+internal sealed record TaskStalled(TaskId Task, Reason? Obstacle) : DomainEvent, IExplainedEvent
 {
     public EventExplanation Explain() => Obstacle is null
         ? new(ExplanationKind.Work, Task, "sees that the task is no longer stalled")
@@ -35,7 +35,7 @@ internal sealed class StallDetector(SwarmPlan plan, SortedDictionary<TaskId, Wor
         SimDuration threshold = plan.Options.Lease + plan.Options.Heartbeat;
         foreach ((TaskId id, WorldTask task) in open)
         {
-            string? obstacle = ObstacleOf(context, id, task);
+            StallCause? obstacle = ObstacleOf(context, id, task);
             if (obstacle != task.Obstacle)
             {
                 task.Obstacle = obstacle;
@@ -45,19 +45,20 @@ internal sealed class StallDetector(SwarmPlan plan, SortedDictionary<TaskId, Wor
             if (obstacle != task.Stall && (obstacle is null || context.Now - task.ObstacleSince >= threshold))
             {
                 task.Stall = obstacle;
-                context.Emit(new TaskStalled(id, obstacle));
+                context.Emit(new TaskStalled(id, obstacle is null ? (Reason?)null : obstacle));
             }
         }
     }
 
-    private static string WhyUnknown(AgentContext context, WorldTask task, bool isSensed) => task.Knowers.Count switch
-    {
-        0 => isSensed ? "no peer has come near it" : "no peer that could do it is up",
-        1 => $"only {context.NameOf(task.Knowers.Min)} knew of it, and was lost",
-        _ => "all peers that knew of it were lost",
-    };
+    private static StallCause WhyUnknown(AgentContext context, WorldTask task, bool isSensed) =>
+        task.Knowers.Count switch
+        {
+            0 => isSensed ? new StallCause.NotSensed() : new StallCause.NobodyUp(),
+            1 => new StallCause.OnlyKnowerLost(context.NameOf(task.Knowers.Min)),
+            _ => new StallCause.AllKnowersLost(),
+        };
 
-    private string? ObstacleOf(AgentContext context, TaskId id, WorldTask task)
+    private StallCause? ObstacleOf(AgentContext context, TaskId id, WorldTask task)
     {
         WorldView world = context.World;
         if (IsForgotten(world, task))
@@ -75,19 +76,19 @@ internal sealed class StallDetector(SwarmPlan plan, SortedDictionary<TaskId, Wor
         if (!plan.AreEnough(task.Knowers.Where(IsWilling), id))
         {
             return plan[id].Spec.IsTeamwork
-                ? "too few peers have heard of it to form its team"
-                : "no peer that could do it has heard of it";
+                ? new StallCause.TooFewKnowers()
+                : new StallCause.NoAbleKnower();
         }
 
         if (loads.CarrierOf(id) is AgentId carrier && world.HasLeft(carrier))
         {
-            return $"its load lies in {context.NameOf(carrier)}, which was lost, and no peer has found it";
+            return new StallCause.LoadLost(context.NameOf(carrier));
         }
 
         return InputObstacleOf(context.Now, id);
     }
 
-    private string? InputObstacleOf(SimTime now, TaskId id)
+    private StallCause? InputObstacleOf(SimTime now, TaskId id)
     {
         bool isAnyOpen = false;
         foreach (TaskId input in plan[id].Spec.After)
@@ -95,14 +96,12 @@ internal sealed class StallDetector(SwarmPlan plan, SortedDictionary<TaskId, Wor
             WorldTask? earlier = open.GetValueOrDefault(input);
             if (earlier?.Stall is not null)
             {
-                return "it comes after a task that nobody has";
+                return new StallCause.InputStalled();
             }
 
             isAnyOpen |= earlier is not null || plan[input].KnownFrom > now;
         }
 
-        return isAnyOpen || plan[id].Spec.After.Count == 0
-            ? null
-            : "the results that it needs have reached no peer that could do it";
+        return isAnyOpen || plan[id].Spec.After.Count == 0 ? null : new StallCause.InputUnheard();
     }
 }

@@ -45,7 +45,7 @@ public abstract record Deed : IMessage
     internal sealed record Did(Completion Completion) : Deed;
 
     /// <summary>The peer will never take a task, since it cannot do the task even when idle.</summary>
-    internal sealed record Refused(TaskId Task, string Reason) : Deed;
+    internal sealed record Refused(TaskId Task, Reason Reason) : Deed;
 
     /// <summary>
     /// The tasks that the peer knows: those that it believes ready, and those that lack an input or their load. The

@@ -1,7 +1,6 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
-using static System.FormattableString;
 
 namespace TaskSwarm.Kernel.Peers;
 
@@ -17,15 +16,15 @@ internal sealed class WorldTask
     /// <summary>The peers that believe that the task can be done now.</summary>
     public SortedSet<AgentId> Ready { get; } = [];
 
-    public SortedDictionary<AgentId, string> Refusals { get; } = [];
+    public SortedDictionary<AgentId, Reason> Refusals { get; } = [];
 
     /// <summary>What kept the task from being done at the world's last check; null if nothing did.</summary>
-    public string? Obstacle { get; set; }
+    public StallCause? Obstacle { get; set; }
 
     public SimTime ObstacleSince { get; set; }
 
     /// <summary>The obstacle of the last <see cref="TaskStalled"/>.</summary>
-    public string? Stall { get; set; }
+    public StallCause? Stall { get; set; }
 
     public void Tell(AgentId peer)
     {
@@ -33,8 +32,8 @@ internal sealed class WorldTask
         Knowers.Add(peer);
     }
 
-    public Reason WhyNobody() => Refusals.Count == 0 ? ReasonCode.NobodyToCall : new Reason(
-        ReasonCode.NoBids,
-        string.Join(", ", Refusals.Values.Order(StringComparer.Ordinal).CountBy(static reason => reason)
-            .Select(static count => Invariant($"{count.Value} refused: {count.Key}"))));
+    public Reason WhyNobody() => Refusals.Count == 0 ? ReasonCode.NobodyToCall : new Reason(ReasonCode.NoBids)
+    {
+        Data = new MissingBids([.. Refusals.Values.GroupBy(why => why, (why, same) => (why, same.Count()))], Silent: 0),
+    };
 }

@@ -305,7 +305,7 @@ public sealed class HeartbeatSender(SimDuration every)
 
 /// <summary>A sign of life.</summary>
 /// <param name="UpSince">The sender's last restart; zero before the first.</param>
-public sealed record Heartbeat(SimTime UpSince) : IMessage
+public sealed record Heartbeat(SimTime UpSince) : IHeartbeatMessage
 {
     /// <inheritdoc/>
     public int SizeBytes => 40;

@@ -138,7 +138,7 @@ public sealed class TaskLedger : IRunMonitor, IRunLedger
         {
             _tasks.Add(task.Id.Number, new TaskRecord(task.Id, task.Name, task.Release, task.Due, SimTime.Never)
             {
-                Reason = task.Release > end ? "released after the end of the run" : "never announced",
+                Why = task.Release > end ? new TaskReason.ReleasedAfterEnd() : (Reason)new TaskReason.NeverAnnounced(),
             });
         }
     }
@@ -153,7 +153,8 @@ public sealed class TaskLedger : IRunMonitor, IRunLedger
                 && _leftAt.TryGetValue(initiator, out SimTime leftAt) && !isLeader(initiator))
             {
                 SimTime last = task.StartedAt < SimTime.Never ? SimTime.Max(leftAt, task.StartedAt) : leftAt;
-                End(task, task.Parent is null ? TaskState.Failed : TaskState.Cancelled, last, Reason.InitiatorLost);
+                TaskState final = task.Parent is null ? TaskState.Failed : TaskState.Cancelled;
+                End(task, final, last, new TaskReason.InitiatorLost());
             }
         }
 
@@ -166,21 +167,19 @@ public sealed class TaskLedger : IRunMonitor, IRunLedger
             if (parent.IsFinal && !part.IsFinal)
             {
                 SimTime last = part.StartedAt < SimTime.Never ? part.StartedAt : part.AnnouncedAt;
-                End(part, TaskState.Cancelled, SimTime.Max(parent.EndedAt, last), Reason.ParentEnded);
+                End(part, TaskState.Cancelled, SimTime.Max(parent.EndedAt, last), new TaskReason.ParentEnded());
             }
         }
     }
 
     private static UndoneReason WhyUndone(TaskRecord task, bool isHolderBusy) => task.State switch
     {
-        TaskState.Announced when task.AnnouncedAt == SimTime.Never => new(null, task.Reason),
-        TaskState.Announced => new(task.State, task.Reason),
+        TaskState.Announced when task.AnnouncedAt == SimTime.Never => new(null, task.Why),
 
         // The ledger cannot tell an agent that still works from one whose report was lost.
-        TaskState.Awarded when isHolderBusy => new(task.State, UndoneReason.HolderBusy),
-        TaskState.Awarded => new(task.State, "but not begun when the run ended"),
-        TaskState.Started => new(task.State, "but not reported done when the run ended"),
-        _ => new(task.State, task.Reason ?? "no reason given"),
+        TaskState.Awarded => new(task.State, Why: null, isHolderBusy),
+        TaskState.Started => new(task.State, Why: null),
+        _ => new(task.State, task.Why),
     };
 
     /// <summary>Merges the events of the leaders on both sides of a network partition into one history: a task is
@@ -328,7 +327,7 @@ public sealed class TaskLedger : IRunMonitor, IRunLedger
             case TaskAwarded awarded when HasRivals
                 ? awarded.Attempt <= awards + 1
                 : task.State != TaskState.Started && awarded.Attempt == awards + 1:
-                bool resumes = task is { State: TaskState.Announced, Reason: Reason.WorkResumed };
+                bool resumes = task is { State: TaskState.Announced, Why.Data: TaskReason.WorkResumed };
                 task.State = resumes ? TaskState.Started : TaskState.Awarded;
                 task.StartedAt = (resumes ? _starts.GetValueOrDefault(task.Id)?.Of(awarded.Winner) : null)
                     ?? task.StartedAt;
@@ -353,7 +352,7 @@ public sealed class TaskLedger : IRunMonitor, IRunLedger
                 // The holder crashed and started the same award again from an older checkpoint.
                 _begunAgain++;
                 break;
-            case TaskReannounced { Reason.Detail: Reason.StaleBid }:
+            case TaskReannounced { Reason.Data: TaskReason.StaleBid }:
                 task.State = TaskState.Announced;
                 task.Holder = AgentId.None;
                 task.Attempts--;
@@ -363,19 +362,19 @@ public sealed class TaskLedger : IRunMonitor, IRunLedger
                 task.State = TaskState.Announced;
                 task.Holder = AgentId.None;
                 task.Reannouncements++;
-                task.Reason = again.Reason.Text;
+                task.Why = again.Reason;
                 break;
             case TaskCompleted completed when completed.Attempt <= awards && completed.Attempt > 0:
                 Complete(task, completed);
                 break;
             case TaskFailed failed:
-                End(task, TaskState.Failed, at, failed.Reason.Text);
+                End(task, TaskState.Failed, at, failed.Reason);
                 break;
             case TaskExpired:
-                End(task, TaskState.Expired, at, Reason.DeadlinePassed);
+                End(task, TaskState.Expired, at, new TaskReason.DeadlinePassed());
                 break;
             case TaskCancelled cancelled:
-                End(task, TaskState.Cancelled, at, cancelled.Reason.Text);
+                End(task, TaskState.Cancelled, at, cancelled.Reason);
                 break;
             default:
                 Forbid(record, task, step);
@@ -402,9 +401,9 @@ public sealed class TaskLedger : IRunMonitor, IRunLedger
         Done += _tree.TryPrefer(task) ? 1 : 0;
     }
 
-    private static void Stall(TaskRecord task, string? obstacle)
+    private static void Stall(TaskRecord task, Reason? obstacle)
     {
-        task.Reason = obstacle;
+        task.Why = obstacle;
         if (obstacle is not null)
         {
             task.State = TaskState.Announced;
@@ -412,14 +411,14 @@ public sealed class TaskLedger : IRunMonitor, IRunLedger
         }
     }
 
-    private void End(TaskRecord task, TaskState state, SimTime at, string? reason)
+    private void End(TaskRecord task, TaskState state, SimTime at, Reason? reason)
     {
         _starts.Remove(task.Id);
         _staleAwards.Remove(task.Id);
         _initiators.Remove(task.Id);
         task.State = state;
         task.EndedAt = at;
-        task.Reason = reason ?? task.Reason;
+        task.Why = reason ?? task.Why;
     }
 
     private void Forbid(in EventRecord record, TaskRecord task, TaskEvent step) =>
@@ -483,7 +482,11 @@ public sealed class TaskRecord
     public int Reannouncements { get; internal set; }
 
     /// <summary>Why the last attempt, or the task, failed.</summary>
-    public string? Reason { get; internal set; }
+    [field: FormerName("Reason")]
+    public Reason? Why { get; internal set; }
+
+    /// <summary><see cref="Why"/> in words, for display.</summary>
+    public string? Reason => Why?.Text;
 
     /// <summary>Whether the task is done, failed, expired or cancelled.</summary>
     public bool IsFinal => State >= TaskState.Done;
@@ -560,7 +563,7 @@ internal static class TaskMetrics
     }
 
     private static bool IsRemovedFromScenario(TaskRecord task) =>
-        task.State == TaskState.Cancelled && task.Reason == Revision.Cancelled.Text;
+        task.State == TaskState.Cancelled && task.Why?.Data is TaskReason.RemovedFromScenario;
 
     private static void Times(TaskLedger ledger, MetricSet metrics)
     {

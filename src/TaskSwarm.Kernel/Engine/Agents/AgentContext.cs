@@ -5,6 +5,7 @@ using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 
@@ -159,12 +160,12 @@ public sealed class AgentContext
     }
 
     /// <summary>Permanently removes this agent from the run after the reaction.</summary>
-    /// <param name="reason">Display text.</param>
-    public void Stop(string reason) => Acting.StopReacting(reason);
+    /// <param name="reason">Why; a text is only shown.</param>
+    public void Stop(Reason reason) => Acting.StopReacting(reason);
 
     /// <summary>Ends the whole run at the end of this window.</summary>
-    /// <param name="reason">Display text.</param>
-    public void FinishRun(string reason) => Acting.Finish(reason);
+    /// <param name="reason">Why; a text is only shown.</param>
+    public void FinishRun(Reason reason) => Acting.Finish(reason);
 
     /// <summary>Moves the messages that this reaction has sent to an agent so far into a queue, in order, so that they
     /// are not transmitted.</summary>

@@ -58,8 +58,6 @@ public static class EventHash
     private static Expression FoldOf(Expression hash, Expression value) => FieldTypeClassifier.KindOf(value.Type) switch
     {
         _ when !value.Type.IsEnum && Method(value.Type) is { } simple => Expression.Call(simple, hash, value),
-        _ when value.Type.IsAssignableTo(typeof(IHashedAsText)) =>
-            FoldOf(hash, Expression.Property(value, nameof(IHashedAsText.Text))),
         FieldKind.List => Expression.Call(
             typeof(EventHash), nameof(FoldList), value.Type.GetGenericArguments(), hash, value),
         FieldKind.Plain when value.Type.IsEnum || (value.Type.IsPrimitive && value.Type != typeof(ulong)) =>

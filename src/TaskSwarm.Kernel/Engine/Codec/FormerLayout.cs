@@ -5,6 +5,7 @@ using System.ComponentModel;
 using System.Globalization;
 using System.Reflection;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.Kernel.Codec;
 
@@ -24,6 +25,7 @@ public sealed class FormerLayout(StoredLayout stored, StoredLayout current)
         .GroupBy(static t => RecordTypes.NumberOf(t.Name)).ToDictionary(static g => g.Key, static g => g.First());
 
     private readonly Dictionary<string, TypeShape> _current = NamesIn(current);
+    private readonly FormerReasons _reasons = new(current);
     private readonly ConcurrentDictionary<TypeShape, bool> _isCurrent = new();
     private readonly ConcurrentDictionary<uint, RecordTypes.Codec?> _codecs = new();
     private readonly ConcurrentDictionary<(TypeShape, Type), StoredRecordConverter> _binders = new();
@@ -109,16 +111,26 @@ public sealed class FormerLayout(StoredLayout stored, StoredLayout current)
     internal FormerRecord ReadBody(StateReader reader, TypeShape type)
     {
         object?[] values = [.. type.Fields.Select(f => Read(reader, f.Shape))];
-        return new FormerRecord(
-            type.Name,
-            [.. type.Fields.Select((f, i) => new FormerField(f.Name, Shown(values[i]), f.Shape.IsTime))],
-            _current.TryGetValue(type.Name, out TypeShape? now) ? Bind(type, now.Type!, values) : null);
+        FormerField[] fields =
+            [.. type.Fields.Select((f, i) => new FormerField(f.Name, Shown(values[i]), f.Shape.IsTime))];
+        object? bound = _current.TryGetValue(type.Name, out TypeShape? now) ? Bind(type, now.Type!, values) : null;
+        if (bound is Reason reason && FormerReasons.Describes(type))
+        {
+            return new(type.Name, fields, _reasons.Read(reason)) { Shown = FormerReasons.SentenceOf(reason) };
+        }
+
+        return new FormerRecord(type.Name, fields, bound);
     }
 
     /// <summary>Converts a stored value into a type of this program; false unless that is exact.</summary>
     internal bool TryConvert(object? value, Type target, out object? converted)
     {
         value = (value as FormerRecord)?.Current ?? value;
+        if (value is string sentence && (Nullable.GetUnderlyingType(target) ?? target) == typeof(Reason))
+        {
+            value = _reasons.Read(sentence);
+        }
+
         converted = value is FormerRecord former && stored.Find(former.TypeName) is TypeShape shape
             ? Bind(shape, target, [.. former.Fields.Select(static f => f.Value)])
             : null;

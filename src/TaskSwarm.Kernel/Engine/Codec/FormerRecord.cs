@@ -35,7 +35,11 @@ public sealed class FormerRecord(string typeName, IReadOnlyList<FormerField> fie
 
     /// <summary>The value to display when this record is a field of another: the current object for ids of agents and
     /// tasks, positions and other types with their own display text; otherwise this record.</summary>
-    public object Shown => current is AgentId or TaskId or Vec3 or IShownAsText ? current : this;
+    public object Shown
+    {
+        get => field ?? (current is AgentId or TaskId or Vec3 or IShownAsText ? current : this);
+        internal init;
+    }
 
     /// <summary>
     /// The stored form of an event or a message that another version wrote; null if its layout is the current one.
@@ -103,6 +107,17 @@ public sealed record FormerEvent(FormerRecord Content) : DomainEvent
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FormerMessage(FormerRecord Content) : INegotiationMessage;
+
+/// <summary>The sentence as which earlier versions stored a <see cref="ReasonData"/> without fields. It is a stored
+/// format, so it stays as it is when the reason is reworded.</summary>
+/// <param name="sentence">The whole sentence.</param>
+[AttributeUsage(AttributeTargets.Class)]
+[EditorBrowsable(EditorBrowsableState.Never)]
+public sealed class FormerSentenceAttribute(string sentence) : Attribute
+{
+    /// <summary>The former sentence.</summary>
+    public string Sentence => sentence;
+}
 
 /// <summary>
 /// The name that a type, or a field of an event, a message or a state, had in an earlier version. Stored runs are read

@@ -2,11 +2,3 @@ namespace TaskSwarm.Kernel.Codec;
 
 /// <summary>Marks a value that is displayed by its own text, not field by field, when a stored run is shown.</summary>
 internal interface IShownAsText;
-
-/// <summary>
-/// A value that is displayed by its own text, and of which only <see cref="Text"/> enters the digest.
-/// </summary>
-internal interface IHashedAsText : IShownAsText
-{
-    string Text { get; }
-}

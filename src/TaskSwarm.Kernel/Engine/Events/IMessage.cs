@@ -40,10 +40,13 @@ internal interface INegotiationWrapper : IUnrecordedMessage
 /// not taken for failed while it sends much data. It overtakes whatever waits behind them.</summary>
 internal interface IUrgentMessage : IMessage;
 
+/// <summary>A message that only says again and again how things stand. Views list such messages on request.</summary>
+public interface IHeartbeatMessage : IMessage;
+
 /// <summary>A status report that replaces all earlier reports of its sender, and may never be sent again. So while an
 /// elected leader's role is vacant, its journal keeps each sender's latest report for the successor.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public interface IStatusMessage : IMessage;
+public interface IStatusMessage : IHeartbeatMessage;
 
 /// <summary>
 /// A message that carries data, such as a model or a file, and is shown when a run is watched. Readers and stored runs

@@ -1,5 +1,6 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Faults;
@@ -16,14 +17,11 @@ public abstract record Fault
 
     /// <summary>An agent crashes; its squad's supervisor decides whether it restarts. The cause is shown to
     /// users.</summary>
-    public sealed record Crash(AgentId Agent, SimTime At, string Cause) : Fault
+    public sealed record Crash(AgentId Agent, SimTime At, Reason Cause) : Fault
     {
-        /// <summary>The cause that is shown for a crash for which the scenario gives none.</summary>
-        internal const string UnstatedCause = "crash in the scenario";
-
         /// <summary>An agent crashes at a time since the start of the run.</summary>
         public Crash(AgentId agent, SimDuration at)
-            : this(agent, SimTime.Zero + at, UnstatedCause)
+            : this(agent, SimTime.Zero + at, new CrashCause.Scripted())
         {
         }
 
@@ -72,10 +70,10 @@ public enum Aftermath
 }
 
 /// <summary>An agent crashed.</summary>
-/// <param name="Cause">Display text.</param>
+/// <param name="Cause">Why.</param>
 /// <param name="Directive">The supervisor's directive.</param>
 /// <param name="UpAt">When it will be up again; <see cref="SimTime.Never"/> if not.</param>
-public sealed record AgentCrashed(string Cause, SupervisionDirective Directive, SimTime UpAt) : DomainEvent;
+public sealed record AgentCrashed(Reason Cause, SupervisionDirective Directive, SimTime UpAt) : DomainEvent;
 
 /// <summary>An agent is up again after a crash.</summary>
 /// <param name="FromCheckpoint">Whether the state of its last checkpoint was restored.</param>
@@ -83,8 +81,8 @@ public sealed record AgentCrashed(string Cause, SupervisionDirective Directive, 
 public sealed record AgentRestarted(bool FromCheckpoint, SimDuration LostWork) : DomainEvent;
 
 /// <summary>An agent was permanently removed.</summary>
-/// <param name="Reason">Display text.</param>
-public sealed record AgentStopped(string Reason) : DomainEvent;
+/// <param name="Reason">Why.</param>
+public sealed record AgentStopped(Reason Reason) : DomainEvent;
 
 /// <summary>An agent detected the failure of another, by missed heartbeats or a FIPA failure.</summary>
 /// <param name="Failed">The agent considered failed.</param>

@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Faults;
@@ -7,7 +8,7 @@ namespace TaskSwarm.Kernel.Faults;
 /// <param name="Agent">The agent that has failed.</param>
 /// <param name="Name">Its name.</param>
 /// <param name="At">When it has failed.</param>
-/// <param name="Cause">The cause of the injected crash, or the exception as text.</param>
+/// <param name="Cause">The cause that you gave the injected crash; otherwise words for display.</param>
 public sealed record AgentFailure(AgentId Agent, string Name, SimTime At, string Cause)
 {
     /// <summary>What the agent has thrown; null for an injected crash.</summary>
@@ -19,6 +20,28 @@ public sealed record AgentFailure(AgentId Agent, string Name, SimTime At, string
 
     /// <summary>What the policy's other settings would decide, with their back-off and limit.</summary>
     public SupervisionDecision Default { get; init; } = SupervisionDecision.Stop;
+}
+
+/// <summary>A supervisor has decided about the failure of the agent under whose name the event stands. An escalated
+/// failure has one such event for each supervisor that it reaches.</summary>
+/// <param name="Squad">The squad whose supervisor has decided.</param>
+/// <param name="Directive">What it has decided.</param>
+/// <param name="IsForSquad">Whether that applies to the whole squad; otherwise only to the agent.</param>
+/// <param name="Rule">By which rule.</param>
+public sealed record SupervisorDecided(
+    string Squad, SupervisionDirective Directive, bool IsForSquad, SupervisionRule Rule) : DomainEvent;
+
+/// <summary>The rule by which a supervisor has decided.</summary>
+public enum SupervisionRule
+{
+    /// <summary>The policy's <see cref="SupervisionPolicy.Directive"/>.</summary>
+    Directive,
+
+    /// <summary>The policy's <see cref="SupervisionPolicy.AfterMaxRestarts"/>, since its limit was reached.</summary>
+    RestartLimit,
+
+    /// <summary>The policy's <see cref="SupervisionPolicy.Decider"/>.</summary>
+    Decider,
 }
 
 /// <summary>A supervisor's answer to a failure: restart after a pause, stop, or escalate.</summary>

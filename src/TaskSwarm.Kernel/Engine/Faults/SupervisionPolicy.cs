@@ -126,6 +126,17 @@ public sealed record SupervisionPolicy
         }
     }
 
+    /// <summary>The rule by which this policy comes to a directive.</summary>
+    internal SupervisionRule RuleOf(SupervisionDirective decided)
+    {
+        if (HasDecider)
+        {
+            return SupervisionRule.Decider;
+        }
+
+        return decided == Directive ? SupervisionRule.Directive : SupervisionRule.RestartLimit;
+    }
+
     /// <summary>Records a restart. Restarts older than <see cref="Within"/> are dropped, unless there is a
     /// <see cref="Decider"/>, which is told the total.</summary>
     internal void NoteRestart(List<SimTime> restarts, SimTime now)

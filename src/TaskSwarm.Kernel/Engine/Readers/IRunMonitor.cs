@@ -46,10 +46,6 @@ public sealed class ViolationList : IReadOnlyList<Violation>
     /// <summary>Maximum number of violations kept; one more entry reports that there were others.</summary>
     public const int MaxKept = 1000;
 
-    /// <inheritdoc cref="MaxKept"/>
-    [Obsolete("Use MaxKept.")]
-    public const int Most = MaxKept;
-
     private readonly List<Violation> _items = [];
 
     /// <inheritdoc/>

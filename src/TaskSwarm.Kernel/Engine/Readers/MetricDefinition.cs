@@ -63,7 +63,7 @@ public sealed record MetricDefinition(string Key, string Label, string Unit = ""
     /// <summary>
     /// The name that has replaced the star in <see cref="Key"/>; empty for a metric of the whole run.
     /// </summary>
-    internal string Part { get; private init; } = "";
+    public string Part { get; private init; } = "";
 
     /// <summary>
     /// All keys that runs report for this metric. A star remains where the name depends on the scenario.

@@ -4,6 +4,7 @@ using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Runs;
@@ -11,9 +12,6 @@ namespace TaskSwarm.Kernel.Runs;
 /// <content>Crashes, restarts and the other faults of a cell.</content>
 public sealed partial class AgentCell
 {
-    /// <summary>The prefix of the cause of a crash or stop that is due to an exception.</summary>
-    internal const string ErrorPrefix = "error: ";
-
     /// <summary>When the agent crashed, while it awaits its restart; else <see cref="SimTime.Never"/>.</summary>
     internal SimTime DownSince => Status == AgentStatus.Down ? Rare.CrashedAt : SimTime.Never;
 
@@ -45,12 +43,8 @@ public sealed partial class AgentCell
                 return Status == AgentStatus.Down && revive.Incarnation == Incarnation && TryFillRole(region, now)
                     ? Revive(region, now)
                     : null;
-            case KernelCommand.SquadRestart restart:
-                var upAt = SimTime.Max(restart.UpAt, Rare.RepairedAt);
-                return Halt(region, now, CrashCauses.SquadRestart(restart.Squad), SupervisionDirective.Restart, upAt);
-            case KernelCommand.SquadStop stop:
-                return NoteCrashOfFormerHolder(upAt: SimTime.Never) ? null : CrashMachine(
-                    region, now, CrashCauses.SquadStop(stop.Squad), SupervisionDirective.Stop, SimTime.Never);
+            case KernelCommand.SquadOrder order:
+                return FollowSquad(region, now, order);
             case KernelCommand.ChildFailed notice:
                 return HandleChildFailure(region, now, notice);
             case KernelCommand.Silence silence:
@@ -74,6 +68,33 @@ public sealed partial class AgentCell
             default:
                 throw new InvalidOperationException($"The kernel has no rule for {command.GetType().Name}.");
         }
+    }
+
+    /// <summary>Restarts or stops with its squad. The decision is recorded here and not where the failure is escalated,
+    /// since failures at the same instant can still change it.</summary>
+    private AgentCrash? FollowSquad(RegionCore region, SimTime now, KernelCommand.SquadOrder order)
+    {
+        if (order.Failed == Id)
+        {
+            Record(region, now, order.Decision);
+        }
+
+        string squad = order.Decision.Squad;
+        if (order.Decision.Directive == SupervisionDirective.Restart)
+        {
+            var upAt = SimTime.Max(order.UpAt, Rare.RepairedAt);
+            return Halt(region, now, new CrashCause.SquadRestart(squad), SupervisionDirective.Restart, upAt);
+        }
+
+        return NoteCrashOfFormerHolder(upAt: SimTime.Never)
+            ? null
+            : CrashMachine(region, now, new CrashCause.SquadStop(squad), SupervisionDirective.Stop, SimTime.Never);
+    }
+
+    private void Record(RegionCore region, SimTime now, DomainEvent happened)
+    {
+        region.Begin(this, now).Emit(happened);
+        region.Commit(this);
     }
 
     private AgentCrash? Start(RegionCore region, SimTime now)
@@ -126,9 +147,10 @@ public sealed partial class AgentCell
         // Running out of memory depends on the computer, so treating it as a simulated crash would break determinism.
         ErrorPolicy policy = error is OutOfMemoryException ? ErrorPolicy.Escalate : usual;
         bool isInBody = Status == AgentStatus.Down && MovingBody is not null;
+        var bug = new CrashCause.Bug(message);
         if (policy == ErrorPolicy.Restart && !isInBody)
         {
-            return CrashUnderPolicy(region, now, ErrorPrefix + message, error);
+            return CrashUnderPolicy(region, now, bug, error);
         }
 
         if (policy == ErrorPolicy.Escalate)
@@ -140,11 +162,11 @@ public sealed partial class AgentCell
         if (isInBody)
         {
             // The agent is already down, and crashing it again would run the same failing code.
-            Leave(region, now, ErrorPrefix + message);
+            Leave(region, now, bug);
             return null;
         }
 
-        return GoDown(region, now, ErrorPrefix + message, SupervisionDirective.Stop, SimTime.Never);
+        return GoDown(region, now, bug, SupervisionDirective.Stop, SimTime.Never);
     }
 
     private AgentCrash? CrashByScenario(RegionCore region, SimTime now, KernelCommand.Crash crash) => crash switch
@@ -157,10 +179,10 @@ public sealed partial class AgentCell
     private AgentCrash? CrashByRate(RegionCore region, SimTime now)
     {
         SimTime upAt = now + DrawExponential(region.Run.Agents.CrashRateOf(Id)!.MeanTimeToRepair, region.Seed);
-        return BreakDown(region, now, CrashCauses.Random, upAt);
+        return BreakDown(region, now, new CrashCause.RandomFailure(), upAt);
     }
 
-    private AgentCrash? BreakDown(RegionCore region, SimTime now, string cause, SimTime repairedAt)
+    private AgentCrash? BreakDown(RegionCore region, SimTime now, Reason cause, SimTime repairedAt)
     {
         Rare.RepairedAt = repairedAt;
         return CrashMachine(region, now, cause, SupervisionDirective.Restart, repairedAt);
@@ -169,11 +191,11 @@ public sealed partial class AgentCell
     /// <summary>
     /// Applies the supervision policy to a crash or a bug. If a user's decider throws, the run fails.
     /// </summary>
-    private AgentCrash? CrashUnderPolicy(RegionCore region, SimTime now, string cause, Exception? bug)
+    private AgentCrash? CrashUnderPolicy(RegionCore region, SimTime now, Reason cause, Exception? bug)
     {
         try
         {
-            return Supervise(region, new AgentFailure(Id, Name, now, cause) { Exception = bug });
+            return Supervise(region, new AgentFailure(Id, Name, now, cause.Text) { Exception = bug }, cause);
         }
         catch (UserCodeException error)
         {
@@ -186,16 +208,20 @@ public sealed partial class AgentCell
 
     /// <summary>Applies the squad's policy. An injected crash can cause a failover (<see cref="CrashMachine"/>); a bug
     /// cannot (<see cref="GoDown"/>), since the successor would have the same bug.</summary>
-    private AgentCrash? Supervise(RegionCore region, AgentFailure failure)
+    private AgentCrash? Supervise(RegionCore region, AgentFailure failure, Reason origin)
     {
         SimTime now = failure.At;
         SupervisionPolicy policy = region.PolicyOf(this);
         SupervisionDecision decision = policy.Decide(failure, CollectionsMarshal.AsSpan(Rare.Restarts), now);
-        bool isAtLimit = policy.Decider is null && decision.Directive != policy.Directive;
-        string cause = isAtLimit ? CrashCauses.WithRestartLimit(failure.Cause, policy) : failure.Cause;
+        SupervisionRule rule = policy.RuleOf(decision.Directive);
+        string squad = region.Run.Simulation.Squads[Squad].Name;
+        var decided = new SupervisorDecided(squad, decision.Directive, IsForSquad: false, rule);
+        Reason cause = rule == SupervisionRule.RestartLimit
+            ? new CrashCause.AtRestartLimit(origin, policy.MaxRestarts, policy.Within)
+            : origin;
         if (decision.Directive == SupervisionDirective.Escalate)
         {
-            return Escalate(region, failure, cause);
+            return Escalate(region, failure, cause, decided);
         }
 
         SimTime upAt = SimTime.Never;
@@ -205,20 +231,23 @@ public sealed partial class AgentCell
             upAt = now + decision.Pause;
         }
 
-        return failure.Exception is null
+        AgentCrash? crash = failure.Exception is null
             ? CrashMachine(region, now, cause, decision.Directive, upAt)
             : GoDown(region, now, cause, decision.Directive, upAt);
+        Record(region, now, decided);
+        return crash;
     }
 
-    private AgentCrash? Escalate(RegionCore region, AgentFailure failure, string cause)
+    private AgentCrash? Escalate(RegionCore region, AgentFailure failure, Reason cause, SupervisorDecided decided)
     {
         SimTime now = failure.At;
-        EscalatedFailure escalation = region.Run.Squads.Escalate(Squad, failure);
+        List<EscalatedFailure> decisions = region.Run.Squads.Escalate(Squad, failure);
+        EscalatedFailure escalation = decisions[^1];
         if (escalation.Directive == SupervisionDirective.Escalate)
         {
             string top = region.Run.Simulation.Squads[escalation.Squad].Name;
             string message = $"the failure ({cause}) was escalated beyond the top squad {top}";
-            FailRun(region, now, message, failure.Exception?.ToString() ?? cause, isResumable: false);
+            FailRun(region, now, message, failure.Exception?.ToString() ?? cause.Text, isResumable: false);
         }
         else
         {
@@ -228,6 +257,12 @@ public sealed partial class AgentCell
         AgentCrash? crash = failure.Exception is null
             ? Halt(region, now, cause, SupervisionDirective.Escalate, SimTime.Never)
             : GoDown(region, now, cause, SupervisionDirective.Escalate, SimTime.Never);
+        Record(region, now, decided);
+        foreach (EscalatedFailure passed in decisions.Where(static d => d.Directive == SupervisionDirective.Escalate))
+        {
+            Record(region, now, region.Run.Squads.EventOf(passed));
+        }
+
         return crash is null ? null : crash with { EscalatedTo = escalation.Squad };
     }
 
@@ -250,7 +285,7 @@ public sealed partial class AgentCell
     }
 
     internal AgentCrash? GoDown(
-        RegionCore region, SimTime now, string cause, SupervisionDirective directive, SimTime upAt)
+        RegionCore region, SimTime now, Reason cause, SupervisionDirective directive, SimTime upAt)
     {
         bool wasUp = Status == AgentStatus.Up;
         Incarnation++;
@@ -261,7 +296,7 @@ public sealed partial class AgentCell
         {
             Rare.CrashedAt = now;
             AgentContext last = region.Begin(this, now);
-            if (Agent.Embodied is IMeteredAgent metered && !cause.StartsWith(ErrorPrefix, StringComparison.Ordinal))
+            if (Agent.Embodied is IMeteredAgent metered && CrashCause.Origin(cause).Data is not CrashCause.Bug)
             {
                 foreach (DomainEvent usage in metered.UsageAtCrash(now))
                 {
@@ -308,10 +343,9 @@ public sealed partial class AgentCell
     private AgentCrash? MoveWhileDown(RegionCore region, SimTime now, IMovesWhileDown body, IMessage tag) =>
         Guarded(region, now, tag.GetType().Name, (_, context) => body.OnTimerWhileDown(context, tag));
 
-    internal void Leave(RegionCore region, SimTime now, string reason)
+    internal void Leave(RegionCore region, SimTime now, Reason reason)
     {
-        region.Begin(this, now).Emit(new AgentStopped(reason));
-        region.Commit(this);
+        Record(region, now, new AgentStopped(reason));
         Status = AgentStatus.Stopped;
         region.Withdraw(this);
     }
@@ -345,8 +379,7 @@ public sealed partial class AgentCell
         // The restart counts as a checkpoint, so that work lost before it is not counted again.
         SimDuration lost = journaled ? SimDuration.Zero : rare.CrashedAt - rare.CheckpointAt;
         rare.CheckpointAt = now;
-        region.Begin(this, now).Emit(new AgentRestarted(restored, lost));
-        region.Commit(this);
+        Record(region, now, new AgentRestarted(restored, lost));
         DrawNextCrash(region, now);
         AgentCrash? crash = Guarded(region, now, "Restart", (agent, context) => agent.OnRestart(context, restored))
             ?? Update(region, now);

@@ -1,6 +1,7 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 
@@ -31,7 +32,7 @@ public sealed partial class AgentCell
     /// Crashes the agent's own machine. A leader fails over if it would be down for longer than its role's timeout.
     /// </summary>
     private AgentCrash? CrashMachine(
-        RegionCore region, SimTime now, string cause, SupervisionDirective directive, SimTime upAt)
+        RegionCore region, SimTime now, Reason cause, SupervisionDirective directive, SimTime upAt)
     {
         if (Protocol is not null)
         {
@@ -57,7 +58,7 @@ public sealed partial class AgentCell
     /// <summary>
     /// Crashes an agent for a reason other than a bug, so that it can first handle <see cref="IStopsAtCrash.OnCrash"/>.
     /// </summary>
-    private AgentCrash? Halt(RegionCore region, SimTime now, string cause, SupervisionDirective directive, SimTime upAt)
+    private AgentCrash? Halt(RegionCore region, SimTime now, Reason cause, SupervisionDirective directive, SimTime upAt)
     {
         bool isLost = directive == SupervisionDirective.Stop;
         AgentCrash? bug = Status == AgentStatus.Up && Agent is IStopsAtCrash moving
@@ -94,7 +95,7 @@ public sealed partial class AgentCell
         if (Holder != Id && !succession.IsUp(Holder))
         {
             var since = SimTime.Min(region.World.DownSince(Holder), now);
-            string cause = CrashCauses.HolderDown(region.Run.Agents.NameOf(Holder));
+            Reason cause = new CrashCause.HolderDown(region.Run.Agents.NameOf(Holder));
             return Vacate(region, now, cause, since, SimTime.Max(soon, since + timeout));
         }
 
@@ -107,11 +108,11 @@ public sealed partial class AgentCell
         Tenure.NextCount = now + timeout;
         return succession.IsInMinority(Id, Holder, now - timeout, now)
             && succession.WithMajority(Id, now >= Tenure.OwnUpAt, now) is not null
-                ? Vacate(region, now, "cut off from most agents", hindered, soon)
+                ? Vacate(region, now, new CrashCause.InMinority(), hindered, soon)
                 : null;
     }
 
-    private AgentCrash? Vacate(RegionCore region, SimTime now, string cause, SimTime missedSince, SimTime until)
+    private AgentCrash? Vacate(RegionCore region, SimTime now, Reason cause, SimTime missedSince, SimTime until)
     {
         Tenure.IsVacant = true;
         Tenure.MissedSince = missedSince;
@@ -142,7 +143,7 @@ public sealed partial class AgentCell
         }
         else
         {
-            Leave(region, now, "nobody is left to take over");
+            Leave(region, now, new CrashCause.NoSuccessor());
         }
 
         return false;
@@ -156,8 +157,7 @@ public sealed partial class AgentCell
         tenure.IsVacant = false;
         tenure.IsHolderSilent = false;
         region.PublishHolder(this);
-        region.Begin(this, now).Emit(new RoleTakenOver(holder, tenure.Term, tenure.MissedSince));
-        region.Commit(this);
+        Record(region, now, new RoleTakenOver(holder, tenure.Term, tenure.MissedSince));
     }
 }
 

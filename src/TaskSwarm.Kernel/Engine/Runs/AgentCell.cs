@@ -4,6 +4,7 @@ using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 
@@ -410,8 +411,8 @@ public sealed partial class AgentCell
 /// <summary>An agent crashed, by the scenario or by a bug; <see cref="AgentCell.Resume"/> handles the rest of its
 /// window.</summary>
 /// <param name="Directive">The directive for the supervisor.</param>
-/// <param name="Cause">Display text.</param>
-public sealed record AgentCrash(SupervisionDirective Directive, string Cause)
+/// <param name="Cause">Why.</param>
+public sealed record AgentCrash(SupervisionDirective Directive, Reason Cause)
 {
     /// <summary>The number of the last squad that an escalated failure has reached.</summary>
     internal int? EscalatedTo { get; init; }

@@ -2,6 +2,7 @@ using System.Buffers;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 
@@ -73,7 +74,7 @@ internal sealed class DistributedRunCoordinator(RunCore run)
     {
         var state = new StateWriter { PieceBytes = StateWriter.UsualPieceBytes };
         run.Capture(state);
-        run.Termination.End("nothing left to do");
+        run.Termination.End(new CommonEnding.NoEventsLeft(Leaderless: null));
         foreach (AgentId agent in Agents.Ids)
         {
             Agents.Cells.Drop(agent);

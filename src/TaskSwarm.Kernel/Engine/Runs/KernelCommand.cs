@@ -1,6 +1,7 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Runs;
@@ -14,7 +15,7 @@ internal abstract record KernelCommand : IMessage
     }
 
     /// <summary>A crash injected by the scenario.</summary>
-    internal sealed record Crash(string Cause, SimDuration? RepairAfter, bool Permanent) : KernelCommand;
+    internal sealed record Crash(Reason Cause, SimDuration? RepairAfter, bool Permanent) : KernelCommand;
 
     /// <summary>The next crash drawn from the agent's failure rate.</summary>
     internal sealed record RandomCrash(int Incarnation) : KernelCommand;
@@ -22,9 +23,8 @@ internal abstract record KernelCommand : IMessage
     /// <summary>The end of a back-off or repair.</summary>
     internal sealed record Revive(int Incarnation) : KernelCommand;
 
-    internal sealed record SquadRestart(string Squad, SimTime UpAt) : KernelCommand;
-
-    internal sealed record SquadStop(string Squad) : KernelCommand;
+    /// <summary>A supervisor restarts or stops a squad, because <paramref name="Failed"/> has failed.</summary>
+    internal sealed record SquadOrder(SupervisorDecided Decision, AgentId Failed, SimTime UpAt) : KernelCommand;
 
     /// <summary>See <see cref="Agent.OnChildFailed"/>.</summary>
     internal sealed record ChildFailed(AgentId Child, AgentCrashed Failure) : KernelCommand, IUnrecordedMessage;

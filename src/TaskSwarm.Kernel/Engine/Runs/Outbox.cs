@@ -3,6 +3,7 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 
@@ -61,7 +62,7 @@ internal sealed class Outbox
 
     public List<EscalatedFailure> Escalations { get; } = [];
 
-    public List<(SimTime At, AgentId Agent, string Reason)> Finishes { get; } = [];
+    public List<(SimTime At, AgentId Agent, Reason Reason)> Finishes { get; } = [];
 
     public List<(SimTime At, AgentId Agent, RunFailure Failure, bool IsResumable)> Failures { get; } = [];
 

@@ -2,6 +2,7 @@ using System.Runtime.InteropServices;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 
@@ -32,8 +33,8 @@ public sealed partial class RegionCore
     private AgentCell _reacting = null!;
     private SimTime _now;
     private int _committedBodies;
-    private string? _stopReason;
-    private string? _finishReason;
+    private Reason? _stopReason;
+    private Reason? _finishReason;
 
     internal long Events { get; set; }
 
@@ -170,9 +171,9 @@ public sealed partial class RegionCore
         _spawned.Add(blueprint);
     }
 
-    internal void StopReacting(string reason) => _stopReason = reason;
+    internal void StopReacting(Reason reason) => _stopReason = reason;
 
-    internal void Finish(string reason) => _finishReason = reason;
+    internal void Finish(Reason reason) => _finishReason = reason;
 
     /// <summary>Records for readers that the agent has sent or handled a message, and so knows its content.</summary>
     internal void RecordMessage(AgentCell cell, bool isSent, AgentId peer, IMessage message)
@@ -280,13 +281,13 @@ public sealed partial class RegionCore
 
         _spawned.Clear();
         CommitLoadMoves();
-        if (_finishReason is string finish)
+        if (_finishReason is Reason finish)
         {
             _outbox.Finishes.Add((_now, cell.Id, finish));
             _finishReason = null;
         }
 
-        if (_stopReason is string stop)
+        if (_stopReason is Reason stop)
         {
             _stopReason = null;
             cell.Leave(this, _now, stop);

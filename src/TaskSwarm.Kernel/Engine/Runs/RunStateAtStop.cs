@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Runs;
@@ -27,12 +28,12 @@ public sealed record RunFailure(string Agent, SimTime Time, string Event, string
 /// <summary>The state of a run at the moment when it stops.</summary>
 /// <param name="At">The simulated time that it has reached.</param>
 /// <param name="IsInterrupted">Whether the run can be resumed.</param>
-/// <param name="Reason">Why it stops, as display text.</param>
+/// <param name="Reason">Why it stops.</param>
 /// <param name="Failure">The error that has stopped it, if any.</param>
 /// <param name="Events">The number of events handled.</param>
 /// <param name="Traffic">What the network has carried.</param>
 internal sealed record RunStateAtStop(
-    SimTime At, bool IsInterrupted, string Reason, RunFailure? Failure, long Events, TrafficCounts Traffic)
+    SimTime At, bool IsInterrupted, Reason Reason, RunFailure? Failure, long Events, TrafficCounts Traffic)
 {
     /// <summary>Whether the failure's window was left uncommitted, so that the run can be resumed; see
     /// <see cref="UserCodeException"/>.</summary>

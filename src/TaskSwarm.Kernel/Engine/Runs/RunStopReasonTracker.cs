@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Runs;
@@ -6,20 +7,13 @@ namespace TaskSwarm.Kernel.Runs;
 /// <summary>Tracks whether a run has been ended early, and works out why it stops.</summary>
 internal sealed class RunStopReasonTracker(RunCore run)
 {
-    public const string FailureReason = "an error has stopped the run";
-
-    public const string OutOfTime = "end of the simulated time";
-
-    /// <summary>How a reason ends if the leader is lost for good.</summary>
-    public const string LeaderLostEnd = " was lost, and nobody took over";
-
-    private string? _reason;
+    private Reason? _reason;
 
     public RunFailure? Failure { get; private set; }
 
     public bool HasEnded => _reason is not null;
 
-    public void End(string reason) => _reason = reason;
+    public void End(Reason reason) => _reason = reason;
 
     public void Fail(RunFailure failure)
     {
@@ -29,7 +23,7 @@ internal sealed class RunStopReasonTracker(RunCore run)
             Failure = failure;
         }
 
-        End(FailureReason);
+        End(new CommonEnding.Failed());
     }
 
     public RunStateAtStop Stop(bool interrupted)
@@ -50,20 +44,19 @@ internal sealed class RunStopReasonTracker(RunCore run)
             run.Readers.Inspect(end + new SimDuration(1), isEnd: true);
         }
 
-        string reason = interrupted && !isFailureResumable ? unanswered ?? "interrupted" : WhyEnded(end);
+        Reason interruption = unanswered is null ? new CommonEnding.Interrupted() : Reason.FromText(unanswered);
+        Reason reason = interrupted && !isFailureResumable ? interruption : _reason ?? WhyOver(end);
         return new RunStateAtStop(end, interrupted, reason, Failure, run.Commits.Events, run.Commits.Traffic)
         {
             IsFailureResumable = isFailureResumable,
         };
     }
 
-    private string WhyEnded(SimTime end) =>
-        _reason ?? ((end < run.Simulation.End ? "no events left" : OutOfTime) + LostLeader());
+    private CommonEnding WhyOver(SimTime end) => end < run.Simulation.End
+        ? new CommonEnding.NoEventsLeft(FindLostLeader())
+        : new CommonEnding.OutOfTime(FindLostLeader());
 
-    /// <summary>
-    /// The clause to add to the reason for the end if the run was left without a leader; otherwise empty.
-    /// </summary>
-    private string LostLeader()
+    private LostLeader? FindLostLeader()
     {
         foreach ((int number, AgentBlueprint agent) in
             run.Simulation.Agents.Index().Where(static a => a.Item.IsLeader))
@@ -71,15 +64,15 @@ internal sealed class RunStopReasonTracker(RunCore run)
             var leader = new AgentId(number);
             if (run.World.HasLeft(leader))
             {
-                return $"; {agent.Name}{LeaderLostEnd}";
+                return new LostLeader(agent.Name, IsJournalCutOff: false);
             }
 
             if (run.Simulation.ProtocolOf(leader) is not null && run.World.DownSince(leader) < SimTime.Never)
             {
-                return $"; nobody replaced {agent.Name}, since no agent could reach its journal";
+                return new LostLeader(agent.Name, IsJournalCutOff: true);
             }
         }
 
-        return "";
+        return null;
     }
 }

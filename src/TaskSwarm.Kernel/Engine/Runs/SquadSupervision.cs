@@ -55,21 +55,29 @@ internal sealed class SquadSupervision(RunCore run)
 
     /// <summary>Passes a failure up the hierarchy until a squad restarts or stops. Called in the agent's turn, since
     /// the exception cannot be sent to other nodes; so it must not change any state.</summary>
-    /// <returns>The decision. Its directive is to escalate if even the top squad escalates.</returns>
+    /// <returns>The decisions, from the agent's squad upwards. The last is to escalate if even the top squad
+    /// escalates.</returns>
     /// <exception cref="UserCodeException">A decider has failed.</exception>
-    public EscalatedFailure Escalate(int squad, AgentFailure failure)
+    public List<EscalatedFailure> Escalate(int squad, AgentFailure failure)
     {
-        EscalatedFailure escalation = default;
+        List<EscalatedFailure> decisions = [];
         foreach (int above in AncestryOf(squad))
         {
-            escalation = Decide(above, failure, RestartsUntil(above, failure.At));
-            if (escalation.Directive != SupervisionDirective.Escalate)
+            decisions.Add(Decide(above, failure, RestartsUntil(above, failure.At)));
+            if (decisions[^1].Directive != SupervisionDirective.Escalate)
             {
                 break;
             }
         }
 
-        return escalation;
+        return decisions;
+    }
+
+    /// <summary>The event of a decision about a whole squad.</summary>
+    public SupervisorDecided EventOf(EscalatedFailure decision)
+    {
+        SquadSpec squad = Simulation.Squads[decision.Squad];
+        return new(squad.Name, decision.Directive, IsForSquad: true, squad.OnEscalation.RuleOf(decision.Directive));
     }
 
     /// <summary>Restarts or stops a squad, between two windows.</summary>
@@ -94,10 +102,7 @@ internal sealed class SquadSupervision(RunCore run)
             policy.NoteRestart(restarts, at);
         }
 
-        string name = Simulation.Squads[squad].Name;
-        KernelCommand command = escalation.Directive == SupervisionDirective.Stop
-            ? new KernelCommand.SquadStop(name)
-            : new KernelCommand.SquadRestart(name, at + escalation.Pause);
+        var command = new KernelCommand.SquadOrder(EventOf(escalation), escalation.Agent, at + escalation.Pause);
         foreach (AgentCell cell in run.Cells)
         {
             if (cell.Status != AgentStatus.Stopped && IsWithin(cell.Squad, squad))

@@ -283,7 +283,7 @@ internal sealed class WindowCommitter(RunCore run)
             run.Termination.Fail(failure);
         }
 
-        if (InOrder(o => o.Finishes, f => (f.At, f.Agent)) is [(_, _, string reason), ..])
+        if (InOrder(o => o.Finishes, f => (f.At, f.Agent)) is [(_, _, var reason), ..])
         {
             run.Termination.End(reason);
         }

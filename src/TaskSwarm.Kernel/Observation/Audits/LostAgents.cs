@@ -12,9 +12,6 @@ namespace TaskSwarm.Kernel.Audits;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LostAgents
 {
-    /// <summary>The end reason of a run whose remaining tasks all need agents that have stopped permanently.</summary>
-    public const string EndReason = "what is left to do needs agents that are lost for good";
-
     private const int MaxNamed = 3;
 
     private readonly SortedSet<AgentId> _lost = [];

@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using static System.FormattableString;
@@ -48,7 +49,7 @@ public abstract class RunAudit : IRunReader
 
     /// <summary>Corrects the end reason stated by the agent that ended the run, if the events contradict that reason.
     /// </summary>
-    public virtual string TrueEndReason(string stated) => stated;
+    public virtual Reason TrueEnding(Reason stated) => stated;
 
     /// <summary>Returns a finding if a reported metric differs from <paramref name="right"/>, the value computed from
     /// the events. The tolerance is the greatest difference that rounding explains, in the metric's unit.</summary>

@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.Kernel.Metrics;
 
@@ -6,17 +7,8 @@ namespace TaskSwarm.Kernel.Metrics;
 /// cannot change a run, so runs of older versions get the same words as new ones.</summary>
 public sealed record KindVocabulary
 {
-    private static readonly EndWording[] CommonEndReasons =
-    [
-        new("every task is closed", IfAllDone: "every task is done"),
-        new("all tasks are closed", IfAllDone: "all tasks are done"),
-    ];
-
     /// <summary>What people call one task, such as <c>order</c>; the plural adds an s.</summary>
     public string TaskNoun { get; init; } = "task";
-
-    /// <summary>Display texts that replace the end reasons recorded by agents.</summary>
-    public IReadOnlyList<EndWording> EndReasons { get; init; } = [];
 
     /// <summary>The definitions of the metrics that the kind's readers report. An undeclared metric is labelled with
     /// the words of its key.</summary>
@@ -82,24 +74,9 @@ public sealed record KindVocabulary
     /// <summary>The word for a task in the run with these metrics.</summary>
     internal string TaskNounIn(MetricSet metrics) => Rules.TaskNoun(metrics) ?? TaskNoun;
 
-    /// <summary>Converts a run's recorded end reason to the text that users see.</summary>
-    internal string EndReason(string recorded, bool isAllDone)
-    {
-        if (recorded == "no events left")
-        {
-            return "the agents have nothing more to do";
-        }
-
-        EndWording? wording = EndReasons.Concat(CommonEndReasons)
-            .FirstOrDefault(one => recorded.StartsWith(one.Recorded, StringComparison.Ordinal));
-        if (wording is null)
-        {
-            return recorded;
-        }
-
-        string? success = isAllDone ? wording.IfAllDone : null;
-        return (success ?? wording.Text ?? wording.Recorded) + recorded[wording.Recorded.Length..];
-    }
+    /// <summary>Why a run has ended, in the kind's words.</summary>
+    internal string Describe(Reason ending, bool isAllDone) =>
+        ending.Data is Ending typed ? typed.Describe(TaskNoun, isAllDone) : ending.Text;
 
     private static MetricDefinition? Find(string key, IEnumerable<MetricDefinition> metrics)
     {
@@ -125,10 +102,3 @@ public sealed record KindVocabulary
         return best;
     }
 }
-
-/// <summary>How an end reason is shown. JSON and stored runs keep the recorded text.</summary>
-/// <param name="Recorded">The beginning of the recorded reason.</param>
-/// <param name="Text">The text shown instead of <paramref name="Recorded"/>; null to show the recorded text.</param>
-/// <param name="IfAllDone">The text shown if no task was given up or cancelled; null to use <paramref name="Text"/> in
-/// that case too.</param>
-public sealed record EndWording(string Recorded, string? Text = null, string? IfAllDone = null);

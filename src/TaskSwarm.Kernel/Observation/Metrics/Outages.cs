@@ -2,6 +2,7 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Elections;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Metrics;
@@ -9,7 +10,7 @@ namespace TaskSwarm.Kernel.Metrics;
 /// <summary>An interval during which an agent was down, from its crash or its departure from the run.</summary>
 internal sealed record Outage(SimTime From, DomainEvent Start)
 {
-    public string Cause => Start is AgentCrashed crash ? crash.Cause : ((AgentStopped)Start).Reason;
+    public Reason Cause => Start is AgentCrashed crash ? crash.Cause : ((AgentStopped)Start).Reason;
 
     /// <summary>When the agent restarted; <see cref="SimTime.Never"/> if it has not restarted.</summary>
     public SimTime Until { get; set; } = SimTime.Never;

@@ -2,6 +2,7 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Runs;
@@ -13,9 +14,9 @@ internal sealed record AgentError(AgentId Agent, SimTime Time, string Message)
     /// </summary>
     public static AgentError? Of(in EventRecord record)
     {
-        string? cause = (record.Event as AgentCrashed)?.Cause ?? (record.Event as AgentStopped)?.Reason;
-        return cause?.StartsWith(AgentCell.ErrorPrefix, StringComparison.Ordinal) == true
-            ? new AgentError(record.Agent, record.Time, cause[AgentCell.ErrorPrefix.Length..])
+        Reason? cause = (record.Event as AgentCrashed)?.Cause ?? (record.Event as AgentStopped)?.Reason;
+        return cause is Reason given && CrashCause.Origin(given).Data is CrashCause.Bug bug
+            ? new AgentError(record.Agent, record.Time, bug.Message)
             : null;
     }
 

@@ -36,7 +36,7 @@ public class KindAccount
             return record;
         }
 
-        return record with { Event = new TaskCancelled(end.Task, Reason.OfDrop(cause)) };
+        return record with { Event = new TaskCancelled(end.Task, new TaskReason.Dropped(cause)) };
     }
 }
 

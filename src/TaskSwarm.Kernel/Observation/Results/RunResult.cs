@@ -19,8 +19,11 @@ public sealed record RunResult
     /// <summary>How the run ended.</summary>
     public required RunOutcome Outcome { get; init; }
 
-    /// <summary>Why the run ended, as display text.</summary>
-    public required string EndReason { get; init; }
+    /// <summary>Why the run ended.</summary>
+    public required Reason Ending { get; init; }
+
+    /// <summary><see cref="Ending"/> in words, for display.</summary>
+    public string EndReason => Ending.Text;
 
     /// <summary>The failure, if <see cref="Outcome"/> is <see cref="RunOutcome.Failed"/>.</summary>
     public RunFailure? Failure { get; init; }
@@ -111,6 +114,6 @@ public sealed record RunResult
     internal RunResult Audited() => this with
     {
         Audit = AuditReport.Of(this),
-        EndReason = Readers.OfType<RunAudit>().Aggregate(EndReason, (reason, audit) => audit.TrueEndReason(reason)),
+        Ending = Readers.OfType<RunAudit>().Aggregate(Ending, (ending, audit) => audit.TrueEnding(ending)),
     };
 }

@@ -33,9 +33,9 @@ internal static class RunResultBuilder
     }
 
     /// <summary>Completes the ledger of a run that has ended, and was not only interrupted.</summary>
-    public static void Close(TaskLedger ledger, Simulation simulation, SimTime end, string endReason)
+    public static void Close(TaskLedger ledger, Simulation simulation, SimTime end, Reason ending)
     {
-        ledger.IsHopeless = endReason == LostAgents.EndReason;
+        ledger.IsHopeless = ending.Data is CommonEnding.Hopeless;
         ledger.FailOrphans(agent => simulation.Agents.ElementAtOrDefault(agent.Index)?.IsLeader == true);
         ledger.AddUnannounced(Unannounced(ledger, simulation), end);
     }
@@ -51,7 +51,7 @@ internal static class RunResultBuilder
         {
             Simulation = run.Simulation,
             Outcome = stop.Outcome,
-            EndReason = stop.Reason,
+            Ending = stop.Reason,
             Failure = stop.Failure,
             Metrics = MetricsOf(run, stop),
             Digest = run.Digest(),
@@ -68,7 +68,7 @@ internal static class RunResultBuilder
             return result with
             {
                 Outcome = RunOutcome.Failed,
-                EndReason = RunStopReasonTracker.FailureReason,
+                Ending = new CommonEnding.Failed(),
                 Failure = failure,
             };
         }

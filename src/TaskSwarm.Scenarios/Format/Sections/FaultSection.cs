@@ -41,7 +41,7 @@ internal sealed record CrashFault(
     }
 
     public override void AddTo(FaultPlan plan) => plan.AddEach(Crash, At, null, (id, from, _) =>
-        new Fault.Crash(id, from, Reason.ScriptedCrash)
+        new Fault.Crash(id, from, new CrashCause.Scripted())
         {
             RepairAfter = Repair,
             Permanent = Permanent,

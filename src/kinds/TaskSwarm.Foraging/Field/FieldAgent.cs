@@ -2,6 +2,7 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Foraging.Field;
@@ -68,7 +69,7 @@ internal sealed class FieldAgent(ForagingPlan plan, int number) : Agent
         }
         else if (tag is ClosingTimer)
         {
-            context.FinishRun("all episodes are over");
+            context.FinishRun(new EpisodesOver());
         }
         else if (_episode < plan.Episodes)
         {
@@ -172,4 +173,9 @@ internal sealed class FieldAgent(ForagingPlan plan, int number) : Agent
             }
         }
     }
+}
+
+internal sealed record EpisodesOver : Ending
+{
+    public override string Text => "all episodes are over";
 }

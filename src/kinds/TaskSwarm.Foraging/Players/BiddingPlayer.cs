@@ -22,8 +22,6 @@ internal sealed record HelpWanted(Piece Load, int Episode) : INegotiationMessage
 /// not lose the step, but heads for the nearest load for which no team has been called.</summary>
 internal sealed class BiddingPlayer : PlayerStrategy, IParticipantHost
 {
-    public const string TimeIsUp = "the episode is over";
-
     private readonly ForagingPlan _plan;
     private readonly PlayerView _around;
     private readonly int _field;
@@ -107,7 +105,7 @@ internal sealed class BiddingPlayer : PlayerStrategy, IParticipantHost
         Piece load = ((LoadTerms)call.Terms!).Load;
         _called.Add(load);
         return _target is not null
-            ? BidDecision.Refuse("carries another load")
+            ? BidDecision.Refuse(new PlayerReason.CarriesLoad())
             : BidDecision.Propose(_around.Self.DistanceTo(load));
     }
 
@@ -184,7 +182,7 @@ internal sealed class BiddingPlayer : PlayerStrategy, IParticipantHost
             }
             else
             {
-                _participant.Fail(context, held.Task.Id, TimeIsUp);
+                _participant.Fail(context, held.Task.Id, new PlayerReason.EpisodeOver());
             }
         }
     }

@@ -72,7 +72,7 @@ internal sealed class LoadAuctioneer : IInitiatorHost
     {
         foreach (TaskSpec task in Initiator.OpenTasks.Where(task => !_awards[task.Id.Number].IsCollected).ToArray())
         {
-            Initiator.CancelTask(context, task.Id, BiddingPlayer.TimeIsUp);
+            Initiator.CancelTask(context, task.Id, new PlayerReason.EpisodeOver());
         }
     }
 

@@ -127,10 +127,10 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         }
         else if (IsLost || _body.FallCause is not null)
         {
-            string rest = _plan.Airspace.RoofUnder(_body.State.Position) is (var roof, _)
-                ? $"is on top of {roof.Name}"
-                : "is on the ground";
-            context.Stop(_body.FallCause is string cause ? $"fell: {cause}" : rest);
+            FlightReason rest = _plan.Airspace.RoofUnder(_body.State.Position) is (var roof, _)
+                ? new FlightReason.OnRoof(roof.Name)
+                : new FlightReason.OnGround();
+            context.Stop(_body.FallCause is FlightReason cause ? new FlightReason.Fell(cause) : rest);
         }
     }
 
@@ -243,7 +243,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         BidDecision bid = Quote(context, task, isLanding: false);
         if (!HasWithdrawn && bid.UnmetConstraint?.Obstacle == Obstacle.Range
             && (!_failsafes.UsesPads
-                || (bid.Refusal == PadReachability.Beyond && _plan.LegOf(task.Id) is FormationLeg)))
+                || (bid.Refusal?.Data is FlightReason.BeyondPads && _plan.LegOf(task.Id) is FormationLeg)))
         {
             _failsafes.Withdraw(context, _failsafes.Shortage);
         }
@@ -263,25 +263,26 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
     {
         if (HasTask)
         {
-            return BidDecision.Refuse("has a slot", new UnmetConstraint(Obstacle.Room, "flies with another slot"));
+            return BidDecision.Refuse(
+                new FlightReason.HasSlot(), new UnmetConstraint(Obstacle.Room, new FlightReason.FliesOtherSlot()));
         }
 
         if (Link.IsLost || (_failsafes.YieldsToPeer && !isLanding))
         {
-            return BidDecision.Refuse("has not rejoined yet");
+            return BidDecision.Refuse(new FlightReason.NotRejoined());
         }
 
         if (_pilot.IsDropped(task.Id))
         {
-            return BidDecision.Refuse("has not heard of the slot");
+            return BidDecision.Refuse(new FlightReason.UnknownSlot());
         }
 
         if (HasWithdrawn || (!isLanding && !_plan.Ideal && !_failsafes.UsesPads
             && _body.State.EnergyJoules < EnergyBudget.ForTask(_plan, task, Position, Pad, _pilot.Flown(context.Now))))
         {
             return BidDecision.Refuse(
-                HasWithdrawn ? _failsafes.Withdrawal.Text() : _failsafes.Shortage.Text(),
-                new UnmetConstraint(Obstacle.Range, "could not fly it and get home"));
+                HasWithdrawn ? _failsafes.Withdrawal.ToReason() : _failsafes.Shortage.ToReason(),
+                new UnmetConstraint(Obstacle.Range, new FlightReason.CannotGetHome()));
         }
 
         return (_failsafes.UsesPads ? Battery.Refusal(context.Now, _body, task) : null) ?? BidDecision.Propose(
@@ -321,7 +322,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         }
 
         _pilot.GiveBack();
-        if (reason.Detail == ReliefRota.Relieved)
+        if (reason.Data is FlightReason.Relieved)
         {
             Battery.Leave(context.Now, _body);
         }
@@ -332,7 +333,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
     /// <summary>
     /// Reports the held task, if any, as done. With a <paramref name="failure"/>, reports all held tasks as failed.
     /// </summary>
-    public void Finish(AgentContext context, string? failure)
+    public void Finish(AgentContext context, FlightReason? failure)
     {
         if (failure is not null && Route.Points.Count > 0)
         {
@@ -419,10 +420,10 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         bool wasAirborne = _body.IsAirborne;
         _body.Move(context, setpoint);
         _pilot.Formation.SendToNeighbours(context, _body.Estimate);
-        if (!wasAirborne && isRecorded && _body.FallCause is string cause)
+        if (!wasAirborne && isRecorded && _body.FallCause is FlightReason cause)
         {
-            context.Emit(new AgentCrashed($"fell: {cause}", SupervisionDirective.Stop, SimTime.Never));
-            context.Stop($"fell: {cause}");
+            context.Emit(new AgentCrashed(new FlightReason.Fell(cause), SupervisionDirective.Stop, SimTime.Never));
+            context.Stop(new FlightReason.Fell(cause));
             return;
         }
 
@@ -436,7 +437,7 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         Route.Report(context);
         if (_pilot.Outcome(context, _body) is { } outcome)
         {
-            if (outcome.Failure == Searcher.LeftGap)
+            if (outcome.Failure is FlightReason.LeftGap)
             {
                 // The station should know where the gap is when the strip is returned.
                 Report(context);

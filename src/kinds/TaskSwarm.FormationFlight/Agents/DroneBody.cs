@@ -99,7 +99,7 @@ internal sealed class DroneBody(FlightPlan plan)
     public bool IsOffPlan { get; set; }
 
     /// <summary>Why it has no thrust any more; null while it can fly.</summary>
-    public string? FallCause { get; private set; }
+    public FlightReason? FallCause { get; private set; }
 
     private Terrain Terrain => plan.Airspace.Terrain;
 
@@ -152,7 +152,7 @@ internal sealed class DroneBody(FlightPlan plan)
     {
         if (FallCause is null)
         {
-            FallCause = DroneFell.ByFault;
+            FallCause = new FlightReason.PowerLost();
             context.Emit(new DroneFell(FallCause));
         }
     }
@@ -280,7 +280,7 @@ internal sealed class DroneBody(FlightPlan plan)
         bool hitsSide = State.Position.Z > height && (!Terrain.IsStated || speed > Terrain.MaxTouchdownSpeed);
         if (IsAirborne ? State.EnergyJoules <= 0 : speed > HardLanding || hitsSide)
         {
-            Fall(context, IsAirborne ? "battery empty" : DroneFell.ByImpact);
+            Fall(context, IsAirborne ? new FlightReason.BatteryEmpty() : new FlightReason.HitGround());
         }
     }
 
@@ -346,7 +346,7 @@ internal sealed class DroneBody(FlightPlan plan)
         }
     }
 
-    private void Fall(AgentContext context, string cause)
+    private void Fall(AgentContext context, FlightReason cause)
     {
         if (FallCause is null && !plan.Ideal)
         {
@@ -378,7 +378,7 @@ internal sealed class DroneBody(FlightPlan plan)
 
             if (!plan.IsFlock || distance < Span)
             {
-                Fall(context, "collision");
+                Fall(context, new FlightReason.HitDrone());
             }
         }
     }
@@ -401,7 +401,7 @@ internal sealed class DroneBody(FlightPlan plan)
             {
                 _hit.Add(index);
                 context.Emit(new ObstacleHit(solid.Name));
-                Fall(context, "obstacle");
+                Fall(context, new FlightReason.HitObstacle());
             }
         }
     }

@@ -1,6 +1,7 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.World;
 using static System.FormattableString;
 
@@ -104,20 +105,20 @@ internal sealed record SlotMissed(int Leg, AgentId Drone, double Metres) : Domai
 /// No drone can continue, so this leg and all later ones are not flown. The reason is the one for which most drones
 /// withdrew.
 /// </summary>
-internal sealed record MissionGivenUp(int Leg, string Reason) : DomainEvent, INotableEvent
+internal sealed record MissionGivenUp(int Leg, Reason Reason) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new($"gives up the mission: {Reason}", IsFault: true);
 }
 
 /// <summary>No drone of a group can fly on, so this leg and the group's later ones are not flown.</summary>
 [OfNewScenarios]
-internal sealed record GroupGivenUp(int Leg, string Group, string Reason) : DomainEvent, INotableEvent
+internal sealed record GroupGivenUp(int Leg, string Group, Reason Reason) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new($"gives up the legs of group {Group}: {Reason}", IsFault: true);
 }
 
 /// <summary>A drone leaves the mission for another reason than its battery, and lands.</summary>
-internal sealed record DroneWithdrew(string Reason) : DomainEvent, INotableEvent
+internal sealed record DroneWithdrew(Reason Reason) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new($"leaves the mission: {Reason}", IsFault: true);
 }
@@ -141,13 +142,8 @@ internal sealed record DroneLanded(double FromHome, bool IsEmergency) : DomainEv
 }
 
 /// <summary>A drone has lost its thrust, and falls.</summary>
-internal sealed record DroneFell(string Cause) : DomainEvent, INotableEvent
+internal sealed record DroneFell(Reason Cause) : DomainEvent, INotableEvent
 {
-    /// <summary>The cause of a fall that the scenario asks for; that is no failure of the flight.</summary>
-    public const string ByFault = "power lost";
-
-    public const string ByImpact = "hit the ground";
-
     EventNote? INotableEvent.Note => new($"falls: {Cause}", IsFault: true);
 }
 

@@ -87,15 +87,15 @@ internal enum Withdrawal
     Weight,
 }
 
-internal static class WithdrawalReasonText
+internal static class WithdrawalExtensions
 {
-    public static string Text(this Withdrawal withdrawal) => withdrawal switch
+    public static FlightReason ToReason(this Withdrawal withdrawal) => withdrawal switch
     {
-        Withdrawal.Battery => "battery low",
-        Withdrawal.Radio => "out of radio range",
-        Withdrawal.Wind => "wind too strong",
-        Withdrawal.Weight => "too heavy for its thrust",
-        _ => "drone lost",
+        Withdrawal.Battery => new FlightReason.BatteryLow(),
+        Withdrawal.Radio => new FlightReason.OutOfRange(),
+        Withdrawal.Wind => new FlightReason.WindTooStrong(),
+        Withdrawal.Weight => new FlightReason.TooHeavy(),
+        _ => new FlightReason.DroneLost(),
     };
 }
 

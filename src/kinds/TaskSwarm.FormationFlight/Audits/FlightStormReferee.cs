@@ -64,7 +64,8 @@ internal sealed class FlightStormReferee(FlightPlan plan, Simulation simulation)
             case DronesCollided(AgentId other) when !plan.IsFlock && !plan.Ideal:
                 Add(record, $"collides with {NameOf(other)}", ExcuseFor(record.Agent, other, record.Time));
                 break;
-            case DroneFell { Cause: not DroneFell.ByFault } fell when fell.Cause != "collision" || plan.IsFlock:
+            case DroneFell { Cause.Data: not FlightReason.PowerLost } fell
+                when fell.Cause.Data is not FlightReason.HitDrone || plan.IsFlock:
                 Add(record, $"falls, {fell.Cause},");
                 break;
             case FenceBreached:

@@ -60,8 +60,8 @@ internal sealed class WaypointAudit(FlightPlan plan) : RunAudit
         }
     }
 
-    public override string TrueEndReason(string stated) =>
-        _isSpoilt && stated == GroundAgent.Flown ? GroundAgent.Over : stated;
+    public override Reason TrueEnding(Reason stated) =>
+        _isSpoilt && stated.Data is MissionEnding.Flown ? new MissionEnding.Over() : stated;
 
     /// <summary>The leg's section in the scenario; null if the drones need not pass any waypoints on it.</summary>
     private LegSection? RouteOf(int leg) =>

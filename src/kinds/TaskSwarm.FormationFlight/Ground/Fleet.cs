@@ -46,8 +46,8 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
         .Count(drone => leg.IsFlownBy(drone) && IsAway(drone) && WithdrawalOf(drone) == Withdrawal.None);
 
     /// <summary>The most frequent reason for which the given drones left the mission.</summary>
-    public string MainWithdrawalOf(IEnumerable<AgentId> drones) => drones.Select(drone => WithdrawalOf(drone).Text())
-        .CountBy(reason => reason).MaxBy(reason => reason.Value).Key;
+    public FlightReason MainWithdrawalOf(IEnumerable<AgentId> drones) =>
+        drones.CountBy(drone => WithdrawalOf(drone).ToReason()).MaxBy(reason => reason.Value).Key;
 
     public StatusReport? ReportOf(AgentId drone) => _reports[drone.Index];
 

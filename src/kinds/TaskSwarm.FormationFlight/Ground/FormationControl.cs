@@ -16,8 +16,6 @@ namespace TaskSwarm.FormationFlight.Ground;
 /// </summary>
 internal sealed class FormationControl : ILegControl
 {
-    public const string Unwanted = "no longer wanted, and nobody holds it";
-
     public static readonly SimDuration UsualFormWithin = SimDuration.FromMillis(40_000);
 
     /// <summary>
@@ -280,7 +278,7 @@ internal sealed class FormationControl : ILegControl
             if (IsHalted || _halts.AllowsRelief(slot, flown))
             {
                 _rota.OnRelieved(context.Now);
-                _contracts.Reannounce(context, _slots.TaskOf(slot), ReliefRota.Relieved);
+                _contracts.Reannounce(context, _slots.TaskOf(slot), new FlightReason.Relieved());
             }
         }
     }
@@ -340,7 +338,7 @@ internal sealed class FormationControl : ILegControl
             }
 
             TaskId task = _slots.TaskOf(slot);
-            Reason reason = metres is null ? "nobody took it" : "its drone did not arrive";
+            FlightReason reason = metres is null ? new FlightReason.NobodyTookSlot() : new FlightReason.NotInSlot();
             _contracts.Abandon(context, task, _slots.RefusalOf(task) ?? reason);
         }
     }

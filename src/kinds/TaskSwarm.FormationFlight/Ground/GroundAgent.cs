@@ -21,9 +21,6 @@ namespace TaskSwarm.FormationFlight.Ground;
 /// hears no drone at all does not count, since the fault may be its own.</remarks>
 internal sealed class GroundAgent : Agent, IInitiatorHost
 {
-    /// <summary>The end reasons of a run after its last leg: with every task done, and with some undone.</summary>
-    public const string Flown = "the mission is flown", Over = "the mission is over";
-
     private static readonly SimDuration BroadcastEvery = SimDuration.FromMillis(500);
 
     private readonly FlightPlan _plan;
@@ -269,7 +266,7 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
             || (_fleet.WithdrawalOf(drone) != Withdrawal.None && _contracts.IsFailed(drone));
         if (!IsOver && _plan.Drones.All(IsGone))
         {
-            context.FinishRun(LostAgents.EndReason);
+            context.FinishRun(new CommonEnding.Hopeless());
         }
     }
 
@@ -294,8 +291,9 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
 
         if (IsOver && _contracts.OpenCount == 0 && !_fleet.HasReturning && !AwaitsUnheardLanding(context))
         {
-            string end = _hasFailedTasks || _groups.Exists(group => group.IsGivenUp) ? Over : Flown;
-            context.FinishRun(_wholeFleet.IsGivenUp ? "the mission is given up" : end);
+            bool fallsShort = _hasFailedTasks || _groups.Exists(group => group.IsGivenUp);
+            MissionEnding end = fallsShort ? new MissionEnding.Over() : new MissionEnding.Flown();
+            context.FinishRun(_wholeFleet.IsGivenUp ? new MissionEnding.GivenUp() : end);
         }
 
         foreach (GroupControl group in _groups)
@@ -319,7 +317,7 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
     {
         if (!IsOver && _wholeFleet.HasNoDronesLeft)
         {
-            string reason = _fleet.MainWithdrawalOf(_plan.Drones);
+            FlightReason reason = _fleet.MainWithdrawalOf(_plan.Drones);
             context.Emit(new MissionGivenUp(_groups.Min(group => group.Unflown?.Number)!.Value, reason));
             foreach (GroupControl group in _groups)
             {
@@ -332,7 +330,7 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
         {
             if ((group.IsClosing ? DueLegOf(group) : group.Leg) is { } leg && group.HasNoDronesLeft)
             {
-                string reason = _fleet.MainWithdrawalOf(group.Drones);
+                FlightReason reason = _fleet.MainWithdrawalOf(group.Drones);
                 context.Emit(new GroupGivenUp(leg.Number, leg.Group!.Name, reason));
                 group.GiveUp(context, reason);
             }

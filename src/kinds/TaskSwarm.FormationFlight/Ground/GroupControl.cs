@@ -106,7 +106,7 @@ internal sealed class GroupControl(FlightPlan plan, int number, Fleet fleet, Con
 
         foreach (TaskSpec task in OpenTasks.Where(task => contracts.HolderOf(task.Id) == AgentId.None).ToArray())
         {
-            contracts.CancelTask(context, task.Id, FormationControl.Unwanted);
+            contracts.CancelTask(context, task.Id, new FlightReason.Unwanted());
         }
 
         return [];
@@ -133,7 +133,7 @@ internal sealed class GroupControl(FlightPlan plan, int number, Fleet fleet, Con
         return Control.Begin(context, next);
     }
 
-    public void GiveUp(AgentContext context, string reason)
+    public void GiveUp(AgentContext context, FlightReason reason)
     {
         IsGivenUp = true;
         IsClosing = true;

@@ -14,8 +14,6 @@ namespace TaskSwarm.FormationFlight.Ground;
 /// </summary>
 internal sealed class ReliefRota(FlightPlan plan, Fleet fleet)
 {
-    public const string Relieved = "relieved for a fresh battery";
-
     /// <summary>Time for taking off, or for changing places, s.</summary>
     private const double Handover = 30;
 

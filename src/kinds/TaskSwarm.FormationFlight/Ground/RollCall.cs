@@ -43,15 +43,15 @@ internal sealed class RollCall(FlightPlan plan, Fleet fleet, ContractNetInitiato
             }
             else if (!fleet.MayFly(drone) && Leg is ShowLeg)
             {
-                contracts.Abandon(context, task.Id, fleet.WithdrawalOf(drone).Text());
+                contracts.Abandon(context, task.Id, fleet.WithdrawalOf(drone).ToReason());
             }
             else if (!fleet.MayFly(drone))
             {
-                contracts.CancelTask(context, task.Id, fleet.WithdrawalOf(drone).Text());
+                contracts.CancelTask(context, task.Id, fleet.WithdrawalOf(drone).ToReason());
             }
             else if (Leg is LandingLeg && fleet.IsParked(drone))
             {
-                contracts.CancelTask(context, task.Id, "stands at its start");
+                contracts.CancelTask(context, task.Id, new FlightReason.Parked());
             }
             else if (fleet.IsFree(drone))
             {

@@ -97,18 +97,18 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
         bool hasSensors = Drones.Any(drone => Leg.IsEquipped(drone.Index) && fleet.MaySearch(drone));
         foreach (TaskSpec task in Waiting.ToArray())
         {
-            string? why = null;
+            FlightReason? why = null;
             if (_failures.GetValueOrDefault(task.Id) >= MaxFailures)
             {
-                why = Searcher.Unreachable;
+                why = new FlightReason.Unreachable();
             }
             else if (!hasSensors && Leg.IsStrip(task.Id))
             {
-                why = "no drone with a sensor is left";
+                why = new FlightReason.NoSensorLeft();
             }
             else if (_beyond.ContainsKey(task.Id) && !Drones.Any(d => CanDo(d, task.Id) && fleet.MaySearch(d)))
             {
-                why = PadReachability.Beyond;
+                why = new FlightReason.BeyondPads();
             }
 
             if (why is not null)
@@ -170,17 +170,16 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
 
     public void Note(AgentId drone, Refuse refusal)
     {
-        if (refusal is { Reason: PadReachability.Beyond, Conversation.Task: var task })
+        if (refusal is { Reason.Data: FlightReason.BeyondPads, Conversation.Task: var task })
         {
             _beyond.TryAdd(task, []);
             _beyond[task].Add(drone);
         }
-        else if (refusal.Reason == BatteryKeeper.Leaves)
+        else if (refusal.Reason.Data is FlightReason.NeedsBattery)
         {
             _called.Remove(refusal.Conversation.Task);
         }
-        else if (refusal.Reason.StartsWith(OutsideRules.Declines, StringComparison.Ordinal)
-            && plan.LegOf(refusal.Conversation.Task) is SearchLeg)
+        else if (OutsideRules.IsDeclined(refusal.Reason) && plan.LegOf(refusal.Conversation.Task) is SearchLeg)
         {
             _declining.Add(drone);
         }
@@ -188,7 +187,7 @@ internal sealed class SearchControl(FlightPlan plan, Fleet fleet, ContractNetIni
 
     public TaskSpec Revise(AgentContext context, TaskSpec task, AgentId lastHolder, Reason reason)
     {
-        if (lastHolder != AgentId.None && reason.Detail == Searcher.Unreachable)
+        if (lastHolder != AgentId.None && reason.Data is FlightReason.Unreachable)
         {
             _failures[task.Id] = _failures.GetValueOrDefault(task.Id) + 1;
         }

@@ -21,8 +21,6 @@ namespace TaskSwarm.FormationFlight.Ground;
 /// </remarks>
 internal sealed class SlotBook(FlightPlan plan, Fleet fleet, ContractNetInitiator contracts)
 {
-    private const string LeftEmpty = "its drone is unheard, and the hold is nearly over";
-
     private static readonly SimDuration VacancyTime = SimDuration.FromMillis(5000);
     private static readonly SimDuration CallAgainAfter = SimDuration.FromMillis(1000);
 
@@ -80,7 +78,7 @@ internal sealed class SlotBook(FlightPlan plan, Fleet fleet, ContractNetInitiato
     public void OnCallEnded(TaskId task, Reason? putOffFor)
     {
         _declined.Remove(task);
-        if (putOffFor is { Detail: { } why } reason && why.Contains(OutsideRules.Declines, StringComparison.Ordinal))
+        if (putOffFor is Reason reason && OutsideRules.IsAnyDeclined(reason))
         {
             _declined.Add(task, reason);
         }
@@ -133,7 +131,7 @@ internal sealed class SlotBook(FlightPlan plan, Fleet fleet, ContractNetInitiato
         {
             foreach (int slot in vacant)
             {
-                contracts.CancelTask(context, TaskOf(slot), LeftEmpty);
+                contracts.CancelTask(context, TaskOf(slot), new FlightReason.HolderUnheardInHold());
             }
 
             return false;
@@ -182,7 +180,7 @@ internal sealed class SlotBook(FlightPlan plan, Fleet fleet, ContractNetInitiato
             .Where(task => fleet.Links.KeptFor(task) is not AgentId former || fleet.IsFree(former)))
         {
             _nextCall = context.Now + CallAgainAfter;
-            contracts.Reannounce(context, task, RefusalOf(task) ?? "a drone is free for it");
+            contracts.Reannounce(context, task, RefusalOf(task) ?? new FlightReason.DroneFree());
         }
     }
 
@@ -192,7 +190,7 @@ internal sealed class SlotBook(FlightPlan plan, Fleet fleet, ContractNetInitiato
         {
             if (contracts.HolderOf(TaskOf(slot)) == AgentId.None)
             {
-                contracts.CancelTask(context, TaskOf(slot), FormationControl.Unwanted);
+                contracts.CancelTask(context, TaskOf(slot), new FlightReason.Unwanted());
             }
         }
     }

@@ -15,6 +15,7 @@ using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using static System.FormattableString;
@@ -164,15 +165,15 @@ internal sealed class FlightReader(FlightPlan plan, IReadOnlyList<Fault> faults)
 
     public void OnSum(RegionSum sum) => _regions.Add((RegionClusters)sum);
 
-    public override string TrueEndReason(string stated)
+    public override Reason TrueEnding(Reason stated)
     {
-        if (_verdict.WaitsInVain && stated.StartsWith("end of the simulated time", StringComparison.Ordinal))
+        if (_verdict.WaitsInVain && stated.Data is CommonEnding.OutOfTime)
         {
-            return "the station is lost for good, so more time would not help";
+            return new MissionEnding.StationLost();
         }
 
         bool fallsShort = _verdict.HasFallenDrone || _verdict.Holds.Trouble is not null;
-        return stated == GroundAgent.Flown && fallsShort ? GroundAgent.Over : stated;
+        return stated.Data is MissionEnding.Flown && fallsShort ? new MissionEnding.Over() : stated;
     }
 
     public override void OnEvent(in EventRecord record)

@@ -60,7 +60,7 @@ internal sealed class LeastClearance(FlightPlan plan)
     {
         switch (record.Event)
         {
-            case DroneFell { Cause: DroneFell.ByImpact }:
+            case DroneFell { Cause.Data: FlightReason.HitGround }:
                 _ground = 0;
                 break;
             case TaskStarted started when plan.PointOf(started.Task) is { } point:

@@ -26,7 +26,7 @@ internal sealed class MissionVerdict(FlightPlan plan, IReadOnlyList<Fault> fault
     public const double GpsDeviations = 5;
 
     /// <summary>How many drones fell, by cause.</summary>
-    private readonly SortedDictionary<string, int> _fallen = new(StringComparer.Ordinal);
+    private readonly List<Reason> _falls = [];
     private readonly List<SlotMissed> _missed = [];
     private readonly List<DroneLanded> _landings = [];
     private readonly SortedSet<AgentId> _landed = [];
@@ -58,7 +58,7 @@ internal sealed class MissionVerdict(FlightPlan plan, IReadOnlyList<Fault> fault
     private readonly DroppedSlots _dropped = new(plan, progress);
 
     /// <summary>The reason of each drone that has withdrawn from the mission.</summary>
-    private readonly SortedDictionary<AgentId, string> _withdrawals = [];
+    private readonly SortedDictionary<AgentId, Reason> _withdrawals = [];
     private readonly List<GroupGivenUp> _groupsGivenUp = [];
     private MissionGivenUp? _givenUp;
 
@@ -93,9 +93,9 @@ internal sealed class MissionVerdict(FlightPlan plan, IReadOnlyList<Fault> fault
     /// <summary>The drones that left a mission that was given up, and have not landed since.</summary>
     public IEnumerable<AgentId> Returning => _givenUp is null ? [] : _returning;
 
-    public bool HasFallenDrone => _fallen.Count > 0;
+    public bool HasFallenDrone => _falls.Count > 0;
 
-    public bool HasFailed => _fallen.Keys.Any(cause => cause != DroneFell.ByFault)
+    public bool HasFailed => _falls.Exists(cause => cause.Data is not FlightReason.PowerLost)
         || _failedTasks + _breaches + _pathsLeft > 0 || _givenUp is not null || _groupsGivenUp.Count > 0
         || HasNoDroneLeft || WaitsInVain || _landings.Exists(landing => landing.IsEmergency);
 
@@ -159,10 +159,10 @@ internal sealed class MissionVerdict(FlightPlan plan, IReadOnlyList<Fault> fault
                 }
                 break;
             case DroneFell fell:
-                _fallen[fell.Cause] = _fallen.GetValueOrDefault(fell.Cause) + 1;
+                _falls.Add(fell.Cause);
                 break;
             case DroneRetired:
-                _withdrawals[record.Agent] = Withdrawal.Battery.Text();
+                _withdrawals[record.Agent] = new FlightReason.BatteryLow();
                 break;
             case DroneWithdrew withdrew:
                 _withdrawals[record.Agent] = withdrew.Reason;
@@ -218,7 +218,7 @@ internal sealed class MissionVerdict(FlightPlan plan, IReadOnlyList<Fault> fault
         Holds.Report(metrics);
         _lags.Report(metrics);
         _dropped.Report(metrics);
-        metrics.Set(DroneMetrics.DronesFallen, _fallen.Values.Sum());
+        metrics.Set(DroneMetrics.DronesFallen, _falls.Count);
         if (plan.Legs.Any(leg => leg is FormationLeg))
         {
             metrics.Set(DroneMetrics.FormationSlotsMissed, _missed.Count);
@@ -333,7 +333,8 @@ internal sealed class MissionVerdict(FlightPlan plan, IReadOnlyList<Fault> fault
             yield return nearMiss;
         }
 
-        foreach ((string cause, int count) in _fallen)
+        foreach ((string cause, int count) in
+            _falls.CountBy(cause => cause.Text).OrderBy(same => same.Key, StringComparer.Ordinal))
         {
             yield return $"{Some(count, "drone")} fell ({cause})";
         }
@@ -384,7 +385,7 @@ internal sealed class MissionVerdict(FlightPlan plan, IReadOnlyList<Fault> fault
         {
             yield return Invariant(
                 $"mission given up in leg {_givenUp.Leg + 1} of {plan.Legs.Count}: {_givenUp.Reason}")
-                + (!plan.HasPads && _givenUp.Reason == Withdrawal.Battery.Text() ? $" ({plan.BatteryRemedy})" : "");
+                + (!plan.HasPads && _givenUp.Reason.Data is FlightReason.BatteryLow ? $" ({plan.BatteryRemedy})" : "");
         }
         else if (HasNoDroneLeft)
         {
@@ -428,10 +429,10 @@ internal sealed class MissionVerdict(FlightPlan plan, IReadOnlyList<Fault> fault
             yield return $"{Some(_pathsLeft, "drone")} could not follow the show";
         }
 
-        foreach (string reason in
-            _withdrawals.Values.Distinct().Where(reason => reason != _givenUp?.Reason).Order(StringComparer.Ordinal))
+        foreach (Reason reason in _withdrawals.Values.Distinct().Where(reason => reason != _givenUp?.Reason)
+            .OrderBy(reason => reason.Text, StringComparer.Ordinal))
         {
-            bool lacksPads = !plan.HasPads && !plan.IsFlock && reason == Withdrawal.Battery.Text();
+            bool lacksPads = !plan.HasPads && !plan.IsFlock && reason.Data is FlightReason.BatteryLow;
             AgentId[] drones = [.. _withdrawals.Where(drone => drone.Value == reason).Select(drone => drone.Key)];
             string remedy = lacksPads ? $"; {plan.BatteryRemedy}" : "";
             yield return $"{NameOrCount(plan, drones)} left the mission ({reason}{remedy})";

@@ -62,7 +62,7 @@ internal sealed class DroneWork(PeerSearchPlan plan, int number) : PeerWork(plan
         if (!plan.CanDo(context.Self, task.Id) || _unreachable.Contains(task.Id)
             || _isLanding != plan.IsLanding(task.Id))
         {
-            return BidDecision.Refuse(_isLanding ? "is landing" : Searcher.Unreachable);
+            return BidDecision.Refuse(_isLanding ? new FlightReason.Landing() : new FlightReason.Unreachable());
         }
 
         // The promised end time tells peers that lose contact how long to wait.
@@ -80,7 +80,7 @@ internal sealed class DroneWork(PeerSearchPlan plan, int number) : PeerWork(plan
             int leg = _isLanding ? 1 : 0;
             Tell(context, MissionState.None with { Version = leg + 1, Leg = leg });
         }
-        else if (message is InformFailure { Reason.Detail: Searcher.Unreachable } failure)
+        else if (message is InformFailure { Reason.Data: FlightReason.Unreachable } failure)
         {
             _unreachable.Add(failure.Conversation.Task);
         }

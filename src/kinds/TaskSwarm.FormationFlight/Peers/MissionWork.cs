@@ -20,9 +20,6 @@ internal sealed class MissionWork : PeerWork
 {
     public static readonly SimDuration NewsEvery = SimDuration.FromMillis(1000);
 
-    private const string OtherLeg = "flies another leg";
-    private const string NotInSlot = "its drone did not arrive";
-
     private readonly PeerMissionPlan _plan;
     private readonly int _number;
     private readonly DroneAgent _drone;
@@ -112,7 +109,7 @@ internal sealed class MissionWork : PeerWork
 
         if (leg.Number != Leg?.Number && !_drone.HasWithdrawn)
         {
-            return BidDecision.Refuse(OtherLeg);
+            return BidDecision.Refuse(new FlightReason.OtherLeg());
         }
 
         if (leg is VisitLeg visit)
@@ -123,7 +120,7 @@ internal sealed class MissionWork : PeerWork
 
         if (!_plan.CanDo(context.Self, task.Id) || (leg is FormationLeg && leg.IndexOf(task.Id) >= _formation.Slots))
         {
-            return BidDecision.Refuse("has not heard of the slot");
+            return BidDecision.Refuse(new FlightReason.UnknownSlot());
         }
 
         return _drone.Quote(context, task, isLanding: leg is LandingLeg);
@@ -151,7 +148,7 @@ internal sealed class MissionWork : PeerWork
         if (_drone.HasWithdrawn && !_hasWithdrawn)
         {
             _hasWithdrawn = true;
-            Deeds.Add(new PeerWithdrew(report.Withdrawal.Text()));
+            Deeds.Add(new PeerWithdrew(report.Withdrawal.ToReason()));
         }
 
         if (_leg < 0 || (_drone.Route.Absence is null && IsLegOver(context, report)))
@@ -193,7 +190,7 @@ internal sealed class MissionWork : PeerWork
                 if (NewsBy(report) is { HasArrived: false, Slot: >= 0 })
                 {
                     context.Emit(new SlotMissed(_leg, context.Self, Math.Round(report.Error, 1)));
-                    _drone.Finish(context, NotInSlot);
+                    _drone.Finish(context, new FlightReason.NotInSlot());
                 }
 
                 return true;
@@ -268,7 +265,7 @@ internal sealed class MissionWork : PeerWork
                 }
                 else
                 {
-                    TakeBack(context, leg.TaskOf(slot), FormationControl.Unwanted);
+                    TakeBack(context, leg.TaskOf(slot), new FlightReason.Unwanted());
                 }
             }
         }

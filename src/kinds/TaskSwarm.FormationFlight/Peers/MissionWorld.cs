@@ -16,7 +16,7 @@ internal sealed record LegReached(int Leg, int Slots) : Deed;
 internal sealed record DepartureSet(int Leg, SimTime Departure, bool IsComplete) : Deed;
 
 /// <summary>A peer has left the mission for good.</summary>
-internal sealed record PeerWithdrew(string Reason) : Deed;
+internal sealed record PeerWithdrew(FlightReason Reason) : Deed;
 
 /// <summary>Records the legs of a mission among peers, following the peer that is furthest ahead.</summary>
 internal sealed class MissionWorld(PeerMissionPlan plan) : PeerWorld(plan)
@@ -28,7 +28,7 @@ internal sealed class MissionWorld(PeerMissionPlan plan) : PeerWorld(plan)
     private readonly SortedDictionary<AgentId, int> _beliefs = [];
     private readonly SortedSet<int> _unended = [];
     private int _departed = -1;
-    private string? _withdrawal;
+    private FlightReason? _withdrawal;
     private bool _isGivenUp;
 
     /// <summary>Whether some peer is done with the last leg.</summary>
@@ -75,7 +75,7 @@ internal sealed class MissionWorld(PeerMissionPlan plan) : PeerWorld(plan)
         }
 
         EndLegs(context, isAllDone);
-        if (isAllDone && !_isFlown && !_isGivenUp && _withdrawal is string reason)
+        if (isAllDone && !_isFlown && !_isGivenUp && _withdrawal is FlightReason reason)
         {
             _isGivenUp = true;
             context.Emit(new MissionGivenUp(_slots.Count - 1, reason));
@@ -91,7 +91,7 @@ internal sealed class MissionWorld(PeerMissionPlan plan) : PeerWorld(plan)
     protected override TaskEvent EndOf(TaskId task, Reason reason) => Flight.LegOf(task) switch
     {
         LandingLeg => new TaskCancelled(task, reason),
-        FormationLeg leg when HasEnded(leg) => new TaskCancelled(task, FormationControl.Unwanted),
+        FormationLeg leg when HasEnded(leg) => new TaskCancelled(task, new FlightReason.Unwanted()),
         _ => base.EndOf(task, reason),
     };
 
@@ -162,7 +162,7 @@ internal sealed class MissionWorld(PeerMissionPlan plan) : PeerWorld(plan)
             && (leg.IndexOf(task) >= _slots[leg.Number] || (_isFlown && leg.Number < Flight.Legs.Count - 1));
         foreach (TaskId slot in plan.HasFormations ? OpenTasks.Where(IsDropped).ToArray() : [])
         {
-            CloseUndone(context, new TaskCancelled(slot, FormationControl.Unwanted));
+            CloseUndone(context, new TaskCancelled(slot, new FlightReason.Unwanted()));
         }
     }
 }

@@ -14,8 +14,6 @@ namespace TaskSwarm.FormationFlight.Piloting;
 /// </summary>
 internal sealed class BatteryKeeper(FlightPlan plan, int number)
 {
-    public const string Leaves = "needs a fresh battery";
-
     /// <summary>A battery with more than this share of its charge is not worth charging or swapping.</summary>
     private const double NearlyFull = 0.9;
 
@@ -81,8 +79,8 @@ internal sealed class BatteryKeeper(FlightPlan plan, int number)
         }
 
         return BidDecision.Refuse(
-            isBeyond ? PadReachability.Beyond : Leaves,
-            new UnmetConstraint(Obstacle.Range, "could not fly it and get to a pad"));
+            isBeyond ? new FlightReason.BeyondPads() : new FlightReason.NeedsBattery(),
+            new UnmetConstraint(Obstacle.Range, new FlightReason.CannotReachPad()));
     }
 
     public void Resume()

@@ -14,7 +14,7 @@ namespace TaskSwarm.FormationFlight.Piloting;
 
 /// <summary>How a task has ended for the drone.</summary>
 /// <param name="Failure">Why it could not be done; null if it is done.</param>
-internal readonly record struct TaskOutcome(string? Failure);
+internal readonly record struct TaskOutcome(FlightReason? Failure);
 
 /// <summary>Decides what a drone flies in each tick, from the leg of the mission and the task that it holds.</summary>
 internal sealed class DronePilot(FlightPlan plan, int number)

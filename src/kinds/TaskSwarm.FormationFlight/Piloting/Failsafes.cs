@@ -13,7 +13,6 @@ namespace TaskSwarm.FormationFlight.Piloting;
 /// drone's task, and determines where it has to land. In a show, only falls are watched for.</summary>
 internal sealed class Failsafes(FlightPlan plan, int number, DroneAgent drone, DroneBody body, DronePilot pilot)
 {
-    private const string ContactLost = "radio contact lost";
     private static readonly SimDuration BatteryCheck = SimDuration.FromMillis(1000);
 
     [Transient]
@@ -69,7 +68,7 @@ internal sealed class Failsafes(FlightPlan plan, int number, DroneAgent drone, D
         else if (Link.IsLost)
         {
             // The restored checkpoint may be from before the drone gave up its task.
-            drone.Finish(context, ContactLost);
+            drone.Finish(context, new FlightReason.ContactLost());
         }
     }
 
@@ -91,7 +90,7 @@ internal sealed class Failsafes(FlightPlan plan, int number, DroneAgent drone, D
         YieldsToPeer = body.Missing.YieldsToPeer(context.Self, context.Now);
         if (YieldsToPeer && drone.HasTask && pilot.Leg is not LandingLeg)
         {
-            drone.Finish(context, ContactLost);
+            drone.Finish(context, new FlightReason.ContactLost());
         }
 
         if (LacksEnergyToTakeOff())
@@ -117,7 +116,7 @@ internal sealed class Failsafes(FlightPlan plan, int number, DroneAgent drone, D
         {
             context.Emit(why == Withdrawal.Battery
                 ? new DroneRetired(Math.Round(body.State.EnergyJoules))
-                : new DroneWithdrew(why.Text()));
+                : new DroneWithdrew(why.ToReason()));
         }
 
         if (!HasWithdrawn || why == Withdrawal.Fall)
@@ -125,7 +124,7 @@ internal sealed class Failsafes(FlightPlan plan, int number, DroneAgent drone, D
             Withdrawal = why;
         }
 
-        drone.Finish(context, why.Text());
+        drone.Finish(context, why.ToReason());
     }
 
     /// <summary>Emits the event for a landing, with its distance from home and whether it was an emergency.</summary>
@@ -212,7 +211,7 @@ internal sealed class Failsafes(FlightPlan plan, int number, DroneAgent drone, D
         {
             // The station should know how far the task has got when it is returned.
             drone.Report(context);
-            drone.Finish(context, BatteryKeeper.Leaves);
+            drone.Finish(context, new FlightReason.NeedsBattery());
         }
     }
 
@@ -233,6 +232,6 @@ internal sealed class Failsafes(FlightPlan plan, int number, DroneAgent drone, D
             Withdraw(context, Withdrawal.Radio);
         }
 
-        drone.Finish(context, ContactLost);
+        drone.Finish(context, new FlightReason.ContactLost());
     }
 }

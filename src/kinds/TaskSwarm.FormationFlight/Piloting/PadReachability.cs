@@ -7,10 +7,6 @@ namespace TaskSwarm.FormationFlight.Piloting;
 /// joules, and include the reserve.</summary>
 internal sealed record PadReachability(FlightPlan Plan, int Drone)
 {
-    /// <summary>The reason that a drone gives for refusing a task that it could not do even with a fresh battery.
-    /// </summary>
-    public const string Beyond = "beyond the range of every pad";
-
     /// <summary>The least flight time that a drone must have at a task, s: to settle, to work, and to fly back the
     /// distance covered while working.</summary>
     public const double ShortestStint = 30;

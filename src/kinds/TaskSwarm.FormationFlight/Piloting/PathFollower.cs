@@ -31,7 +31,7 @@ internal sealed class PathFollower(FlightPlan plan, TimedPath path) : IModePilot
 
     /// <summary>How the path has ended; null while it goes on.</summary>
     public TaskOutcome? Outcome(SimTime now) =>
-        now.Seconds < path.End ? null : new TaskOutcome(_hasLeft ? "could not follow its path" : null);
+        now.Seconds < path.End ? null : new TaskOutcome(_hasLeft ? new FlightReason.LeftPath() : null);
 
     public Setpoint? Steer(AgentContext context, DroneBody body, Navigator navigator)
     {

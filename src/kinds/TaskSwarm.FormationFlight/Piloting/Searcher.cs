@@ -15,12 +15,6 @@ namespace TaskSwarm.FormationFlight.Piloting;
 /// announced again.</summary>
 internal sealed class Searcher(FlightPlan plan) : IModePilot, IMovingTarget
 {
-    /// <summary>The reason given for returning a task that the drone makes no progress towards.</summary>
-    public const string Unreachable = "cannot get there";
-
-    /// <summary>The reason given for returning a strip that the drone has not seen completely.</summary>
-    public const string LeftGap = "left a gap";
-
     /// <summary>The drone returns a task after this long without progress, s.</summary>
     public const double MaxStallSeconds = 40;
 
@@ -135,7 +129,7 @@ internal sealed class Searcher(FlightPlan plan) : IModePilot, IMovingTarget
         else if (_progress.StalledFor(context.Now, waits ? null : Math.Max(left, navigator.WayLeft(position)))
             > (isBlocked ? MaxBlockedSeconds : MaxStallSeconds))
         {
-            Outcome = new TaskOutcome(Unreachable);
+            Outcome = new TaskOutcome(new FlightReason.Unreachable());
         }
         else if (hasBegun && IsOnStrip)
         {
@@ -187,7 +181,7 @@ internal sealed class Searcher(FlightPlan plan) : IModePilot, IMovingTarget
         {
             _log.End();
             _returned.Add(task);
-            Outcome = new TaskOutcome(LeftGap);
+            Outcome = new TaskOutcome(new FlightReason.LeftGap());
         }
         else
         {

@@ -106,7 +106,7 @@ internal sealed class DroneBidder : IStrategyPart
     {
         var leg = (VisitLeg)_plan.Legs[_session.Leg];
         RouteTerms now = _route.TermsNow(context, leg, _session.Began);
-        ImmutableArray<(int Point, string Reason)> refused =
+        ImmutableArray<(int Point, FlightReason Reason)> refused =
         [
             .. from point in _plan.Visits!.IsCentral ? call.Open.Concat(call.Held) : call.Open
                let reason = point == _route.Begun ? null : _route.Objection(now, point)

@@ -28,7 +28,7 @@ internal sealed class DroneRoute(
     private readonly List<int> _points = [];
 
     /// <summary>The points that the drone failed to visit, with the reasons.</summary>
-    private readonly SortedDictionary<TaskId, string> _failed = [];
+    private readonly SortedDictionary<TaskId, FlightReason> _failed = [];
 
     /// <summary>The position of each point in the route of the last session, whose awards may be on their way.
     /// </summary>
@@ -55,10 +55,10 @@ internal sealed class DroneRoute(
     public int? Begun => pilot.Visit is { HasArrived: true, Goal: TaskId goal } ? Leg.IndexOf(goal) : null;
 
     /// <summary>Why the drone takes no points, for now or for good; null if it takes them.</summary>
-    public string? Absence => failsafes switch
+    public FlightReason? Absence => failsafes switch
     {
-        { HasWithdrawn: true } => failsafes.Withdrawal.Text(),
-        { Link.IsLost: true } or { YieldsToPeer: true } => "has not rejoined yet",
+        { HasWithdrawn: true } => failsafes.Withdrawal.ToReason(),
+        { Link.IsLost: true } or { YieldsToPeer: true } => new FlightReason.NotRejoined(),
         _ => null,
     };
 
@@ -103,28 +103,28 @@ internal sealed class DroneRoute(
     /// either, since the battery only drains and time only passes. The exception is a fault that slows it, which may
     /// end.
     /// </summary>
-    public string? Objection(RouteTerms now, int index)
+    public FlightReason? Objection(RouteTerms now, int index)
     {
         VisitPoint point = now.Leg.Points[index];
         if (point.LackOf(plan.TypeOf(number)) is not null)
         {
-            return PointRefusalReasons.NoSkill;
+            return new FlightReason.NoSkill();
         }
 
-        if (_failed.TryGetValue(now.Leg.TaskOf(index), out string? failure))
+        if (_failed.TryGetValue(now.Leg.TaskOf(index), out FlightReason? failure))
         {
             return failure;
         }
 
         if (plan.IsBeyondRadio(point.At))
         {
-            return PointRefusalReasons.OutOfRange;
+            return new FlightReason.OutOfRange();
         }
 
-        string? reason = now.Forecast([index]).Failure?.Reason;
+        FlightReason? reason = now.Forecast([index]).Failure?.Reason;
         bool mayRecover = now.Start.SpeedFactor < 1 && now.Start.At <= point.LatestStart;
-        return reason is PointRefusalReasons.TooEarly
-            || (mayRecover && reason is PointRefusalReasons.TooFar or PointRefusalReasons.TooLate)
+        return reason is FlightReason.TooEarly
+            || (mayRecover && reason is FlightReason.TooFar or FlightReason.TooLate)
             ? null
             : reason;
     }
@@ -134,15 +134,15 @@ internal sealed class DroneRoute(
     /// </summary>
     public BidDecision Quote(RouteTerms now, VisitRoute draft, int point)
     {
-        if (Absence is string absence)
+        if (Absence is FlightReason absence)
         {
             return BidDecision.Refuse(absence);
         }
 
         BidDecision bid = plan.IsBeyondRadio(now.Leg.Points[point].At)
-            ? PointRefusalReasons.Refuse(PointRefusalReasons.OutOfRange)
+            ? PointRefusalReasons.Refuse(new FlightReason.OutOfRange())
             : draft.Quote(point);
-        return bid.Refusal is not null && Objection(now, point) is string reason
+        return bid.Refusal is not null && Objection(now, point) is FlightReason reason
             ? PointRefusalReasons.Refuse(reason, now.Leg.Points[point].LackOf(plan.TypeOf(number)))
             : bid;
     }
@@ -218,7 +218,7 @@ internal sealed class DroneRoute(
     }
 
     /// <summary>Reports all its points as failed.</summary>
-    public void GiveBackAll(AgentContext context, string reason) => GiveBack(context, [.. _points], reason);
+    public void GiveBackAll(AgentContext context, FlightReason reason) => GiveBack(context, [.. _points], reason);
 
     /// <summary>
     /// Notes that the drone has lost the station. If its last point may lie out of radio range, it is not tried again.
@@ -233,7 +233,7 @@ internal sealed class DroneRoute(
 
         if (plan.PointOf(goal)!.At.DistanceTo(plan.Station) > plan.SureRadioRange)
         {
-            _failed[goal] = PointRefusalReasons.LostLink;
+            _failed[goal] = new FlightReason.LostLink();
         }
 
         return true;
@@ -273,7 +273,7 @@ internal sealed class DroneRoute(
             contracts.Start(context, goal);
         }
 
-        if (pilot.Visit.Outcome is { Failure: string failure })
+        if (pilot.Visit.Outcome is { Failure: FlightReason failure })
         {
             _failed[goal] = failure;
             GiveBack(context, [Leg.IndexOf(goal)], failure);
@@ -294,7 +294,7 @@ internal sealed class DroneRoute(
         }
 
         // A fork may have taken a skill away.
-        GiveBack(context, [.. _points.Where(LacksSkillFor)], PointRefusalReasons.NoSkill);
+        GiveBack(context, [.. _points.Where(LacksSkillFor)], new FlightReason.NoSkill());
 
         // Accept the delay of an unforeseen battery stop: giving points back would only produce the same bids.
         if (failsafes.Battery.IsAway && !_wasAway)
@@ -308,7 +308,7 @@ internal sealed class DroneRoute(
         VisitRoute draft = DraftOn(terms);
         for (; draft.Forecast.Failure is (int position, _); draft = DraftOn(terms))
         {
-            GiveBack(context, [draft.Points[position]], PointRefusalReasons.NoRoom);
+            GiveBack(context, [draft.Points[position]], new FlightReason.NoRoom());
         }
 
         // Keep a point that is close: another drone would be no sooner, and might meet the same obstruction.
@@ -319,7 +319,7 @@ internal sealed class DroneRoute(
         if (waiting.Length > 0 && delay > Math.Max(DelaySeconds, DelayShare * (_promise.End - _promise.At)))
         {
             context.Emit(new PointsGivenBack(waiting.Length, Math.Round(delay)));
-            GiveBack(context, waiting, PointRefusalReasons.Delayed);
+            GiveBack(context, waiting, new FlightReason.Delayed());
         }
     }
 
@@ -375,7 +375,7 @@ internal sealed class DroneRoute(
         }
     }
 
-    private void GiveBack(AgentContext context, int[] points, string reason)
+    private void GiveBack(AgentContext context, int[] points, FlightReason reason)
     {
         foreach (int point in points)
         {
@@ -396,12 +396,12 @@ internal sealed class DroneRoute(
     private void SetOut(AgentContext context, int point)
     {
         TaskSpec task = Leg.TaskAt(point);
-        string? refusal = failsafes.UsesPads ? failsafes.Battery.Refusal(context.Now, body, task)?.Refusal : null;
+        Reason? refusal = failsafes.UsesPads ? failsafes.Battery.Refusal(context.Now, body, task)?.Refusal : null;
         double early = (task.WindowStart - context.Now - ReviewEvery).Seconds;
-        if (refusal == PadReachability.Beyond)
+        if (refusal?.Data is FlightReason.BeyondPads beyond)
         {
-            _failed[task.Id] = refusal;
-            GiveBack(context, [point], refusal);
+            _failed[task.Id] = beyond;
+            GiveBack(context, [point], beyond);
         }
         else if (refusal is not null
             || (!body.IsAirborne && early > TermsNow(context, Leg, context.Now).WayBetween(null, point).Seconds))

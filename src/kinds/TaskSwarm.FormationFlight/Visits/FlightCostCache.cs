@@ -156,14 +156,14 @@ internal sealed class FlightCostCache(FlightPlan plan, int drone, VisitLeg leg, 
         return plan.HasPads ? _range.ForReturn(place) : EnergyBudget.ForLanding(plan, place, plan.Pads[drone]);
     }
 
-    private string? ObstacleOf(VisitPoint point)
+    private FlightReason? ObstacleOf(VisitPoint point)
     {
         if (_range.Reaches(point.At, point.Stay.Seconds))
         {
             return null;
         }
 
-        return _range.Reaches(point.At, 0) ? PointRefusalReasons.TooLong : PadReachability.Beyond;
+        return _range.Reaches(point.At, 0) ? new FlightReason.TooLong() : new FlightReason.BeyondPads();
     }
 
     private Way Hover(double seconds) => new(seconds, seconds * HoverWatts, 0);
@@ -210,5 +210,5 @@ internal sealed class FlightCostCache(FlightPlan plan, int drone, VisitLeg leg, 
     /// <param name="Home">The way home, if that follows the visit.</param>
     /// <param name="Joules">What it must have left at the point, with the reserve.</param>
     /// <param name="Refusal">Why no fresh battery would let it visit the point; null if one would.</param>
-    public readonly record struct Exit(Way Home, double Joules, string? Refusal);
+    public readonly record struct Exit(Way Home, double Joules, FlightReason? Refusal);
 }

@@ -13,7 +13,7 @@ internal sealed class PointBook(FlightPlan plan, Fleet fleet)
     private readonly SortedSet<CallKey> _queue = [];
     private readonly SortedDictionary<int, AgentId> _holders = [];
     private readonly SortedDictionary<AgentId, int> _loads = [];
-    private readonly SortedDictionary<int, SortedDictionary<AgentId, string>> _refusals = [];
+    private readonly SortedDictionary<int, SortedDictionary<AgentId, FlightReason>> _refusals = [];
 
     /// <summary>Where the drones were when the leg began.</summary>
     private Vec3[] _starts = [];
@@ -45,13 +45,13 @@ internal sealed class PointBook(FlightPlan plan, Fleet fleet)
 
     public int LoadOf(AgentId drone) => _loads.GetValueOrDefault(drone);
 
-    public IReadOnlyDictionary<AgentId, string> RefusalsOf(int point) => _refusals.GetValueOrDefault(point) ?? [];
+    public IReadOnlyDictionary<AgentId, FlightReason> RefusalsOf(int point) => _refusals.GetValueOrDefault(point) ?? [];
 
     /// <summary>Whether a drone has the skills for a point, and has not refused it for good.</summary>
     public bool MayTake(AgentId drone, int point) => Leg.Points[point].LackOf(plan.TypeOf(drone.Index)) is null
         && _refusals.GetValueOrDefault(point)?.ContainsKey(drone) != true;
 
-    public void Refuse(int point, AgentId drone, string reason)
+    public void Refuse(int point, AgentId drone, FlightReason reason)
     {
         _refusals.TryAdd(point, []);
         _refusals[point][drone] = reason;

@@ -32,9 +32,9 @@ internal readonly record struct DroneStart(SimTime At, Vec3 Place, bool IsAirbor
 internal readonly record struct RouteForecast(double End, double Done, double Joules, double Metres, double Penalty)
 {
     /// <summary>The position of the first point that it cannot do, and why; null if it can do all.</summary>
-    public (int Position, string Reason)? Failure { get; init; }
+    public (int Position, FlightReason Reason)? Failure { get; init; }
 
-    public static RouteForecast FailsAt(int position, string reason) => new() { Failure = (position, reason) };
+    public static RouteForecast FailsAt(int position, FlightReason reason) => new() { Failure = (position, reason) };
 }
 
 /// <summary>
@@ -176,7 +176,7 @@ internal sealed class RouteTerms(FlightPlan plan, int drone)
         {
             VisitPoint point = leg.Points[route[k]];
             double left = flight.Time;
-            if (TryVisit(ways, k == 0 ? null : route[k - 1], route[k], ref flight) is string reason)
+            if (TryVisit(ways, k == 0 ? null : route[k - 1], route[k], ref flight) is FlightReason reason)
             {
                 return RouteForecast.FailsAt(k, reason);
             }
@@ -249,14 +249,14 @@ internal sealed class RouteTerms(FlightPlan plan, int drone)
 
     /// <summary>Extends the simulated flight to a point, including the stay.</summary>
     /// <returns>Why the drone cannot visit the point; null if it can.</returns>
-    private string? TryVisit(FlightCostCache ways, int? from, int to, ref Flight flight)
+    private FlightReason? TryVisit(FlightCostCache ways, int? from, int to, ref Flight flight)
     {
         VisitPoint point = ways.Leg.Points[to];
         FlightCostCache.Exit exit = ways.ExitFrom(to);
         Way way = WayBetween(from, to);
         if (exit.Refusal is not null || double.IsInfinity(way.Seconds))
         {
-            return exit.Refusal ?? PointRefusalReasons.NoWay;
+            return exit.Refusal ?? new FlightReason.NoWay();
         }
 
         bool waitsOnGround = from is null && !Start.IsAirborne;
@@ -281,12 +281,12 @@ internal sealed class RouteTerms(FlightPlan plan, int drone)
             flight.Metres + way.Metres);
         if (!plan.HasPads && flight.Joules - (ways.HoverWatts * (IsStrict ? SpareToBid : SpareToKeep)) < exit.Joules)
         {
-            return wait > 0 && !waitsOnGround ? PointRefusalReasons.TooEarly : PointRefusalReasons.TooFar;
+            return wait > 0 && !waitsOnGround ? new FlightReason.TooEarly() : new FlightReason.TooFar();
         }
 
         double early = IsStrict ? EarlyToBid : 0;
         bool isLate = begins + early > point.LatestStart.Seconds || flight.Time + early > point.Deadline.Seconds;
-        return isLate ? PointRefusalReasons.TooLate : null;
+        return isLate ? new FlightReason.TooLate() : null;
     }
 
     /// <summary>

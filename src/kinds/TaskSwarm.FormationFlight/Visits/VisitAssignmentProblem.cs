@@ -83,9 +83,9 @@ internal sealed class VisitAssignmentProblem(IReadOnlyList<RouteTerms> drones, I
     private bool TryCut(RouteTerms drone, List<int> route)
     {
         int count = route.Count;
-        while (drone.Forecast(CollectionsMarshal.AsSpan(route)).Failure is (int position, string reason))
+        while (drone.Forecast(CollectionsMarshal.AsSpan(route)).Failure is (int position, FlightReason reason))
         {
-            HasCut |= reason == PointRefusalReasons.TooFar;
+            HasCut |= reason is FlightReason.TooFar;
             route.RemoveAt(position);
         }
 

@@ -79,7 +79,7 @@ internal sealed class VisitControl : ILegControl
         WatchDrones(context);
         foreach (int point in _book.Open.ToArray())
         {
-            if (WhyHopeless(point) is string reason)
+            if (WhyHopeless(point) is FlightReason reason)
             {
                 _contracts.Abandon(context, Leg.TaskOf(point), reason);
             }
@@ -115,9 +115,9 @@ internal sealed class VisitControl : ILegControl
     public TaskSpec Revise(AgentContext context, TaskSpec task, AgentId lastHolder, Reason reason)
     {
         int point = Leg.IndexOf(task.Id);
-        if (lastHolder != AgentId.None && reason.Detail is string detail && PointRefusalReasons.IsFinal(detail))
+        if (lastHolder != AgentId.None && reason.Data is FlightReason why && PointRefusalReasons.IsFinal(why))
         {
-            _book.Refuse(point, lastHolder, detail);
+            _book.Refuse(point, lastHolder, why);
         }
 
         _calls.End(point, isPutOff: _book.PutOff.Contains(point));
@@ -128,9 +128,10 @@ internal sealed class VisitControl : ILegControl
 
     public void Note(AgentId drone, Refuse refusal)
     {
-        if (PointRefusalReasons.IsFinal(refusal.Reason) && _contracts.Find(refusal.Conversation.Task) is not null)
+        if (refusal.Reason.Data is FlightReason why && PointRefusalReasons.IsFinal(why)
+            && _contracts.Find(refusal.Conversation.Task) is not null)
         {
-            _book.Refuse(Leg.IndexOf(refusal.Conversation.Task), drone, refusal.Reason);
+            _book.Refuse(Leg.IndexOf(refusal.Conversation.Task), drone, why);
         }
     }
 
@@ -192,9 +193,9 @@ internal sealed class VisitControl : ILegControl
         }
     }
 
-    private string? WhyHopeless(int point)
+    private FlightReason? WhyHopeless(int point)
     {
-        IReadOnlyDictionary<AgentId, string> refusals = _book.RefusalsOf(point);
+        IReadOnlyDictionary<AgentId, FlightReason> refusals = _book.RefusalsOf(point);
         if (refusals.Values.Count(PointRefusalReasons.IsFailure) >= MaxFailures)
         {
             return refusals.Values.First(PointRefusalReasons.IsFailure);
@@ -202,8 +203,8 @@ internal sealed class VisitControl : ILegControl
 
         // A drone that is down at its start is waited for only by the points that need its skills. One that is down
         // in the air may be what blocks the point.
-        bool isRefused = refusals.Values.Any(static reason => reason != PointRefusalReasons.NoSkill);
-        bool isBlocked = refusals.Values.Contains(Searcher.Unreachable);
+        bool isRefused = refusals.Values.Any(static reason => reason is not FlightReason.NoSkill);
+        bool isBlocked = refusals.Values.Contains(new FlightReason.Unreachable());
         bool IsAwaited(AgentId drone) => isBlocked
             ? _fleet.IsAble(drone) || _fleet.IsAway(drone)
             : _fleet.MaySearch(drone) && !(isRefused && _fleet.IsParked(drone));
@@ -212,10 +213,11 @@ internal sealed class VisitControl : ILegControl
             return null;
         }
 
-        string of = Leg.Group is { } group ? $" of group {group.Name}" : "";
         IReadOnlyList<string> skills = Leg.Points[point].Skills;
-        string? reason = refusals.Values.Where(static reason => reason != PointRefusalReasons.NoSkill)
+        FlightReason? reason = refusals.Values.Where(static reason => reason is not FlightReason.NoSkill)
             .CountBy(static reason => reason).DefaultIfEmpty().MaxBy(static count => count.Value).Key;
-        return reason ?? (skills.Count > 0 ? $"no drone{of} with {string.Join(" and ", skills)} is left" : null);
+        return reason is null && skills.Count > 0
+            ? new FlightReason.NoDroneWithSkills(Leg.Group?.Name, string.Join(" and ", skills))
+            : reason;
     }
 }

@@ -41,7 +41,7 @@ internal sealed record OpenPoints(RoundStep At, ImmutableArray<int> Held, Immuta
 /// <param name="Start">Its state; only a central strategy is told that.</param>
 internal sealed record PointsPriced(
     RoundStep At, double Price, ImmutableArray<int> Tasks, double Seconds,
-    ImmutableArray<(int Point, string Reason)> Refused, DroneStart? Start) : PlanPriced(At, Price, Tasks)
+    ImmutableArray<(int Point, FlightReason Reason)> Refused, DroneStart? Start) : PlanPriced(At, Price, Tasks)
 {
     public override int SizeBytes =>
         base.SizeBytes + (2 * RoundCall.NumberBytes * Refused.Length) + (Start is null ? 0 : RoundCall.TaskBytes);

@@ -95,7 +95,7 @@ internal sealed class VisitPilot(FlightPlan plan) : IModePilot, IMovingTarget
         if (_progress.StalledFor(context.Now, waits ? null : Math.Max(left, navigator.WayLeft(position)))
             > (isBlocked ? Searcher.MaxBlockedSeconds : Searcher.MaxStallSeconds))
         {
-            Outcome = new TaskOutcome(Searcher.Unreachable);
+            Outcome = new TaskOutcome(new FlightReason.Unreachable());
         }
 
         return navigator.Follow(context, body, this, plan.CruiseSpeed);
@@ -105,7 +105,7 @@ internal sealed class VisitPilot(FlightPlan plan) : IModePilot, IMovingTarget
     {
         if (_stayed is null && now > point.LatestStart)
         {
-            Outcome = new TaskOutcome(PointRefusalReasons.TooLate);
+            Outcome = new TaskOutcome(new FlightReason.TooLate());
             return;
         }
 

@@ -25,12 +25,12 @@ internal sealed class VisitPreflightReport(FlightPlan plan, VisitLeg leg)
     public IEnumerable<string> Warnings()
     {
         IEnumerable<int> all = Enumerable.Range(0, leg.Points.Count);
-        foreach (IGrouping<string?, int> alike
+        foreach (IGrouping<FlightReason?, int> alike
             in all.Except(Routes.SelectMany(static route => route.Points)).GroupBy(WhyLeftOut))
         {
-            if (alike.Key is string reason)
+            if (alike.Key is FlightReason reason)
             {
-                yield return reason == PointRefusalReasons.NoRoom
+                yield return reason is FlightReason.NoRoom
                     ? Invariant($"about {MissionVerdict.Some(alike.Count(), "point")} of leg {leg.Number + 1} ")
                         + "will not be visited: batteries or windows leave no room for all"
                     : $"{Name([.. alike])} will not be visited: {reason}";
@@ -72,24 +72,24 @@ internal sealed class VisitPreflightReport(FlightPlan plan, VisitLeg leg)
     /// <summary>
     /// Why the forecast leaves a point out; null if no drone has the skills, or if it is only too early to tell.
     /// </summary>
-    private string? WhyLeftOut(int point)
+    private FlightReason? WhyLeftOut(int point)
     {
         if (plan.IsBeyondRadio(leg.Points[point].At))
         {
-            return PointRefusalReasons.OutOfRange;
+            return new FlightReason.OutOfRange();
         }
 
-        string[] reasons =
+        FlightReason[] reasons =
         [
             .. Routes.Select(static route => route.Terms).Where(terms => terms.MayTake(point))
-                .Select(terms => terms.Forecast([point]).Failure?.Reason ?? PointRefusalReasons.NoRoom),
+                .Select(terms => terms.Forecast([point]).Failure?.Reason ?? new FlightReason.NoRoom()),
         ];
-        if (reasons.Contains(PointRefusalReasons.TooEarly))
+        if (reasons.Contains(new FlightReason.TooEarly()))
         {
             return null;
         }
 
-        return reasons.Contains(PointRefusalReasons.NoRoom) ? PointRefusalReasons.NoRoom : reasons.FirstOrDefault();
+        return Array.Find(reasons, static reason => reason is FlightReason.NoRoom) ?? reasons.FirstOrDefault();
     }
 
     private double PeakOn(ForeseenRoute route)

@@ -112,7 +112,7 @@ internal sealed class VisitRoute(RouteTerms terms) : IPricedPlan
     {
         RouteForecast longer = Cheapest(point).Forecast;
         return longer.Failure is not null
-            ? PointRefusalReasons.Refuse(PointRefusalReasons.NoRoom)
+            ? PointRefusalReasons.Refuse(new FlightReason.NoRoom())
             : BidDecision.Propose(
                 BidOn(point, longer),
                 new BidTerms { Metres = longer.Metres - Forecast.Metres, End = SimTime.FromSeconds(longer.Done) });
@@ -174,7 +174,7 @@ internal sealed class VisitRoute(RouteTerms terms) : IPricedPlan
 
     private (int Position, RouteForecast Forecast) Cheapest(int point)
     {
-        (int, RouteForecast) best = (0, RouteForecast.FailsAt(0, PointRefusalReasons.NoRoom));
+        (int, RouteForecast) best = (0, RouteForecast.FailsAt(0, new FlightReason.NoRoom()));
         if (!terms.MayTake(point) || _points.Contains(point))
         {
             return best;

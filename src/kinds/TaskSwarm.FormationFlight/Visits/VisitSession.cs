@@ -27,8 +27,8 @@ internal abstract class VisitSession(FlightPlan plan, Fleet fleet, ContractNetIn
     /// <summary>The round trips from the last bids until the awards have arrived.</summary>
     private const int StepsToClose = 5;
 
-    private static readonly Reason NoRoom = new(ReasonCode.NoBids, "it fits into no route");
-    private static readonly Reason NoAnswer = new(ReasonCode.NoBids, "no drone takes part");
+    private static readonly Reason NoRoom = new(ReasonCode.NoBids) { Data = new FlightReason.FitsNoRoute() };
+    private static readonly Reason NoAnswer = new(ReasonCode.NoBids) { Data = new FlightReason.NoDroneTakesPart() };
 
     /// <summary>The holder of each point of the market when that was opened.</summary>
     private readonly SortedDictionary<int, int> _holders = [];
@@ -122,7 +122,7 @@ internal abstract class VisitSession(FlightPlan plan, Fleet fleet, ContractNetIn
         if (message.Reply is PointsPriced priced && Market.Awaits(drone.Index, priced))
         {
             Members[drone.Index] = priced;
-            foreach ((int point, string reason) in priced.Refused.Where(one => IsOpenTask(one.Point)))
+            foreach ((int point, FlightReason reason) in priced.Refused.Where(one => IsOpenTask(one.Point)))
             {
                 book.Refuse(point, drone, reason);
             }
@@ -263,7 +263,7 @@ internal abstract class VisitSession(FlightPlan plan, Fleet fleet, ContractNetIn
             contracts.Reannounce(context, book.Leg.TaskOf(point), ReasonCode.Replanned);
         }
 
-        contracts.Transfer(context, book.Leg.TaskOf(point), bid, "passed on in a re-auction");
+        contracts.Transfer(context, book.Leg.TaskOf(point), bid, new FlightReason.Traded());
         book.Assign(point, winner);
         fleet.Links.OnAwarded(winner);
     }

@@ -183,7 +183,7 @@ internal partial class FleetDispatcher
         else
         {
             ContractNet.AskBack(
-                context, task, "its vehicle is back", new Decision.Transfer(task, holder, award, Reason: null));
+                context, task, new FleetReason.VehicleBack(), new Decision.Transfer(task, holder, award, Reason: null));
         }
 
         return holder == AgentId.None || holder == carrier;

@@ -144,7 +144,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
         ContractNet.Announce(context, _plan.Kept.AsPlanned(task));
         CarryOut(context, _plan.Kept.HolderOf(task.Id.Number) is int vehicle
             ? new Decision.Award(task.Id, new Bid(FleetAgentIds.Vehicle(vehicle), 0))
-            : new Decision.Abandon(task.Id, "it is not in the plan"));
+            : new Decision.Abandon(task.Id, new FleetReason.NotInPlan()));
     }
 
     /// <summary>Whether the kept plan decides a request's first award, so that no call for bids is made.</summary>
@@ -158,7 +158,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
     {
         foreach (TaskId task in _fleet.Traced)
         {
-            ContractNet.Reannounce(context, task, "its load was reported elsewhere");
+            ContractNet.Reannounce(context, task, new FleetReason.LoadElsewhere());
         }
 
         CallForReturned(context);
@@ -378,7 +378,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
 
     protected bool IsNegotiating(AgentContext context) => _session.IsOpen || _fleet.IsCalling(context);
 
-    protected virtual void OnIdle(AgentContext context) => context.FinishRun(FleetAudit.AllAreBack);
+    protected virtual void OnIdle(AgentContext context) => context.FinishRun(new FleetEnding.AllBack());
 
     /// <summary>The vehicles of other districts to include in the call for bids on a task.</summary>
     protected virtual IEnumerable<AgentId> OthersFor(AgentContext context, TaskSpec task) => [];

@@ -149,7 +149,7 @@ internal sealed class Recovery(FleetPlan plan, VehicleSpec spec, OwnedRoute own,
         }
 
         Remove(context, request);
-        cargo.Fail(context, [request], "another has the load");
+        cargo.Fail(context, [request], new FleetReason.LoadTaken());
     }
 
     /// <summary>Removes a load that another vehicle took a moment earlier, and reports the load as missed.</summary>

@@ -55,12 +55,13 @@ internal sealed class RouteBids(FleetPlan plan, VehicleSpec spec, OwnedRoute own
     {
         if (plan.Kept.Bars(spec.Name, request.Id))
         {
-            return BidDecision.Refuse("pinned", new UnmetConstraint(Obstacle.Room, "keeps the route of the plan"));
+            return BidDecision.Refuse(
+                new FleetReason.Pinned(), new UnmetConstraint(Obstacle.Room, new FleetReason.KeepsRoute()));
         }
 
         if (!request.Load.FitsIn(spec.Capacity))
         {
-            return BidDecision.Refuse("too small", InsertionDiagnosis.Of(Route, request, plan.Skills));
+            return BidDecision.Refuse(new FleetReason.TooSmall(), InsertionDiagnosis.Of(Route, request, plan.Skills));
         }
 
         Option? best = Cheapest(request, now, turn);

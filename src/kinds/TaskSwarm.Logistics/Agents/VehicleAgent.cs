@@ -244,14 +244,17 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
         Arrivals.Hear(_plan.Requests[call.Task.Id.Number]);
         if (_isRetired)
         {
-            return _cargo.Aboard.Contains(call.Task.Id.Number) ? BidDecision.Propose(0) : BidDecision.Refuse("retired");
+            return _cargo.Aboard.Contains(call.Task.Id.Number)
+                ? BidDecision.Propose(0)
+                : BidDecision.Refuse(new FleetReason.Retired());
         }
 
         if (_plan.Districts is not null && _link.IsSilent(context.Now))
         {
             // Refuse: a request won from another district would pass to this vehicle's dispatcher, which may be down.
             return BidDecision.Refuse(
-                "without dispatcher", new UnmetConstraint(Obstacle.Room, "does not hear its dispatcher"));
+                new FleetReason.WithoutDispatcher(),
+                new UnmetConstraint(Obstacle.Room, new FleetReason.DispatcherUnheard()));
         }
 
         if (_own.IsPinned(call.Task.Id.Number) && _own.Has(call.Task.Id.Number) && !_recovery.AwaitsClearance)
@@ -261,8 +264,8 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
 
         if (IsClosed(context.Now.Micros) || _own.OpenRound != 0)
         {
-            return BidDecision.Refuse("busy", new UnmetConstraint(
-                Obstacle.Room, "is broken down, about to leave, or in a re-auction"));
+            return BidDecision.Refuse(new FleetReason.Busy(), new UnmetConstraint(
+                Obstacle.Room, new FleetReason.Unavailable()));
         }
 
         int id = call.Task.Id.Number;
@@ -276,7 +279,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
         if (_cargo.HasMissed(id, FleetPlan.OriginOf(wanted, _spec)))
         {
             return BidDecision.Refuse(
-                "found no load there", new UnmetConstraint(Obstacle.Room, "has looked for the load there in vain"));
+                new FleetReason.FoundNoLoad(), new UnmetConstraint(Obstacle.Room, new FleetReason.SearchedInVain()));
         }
 
         _driver.AdvanceTo(context.Now.Micros);
@@ -330,7 +333,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
         _driver.AdvanceTo(now);
         int[]? displaced =
             _bids.Take(_plan.RequestOf(held.Task), now, _driver.TurnFrom(now), turn => _driver.Take(context, turn));
-        _cargo.Fail(context, displaced ?? [], new(ReasonCode.NotPlanned, "it gives way to a more important one"));
+        _cargo.Fail(context, displaced ?? [], new(ReasonCode.NotPlanned) { Data = new FleetReason.Displaced() });
         if (held.Terms is MoreCalls more)
         {
             long calls = Math.Min(more.Count, MaxCallsAwaited) * ReplyMicros;

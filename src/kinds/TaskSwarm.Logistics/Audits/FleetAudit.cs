@@ -25,10 +25,6 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
     /// <summary>The tolerance of time checks, in microseconds, which covers rounding and message latency.</summary>
     public const long Slack = 1_000_000;
 
-    /// <summary>The dispatcher's reason for ending the run. It may be untrue, since the dispatcher does not wait for
-    /// vehicles that it considers lost.</summary>
-    public const string AllAreBack = "every request is closed and the vehicles are back";
-
     private const long SlackMillimetres = 1000;
     private const string Travel = "travel";
     private const string Range = "range";
@@ -126,17 +122,17 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
             : Total(result, CommonMetrics.CostTotal, (_cost / 1e9) + DailyCosts, 0.005 + (_cost / 1e18)),
     ];
 
-    public override string TrueEndReason(string stated)
+    public override Reason TrueEnding(Reason stated)
     {
         int[] away = [.. _days.Where(day => day.Value is { Since: not null, Back: null }).Select(day => day.Key)];
-        if (stated != AllAreBack || away.Length == 0)
+        if (stated.Data is not FleetEnding.AllBack || away.Length == 0)
         {
             return stated;
         }
 
         IEnumerable<string> clauses = away.GroupBy(van => _days[van].HasBrokenDown, van => plan.Fleet[van].Name)
             .OrderByDescending(same => same.Key).Select(same => NotBack([.. same], haveBrokenDown: same.Key));
-        return $"every request is closed, but {string.Join(", and ", clauses)}";
+        return new FleetEnding.NotAllBack(string.Join(", and ", clauses));
     }
 
     /// <summary>Formats a duration in microseconds for a message.</summary>

@@ -2,6 +2,7 @@ using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Agents;
@@ -49,7 +50,7 @@ internal sealed class RandomDayDisruptions(VariationSection section, FleetPlan p
         where random.NextDouble() < section.Breakdowns
         let shift = ShiftOf(van.Item)
         let at = new SimTime((long)random.NextUniform(shift.Ready, shift.Due))
-        select new Fault.Crash(FleetAgentIds.Vehicle(van.Index), at, "breakdown") { RepairAfter = section.Repair };
+        select new Fault.Crash(FleetAgentIds.Vehicle(van.Index), at, Reason.Breakdown) { RepairAfter = section.Repair };
 
     public ILookup<DelayCause, string> Mishaps =>
         Breakdowns.Select(crash => (DelayCause.Breakdowns, plan.Fleet[FleetAgentIds.IndexOf(crash.Agent)].Name))
@@ -89,7 +90,7 @@ internal sealed class RandomDayDisruptions(VariationSection section, FleetPlan p
         while (at < end)
         {
             SimDuration repair = Draw(rate.MeanTimeToRepair);
-            crashes.Add(new Fault.Crash(rate.Agent, at, "breakdown") { RepairAfter = repair });
+            crashes.Add(new Fault.Crash(rate.Agent, at, Reason.Breakdown) { RepairAfter = repair });
             at += repair + Draw(rate.MeanTimeBetweenFailures);
         }
 

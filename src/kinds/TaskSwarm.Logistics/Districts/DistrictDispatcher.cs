@@ -53,7 +53,7 @@ internal sealed class DistrictDispatcher : FleetDispatcher, IInitiatorHost, IDel
             return false;
         }
 
-        PassOn(context, task, vehicle, "wins");
+        PassOn(context, task, vehicle, hasLoad: false);
         return true;
     }
 
@@ -119,7 +119,7 @@ internal sealed class DistrictDispatcher : FleetDispatcher, IInitiatorHost, IDel
         }
         else if (ContractNet.Find(decision.Task) is { } task)
         {
-            PassOn(context, task, FleetAgentIds.IndexOf(to.Bidder), "is back with the load");
+            PassOn(context, task, FleetAgentIds.IndexOf(to.Bidder), hasLoad: true);
         }
     }
 
@@ -180,10 +180,10 @@ internal sealed class DistrictDispatcher : FleetDispatcher, IInitiatorHost, IDel
         }
     }
 
-    private void PassOn(AgentContext context, TaskSpec task, int vehicle, string why)
+    private void PassOn(AgentContext context, TaskSpec task, int vehicle, bool hasLoad)
     {
         int district = _passed[task.Id.Number] = Map.OfVehicle[vehicle];
-        string reason = $"passed on to {DistrictMap.NameOf(district)}, whose {Plan.Fleet[vehicle].Name} {why}";
+        var reason = new FleetReason.PassedOn(DistrictMap.NameOf(district), Plan.Fleet[vehicle].Name, hasLoad);
         (int carrier, int award) = Fleet.LastCarrierOf(task.Id.Number);
         (int announcements, int attempts) = ContractNet.Release(context, task.Id, reason);
         _channel.Send(context, Map.DispatcherOf(district), new Handover(task, announcements, attempts, carrier, award));
@@ -214,7 +214,7 @@ internal sealed class DistrictDispatcher : FleetDispatcher, IInitiatorHost, IDel
         }
         else
         {
-            ContractNet.AskBack(context, task, "its vehicle is back", back);
+            ContractNet.AskBack(context, task, new FleetReason.VehicleBack(), back);
         }
     }
 

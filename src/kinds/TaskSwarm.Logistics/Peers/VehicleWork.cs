@@ -95,7 +95,7 @@ internal sealed class VehicleWork(PeerFleetPlan plan, int index) : PeerWork(plan
 
         foreach (TaskId load in seen.Contested.Where(load => !IsAboard(load.Number)))
         {
-            TakeBack(context, load, "another vehicle is taking its load");
+            TakeBack(context, load, new FleetReason.LoadBeingTaken());
             if (Board.VacancyOf(load) is Vacancy vacancy)
             {
                 vacancy.From = context.Now + plan.PauseAfter(Board.Find(load)!.Setbacks++);

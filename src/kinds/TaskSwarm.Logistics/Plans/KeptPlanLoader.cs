@@ -215,7 +215,7 @@ internal sealed class KeptPlanLoader(
     {
         AgentId agent = FleetAgentIds.Vehicle(vehicle);
         IEnumerable<Fault.Crash> own = stated.OfType<Fault.Crash>().Where(crash => crash.Agent == agent);
-        var dropped = new Fault.Crash(agent, new SimTime(now), "dropped") { Permanent = true };
+        var dropped = new Fault.Crash(agent, new SimTime(now), new FleetReason.VehicleDropped()) { Permanent = true };
         return RetiredAtStart.Contains(vehicle) ? own.Append(dropped) : own;
     }
 

@@ -44,7 +44,7 @@ internal static class ReportedBreakdowns
     public static Fault[] FaultsAfter(DaySoFar past, IEnumerable<Fault> faults)
     {
         var now = new SimTime(past.Now);
-        Fault.Crash Down(AgentId agent, SimTime until) => new(agent, now, "reported")
+        Fault.Crash Down(AgentId agent, SimTime until) => new(agent, now, new FleetReason.BreakdownReported())
         {
             Permanent = until == SimTime.Never,
             RepairAfter = until == SimTime.Never ? null : until - now,

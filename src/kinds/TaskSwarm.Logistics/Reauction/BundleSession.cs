@@ -20,7 +20,7 @@ internal sealed class BundleSession : RouteSession
     /// <summary>The time allowed for the last round and the adoption of the routes, in reply timeouts.</summary>
     private const int RepliesToClose = 4;
 
-    private static readonly Reason NoRoom = new(ReasonCode.NoBids, "it fits into no route");
+    private static readonly Reason NoRoom = new(ReasonCode.NoBids) { Data = new FleetReason.FitsNoRoute() };
 
     private readonly LotOrders _orders;
     private readonly BundleMarket _market;

@@ -174,7 +174,7 @@ internal abstract class RouteSession(FleetPlan plan, FleetState fleet) : IAlloca
 
     protected static Decision.Transfer Move(int request, int from, int to, double bid = 0) => new(
         new TaskId(request), FleetAgentIds.Vehicle(from), new Bid(FleetAgentIds.Vehicle(to), bid),
-        "passed on in a re-auction");
+        new FleetReason.Traded());
 
     /// <summary>The resend policy for the session's calls, with timeouts that include transmission time. On a slow
     /// radio, earlier resends would congest the channel until all vehicles count as silent.</summary>
@@ -212,7 +212,7 @@ internal class CentralRouteSession(FleetPlan plan, FleetState fleet) : RouteSess
     /// session might never end.</summary>
     private const int MaxRefusals = 2;
 
-    private static readonly Reason NoRoom = new(ReasonCode.NoBids, "it fits into no route");
+    private static readonly Reason NoRoom = new(ReasonCode.NoBids) { Data = new FleetReason.FitsNoRoute() };
 
     private readonly CentralRoutePlanner _planner = new();
     private readonly SortedDictionary<int, int> _refusals = [];

@@ -2,7 +2,6 @@ using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
-using static System.FormattableString;
 
 namespace TaskSwarm.Logistics.Routing;
 
@@ -13,20 +12,19 @@ internal static class InsertionDiagnosis
     private static readonly LoadVector UnlimitedLoad = LoadVector.Of(
         [long.MaxValue / 4, long.MaxValue / 4, long.MaxValue / 4, long.MaxValue / 4]);
 
-    private static readonly UnmetConstraint OnTour = new(
-        Obstacle.Room, "is on tour, and is loaded only between two tours");
+    private static readonly UnmetConstraint OnTour = new(Obstacle.Room, new FleetReason.OnTour());
 
-    private static readonly UnmetConstraint NoRoad = new(Obstacle.Range, "has no road there and back");
+    private static readonly UnmetConstraint NoRoad = new(Obstacle.Range, new FleetReason.NoRoundTrip());
 
     /// <summary>Refuses a request that does not fit into a route, with the reason.</summary>
     public static BidDecision Refuse(Route route, TransportRequest request, IReadOnlyList<string> skills)
     {
         UnmetConstraint? unmet = Of(route, request, skills);
-        string reason = unmet?.Obstacle switch
+        FleetReason reason = unmet?.Obstacle switch
         {
-            Obstacle.Skill => "lacks a skill",
-            Obstacle.Room when unmet != OnTour => "full",
-            _ => unmet == NoRoad ? "no road" : "no time or range left",
+            Obstacle.Skill => new FleetReason.Unskilled(),
+            Obstacle.Room when unmet != OnTour => new FleetReason.Full(),
+            _ => unmet == NoRoad ? new FleetReason.NoRoad() : new FleetReason.NoTimeOrRange(),
         };
         return BidDecision.Refuse(reason, unmet);
     }
@@ -48,12 +46,12 @@ internal static class InsertionDiagnosis
         VehicleSpec vehicle = route.Vehicle;
         if (!vehicle.IsSkilledFor(request))
         {
-            return new UnmetConstraint(Obstacle.Skill, "lacks " + SkillTable.Missing(vehicle, request, skills));
+            return new(Obstacle.Skill, new FleetReason.LacksSkills(SkillTable.Missing(vehicle, request, skills)));
         }
 
         if (!request.Load.FitsIn(vehicle.Capacity) || !request.TakenBack.FitsIn(vehicle.Capacity))
         {
-            return new UnmetConstraint(Obstacle.Room, "cannot carry so much");
+            return new UnmetConstraint(Obstacle.Room, new FleetReason.LoadTooLarge());
         }
 
         if (route.BestInsertion(request).IsFeasible)
@@ -69,8 +67,7 @@ internal static class InsertionDiagnosis
         if (request.MaxRideMicros is long limit
             && route.BestInsertion(request with { MaxRideMicros = null }).IsFeasible)
         {
-            string longest = new SimDuration(limit).InWords();
-            return new UnmetConstraint(Obstacle.Time, $"cannot keep the ride within {longest}");
+            return new UnmetConstraint(Obstacle.Time, new FleetReason.RideTooLong(new SimDuration(limit)));
         }
 
         bool comesBack = !route.Start.InDepot || route.Stops.Any(stop => stop.Kind == StopKind.Reload);
@@ -85,14 +82,12 @@ internal static class InsertionDiagnosis
         {
             double range = vehicle.RangeMillimetres / 1e6;
             double tour = LongestTour(far.With(request)!) / 1e6;
-            string loaded = vehicle.Mass is null ? "" : " empty, and less with a load,";
-            return new UnmetConstraint(
-                Obstacle.Range, Invariant($"gets {range:0.#} km{loaded} where its tour would be {tour:0.#} km"));
+            return new(Obstacle.Range, new FleetReason.TourTooLong(range, tour, vehicle.Mass is not null));
         }
 
         if (!HasRoomThroughout(route, request) && Fits(route, vehicle with { Capacity = UnlimitedLoad }, request))
         {
-            return new UnmetConstraint(Obstacle.Room, "has no room left beside its other loads");
+            return new UnmetConstraint(Obstacle.Room, new FleetReason.NoRoomBesideLoads());
         }
 
         if (vehicle.Duty is { } duty && Fits(route, vehicle with { Duty = null }, request))
@@ -101,24 +96,24 @@ internal static class InsertionDiagnosis
             if (duty.MaxStops < int.MaxValue
                 && !FitsWith(new DutyRules { MaxStops = duty.MaxStops, CountsTasks = duty.CountsTasks }))
             {
-                return new UnmetConstraint(Obstacle.Room, Invariant($"has its {duty.MaxStops} stops of the shift"));
+                return new UnmetConstraint(Obstacle.Room, new FleetReason.StopLimit(duty.MaxStops));
             }
 
             if (FitsWith(duty with { MaxDutyMicros = DutyRules.Unlimited }))
             {
-                return new UnmetConstraint(Obstacle.Time, "would be on duty for too long");
+                return new UnmetConstraint(Obstacle.Time, new FleetReason.DutyTooLong());
             }
 
             return FitsWith(duty with { MaxDrivingMicros = null })
-                ? new UnmetConstraint(Obstacle.Time, "would drive for too long")
-                : new UnmetConstraint(Obstacle.Time, "would have no time for its break");
+                ? new UnmetConstraint(Obstacle.Time, new FleetReason.DriveTooLong())
+                : new UnmetConstraint(Obstacle.Time, new FleetReason.NoTimeForBreak());
         }
 
         return hasRange && Fits(route, unlimitedRange with { Capacity = UnlimitedLoad }, request)
-            ? new UnmetConstraint(Obstacle.Range, "gets neither far enough nor has the room for it")
+            ? new UnmetConstraint(Obstacle.Range, new FleetReason.NeitherRangeNorRoom())
             : new UnmetConstraint(Obstacle.Time, route.Count == 0
-                ? "cannot be there in time"
-                : "cannot be there in time beside its other stops");
+                ? new FleetReason.TooLate()
+                : new FleetReason.TooLateBesideStops());
     }
 
     /// <summary>Length of the longest tour of a route, millimetres.</summary>

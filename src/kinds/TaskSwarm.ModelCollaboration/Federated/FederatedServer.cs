@@ -167,7 +167,7 @@ internal sealed class FederatedServer : Agent
         {
             if (_adjusted >= rule.AtMost)
             {
-                context.FinishRun("the model gets no better, whatever the terms");
+                context.FinishRun(new CollaborationEnding.ModelStalled());
                 return;
             }
 

@@ -139,7 +139,7 @@ internal sealed class Combiner(ModelPlan plan, FusionSection options, SimDuratio
         {
             if (_form + 1 == options.Forms.Count)
             {
-                context.FinishRun("they get no better, whatever the rule");
+                context.FinishRun(new CollaborationEnding.EnsembleStalled());
                 return;
             }
 

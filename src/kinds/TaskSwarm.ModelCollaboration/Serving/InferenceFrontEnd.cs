@@ -20,8 +20,6 @@ namespace TaskSwarm.ModelCollaboration.Serving;
 /// </remarks>
 internal sealed class InferenceFrontEnd : IInitiatorHost, IBidJudge
 {
-    private const string NobodyLeft = "nobody is left to ask";
-
     private readonly EnsemblePlan _plan;
     private readonly int _self;
     private readonly int _front;
@@ -146,11 +144,11 @@ internal sealed class InferenceFrontEnd : IInitiatorHost, IBidJudge
         _open[number] = open;
         if (CanAsk(open))
         {
-            Net.Reannounce(context, tag.Task, "no opinion in time");
+            Net.Reannounce(context, tag.Task, new InferenceReason.NoOpinion());
         }
         else
         {
-            Net.Abandon(context, tag.Task, NobodyLeft);
+            Net.Abandon(context, tag.Task, new InferenceReason.NobodyLeft());
         }
     }
 
@@ -174,7 +172,7 @@ internal sealed class InferenceFrontEnd : IInitiatorHost, IBidJudge
         }
         else if (_done.Count == _plan.FrontEnds.Length - 1)
         {
-            context.FinishRun("all cases are decided");
+            context.FinishRun(new CollaborationEnding.AllDecided());
         }
     }
 
@@ -225,7 +223,7 @@ internal sealed class InferenceFrontEnd : IInitiatorHost, IBidJudge
     {
         if (_open[_plan.RequestOf(task.Id)] is { Answers.IsEmpty: false } open && !CanAskNow(open))
         {
-            Net.Abandon(context, task.Id, NobodyLeft);
+            Net.Abandon(context, task.Id, new InferenceReason.NobodyLeft());
         }
     }
 

@@ -77,17 +77,19 @@ internal sealed class InferenceWorker : IParticipantHost
     {
         if (_table is null)
         {
-            return BidDecision.Refuse("still learning");
+            return BidDecision.Refuse(new InferenceReason.Learning());
         }
 
         if (_queue.Count >= _plan.Options.Queue)
         {
-            return BidDecision.Refuse("queue is full", new UnmetConstraint(Obstacle.Room, "has a full queue"));
+            return BidDecision.Refuse(
+                new InferenceReason.QueueFull(),
+                new UnmetConstraint(Obstacle.Room, new InferenceReason.HasFullQueue()));
         }
 
         if (call.Terms is not ClassPosterior posterior)
         {
-            return BidDecision.Refuse("no case");
+            return BidDecision.Refuse(new InferenceReason.NoCase());
         }
 
         bool isOwn = call.Conversation.Initiator == context.Self;
@@ -98,7 +100,8 @@ internal sealed class InferenceWorker : IParticipantHost
         SimTime end = start + service + (isOwn ? SimDuration.Zero : (way * 2) + _plan.TransferTime);
         if (end > call.Task.Deadline)
         {
-            return BidDecision.Refuse("too late", new UnmetConstraint(Obstacle.Time, $"could answer at {end} only"));
+            return BidDecision.Refuse(
+                new InferenceReason.TooLate(), new UnmetConstraint(Obstacle.Time, new InferenceReason.AnswersAt(end)));
         }
 
         BidWeights weights = _plan.Options.Weights;

@@ -198,7 +198,7 @@ internal sealed class ModelInstance : Agent, IParticipantHost, IMeteredAgent
 
     BidDecision IParticipantHost.Evaluate(AgentContext context, CallForProposals call) => _model == ModelState.Ready
         ? BidFor(context, call.Conversation.Initiator, (RequestTerms)call.Terms!)
-        : BidDecision.Refuse("no model loaded");
+        : BidDecision.Refuse(new ServingReason.NoModel());
 
     private BidDecision BidFor(AgentContext context, AgentId router, RequestTerms terms)
     {
@@ -206,13 +206,14 @@ internal sealed class ModelInstance : Agent, IParticipantHost, IMeteredAgent
         if (!_self.CanHold(request))
         {
             return BidDecision.Refuse(
-                "longer than its context", new UnmetConstraint(Obstacle.Other, "cannot hold its context"));
+                new ServingReason.TooLong(), new UnmetConstraint(Obstacle.Other, new ServingReason.ContextTooSmall()));
         }
 
         if (!_plan.IsGoodEnough(_self.Model, request, terms.ExpectedOutput))
         {
             return BidDecision.Refuse(
-                "below the required quality", new UnmetConstraint(Obstacle.Other, "lacks the required quality"));
+                new ServingReason.BelowQuality(),
+                new UnmetConstraint(Obstacle.Other, new ServingReason.LacksQuality()));
         }
 
         int cached = _engine.Cache.CachedTokens(request);
@@ -223,7 +224,8 @@ internal sealed class ModelInstance : Agent, IParticipantHost, IMeteredAgent
         StreamSection stream = _plan.StreamOf(request);
         if (price > stream.Budget)
         {
-            return BidDecision.Refuse("beyond the budget", new UnmetConstraint(Obstacle.Other, "is too dear"));
+            return BidDecision.Refuse(
+                new ServingReason.BeyondBudget(), new UnmetConstraint(Obstacle.Other, new ServingReason.TooDear()));
         }
 
         double cost = _plan.CostOf(_self, request, expected, cached, terms.ExpectedOutput);
@@ -243,7 +245,7 @@ internal sealed class ModelInstance : Agent, IParticipantHost, IMeteredAgent
         bool isServed = _model is ModelState.Ready or ModelState.Draining && !ExceedsMemory(request);
         if (isServed && IsAgainstRule(context, held))
         {
-            _participant.Fail(context, held.Task.Id, QueueMoves.Declined);
+            _participant.Fail(context, held.Task.Id, new ServingReason.BidChanged());
             return false;
         }
 

@@ -257,7 +257,7 @@ internal sealed class Router : Dispatcher, IInitiatorHost
             _fleet.Escalate(task.Id.Number, lastHolder);
             NoteArrival(_plan.Requests[task.Id.Number]);
         }
-        else if (reason == QueueMoves.Declined)
+        else if (reason.Data is ServingReason.BidChanged)
         {
             _moves.NoteDeclined();
         }
@@ -326,7 +326,7 @@ internal sealed class Router : Dispatcher, IInitiatorHost
             || _plan.Members.All(context.World.HasLeft);
         if (areOthersThrough && ContractNet.OpenTasks.All(IsStranded))
         {
-            context.FinishRun(LostAgents.EndReason);
+            context.FinishRun(new CommonEnding.Hopeless());
         }
     }
 
@@ -359,8 +359,8 @@ internal sealed class Router : Dispatcher, IInitiatorHost
             ContractNet.Announce(context, task);
             if (IsTooLong(request))
             {
-                ContractNet.Abandon(context, new TaskId(number), Invariant(
-                    $"{request.Prompt} + {request.Output} tokens are more than the longest context, {_longest}"));
+                var tooLong = new ServingReason.BeyondEveryContext(request.Prompt, request.Output, _longest);
+                ContractNet.Abandon(context, new TaskId(number), tooLong);
             }
             else if (_plan.Scaling is not null && NeedsColdStart(task))
             {
@@ -392,7 +392,7 @@ internal sealed class Router : Dispatcher, IInitiatorHost
         {
             if (ContractNet.IsPutOff(task.Id))
             {
-                Enqueue(new Decision.Reannounce(task.Id, "an instance has loaded its model"));
+                Enqueue(new Decision.Reannounce(task.Id, new ServingReason.ModelLoaded()));
             }
         }
     }
@@ -470,7 +470,7 @@ internal sealed class Router : Dispatcher, IInitiatorHost
         }
         else if (_othersDone.Count == _plan.Routing.Routers - 1)
         {
-            context.FinishRun("all requests are answered or given up");
+            context.FinishRun(new ServingEnding.RequestsClosed());
         }
     }
 

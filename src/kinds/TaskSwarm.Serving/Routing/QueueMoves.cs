@@ -39,9 +39,6 @@ internal sealed class QueueMoves(
     private SimTime _checksUntil;
     private bool _wasDeclined;
 
-    /// <summary>Why an instance returns a request that came without a call.</summary>
-    public static Reason Declined => "its bid function differs from the forecast";
-
     /// <summary>Whether a user's rule or a lie is known to change bids, so that a move could overrule it.</summary>
     private bool AreBidsChanged => _wasDeclined || contractNet.HasHeardChangedBid;
 

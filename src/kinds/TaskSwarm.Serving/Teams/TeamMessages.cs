@@ -24,15 +24,6 @@ internal sealed record PriceHint(TaskId Task, double Factor) : IUnrecordedMessag
 /// higher number than the one before.</summary>
 internal sealed record Bill(long Number, double Usd) : IUnrecordedMessage;
 
-/// <summary>Why a model returns a task. In a vote it is <see cref="ReasonCode.Doubtful"/>, with its ballot.</summary>
-internal static class TeamReasons
-{
-    public const string FailedCheck = "its answer failed the check";
-
-    /// <summary>Begins the reason of a live model that has no answer; the cause follows.</summary>
-    public const string NoAnswer = "no usable answer: ";
-}
-
 /// <summary>A model has cost US dollars for a task: for an answer, or for reading the call.</summary>
 [OfNewScenarios]
 internal sealed record ModelPaid(TaskId Task, double Usd, bool IsForBid = false) : DomainEvent;

@@ -116,7 +116,7 @@ internal sealed class TeamModel : Agent, IParticipantHost
     {
         if (_statedChance is double.NaN)
         {
-            return BidDecision.Refuse("a model states no usable chance");
+            return BidDecision.Refuse(new ServingReason.NoStatedChance());
         }
 
         var terms = (TeamTerms)call.Terms!;
@@ -126,19 +126,19 @@ internal sealed class TeamModel : Agent, IParticipantHost
         Prospect expected = own with { Chance = _statedChance ?? own.Chance, Seconds = (end - context.Now).Seconds };
         if (end > call.Task.Deadline)
         {
-            return BidDecision.Refuse("an answer would come after the deadline");
+            return BidDecision.Refuse(new ServingReason.AfterDeadline());
         }
 
         if (terms.Failed.Length > 0 && _plan.BidOf(expected, terms.Worth) > terms.Worth)
         {
-            return BidDecision.Refuse("another try is not worth its price");
+            return BidDecision.Refuse(new ServingReason.NotWorthRetry());
         }
 
         // To begin with a cheap model pays only if there is time for another.
         bool isLastTry = call.ReplyBy - _plan.ContractNet.ReplyWithin + (_plan.UsualTime * 2) > call.Task.Deadline;
         double cost = isLastTry ? _plan.LossOf(expected, terms.Worth) : _plan.BidOf(expected, terms.Worth);
         return expected.Usd > terms.Allowance
-            ? BidDecision.Refuse("the budget has too little left")
+            ? BidDecision.Refuse(new ServingReason.BudgetSpent())
             : BidDecision.Propose(cost, new BidTerms { Start = start, End = end });
     }
 
@@ -304,7 +304,7 @@ internal sealed class TeamModel : Agent, IParticipantHost
         _record.Learn(RowOf(job.Task), job.Terms.Failed.AsSpan(), came);
         if (!job.IsCancelled)
         {
-            _participant.Fail(context, job.Task, TeamReasons.NoAnswer + answer.Text);
+            _participant.Fail(context, job.Task, new ServingReason.NoAnswer(answer.Text));
         }
     }
 
@@ -348,7 +348,9 @@ internal sealed class TeamModel : Agent, IParticipantHost
             context.Send(_plan.Router, new PriceHint(job.Task, _record.PriceFactorAfter(row, job.Terms, came.Usd)));
         }
 
-        Reason reason = passes ? new Reason(ReasonCode.Doubtful, ballot) : TeamReasons.FailedCheck;
+        Reason reason = passes
+            ? new Reason(ReasonCode.Doubtful) { Data = new ServingReason.Ballot(ballot) }
+            : new ServingReason.FailedCheck();
         _participant.Fail(context, job.Task, reason);
     }
 

@@ -141,13 +141,13 @@ internal sealed class TeamRouter : Agent, IInitiatorHost
     TaskSpec IInitiatorHost.Revise(AgentContext context, TaskSpec task, AgentId lastHolder, Reason reason)
     {
         Tries tries = _open[task.Id.Number];
-        if (reason.Text == TeamReasons.FailedCheck)
+        if (reason.Data is ServingReason.FailedCheck)
         {
             tries.Failed.Add(lastHolder.Index);
         }
-        else if (reason.Text.StartsWith(TeamReasons.NoAnswer, StringComparison.Ordinal))
+        else if (reason.Data is ServingReason.NoAnswer)
         {
-            tries.Obstacle = reason.Text;
+            tries.Obstacle = reason;
         }
         else if (reason.Code != ReasonCode.Doubtful)
         {
@@ -179,10 +179,10 @@ internal sealed class TeamRouter : Agent, IInitiatorHost
         {
             tries.Bids[model.Index] = bid.Cost;
         }
-        else if (answer is InformFailure { Reason.Code: ReasonCode.Doubtful } vote
+        else if (answer is InformFailure { Reason.Data: ServingReason.Ballot ballot } vote
             && _net.HolderOf(vote.Conversation.Task) == model && _net.AttemptOf(vote.Conversation.Task) == vote.Attempt)
         {
-            tries.Ballots.Add((vote.Reason.Detail!, new FallbackResult(model, vote.Attempt)));
+            tries.Ballots.Add((ballot.Answer, new FallbackResult(model, vote.Attempt)));
         }
         else if (answer is Refuse refusal)
         {
@@ -229,7 +229,7 @@ internal sealed class TeamRouter : Agent, IInitiatorHost
         AnnounceArrivals(context);
         if (_next == _plan.Tasks.Length && _open.Count == 0)
         {
-            context.FinishRun("all tasks are answered or given up");
+            context.FinishRun(new ServingEnding.TasksClosed());
         }
     }
 
@@ -284,13 +284,9 @@ internal sealed class TeamRouter : Agent, IInitiatorHost
         public bool HasBegun { get; set; }
 
         /// <summary>The last reason for which a model has given no answer; null if all have.</summary>
-        public string? Obstacle { get; set; }
+        public Reason? Obstacle { get; set; }
 
-        public string WhyGivenUp => (Obstacle, Failed.Count) switch
-        {
-            (null, _) => "no model's answer passed the check",
-            (_, 0) => Obstacle,
-            _ => $"no answer passed the check, and {Obstacle}",
-        };
+        public Reason WhyGivenUp =>
+            Obstacle is Reason obstacle && Failed.Count == 0 ? obstacle : new ServingReason.NonePassed(Obstacle);
     }
 }

@@ -182,7 +182,8 @@ public sealed class PeerTests
             "{ name: far, at: [900m, 0m], duration: 10s, latestStart: 60s }, "
             + "{ name: next, duration: 1s, after: [far] }"));
 
-        run.Ledger.Tasks.Select(task => task.Reason).ShouldBe(["no bids (3 refused: too late)", "far was not done"]);
+        run.Ledger.Tasks.Select(task => task.Reason)
+            .ShouldBe(["nobody made a bid (3 refused: too late)", "far was not done"]);
         run.SimulatedTime.Seconds.ShouldBeLessThan(5);
     }
 

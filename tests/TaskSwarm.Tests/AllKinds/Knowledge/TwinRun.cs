@@ -2,6 +2,7 @@ using System.Collections;
 using System.Reflection;
 using Shouldly;
 using TaskSwarm.Crews.Machines;
+using TaskSwarm.FormationFlight;
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
@@ -77,7 +78,7 @@ internal sealed class TwinRun
 
     /// <summary>Whether an event tells what an agent has met in the world, where the excepted ones act too.</summary>
     private static bool IsSensation(object what) =>
-        what is LoadMissed or PartSought or DronesCollided or DroneFell { Cause: "collision" };
+        what is LoadMissed or PartSought or DronesCollided or DroneFell { Cause.Data: FlightReason.HitDrone };
 
     private static bool AreEqual(Note one, Note other) => (one.At, one.Agent) == (other.At, other.Agent)
         && (one.What.Equals(other.What) || TextOf(one.What) == TextOf(other.What));

@@ -2,6 +2,7 @@ using Shouldly;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Tests.Kernel.Runs;
 using Xunit;
@@ -80,7 +81,9 @@ public sealed class SupervisionTests
         SupervisionPolicy policy = new() { Backoff = Stage.For(0.5), BackoffFactor = 1, MaxRestarts = 2 };
         StageRun run = Counting(policy, Crash(0, 1), Crash(0, 2), Crash(0, 3), Crash(0, 4)).Run();
         run.When<AgentStopped>().ShouldBe(
-            [(3, 0, new AgentStopped("scenario; 2 restarts within 60s are the bound"))]);
+            [(3, 0, new AgentStopped(new CrashCause.AtRestartLimit("scenario", 2, Stage.For(60))))]);
+        run.Of<SupervisorDecided>().Select(decided => decided.Rule).ShouldBe(
+            [SupervisionRule.Directive, SupervisionRule.Directive, SupervisionRule.RestartLimit]);
         run.Of<AgentCrashed>().Select(c => c.Directive).ShouldBe(
             [SupervisionDirective.Restart, SupervisionDirective.Restart, SupervisionDirective.Stop]);
         run.Result.Outcome.ShouldBe(RunOutcome.Completed);
@@ -183,7 +186,7 @@ public sealed class SupervisionTests
     public void A_squad_restarts_as_a_whole_when_a_member_escalates()
     {
         StageRun run = Squads(alpha: OnEscalation(SupervisionDirective.Restart), faults: Crash(0, 5)).Run(regions: 3);
-        run.When<AgentCrashed>().Select(c => (c.Seconds, c.Agent, c.Event.Cause)).ShouldBe(
+        run.When<AgentCrashed>().Select(c => (c.Seconds, c.Agent, c.Event.Cause.Text)).ShouldBe(
             [(5, 0, "scenario"), (5.01, 1, "squad alpha restarts")]);
         run.When<AgentRestarted>().Select(r => (r.Seconds, r.Agent)).ShouldBe([(6.01, 0), (6.01, 1)]);
     }
@@ -192,9 +195,25 @@ public sealed class SupervisionTests
     public void A_squad_is_stopped_when_its_policy_says_so()
     {
         StageRun run = Squads(alpha: OnEscalation(SupervisionDirective.Stop), faults: Crash(0, 5)).Run(regions: 2);
-        run.When<AgentStopped>().Select(s => (s.Seconds, s.Agent, s.Event.Reason)).ShouldBe(
+        run.When<AgentStopped>().Select(s => (s.Seconds, s.Agent, s.Event.Reason.Text)).ShouldBe(
             [(5.01, 0, "squad alpha is stopped"), (5.01, 1, "squad alpha is stopped")]);
         run.Result.Outcome.ShouldBe(RunOutcome.Completed);
+    }
+
+    [Fact]
+    public void Each_supervisor_that_a_failure_reaches_records_its_decision()
+    {
+        StageRun run = Squads(
+            alpha: OnEscalation(SupervisionDirective.Escalate),
+            top: OnEscalation(SupervisionDirective.Restart),
+            faults: Crash(0, 5)).Run(regions: 2);
+
+        run.When<SupervisorDecided>().ShouldBe(
+        [
+            (5, 0, new("alpha", SupervisionDirective.Escalate, IsForSquad: false, SupervisionRule.Directive)),
+            (5, 0, new("alpha", SupervisionDirective.Escalate, IsForSquad: true, SupervisionRule.Directive)),
+            (5.01, 0, new("top", SupervisionDirective.Restart, IsForSquad: true, SupervisionRule.Directive)),
+        ]);
     }
 
     [Fact]
@@ -205,7 +224,7 @@ public sealed class SupervisionTests
             top: OnEscalation(SupervisionDirective.Restart),
             faults: Crash(0, 5)).Run(regions: 2);
         run.When<AgentRestarted>().Select(r => (r.Seconds, r.Agent)).ShouldBe([(6.01, 0), (6.01, 1), (6.01, 2)]);
-        run.When<AgentCrashed>().Where(c => c.Agent > 0).Select(c => c.Event.Cause).Distinct().ShouldBe(
+        run.When<AgentCrashed>().Where(c => c.Agent > 0).Select(c => c.Event.Cause.Text).Distinct().ShouldBe(
             ["squad top restarts"]);
     }
 

@@ -76,8 +76,10 @@ public sealed class ContractNetTests
             Market.Refuser("a", "full"), Market.Refuser("b", "out of range"), Market.Refuser("c", "full"),
             Stage.Actor("mute", () => new Scripted())).Run();
         run.When<TaskFailed>().ShouldBe(
-            [(0.5, 0, new TaskFailed(new TaskId(0), new Reason(
-                ReasonCode.NoBids, "2 refused: full, 1 refused: out of range, 1 silent")))]);
+            [(0.5, 0, new TaskFailed(new TaskId(0), new Reason(ReasonCode.NoBids)
+            {
+                Data = new MissingBids([("full", 2), ("out of range", 1)], Silent: 1),
+            }))]);
         run.Notes(0)[^1].ShouldBe("0.5 job-0 closed: Failed");
     }
 
@@ -205,7 +207,7 @@ public sealed class ContractNetTests
         StageRun run = Market.Of(
             (caller, c) => caller.Net.Announce(c, Market.Job(deadline: 5)), Market.Worker("a", 1, seconds: 20)).Run();
         run.When<TaskExpired>().ShouldBe([(5, 0, new TaskExpired(new TaskId(0)))]);
-        run.Notes(1).ShouldContain("5.01 cancelled: deadline passed");
+        run.Notes(1).ShouldContain("5.01 cancelled: the deadline passed");
         run.Result.Metrics.Find("tasks.deadline.misses").ShouldBe(1);
     }
 

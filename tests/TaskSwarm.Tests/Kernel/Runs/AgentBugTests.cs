@@ -3,6 +3,7 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using Xunit;
@@ -90,7 +91,7 @@ public sealed class AgentBugTests
         run.When<AgentCrashed>().ShouldBe(
         [
             (3, 0, new AgentCrashed(
-                "error: FormatException: no such unit", SupervisionDirective.Stop, SimTime.Never)),
+                new CrashCause.Bug("FormatException: no such unit"), SupervisionDirective.Stop, SimTime.Never)),
         ]);
         run.When<AgentStopped>().Single().Seconds.ShouldBe(3);
         run.Notes(1).Count.ShouldBe(10);

@@ -17,7 +17,7 @@ public sealed class FormerFormatTests : CommandLineTest
 {
     private const string Completed = "ajn5ha";
     private const string Interrupted = "mtns5t";
-    private const string Digest = "8cbef04b86fe25bfccf369d5e597032f";
+    private const string Digest = "e459a5de5f02d31d3a20dc1aa921dfbe";
 
     private const string Common = """
         taskswarm: 1

@@ -98,7 +98,7 @@ public sealed class CentralLogisticsTests
 
         TaskRecord task = result.Ledger.Tasks.ShouldHaveSingleItem();
         task.State.ShouldBe(TaskState.Failed);
-        task.Reason.ShouldBe("no bids (it fits into no route)");
+        task.Reason.ShouldBe("nobody made a bid (no route has room)");
     }
 
     /// <summary>Under message loss, vehicle crashes and new requests, no load is lost or delivered twice.</summary>

@@ -85,7 +85,7 @@ public sealed class LoadWhereaboutsTests : DispatcherTest
 
         day.Deliverers.ShouldBeEmpty();
         day["trips.in.vain"].ShouldBe(1);
-        day.Result.Ledger.Tasks.ShouldHaveSingleItem().Reason.ShouldBe("its load was not found");
+        day.Result.Ledger.Tasks.ShouldHaveSingleItem().Reason.ShouldBe("the agent did not find the load");
         day.Events.Of<TaskAwarded>().Count().ShouldBe(2);
     }
 

@@ -142,7 +142,7 @@ public sealed class LogisticsRunTests
 
         TaskRecord task = result.Ledger.Tasks.ShouldHaveSingleItem();
         task.State.ShouldBe(TaskState.Failed);
-        task.Reason.ShouldBe("no bids (2 refused: too small)");
+        task.Reason.ShouldBe("nobody made a bid (2 refused: too small)");
     }
 
     [SkippableTheory]

@@ -6,6 +6,7 @@ using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
+using TaskSwarm.Logistics;
 using TaskSwarm.Logistics.Agents;
 using TaskSwarm.Logistics.Plans;
 using TaskSwarm.Logistics.Reauction;
@@ -84,7 +85,7 @@ public sealed class VehiclePartTests
         TransportRequest urgent = Request(1, null, East, window: soon) with { Priority = 1 };
 
         bids.For(urgent, AdditionalTours.Instance, now: 0, turn: null, isOnTour: false)
-            .Refusal.ShouldBe("no time or range left");
+            .Refusal.ShouldBe(new FleetReason.NoTimeOrRange());
         bids.For(urgent, PlacesOfOthers.Instance, now: 0, turn: null, isOnTour: false)
             .Terms!.Metres.ShouldBe(12_000 - 4000);
         Take(urgent).ShouldBe([0]);

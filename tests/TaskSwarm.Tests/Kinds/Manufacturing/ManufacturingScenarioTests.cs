@@ -308,7 +308,7 @@ public sealed class ManufacturingScenarioTests
         scrapped.ShouldBeInRange(1, 9);
         result.Metrics.Find("jobs.done").ShouldBe(10 - scrapped);
         result.Ledger.Tasks.ShouldAllBe(t => t.State == TaskState.Done || t.State == TaskState.Failed);
-        result.Ledger.Tasks.Count(t => t.Reason == "scrapped").ShouldBe(scrapped);
+        result.Ledger.Tasks.Count(t => t.Why == ReasonCode.Scrapped).ShouldBe(scrapped);
     }
 
     [Fact]

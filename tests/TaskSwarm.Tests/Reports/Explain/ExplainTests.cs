@@ -77,7 +77,7 @@ public sealed class ExplainTests
 
         found.Conclusion.Outcome.ShouldBe(ExplanationOutcome.NotDone);
         found.Conclusion.Cause.ShouldBe(Cause.Full, found.ToText());
-        found.Conclusion.Sentence.ToText().ShouldContain("small has 1 of its budget left where it takes 2");
+        found.Conclusion.Sentence.ToText().ShouldContain("small has 1 of its budget left, but the task needs 2");
     }
 
     [Theory]

@@ -49,7 +49,7 @@ public sealed class RunAccountTests
         Read(5, First, new AgentRestarted(false, SimDuration.Zero));
 
         _account.Outages.Down.ShouldBe(1);
-        _account.Outages.All.Select(o => (o.Agent, o.Outage.From, o.Outage.Until, o.Outage.Cause)).ShouldBe(
+        _account.Outages.All.Select(o => (o.Agent, o.Outage.From, o.Outage.Until, o.Outage.Cause.Text)).ShouldBe(
             [(First, At(1), At(5), "fault"), (Second, At(2), SimTime.Never, "left")]);
         _account.Outages.Within(First, At(5), At(9)).ShouldBeNull();
     }

@@ -104,7 +104,7 @@ internal sealed class AwardAccounts(ContractNetOptions options, IInitiatorHost h
                 return false;
             }
 
-            End(open, Reason.DoneByAnother);
+            End(open, new TaskReason.DoneByAnother());
             Begin(context, open, again);
         }
 

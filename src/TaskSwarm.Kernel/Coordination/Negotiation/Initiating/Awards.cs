@@ -142,14 +142,14 @@ internal sealed class Awards(
 
     public Outcome Expire(AgentContext context, OpenTask open)
     {
-        open.CancelAward(context, Reason.DeadlinePassed);
+        open.CancelAward(context, new TaskReason.DeadlinePassed());
         if (host.FallbackFor(open.Task.Id) is FallbackResult result)
         {
             return Complete(context, open, result);
         }
 
         context.Emit(new TaskExpired(open.Task.Id));
-        return Close(context, open, TaskState.Expired, Reason.DeadlinePassed);
+        return Close(context, open, TaskState.Expired, new TaskReason.DeadlinePassed());
     }
 
     public Outcome Close(AgentContext context, OpenTask open, TaskState final, Reason? failure = null)

@@ -33,7 +33,7 @@ internal sealed class BackOff(
             open.LastFailure = reason;
         }
 
-        if (reason.IsOfPart)
+        if (reason.Data is TaskReason.PartFailed)
         {
             (open.GivenUpBy ??= []).Add(by);
         }

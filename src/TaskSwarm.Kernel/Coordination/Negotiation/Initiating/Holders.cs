@@ -61,7 +61,7 @@ internal sealed class Holders(
             _doneBy[task.Number] = by.Index;
             if (open.Holder != by)
             {
-                open.CancelAward(context, Reason.DoneByAnother);
+                open.CancelAward(context, new TaskReason.DoneByAnother());
             }
 
             context.Emit(new TaskCompleted(task, done.Attempt, by, done.CompletedAt));
@@ -84,13 +84,13 @@ internal sealed class Holders(
             return [];
         }
 
-        if (failure.Reason == Reason.StaleBid)
+        if (failure.Reason.Data is TaskReason.StaleBid)
         {
             return Outcome.Of(rounds.OnStaleAward(context, open, bid));
         }
 
         accounts?.Confirm(open);
-        if (failure.Reason == Reason.Busy)
+        if (failure.Reason.Data is TaskReason.Busy)
         {
             return Outcome.Of(rounds.OfferAgain(context, open, failure.Reason));
         }
@@ -162,7 +162,7 @@ internal sealed class Holders(
     }
 
     public IEnumerable<Outcome> TakeForFailed(AgentContext context, AgentId agent) =>
-        peers.Suspect(agent) ? Lose(context, agent, tasks.HeldBy(agent), "its holder was reported as down") : [];
+        peers.Suspect(agent) ? Lose(context, agent, tasks.HeldBy(agent), new TaskReason.HolderReportedDown()) : [];
 
     /// <summary>The awarded tasks whose leases need checking, ordered by number. Tasks under a valid shared lease are
     /// usually left out.</summary>
@@ -251,7 +251,7 @@ internal sealed class Holders(
             }
             else
             {
-                context.Send(holder, new Cancel(conversation, 0, attempt, "held by another or closed"));
+                context.Send(holder, new Cancel(conversation, 0, attempt, new TaskReason.HeldByAnother()));
             }
         }
 

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
-using static System.FormattableString;
 
 namespace TaskSwarm.Kernel.Negotiation;
 
@@ -129,7 +128,7 @@ internal sealed class OpenTask(TaskSpec task)
     public SortedDictionary<int, SimTime> Ends { get; } = [];
 
     /// <summary>Reasons of refusals with their counts, in ordinal order.</summary>
-    public SortedDictionary<string, int> Refusals { get; } = new(StringComparer.Ordinal);
+    public List<(Reason Why, int Count)> Refusals { get; } = [];
 
     public int RefusalsOfRound { get; set; }
 
@@ -245,6 +244,20 @@ internal sealed class OpenTask(TaskSpec task)
         Offers = null;
     }
 
+    public void CountRefusal(Reason why)
+    {
+        for (int i = 0; i < Refusals.Count; i++)
+        {
+            if (Refusals[i].Why == why)
+            {
+                Refusals[i] = (why, Refusals[i].Count + 1);
+                return;
+            }
+        }
+
+        Refusals.Add((why, 1));
+    }
+
     /// <summary>Why the last call brought no bid.</summary>
     public Reason NoBidReason()
     {
@@ -253,10 +266,8 @@ internal sealed class OpenTask(TaskSpec task)
             return LastFailure;
         }
 
-        IEnumerable<string> refused = Refusals.Select(r => Invariant($"{r.Value} refused: {r.Key}"));
-        IEnumerable<string> silent = Silent > 0 ? [Invariant($"{Silent} silent")] : [];
         return Called.Count == 0
             ? ReasonCode.NobodyToCall
-            : new Reason(ReasonCode.NoBids, string.Join(", ", refused.Concat(silent)));
+            : new Reason(ReasonCode.NoBids) { Data = new MissingBids([.. Refusals], Silent) };
     }
 }

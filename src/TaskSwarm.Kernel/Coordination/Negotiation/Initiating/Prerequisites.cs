@@ -12,8 +12,6 @@ namespace TaskSwarm.Kernel.Negotiation;
 /// Tasks of other initiators are ignored.</remarks>
 internal sealed class Prerequisites(ContractNetOptions options, TaskBook tasks)
 {
-    private const string Cycle = "its predecessors wait for it";
-
     private static readonly SimDuration NextReaction = new(1);
 
     private readonly SortedDictionary<int, SortedSet<int>> _successors = [];
@@ -35,7 +33,7 @@ internal sealed class Prerequisites(ContractNetOptions options, TaskBook tasks)
             if (tasks.Find(predecessor) is not null || tasks.Unreleased.ContainsKey(predecessor.Number))
             {
                 _successors.GetOrAdd(predecessor.Number, static _ => []).Add(open.Task.Id.Number);
-                return WaitsForItself(open) ? Cycle : (Reason?)null;
+                return WaitsForItself(open) ? new TaskReason.Cycle() : (Reason?)null;
             }
 
             if (!tasks.Knows(predecessor) && open.AnnouncedAt == context.Now)

@@ -16,8 +16,6 @@ namespace TaskSwarm.Kernel.Negotiation;
 internal sealed class Reconciliation(
     IQueuePlanner? host, TaskBook tasks, PeerWatch peers, Awards awards, Rounds rounds, AwardAccounts? accounts)
 {
-    private const string IsOvertaken = "another agent will finish it first";
-
     /// <inheritdoc cref="IQueuePlanner.KeepsAward"/>
     public bool KeepsAward(AgentContext context, OpenTask open) =>
         host?.KeepsAward(context, open.Task.Id, open.Holder) == true;
@@ -37,7 +35,8 @@ internal sealed class Reconciliation(
 
         if (earlier.Progress.End == SimTime.Never || answer.Progress?.End < earlier.Progress.End)
         {
-            context.Send(earlier.Holder, new Cancel(earlier.Conversation, Awards.Direct, earlier.Attempt, IsOvertaken));
+            var cancel = new Cancel(earlier.Conversation, Awards.Direct, earlier.Attempt, new TaskReason.Overtaken());
+            context.Send(earlier.Holder, cancel);
             return [];
         }
 
@@ -80,8 +79,8 @@ internal sealed class Reconciliation(
             return [];
         }
 
-        open.CancelAward(context, IsOvertaken);
-        rounds.Reopen(context, open, progress.HasBegun ? Reason.WorkResumed : Reason.HolderBack);
+        open.CancelAward(context, new TaskReason.Overtaken());
+        rounds.Reopen(context, open, progress.HasBegun ? new TaskReason.WorkResumed() : new TaskReason.HolderBack());
         open.Round = Awards.Direct;
         open.Resumptions++;
         host?.OnResuming(context, lapsed.Holder, progress);

@@ -20,7 +20,6 @@ internal sealed class Rounds(
     private const int QuickRepeats = 3;
 
     private const string TiesStream = "contested ties";
-    private const string Unacceptable = "its bid is not acceptable";
 
     public SimTime? LastCallAt { get; private set; }
 
@@ -83,10 +82,10 @@ internal sealed class Rounds(
         if (newCost is not double cost || !IsLowestCost(context, open) || open.Call is not CallState call
             || call.Bids.Any(bid => bid.Key != winner.Index && bid.Value.Cost < cost))
         {
-            return OfferAgain(context, open, Reason.StaleBid);
+            return OfferAgain(context, open, new TaskReason.StaleBid());
         }
 
-        OfferAgain(context, open, Reason.StaleBid, waits: true);
+        OfferAgain(context, open, new TaskReason.StaleBid(), waits: true);
         open.Offers = renewed!.Offer is Payload kept ? new() { [winner] = kept } : null;
         return awards.Grant(context, open, new Bid(winner, cost));
     }
@@ -182,7 +181,7 @@ internal sealed class Rounds(
 
         return cost is double acceptable
             ? Hear(context, bidder, propose with { Cost = acceptable })
-            : Hear(context, bidder, new Refuse(propose.Conversation, propose.Round, Unacceptable));
+            : Hear(context, bidder, new Refuse(propose.Conversation, propose.Round, new CommonRefusal.Unacceptable()));
     }
 
     /// <summary>Repeats the call for a subcontracted part to the agents that have not answered, since one of them may
@@ -221,7 +220,7 @@ internal sealed class Rounds(
         }
 
         open.RefusalsOfRound++;
-        open.Refusals[refuse.Reason] = open.Refusals.GetValueOrDefault(refuse.Reason) + 1;
+        open.CountRefusal(refuse.Reason);
         return AfterAnswer(context, open, bidder);
     }
 
@@ -378,7 +377,7 @@ internal sealed class Rounds(
             else
             {
                 open.RejectBid(context, bidder, open.Round);
-                open.Refusals[Unacceptable] = open.Refusals.GetValueOrDefault(Unacceptable) + 1;
+                open.CountRefusal(new CommonRefusal.Unacceptable());
             }
         }
 

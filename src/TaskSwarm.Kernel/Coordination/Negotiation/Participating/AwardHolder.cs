@@ -189,7 +189,7 @@ internal sealed class AwardHolder(
     private void End(AgentContext context, TaskId task, ContractNetMessage report)
     {
         Reports.Deliver(context, report);
-        if (report is not InformFailure { Reason.Detail: Reason.Busy })
+        if (report is not InformFailure { Reason.Data: TaskReason.Busy })
         {
             responder.OnFreed(context, report.Conversation.Initiator);
         }

@@ -22,7 +22,7 @@ internal sealed class CallResponder(ContractNetOptions options, IParticipantHost
 
     /// <summary>The host's own bid, before any rule or lie changes it.</summary>
     public BidDecision Evaluate(AgentContext context, CallForProposals call) =>
-        IsFull ? BidDecision.Refuse("busy") : host.Evaluate(context, call);
+        IsFull ? BidDecision.Refuse(new CommonRefusal.Busy()) : host.Evaluate(context, call);
 
     /// <summary>Sends a proposal or a refusal. The answer is not retransmitted; the initiator calls again if necessary.
     /// </summary>
@@ -37,11 +37,11 @@ internal sealed class CallResponder(ContractNetOptions options, IParticipantHost
         Func<HeldTask, bool>? isWorthWaitingFor = null)
     {
         BidDecision decision = OutsideRules.Reconsider(context, call.Task, builtIn, host, call);
-        string? refusal = decision.Refusal;
+        Reason? refusal = decision.Refusal;
         double cost = decision.Cost * context.BidFactor;
         if (refusal is null && cost >= call.Ceiling)
         {
-            refusal = "not below the ceiling";
+            refusal = new CommonRefusal.AboveCeiling();
         }
         else
         {
@@ -50,7 +50,7 @@ internal sealed class CallResponder(ContractNetOptions options, IParticipantHost
 
         ContractNetMessage answer = (refusal, decision.Offer) switch
         {
-            (string reason, _) => new Refuse(call.Conversation, call.Round, reason)
+            (Reason reason, _) => new Refuse(call.Conversation, call.Round, reason)
             {
                 UnmetConstraint = ObstacleFor(call.Conversation.Initiator, decision, isWorthWaitingFor),
             },
@@ -90,7 +90,7 @@ internal sealed class CallResponder(ContractNetOptions options, IParticipantHost
         }
 
         _bids.OnAnswered(context.Now, call, cost, decision.Offer);
-        var failure = new InformFailure(accept.Conversation, accept.Round, accept.Attempt, Reason.StaleBid);
+        var failure = new InformFailure(accept.Conversation, accept.Round, accept.Attempt, new TaskReason.StaleBid());
         return new NewBid(failure, cost, decision.Offer);
     }
 

@@ -75,7 +75,7 @@ internal sealed class LeaseWatch(
         {
             foreach (HeldTask held in awards.FindAll(initiator).FindAll(held => !IsAtWork(held)))
             {
-                holder.TryGiveUp(context, held, Reason.InitiatorLost);
+                holder.TryGiveUp(context, held, new TaskReason.InitiatorLost());
             }
 
             if (!awards.Initiators.Contains(initiator))

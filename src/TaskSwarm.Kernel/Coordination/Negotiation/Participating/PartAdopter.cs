@@ -73,7 +73,7 @@ internal sealed class PartAdopter(
         }
 
         _accepted.Remove(part.Key);
-        if (end.Failure is not { IsOfPart: false })
+        if (end.Failure is null or { Data: TaskReason.PartFailed })
         {
             _finished.Add(part.Key, end);
         }

@@ -76,7 +76,8 @@ internal sealed class ReportSender(ContractNetOptions options, AwardHeartbeats h
     /// <summary>The unacknowledged report that an award was made on a stale bid; null if there is none.</summary>
     public InformFailure? FindStale(ConversationId conversation, int attempt) => _reports.OfType<InformFailure>()
         .FirstOrDefault(failure =>
-            failure.Conversation == conversation && failure.Attempt == attempt && failure.Reason == Reason.StaleBid);
+            failure.Conversation == conversation && failure.Attempt == attempt
+                && failure.Reason.Data is TaskReason.StaleBid);
 
     /// <summary>Whether a typed result for the task, from an earlier award, is still unacknowledged. That result will
     /// close the task.</summary>

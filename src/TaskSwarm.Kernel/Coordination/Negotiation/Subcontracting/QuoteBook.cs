@@ -13,9 +13,6 @@ namespace TaskSwarm.Kernel.Negotiation;
 /// match the award to its bid, and can reply that the bid has become stale.</remarks>
 internal sealed class QuoteBook(ContractNetOptions options, IContractorHost host, ContractNetInitiator initiator)
 {
-    private const string NoOffer = "its suppliers have made no offer";
-    private const string NoAnswer = "its suppliers have not answered in time";
-
     private readonly SortedDictionary<TaskId, QuotedJob> _jobs = [];
     private readonly Dictionary<TaskId, QuotedPart> _parts = [];
 
@@ -48,10 +45,11 @@ internal sealed class QuoteBook(ContractNetOptions options, IContractorHost host
 
         if (missing is null)
         {
-            return BidDecision.Refuse(NoAnswer, null);
+            return BidDecision.Refuse(new CommonRefusal.NoSupplierAnswers());
         }
 
-        string reason = missing.Silent.Count == 0 ? NoOffer : NoAnswer;
+        CommonRefusal reason =
+            missing.Silent.Count == 0 ? new CommonRefusal.NoSupplierOffers() : new CommonRefusal.NoSupplierAnswers();
         bool mayOfferLater = missing.IsAnyBusy || missing.Silent.Any(agent => !context.World.HasLeft(agent));
         return BidDecision.Refuse(reason, mayOfferLater ? UnmetConstraint.BusyForAnother : null);
     }

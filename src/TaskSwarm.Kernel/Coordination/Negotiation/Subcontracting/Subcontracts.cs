@@ -29,8 +29,6 @@ internal interface IContractorHost
 /// cancel other parts, which must not happen in the middle of the initiator's step.</remarks>
 internal sealed class Subcontracts : IInitiatorHost
 {
-    private const string ResultRejected = "its result was rejected";
-
     private readonly ContractNetOptions _options;
     private readonly IContractorHost _host;
     private readonly ContractNetInitiator _initiator;
@@ -87,7 +85,7 @@ internal sealed class Subcontracts : IInitiatorHost
         split.Heard = split.Heard.FindAll(part => part != done);
         if (rejected.Length > _options.MaxReannouncements)
         {
-            split.Failures.Enqueue((done, Reason.OfPart(done.Task.Name, ResultRejected)));
+            split.Failures.Enqueue((done, TaskReason.OfPart(done.Task.Name, new TaskReason.ResultRejected())));
         }
         else
         {
@@ -97,7 +95,7 @@ internal sealed class Subcontracts : IInitiatorHost
             again.Place = done.Place;
             again.Rejected = rejected;
             Open(context, again, winner: null);
-            _initiator.Avoid(again.Task.Id, rejected, ResultRejected);
+            _initiator.Avoid(again.Task.Id, rejected, new TaskReason.ResultRejected());
         }
 
         Await(context, task);
@@ -122,7 +120,7 @@ internal sealed class Subcontracts : IInitiatorHost
             {
                 _failures.Remove(split.Key);
             }
-            else if (!failure.Value.IsOfPart && (!split.AwaitsParts || split.Heard.Count > 0))
+            else if (failure.Value.Data is not TaskReason.PartFailed && (!split.AwaitsParts || split.Heard.Count > 0))
             {
                 _failures[split.Key] = _failures.GetValueOrDefault(split.Key) + 1;
             }
@@ -139,7 +137,7 @@ internal sealed class Subcontracts : IInitiatorHost
         {
             if (_open.Remove(part.Task.Id))
             {
-                _initiator.CancelTask(context, part.Task.Id, Reason.ParentEnded);
+                _initiator.CancelTask(context, part.Task.Id, new TaskReason.ParentEnded());
             }
         }
     }
@@ -196,7 +194,7 @@ internal sealed class Subcontracts : IInitiatorHost
         split.OpenParts--;
         if (failure is Reason reason)
         {
-            split.Failures.Enqueue((part, Reason.OfPart(task.Name, reason)));
+            split.Failures.Enqueue((part, TaskReason.OfPart(task.Name, reason)));
         }
         else if (CallbackOverrideDetector.HearsEachPart(_host.GetType()))
         {

@@ -73,7 +73,7 @@ public abstract class Participant<TInput, TBid, TResult>(ContractNetOptions? opt
     private protected sealed override BidDecision Answer(AgentContext context, CallForProposals call) =>
         Bid(context, ((TaskTerms)call.Terms!).Input!.As<TInput>()) is TBid bid
             ? BidDecision.Propose(0) with { Offer = Payload.Of(bid) }
-            : BidDecision.Refuse("no offer");
+            : BidDecision.Refuse(new CommonRefusal.NoOffer());
 
     private protected sealed override void OnWithdrawn(AgentContext context, HeldTask held) =>
         OnCancelled(context, JobOf(held));

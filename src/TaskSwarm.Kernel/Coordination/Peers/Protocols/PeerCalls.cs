@@ -199,7 +199,7 @@ internal sealed class PeerCalls : PeerProtocol
         BidTerms? terms = peer.Claims.Plan.Options.HidesBidTerms ? null : bid.Terms;
         peer.Send(initiator, bid.Refusal is null && bid.Cost < call.Ceiling
             ? new Propose(call.Conversation, call.Round, bid.Cost) { Terms = terms }
-            : new Refuse(call.Conversation, call.Round, bid.Refusal ?? "not below the ceiling")
+            : new Refuse(call.Conversation, call.Round, bid.Refusal ?? new PeerRefusal.AboveCeiling())
             {
                 UnmetConstraint = bid.UnmetConstraint,
             });
@@ -237,7 +237,7 @@ internal sealed class PeerCalls : PeerProtocol
             peer.Claims.SendStatuses(initiator);
         }
 
-        return BidDecision.Refuse("taken already");
+        return BidDecision.Refuse(new PeerRefusal.Taken());
     }
 
     private sealed class OpenCall

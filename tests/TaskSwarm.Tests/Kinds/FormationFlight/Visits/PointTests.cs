@@ -207,7 +207,7 @@ public sealed class PointTests
     [Fact]
     public void A_stay_that_no_battery_lasts_for_fails_with_that_reason() =>
         Fly("drones: { battery: 8Wh, count: 1 }\npads: [{ swap: 30s }]\n", "{ at: [50, 0, 20], stay: 10min }")
-            .Of<TaskFailed>().Last().Event.Reason.ShouldBe("its stay is too long for one battery");
+            .Of<TaskFailed>().Last().Event.Reason.Text.ShouldBe("its stay is too long for one battery");
 
     private static FlownMission Fly(string drones, string points, params string[] set) =>
         FlownMission.Of($"{drones}mission: {{ legs: [{{ visit: [{points}] }}] }}", set);

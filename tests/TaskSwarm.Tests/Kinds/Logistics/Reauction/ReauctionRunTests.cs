@@ -80,7 +80,8 @@ public sealed class ReauctionRunTests
     {
         (_, SomeTown.EventKeeper events) = SomeTown.Watch(SwappedOut);
 
-        events.Of<TaskReannounced>().ShouldContain(e => e.Reason.Text == "no bids (1 refused: full)");
+        events.Of<TaskReannounced>()
+            .ShouldContain(e => e.Reason.Text == "nobody made a bid (1 refused: no capacity left)");
     }
 
     [Fact]

@@ -1,0 +1,17 @@
+using TaskSwarm.Kernel.Tasks;
+
+namespace TaskSwarm.Foraging.Players;
+
+/// <summary>Why a player refuses a load or gives it back.</summary>
+internal closed record PlayerReason : ReasonData
+{
+    public sealed record CarriesLoad : PlayerReason;
+
+    public sealed record EpisodeOver : PlayerReason;
+
+    public override string Text => this switch
+    {
+        CarriesLoad => "carries another load",
+        EpisodeOver => "the episode is over",
+    };
+}

@@ -1,0 +1,19 @@
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Tasks;
+
+namespace TaskSwarm.Serving;
+
+/// <summary>Nothing is left to answer.</summary>
+internal closed record ServingEnding : Ending
+{
+    [FormerSentence("all requests are answered or given up")]
+    public sealed record RequestsClosed : ServingEnding;
+
+    [FormerSentence("all tasks are answered or given up")]
+    public sealed record TasksClosed : ServingEnding;
+
+    public override string Text => Describe("", isAllDone: false);
+
+    public override string Describe(string task, bool isAllDone) =>
+        $"all {(this is RequestsClosed ? "requests" : "tasks")} are answered{(isAllDone ? "" : " or given up")}";
+}
