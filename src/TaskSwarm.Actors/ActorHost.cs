@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Akka.Actor;
 using TaskSwarm.Kernel.Runs;
 
@@ -9,8 +8,7 @@ namespace TaskSwarm.Actors;
 /// the actors their turns. Workers, regions and actors affect speed only: the digest equals that of
 /// <see cref="SequentialHost"/>.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ActorHost
+internal static class ActorHost
 {
     private const int MaxRegions = 4096;
 
@@ -94,8 +92,7 @@ public static class ActorHost
 }
 
 /// <summary>Options of the actor host; none of them affects the result of a run.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ActorHostOptions
+internal sealed record ActorHostOptions
 {
     /// <summary>Maximum number of workers.</summary>
     public const int MaxWorkers = 1024;
@@ -142,5 +139,4 @@ public sealed record ActorHostOptions
 }
 
 /// <summary>The actor runtime failed or was terminated; the run was aborted and has no valid result.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ActorRuntimeException(string message, Exception? cause = null) : Exception(message, cause);
+internal sealed class ActorRuntimeException(string message, Exception? cause = null) : Exception(message, cause);

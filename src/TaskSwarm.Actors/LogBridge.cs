@@ -75,8 +75,7 @@ internal sealed class LogFlushMarker : INoSerializationVerificationNeeded
 /// <param name="Source">The actor or class that wrote it.</param>
 /// <param name="Message">The text.</param>
 /// <param name="Cause">The exception, if any.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct HostLogEntry(HostLogLevel Level, string Source, string Message, Exception? Cause);
+internal readonly record struct HostLogEntry(HostLogLevel Level, string Source, string Message, Exception? Cause);
 
 /// <summary>Severity of a log entry.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.ComponentModel;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Serialization;
@@ -15,8 +14,7 @@ namespace TaskSwarm;
 /// <remarks>An epoch is read as an array of <see cref="EventRecord"/>. A <see cref="RunState"/> marks that the run is
 /// resumed or has ended. A fork has no rows for the epochs that it shares with its ancestors, so the array of its first
 /// own epoch begins with their events.</remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RunSerializer : SerializerWithStringManifest
+internal sealed class RunSerializer : SerializerWithStringManifest
 {
     private readonly ConcurrentDictionary<string, PersistedRun> _runOfWriter = [];
     private readonly RunArchive _archive;

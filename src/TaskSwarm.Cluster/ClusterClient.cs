@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.ComponentModel;
 using System.Diagnostics;
 using Akka.Actor;
 using TaskSwarm.Cluster.Commands;
@@ -13,8 +12,7 @@ namespace TaskSwarm.Cluster;
 
 /// <summary>Submits runs to a cluster, and asks for the cluster's status. A client with seed nodes does not join the
 /// cluster, so neither its settings nor its connections can cause the removal of a node.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ClusterClient : IAsyncDisposable
+internal sealed class ClusterClient : IAsyncDisposable
 {
     private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan AskTime = TimeSpan.FromMilliseconds(500);

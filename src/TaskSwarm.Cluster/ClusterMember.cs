@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
@@ -9,8 +8,7 @@ namespace TaskSwarm.Cluster;
 /// <param name="Address">Its address.</param>
 /// <param name="Roles">Its roles, separated by commas.</param>
 /// <param name="State">Its state: joining, up, leaving, ..., or unreachable.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ClusterMember(string Address, string Roles, string State)
+internal sealed record ClusterMember(string Address, string Roles, string State)
 {
     /// <summary>A member's address as <c>HOST:PORT</c>.</summary>
     internal static string At(Akka.Actor.Address address) => $"{address.Host}:{address.Port}";

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Akka.Actor;
 using Akka.Cluster.Tools.Singleton;
 using Serilog;
@@ -14,8 +13,7 @@ using TaskSwarm.Scenarios.Format;
 namespace TaskSwarm.Cluster;
 
 /// <summary>A cluster node: executes regions of runs, and may be the coordinator.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ClusterNode : IAsyncDisposable
+internal sealed class ClusterNode : IAsyncDisposable
 {
     /// <summary>The role of members that execute regions.</summary>
     public const string Role = "node";

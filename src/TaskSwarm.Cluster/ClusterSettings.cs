@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Diagnostics;
 using TaskSwarm.Cluster.Connections;
 using TaskSwarm.Cluster.Members;
@@ -6,8 +5,7 @@ using TaskSwarm.Cluster.Members;
 namespace TaskSwarm.Cluster;
 
 /// <summary>Settings of a process that joins or starts a cluster.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ClusterSettings
+internal sealed record ClusterSettings
 {
     /// <summary>The name or address at which other members reach this process; loopback by default.</summary>
     public string Host { get; init; } = "127.0.0.1";
@@ -68,5 +66,4 @@ public sealed record ClusterSettings
 }
 
 /// <summary>The cluster settings of this process do not work; the message names the cause, for the user.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ClusterSetupException(string message, Exception? cause = null) : Exception(message, cause);
+internal sealed class ClusterSetupException(string message, Exception? cause = null) : Exception(message, cause);

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Cluster;
@@ -8,8 +7,7 @@ namespace TaskSwarm.Cluster;
 /// <param name="RunId">The current run; null if there is none.</param>
 /// <param name="Progress">That run's progress, and the regions of each node.</param>
 /// <param name="Nodes">The members that execute regions, by address.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ClusterStatus(
+internal sealed record ClusterStatus(
     IReadOnlyList<ClusterMember> Members, string? RunId, ClusterProgress Progress,
     IReadOnlyList<NodeStatus> Nodes)
 {
@@ -26,8 +24,7 @@ public sealed record ClusterStatus(
 /// <param name="Failures">Crashes so far.</param>
 /// <param name="Divisions">How often the run was divided among nodes; more than once if nodes joined or left.</param>
 /// <param name="Nodes">The regions of each node, one line per node.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ClusterProgress(
+internal sealed record ClusterProgress(
     SimTime Now, long Events, long Windows, long Tasks, long TasksDone, long Failures, int Divisions,
     IReadOnlyList<string> Nodes)
 {
@@ -56,8 +53,7 @@ public sealed record ClusterProgress(
 /// start when the node received its part of the run.</summary>
 /// <param name="Member">The node as a cluster member.</param>
 /// <param name="Doing">Its activity: idle, preparing, carrying, leaving; null if it did not answer.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record NodeStatus(ClusterMember Member, string? Doing)
+internal sealed record NodeStatus(ClusterMember Member, string? Doing)
 {
     /// <summary>The run of which the node executes a part; null for none.</summary>
     public string? RunId { get; init; }
@@ -118,16 +114,14 @@ public sealed record NodeStatus(ClusterMember Member, string? Doing)
 /// <param name="Ending">The serialized <see cref="Hosting.Runs.StoredRunResult"/>; empty if the run has failed.</param>
 /// <param name="Reason">Why the run could not be completed; null if it was.</param>
 /// <param name="Failure">The kind of failure; null if the run was completed.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ClusterRunOutcome(ReadOnlyMemory<byte> Ending, string? Reason, RunFailureKind? Failure)
+internal sealed record ClusterRunOutcome(ReadOnlyMemory<byte> Ending, string? Reason, RunFailureKind? Failure)
 {
     /// <summary>The cost of synchronising the nodes.</summary>
     public ClusterCost Cost { get; init; } = ClusterCost.None;
 }
 
 /// <summary>Why a run on a cluster did not complete, and whether it can be resumed.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum RunFailureKind
+internal enum RunFailureKind
 {
     /// <summary>The run failed, and nothing of it is stored.</summary>
     Failed,
@@ -153,8 +147,7 @@ public enum RunFailureKind
 /// <param name="BytesSent">Size of the reports of all nodes, without message envelopes.</param>
 /// <param name="WaitedSeconds">Real time from sending a node's reports to receiving those of all others: summed over
 /// the windows, mean over the nodes. It includes waiting for slower nodes.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ClusterCost(int Nodes, int Divisions, long Windows, long BytesSent, double WaitedSeconds)
+internal sealed record ClusterCost(int Nodes, int Divisions, long Windows, long BytesSent, double WaitedSeconds)
 {
     /// <summary>The cost of a run on a single node.</summary>
     public static ClusterCost None { get; } = new(0, 0, 0, 0, 0);

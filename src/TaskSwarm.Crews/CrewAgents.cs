@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Numerics;
 using TaskSwarm.Crews.Agents;
 using TaskSwarm.Crews.Forks;
@@ -22,8 +21,7 @@ using static System.FormattableString;
 namespace TaskSwarm.Crews;
 
 /// <summary>Creates the agents of a crew.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class CrewAgents
+internal static class CrewAgents
 {
     /// <summary>The dispatcher's name.</summary>
     public const string DispatcherName = "dispatcher";

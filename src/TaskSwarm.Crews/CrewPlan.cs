@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using TaskSwarm.Crews.Recovery;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Negotiation;
@@ -11,8 +10,7 @@ namespace TaskSwarm.Crews;
 /// <summary>
 /// The agents, tasks and allocation settings of a scenario, in the form that a crew's agents use. Immutable and shared.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed partial record CrewPlan
+internal sealed partial record CrewPlan
 {
     /// <summary>
     /// All agents and tasks of the scenario, as one allocation problem. Agent i has id i + 1 in the run, since the
@@ -244,8 +242,7 @@ public sealed partial record CrewPlan
 /// <param name="LeastParts">Minimum number of parts; 1 or more.</param>
 /// <param name="GreatestParts">Maximum number of parts.</param>
 /// <param name="Overhead">The time that each part takes beyond its share of the work.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record DivisibleTask(int Task, int LeastParts, int GreatestParts, SimDuration Overhead)
+internal sealed record DivisibleTask(int Task, int LeastParts, int GreatestParts, SimDuration Overhead)
 {
     /// <summary>Tasks of the same family share one learned granularity.</summary>
     public string Family { get; init; } = "";

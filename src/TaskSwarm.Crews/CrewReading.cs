@@ -1,12 +1,10 @@
-using System.ComponentModel;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Crews;
 
 /// <summary>Helpers for kinds that build a <see cref="CrewPlan"/> from a scenario.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class CrewReading
+internal static class CrewReading
 {
     /// <summary>Reports a problem with a section unless a condition is met, and returns the condition.</summary>
     public static bool Require(this ScenarioReading scenario, bool isMet, string section, string found, string expected)
@@ -41,8 +39,7 @@ public static class CrewReading
 }
 
 /// <summary>Assigns a bit to each skill that a scenario names, in the order of first use.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SkillCatalog(ScenarioReading scenario)
+internal sealed class SkillCatalog(ScenarioReading scenario)
 {
     private const int MaxSkills = 64;
 

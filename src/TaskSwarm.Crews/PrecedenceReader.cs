@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Scenarios.Format;
 using static System.FormattableString;
@@ -11,8 +10,7 @@ namespace TaskSwarm.Crews;
 /// </summary>
 /// <param name="scenario">Where problems are reported.</param>
 /// <param name="names">The tasks' names.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class PrecedenceReader(ScenarioReading scenario, IReadOnlyList<Located<string>> names)
+internal sealed class PrecedenceReader(ScenarioReading scenario, IReadOnlyList<Located<string>> names)
 {
     private const int MaxShown = 8;
 

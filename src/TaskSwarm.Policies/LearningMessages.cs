@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Learning.Reinforcement;
@@ -62,13 +61,11 @@ internal sealed record ParametersSent(ImmutableArray<float> Parameters) : IDataM
 /// <param name="Exploration">How undecided the policy is: mean entropy in nats, or the probability of random actions.
 /// </param>
 /// <param name="Fingerprint">A hash of the parameters.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record PolicyImproved(int Episodes, double Return, double Loss, double Exploration, long Fingerprint)
+internal sealed record PolicyImproved(int Episodes, double Return, double Loss, double Exploration, long Fingerprint)
     : DomainEvent;
 
 /// <summary>The state of a policy: some twenty times in a training, and at its end.</summary>
 /// <param name="Agent">The agent whose policy it is; null if all share it.</param>
 /// <param name="Parameters">The parameters of its network.</param>
 /// <param name="Fingerprint">A hash of their exact bits.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record PolicySaved(AgentId? Agent, IReadOnlyList<float> Parameters, long Fingerprint) : DomainEvent;
+internal sealed record PolicySaved(AgentId? Agent, IReadOnlyList<float> Parameters, long Fingerprint) : DomainEvent;

@@ -4,8 +4,7 @@ using TaskSwarm.Kernel.Allocation;
 namespace TaskSwarm.Scenarios;
 
 /// <summary>Determines the strategies that a kind of scenario supports.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class KindStrategies
+internal static class KindStrategies
 {
     private const string Learner = "adaptive";
 

@@ -16,8 +16,7 @@ public class StoreException(string message, Exception? cause = null) : Exception
 }
 
 /// <summary>There is no store at the address, and the caller did not ask to create one.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class StoreMissingException(string message) : StoreException(message);
+internal sealed class StoreMissingException(string message) : StoreException(message);
 
 /// <summary>
 /// The database did not commit an epoch within <see cref="StoreOptions.RetryTimeout"/>; the run can be resumed.
@@ -37,13 +36,11 @@ public sealed class StoreUnavailableException(string message, Exception? cause =
 }
 
 /// <summary>Stored data are damaged: the message names the run, the epoch and the difference.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class StoreCorruptException(string message, Exception? cause = null) : StoreException(message, cause);
+internal sealed class StoreCorruptException(string message, Exception? cause = null) : StoreException(message, cause);
 
 /// <summary>No run, or more than one, matches the id.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RunNotFoundException(string message) : StoreException(message);
 
 /// <summary>Another writer owns the run: a live one, or one that has taken it over.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RunOwnedException(string message) : StoreException(message);
+internal sealed class RunOwnedException(string message) : StoreException(message);

@@ -5,8 +5,8 @@ using Xunit.Abstractions;
 
 namespace TaskSwarm.Conventions.Tests;
 
-/// <summary>Editors offer the <see cref="TaughtApi"/>. Other types are public only because kinds need them or a release
-/// had them, and are marked <c>[EditorBrowsable(EditorBrowsableState.Never)]</c>.</summary>
+/// <summary>Editors offer the <see cref="TaughtApi"/>. Other types are public only because other projects need them,
+/// and are marked <c>[EditorBrowsable(EditorBrowsableState.Never)]</c>.</summary>
 public sealed class IntelliSenseTests(ITestOutputHelper output)
 {
     private static readonly HashSet<Type> Taught = TaughtApi.Types();
@@ -23,6 +23,11 @@ public sealed class IntelliSenseTests(ITestOutputHelper output)
             .Select(type => $"hide {type.FullName}")
             .ShouldBeEmpty("Make it internal, name it in the manual, or mark it with EditorBrowsableState.Never.");
     }
+
+    [Fact]
+    public void A_type_that_neither_users_nor_other_projects_need_is_internal() => string.Join(
+        ' ', TaughtApi.Public.Except(SharedApi.Types()).Where(type => !type.IsNested).Select(type => type.FullName))
+        .ShouldBeEmpty();
 
     [Fact]
     public void A_type_that_users_are_taught_is_shown() => Taught.Where(TaughtApi.IsHidden)

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Security.Cryptography;
 using Akka.Actor;
 using TaskSwarm.Actors;
@@ -27,8 +26,7 @@ namespace TaskSwarm.Cluster.Messages;
 /// <param name="Role">Only nodes with this role execute regions; null for all nodes.</param>
 /// <param name="HasBegun">Whether a coordinator has already started the run.</param>
 /// <param name="Trace">The parent span of the run's spans, as a W3C traceparent; null for none.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record RunOrder(
+internal sealed record RunOrder(
     string RunId, string File, string Document, IReadOnlyDictionary<string, string> Companions, string? Store,
     int Keep, int Nodes, int Workers, int Regions, string Version, string Reproduce, bool Restarts,
     string? Role = null, bool HasBegun = false, string? Trace = null)
@@ -113,5 +111,4 @@ public sealed record RunOrder(
 /// <param name="Parent">The parent's id in the store.</param>
 /// <param name="AtMicros">Simulated time of the fork, in microseconds.</param>
 /// <param name="Changes">Changes to the parent's scenario: <c>path=value</c>.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ForkOrder(string Parent, long AtMicros, IReadOnlyList<string> Changes);
+internal sealed record ForkOrder(string Parent, long AtMicros, IReadOnlyList<string> Changes);

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using TaskSwarm.Cluster.Members;
 using TaskSwarm.Scenarios.Format;
 
@@ -15,8 +14,7 @@ namespace TaskSwarm.Cluster.Messages;
 /// <param name="HasAwards">Whether the first award of each task is part of the result.</param>
 /// <param name="Kind">The scenario's kind.</param>
 /// <param name="Version">The client's <see cref="VersionOf"/>. Nodes of other versions refuse the run.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record SingleRun(
+internal sealed record SingleRun(
     string File, string Text, IReadOnlyDictionary<string, string> Companions, IReadOnlyList<string> Set, string Seed,
     string? Duration, string? Strategy, bool HasAwards, string Kind, string Version)
 {
@@ -41,8 +39,7 @@ public sealed record SingleRun(
 /// <summary>A node's answer to a <see cref="SingleRun"/>.</summary>
 /// <param name="Result">The run's result as JSON; null if there is none.</param>
 /// <param name="Objection">Why the node refuses this client's runs; null if it accepts them.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record SingleRunAnswer(string? Result, string? Objection);
+internal sealed record SingleRunAnswer(string? Result, string? Objection);
 
 /// <summary>From a client to a node: execute this run. Repeated until the node has answered.</summary>
 internal sealed record MakeRun(long Number, SingleRun Run) : ClusterMessage;

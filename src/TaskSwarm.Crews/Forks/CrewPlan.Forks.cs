@@ -5,7 +5,7 @@ using TaskSwarm.Scenarios.Format;
 namespace TaskSwarm.Crews;
 
 /// <content>The data that forks need to distinguish changes to the past from changes to the future.</content>
-public sealed partial record CrewPlan
+internal sealed partial record CrewPlan
 {
     /// <summary>
     /// The keys of the scenario's agent and task lists. Null if the kind does not provide them; its forks then keep

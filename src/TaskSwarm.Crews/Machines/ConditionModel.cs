@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
@@ -13,8 +12,7 @@ namespace TaskSwarm.Crews;
 /// to new.
 /// </summary>
 [Section("the condition of some machines")]
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ConditionModel(
+internal sealed record ConditionModel(
     [Agents("the machines")] IReadOnlyList<Located<string>> On,
     [Duration(
         "mean operating time until a machine is worn out (100% degradation)", Above = "0s", Max = "3650d")]

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
 
@@ -9,7 +8,7 @@ namespace TaskSwarm.Crews;
 /// <see cref="Upkeep"/> the other rules. Only manufacturing sets them, but they are public API, so they work for any
 /// kind.
 /// </content>
-public sealed partial record CrewPlan
+internal sealed partial record CrewPlan
 {
     /// <summary>When work may begin; null for always.</summary>
     public ShiftCalendar? Shifts { get; init; }
@@ -51,8 +50,7 @@ public sealed partial record CrewPlan
 /// are waiting, the agent starts no task (blocking after service).
 /// </summary>
 [Section("the buffers")]
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record OutputBuffer(
+internal sealed record OutputBuffer(
     [Field("number of finished parts that can wait at a machine for their next operation", Min = 0, Max = 1_000_000)]
     int Size,
     [Duration(
@@ -62,7 +60,6 @@ public sealed record OutputBuffer(
 
 /// <summary>The section <c>wear</c>: an agent that has worked for some time is maintained before it goes on.</summary>
 [Section("the wear")]
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record WearModel(
+internal sealed record WearModel(
     [Duration("operating time between maintenance stops", Above = "0s", Max = "3650d")] SimDuration After,
     [Duration("duration of maintenance", Above = "0s", Max = "365d")] SimDuration Takes);

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
 using static System.FormattableString;
@@ -11,8 +10,7 @@ namespace TaskSwarm.Crews;
 /// breaks.
 /// </summary>
 [Section("the shifts")]
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ShiftCalendar(
+internal sealed record ShiftCalendar(
     [Duration("period with which the shifts repeat", Above = "0s", Max = "3650d", Default = "1d")] SimDuration Every,
     [Field("shifts in which work may start, in order", MinItems = 1, MaxItems = 1000)] IReadOnlyList<Shift> Open)
     : ICheckedSection
@@ -116,12 +114,10 @@ public sealed record ShiftCalendar(
 /// <param name="Agent">The agent's index in the plan.</param>
 /// <param name="From">The beginning.</param>
 /// <param name="Until">The end.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record PlannedAbsence(int Agent, SimTime From, SimTime Until);
+internal sealed record PlannedAbsence(int Agent, SimTime From, SimTime Until);
 
 /// <summary>An entry of <c>shifts.open</c>.</summary>
 [Section("a shift")]
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record Shift(
+internal sealed record Shift(
     [Instant("start of the shift, from the opening", Max = "3650d")] SimDuration From,
     [Duration("length of the shift", Above = "0s", Max = "3650d")] SimDuration For);

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using TaskSwarm.Crews.Protocols;
 using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
@@ -20,8 +19,7 @@ namespace TaskSwarm.Crews.Runs;
 /// the optimum is not guaranteed.
 /// </summary>
 /// <param name="plan">The scenario.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ConsensusMonitor(CrewPlan plan) : IRunMonitor, IMessageReader
+internal sealed class ConsensusMonitor(CrewPlan plan) : IRunMonitor, IMessageReader
 {
     private const string Law = "cbba";
 

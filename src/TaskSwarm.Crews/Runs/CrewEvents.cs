@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using TaskSwarm.Crews.Protocols;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
@@ -14,8 +13,7 @@ namespace TaskSwarm.Crews.Runs;
 /// <param name="Task">The task or part.</param>
 /// <param name="Attempt">The number of the award.</param>
 /// <param name="Team">Indices of its agents.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record WorkBegan(TaskId Task, int Attempt, IReadOnlyList<int> Team) : DomainEvent, ITaskTeamEvent
+internal sealed record WorkBegan(TaskId Task, int Attempt, IReadOnlyList<int> Team) : DomainEvent, ITaskTeamEvent
 {
     IEnumerable<AgentId> ITaskTeamEvent.Members => Team.Select(CrewAgents.AgentOf);
 }
@@ -26,8 +24,7 @@ internal sealed record HomeReached : DomainEvent;
 
 /// <summary>Work that began (<see cref="WorkBegan"/>) is committed: it will succeed, and its end is fixed. <c>Team</c>
 /// holds the indices of the working agents.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record WorkCommitted(
+internal sealed record WorkCommitted(
     TaskId Task, int Attempt, IReadOnlyList<int> Team, SimTime Start, SimTime End) : DomainEvent, IExplainedEvent
 {
     /// <inheritdoc/>
@@ -35,8 +32,7 @@ public sealed record WorkCommitted(
 }
 
 /// <summary>Work on a task or part, under the award numbered <c>Attempt</c>, was aborted.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record WorkStopped(TaskId Task, int Attempt, SimTime Start, Reason Reason) : DomainEvent, IExplainedEvent
+internal sealed record WorkStopped(TaskId Task, int Attempt, SimTime Start, Reason Reason) : DomainEvent, IExplainedEvent
 {
     /// <inheritdoc/>
     public EventExplanation Explain() => new(ExplanationKind.Work, Task, $"gives the work up: {Reason}");
@@ -48,8 +44,7 @@ public sealed record WorkStopped(TaskId Task, int Attempt, SimTime Start, Reason
 /// <summary>Work on a task was completed but failed its check.</summary>
 /// <param name="Task">The task or part.</param>
 /// <param name="IsScrap">Whether the task has failed for good; else it is awarded again.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record CheckFailed(TaskId Task, bool IsScrap) : DomainEvent, INotableEvent
+internal sealed record CheckFailed(TaskId Task, bool IsScrap) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new(IsScrap ? "spoils it" : "has to do it again", IsFault: true, Task: Task);
 }
@@ -59,8 +54,7 @@ public sealed record CheckFailed(TaskId Task, bool IsScrap) : DomainEvent, INota
 /// <param name="From">The beginning of the maintenance.</param>
 /// <param name="Until">The end of the maintenance.</param>
 /// <param name="IsMaintained">True for maintenance, false for an inspection only.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record AgentWorn(SimTime From, SimTime Until, bool IsMaintained) : DomainEvent, INotableEvent
+internal sealed record AgentWorn(SimTime From, SimTime Until, bool IsMaintained) : DomainEvent, INotableEvent
 {
     EventNote? INotableEvent.Note => new(IsMaintained ? "is to be maintained" : "is to be inspected");
 }
@@ -68,8 +62,7 @@ public sealed record AgentWorn(SimTime From, SimTime Until, bool IsMaintained) :
 /// <summary>The condition of an agent was measured.</summary>
 /// <param name="Degradation">The measured value: 0 as new, 1 when worn out.</param>
 /// <param name="IsMaintained">Whether the measured value triggers maintenance.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ConditionMeasured(double Degradation, bool IsMaintained) : DomainEvent, IExplainedEvent
+internal sealed record ConditionMeasured(double Degradation, bool IsMaintained) : DomainEvent, IExplainedEvent
 {
     /// <inheritdoc/>
     public EventExplanation? Explain() => IsMaintained
@@ -79,16 +72,14 @@ public sealed record ConditionMeasured(double Degradation, bool IsMaintained) : 
 
 /// <summary>An agent resumes work after it was blocked by a full output buffer.</summary>
 /// <param name="Since">When the agent became blocked.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record AgentUnblocked(SimTime Since) : DomainEvent;
+internal sealed record AgentUnblocked(SimTime Since) : DomainEvent;
 
 /// <summary>An agent began to travel to a task, or to be set up for it, in a plan with explicit travel times. This
 /// event ends any set-up in progress.</summary>
 /// <param name="Task">The task or part.</param>
 /// <param name="Until">When the agent arrives. Equal to the event's time if the agent abandons a set-up for a task that
 /// needs none.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record TravelBegan(TaskId Task, SimTime Until) : DomainEvent;
+internal sealed record TravelBegan(TaskId Task, SimTime Until) : DomainEvent;
 
 /// <summary>The output of task <c>Item</c> is transferred to the emitting agent, from the agent with index <c>From</c>
 /// or from the store (-1). <c>Bytes</c> = 0 means that the running transfer was interrupted at <c>Since</c>.</summary>
@@ -140,8 +131,7 @@ internal sealed record StragglerTakenBack(TaskId Task, int Agent) : DomainEvent,
 /// <param name="Parts">The number of parts.</param>
 /// <param name="Idle">The number of parts that idle slots could run at once.</param>
 /// <param name="Grain">The learned granularity factor.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record TaskSplit(TaskId Task, int Parts, int Idle, double Grain) : DomainEvent, IExplainedEvent
+internal sealed record TaskSplit(TaskId Task, int Parts, int Idle, double Grain) : DomainEvent, IExplainedEvent
 {
     /// <inheritdoc/>
     public EventExplanation Explain() => new(
@@ -156,8 +146,7 @@ public sealed record TaskSplit(TaskId Task, int Parts, int Idle, double Grain) :
 /// <param name="Parts">The number of parts.</param>
 /// <param name="IdleShare">Share of idle agent time; if it is high, the split was too coarse.</param>
 /// <param name="OverheadShare">Share of overhead in the work; if it is high, the split was too fine.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record SplitJudged(TaskId Task, int Parts, double IdleShare, double OverheadShare) : DomainEvent;
+internal sealed record SplitJudged(TaskId Task, int Parts, double IdleShare, double OverheadShare) : DomainEvent;
 
 /// <summary>A round of an auction was decided. <c>Silent</c> counts the agents that missed the deadline; <c>Bids</c>
 /// includes bids from earlier rounds that are still valid.</summary>

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Audits;
@@ -18,14 +17,12 @@ namespace TaskSwarm.Crews.Runs;
 /// <param name="Agents">Indices of its agents, ascending.</param>
 /// <param name="Start">When work began.</param>
 /// <param name="End">When work ended.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record CrewExecution(int Task, int Part, IReadOnlyList<int> Agents, SimTime Start, SimTime End);
+internal sealed record CrewExecution(int Task, int Part, IReadOnlyList<int> Agents, SimTime Start, SimTime End);
 
 /// <summary>Records the execution of a crew's tasks; computes the metrics and the Gantt chart.</summary>
 /// <param name="plan">The scenario.</param>
 /// <param name="name">The scenario's name, for plots.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class CrewLog(CrewPlan plan, string name) : IRunReader, IPlotSource, IActivitySource
+internal sealed class CrewLog(CrewPlan plan, string name) : IRunReader, IPlotSource, IActivitySource
 {
     private readonly CrewTaskTable _tasks = new(plan);
     private readonly List<CrewExecution> _done = [];

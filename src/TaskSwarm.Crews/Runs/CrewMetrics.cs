@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Scenarios.Format;
 using static TaskSwarm.Kernel.Metrics.MetricDirection;
@@ -6,8 +5,7 @@ using static TaskSwarm.Kernel.Metrics.MetricDirection;
 namespace TaskSwarm.Crews.Runs;
 
 /// <summary>The metrics of the scenario kinds with crews.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class CrewMetrics
+internal static class CrewMetrics
 {
     internal static readonly MetricDefinition AuctionAsked = new("auction.asked", "agents asked in auctions");
     internal static readonly MetricDefinition AuctionLate = new("auction.late", "late replies in auctions");

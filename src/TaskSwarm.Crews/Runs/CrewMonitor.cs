@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using TaskSwarm.Crews.Recovery;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
@@ -17,8 +16,7 @@ namespace TaskSwarm.Crews.Runs;
 /// </summary>
 /// <param name="log">The record of the execution; it must precede this monitor in the list of readers.</param>
 /// <param name="faults">The scenario's faults: some speed agents up.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class CrewMonitor(CrewLog log, IReadOnlyList<Fault> faults) : IRunMonitor
+internal sealed class CrewMonitor(CrewLog log, IReadOnlyList<Fault> faults) : IRunMonitor
 {
     private const string Capacity = "capacity";
     private const string Precedence = "precedence";

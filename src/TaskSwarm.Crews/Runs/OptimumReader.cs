@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using TaskSwarm.Crews.Recovery;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
@@ -19,8 +18,7 @@ namespace TaskSwarm.Crews.Runs;
 /// violation if an execution is better than the optimum. Solves after the run, by <c>mip</c> in deterministic time, and
 /// reports nothing unless the optimum is proven.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class OptimumReader : IRunMonitor, IBaselineReader
+internal sealed class OptimumReader : IRunMonitor, IBaselineReader
 {
     /// <summary>Maximum number of tasks of a problem that is solved.</summary>
     public const int MaxTasks = 12;

@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace TaskSwarm.Learning.Aggregation;
 
 /// <summary>Aggregates the models of clients into one.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface IAggregationRule
+internal interface IAggregationRule
 {
     /// <summary>The minimum number of updates.</summary>
     int Fewest { get; }
@@ -22,14 +19,12 @@ public interface IAggregationRule
 /// <param name="Parameters">Its model; must not be changed any more.</param>
 /// <param name="Examples">Number of training examples, not negative. Reported by the client and not verified: only
 /// <see cref="WeightedAverage"/> uses it.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ModelUpdate(float[] Parameters, int Examples);
+internal sealed record ModelUpdate(float[] Parameters, int Examples);
 
 /// <summary>Federated averaging (McMahan et al. 2017, algorithm 1): weights models by their examples.</summary>
 /// <remarks>Summed in double precision before the division, so that equal models give the same model to the last bit up
 /// to 2^29 examples. Not robust: one Byzantine client can move the average arbitrarily far.</remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class WeightedAverage : IAggregationRule
+internal sealed class WeightedAverage : IAggregationRule
 {
     /// <inheritdoc/>
     public int Fewest => 1;

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using TaskSwarm.Kernel.Random;
 
 namespace TaskSwarm.Learning.Aggregation;
@@ -6,8 +5,7 @@ namespace TaskSwarm.Learning.Aggregation;
 /// <summary>The secrets that a client of secure aggregation draws for one round.</summary>
 /// <param name="Key">Its secret key, from which the pairwise seeds are derived; see <see cref="KeyAgreement"/>.</param>
 /// <param name="Self">The seed of its own mask, b_u in the paper.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct ClientSecrets(ulong Key, MaskSeed Self)
+internal readonly record struct ClientSecrets(ulong Key, MaskSeed Self)
 {
     /// <summary>Draws the secrets of a round.</summary>
     public static ClientSecrets Draw(RandomStream random) =>
@@ -64,8 +62,7 @@ internal static class KeyAgreement
 
 /// <summary>128 bits from which a mask is expanded. Use a seed for one vector only: two vectors under the same mask
 /// reveal their difference.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct MaskSeed(ulong Low, ulong High)
+internal readonly record struct MaskSeed(ulong Low, ulong High)
 {
     /// <summary>Draws a seed.</summary>
     public static MaskSeed Draw(RandomStream random) => new(random.NextUInt64(), random.NextUInt64());

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Numerics.Tensors;
 using System.Runtime.InteropServices;
 using TaskSwarm.Kernel.Random;
@@ -13,8 +12,7 @@ namespace TaskSwarm.Learning.Aggregation;
 /// </summary>
 /// <remarks>The error of a coordinate is at most the distance between two levels, and its standard deviation at most
 /// half of it. The receiver must know the length of the vector.</remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Quantisation
+internal sealed class Quantisation
 {
     private readonly int _bits;
 
@@ -73,8 +71,7 @@ public sealed class Quantisation
 /// <param name="Length">Number of coordinates.</param>
 /// <param name="Scale">The largest absolute value; 0 if all are zero.</param>
 /// <param name="Words">The bits of all coordinates, lowest first.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record QuantisedVector(int Bits, int Length, float Scale, ImmutableArray<ulong> Words)
+internal sealed record QuantisedVector(int Bits, int Length, float Scale, ImmutableArray<ulong> Words)
 {
     /// <summary>Message size in bytes: 4 for the scale, plus the bits of all coordinates, rounded up.</summary>
     public static int SizeOf(int bits, int length) => sizeof(float) + (int)((((long)length * bits) + 7) / 8);
@@ -115,8 +112,7 @@ public sealed record QuantisedVector(int Bits, int Length, float Scale, Immutabl
 /// Top-k sparsification with error feedback: sends only the coordinates with the largest absolute values, and adds the
 /// rest to the next vector (Stich, Cordonnier and Jaggi 2018, Sparsified SGD with Memory).
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class TopSparsification
+internal sealed class TopSparsification
 {
     private readonly double _share;
 
@@ -196,8 +192,7 @@ public sealed class TopSparsification
 /// <param name="Length">Number of coordinates, zeros included.</param>
 /// <param name="Places">The indices of the coordinates, ascending.</param>
 /// <param name="Values">Their values, in the same order.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record SparseVector(int Length, ImmutableArray<int> Places, ImmutableArray<float> Values)
+internal sealed record SparseVector(int Length, ImmutableArray<int> Places, ImmutableArray<float> Values)
 {
     /// <summary>Message size in bytes: 4 for the index and 4 for the value of each coordinate.</summary>
     public static int SizeOf(int places) => (sizeof(int) + sizeof(float)) * places;
@@ -230,8 +225,7 @@ public sealed record SparseVector(int Length, ImmutableArray<int> Places, Immuta
 }
 
 /// <summary>Models as differences from other models, by parameter.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ModelDelta
+internal static class ModelDelta
 {
     /// <summary>The difference between a model and its starting point.</summary>
     public static ImmutableArray<float> Between(ReadOnlySpan<float> begin, ReadOnlySpan<float> model)

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Numerics.Tensors;
 
 namespace TaskSwarm.Learning.Aggregation;
@@ -7,8 +6,7 @@ namespace TaskSwarm.Learning.Aggregation;
 /// Fixed-point numbers modulo 2^64, in two's complement, so that sums are exact in any order and can be masked. The
 /// resolution is 2^-fractionBits; rounds to the nearest step, ties to even.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class FixedPoint
+internal sealed class FixedPoint
 {
     private readonly double _scale;
 

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
 
@@ -10,8 +9,7 @@ namespace TaskSwarm.Learning.Aggregation;
 /// takes the model with the lowest score, multi-Krum the mean of several; ties go to the earlier model.
 /// </summary>
 /// <remarks>Ignores the reported numbers of examples. Complexity is quadratic in the number of models.</remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Krum : IAggregationRule
+internal sealed class Krum : IAggregationRule
 {
     private readonly int _liars;
     private readonly int _kept;

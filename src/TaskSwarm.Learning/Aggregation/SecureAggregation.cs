@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using TaskSwarm.Kernel.Random;
 
 namespace TaskSwarm.Learning.Aggregation;
@@ -17,8 +16,7 @@ namespace TaskSwarm.Learning.Aggregation;
 /// simulated, see <see cref="KeyAgreement"/>: they give no protection outside the simulation. Masking takes time
 /// proportional to the number of clients.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SecureAggregation
+internal sealed class SecureAggregation
 {
     private readonly IReadOnlyList<AdvertisedKey> _clients;
 
@@ -168,8 +166,7 @@ public sealed class SecureAggregation
 /// </summary>
 /// <param name="client">The client's id.</param>
 /// <param name="threshold">How many shares restore a secret, above zero.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ShareKeeper(int client, int threshold)
+internal sealed class ShareKeeper(int client, int threshold)
 {
     private readonly SortedDictionary<int, DealtShares> _kept = [];
     private readonly SortedSet<int> _keysRevealed = [];
@@ -226,8 +223,7 @@ public sealed class ShareKeeper(int client, int threshold)
 }
 
 /// <summary>The public key of a client (round 0 of the protocol).</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct AdvertisedKey(int Client, ulong Key);
+internal readonly record struct AdvertisedKey(int Client, ulong Key);
 
 /// <summary>The shares that one client deals to another (round 1 of the protocol; the paper encrypts them for the
 /// transfer through the server, here no other agent reads them).</summary>
@@ -235,16 +231,13 @@ public readonly record struct AdvertisedKey(int Client, ulong Key);
 /// <param name="To">The client that stores the shares.</param>
 /// <param name="Key">Share of the secret key.</param>
 /// <param name="Self">Share of the seed of the own mask.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record DealtShares(int From, int To, SeedShare Key, SeedShare Self);
+internal sealed record DealtShares(int From, int To, SeedShare Key, SeedShare Self);
 
 /// <summary>The shares that a client reveals to the server to remove masks (round 3 of the protocol).</summary>
 /// <param name="By">The client.</param>
 /// <param name="Keys">Its shares of the secret keys of clients that dropped out, by client.</param>
 /// <param name="Selves">Its shares of the mask seeds of clients that sent a masked vector, by client.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record RevealedShares(int By, IReadOnlyList<HeldShare> Keys, IReadOnlyList<HeldShare> Selves);
+internal sealed record RevealedShares(int By, IReadOnlyList<HeldShare> Keys, IReadOnlyList<HeldShare> Selves);
 
 /// <summary>A share together with its owner.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct HeldShare(int Owner, SeedShare Share);
+internal readonly record struct HeldShare(int Owner, SeedShare Share);

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using TaskSwarm.Kernel.Random;
 
 namespace TaskSwarm.Learning.Aggregation;
@@ -117,8 +116,7 @@ internal static class ShamirSharing
 /// <param name="Low">Value for bits 0 to 59.</param>
 /// <param name="Middle">Value for bits 60 to 119.</param>
 /// <param name="High">Value for bits 120 to 127.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct SeedShare(int Point, ulong Low, ulong Middle, ulong High);
+internal readonly record struct SeedShare(int Point, ulong Low, ulong Middle, ulong High);
 
 /// <summary>Arithmetic modulo the Mersenne prime 2^61 - 1. Arguments must be below it.</summary>
 internal static class PrimeField

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Numerics;
 using System.Runtime.InteropServices;
 using TaskSwarm.Learning.Models;
@@ -8,8 +7,7 @@ namespace TaskSwarm.Learning.Aggregation;
 /// <summary>Coordinate-wise median of all models (Yin et al. 2018, option I); the mean of the two middle values if
 /// their number is even. Robust as long as fewer than half of the clients are Byzantine.</summary>
 /// <remarks>Ignores the reported numbers of examples.</remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class CoordinateMedian : IAggregationRule
+internal sealed class CoordinateMedian : IAggregationRule
 {
     /// <inheritdoc/>
     public int Fewest => 1;
@@ -23,8 +21,7 @@ public sealed class CoordinateMedian : IAggregationRule
 /// share of Byzantine clients equal to the share trimmed at each end.</summary>
 /// <remarks>Ignores the reported numbers of examples. Sums run from the lowest to the highest value, in double
 /// precision.</remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class TrimmedMean : IAggregationRule
+internal sealed class TrimmedMean : IAggregationRule
 {
     private readonly double _share;
 

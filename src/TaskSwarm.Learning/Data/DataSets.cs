@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.ComponentModel;
 using System.IO.Compression;
 using System.Security.Cryptography;
 using TaskSwarm.Kernel;
@@ -9,8 +8,7 @@ namespace TaskSwarm.Learning.Data;
 /// <summary>
 /// The data sets that scenarios can name. Their bytes never differ, so a scenario runs identically on every node.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class DataSets
+internal static class DataSets
 {
     /// <summary>MNIST: 60,000 training and 10,000 test images of handwritten digits.</summary>
     public const string Mnist = "mnist";
@@ -92,12 +90,10 @@ public static class DataSets
 }
 
 /// <summary>Training and test images of one size.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record DataSet(LabelledImages Training, LabelledImages Testing);
+internal sealed record DataSet(LabelledImages Training, LabelledImages Testing);
 
 /// <summary>The folder of data sets that are not built in.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class DataFolder
+internal static class DataFolder
 {
     /// <summary><c>$TASKSWARM_DATA</c>, or else <c>taskswarm/data</c> in <c>$XDG_CACHE_HOME</c> or <c>~/.cache</c>.
     /// </summary>

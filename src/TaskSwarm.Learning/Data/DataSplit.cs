@@ -1,11 +1,9 @@
-using System.ComponentModel;
 using TaskSwarm.Kernel.Random;
 
 namespace TaskSwarm.Learning.Data;
 
 /// <summary>Partitions of labelled images among clients (McMahan et al. 2017, section 3).</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class DataSplit
+internal static class DataSplit
 {
     /// <summary>The IID split: shuffled and cut into equal parts.</summary>
     /// <param name="images">The images.</param>

@@ -1,11 +1,8 @@
-using System.ComponentModel;
-
 namespace TaskSwarm.Learning.Data;
 
 /// <summary>Examples of one shape with their classes: images stored as bytes, which models receive as pixel values from
 /// 0 to 1, or numbers of any other kind, such as samples of sound.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class LabelledImages
+internal sealed class LabelledImages
 {
     // One of the two holds the examples: bytes take a quarter of the memory.
     private readonly byte[]? _pixels;

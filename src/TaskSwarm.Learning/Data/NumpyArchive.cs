@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.ComponentModel;
 using System.Globalization;
 using System.IO.Compression;
 using System.Numerics.Tensors;
@@ -14,8 +13,7 @@ namespace TaskSwarm.Learning.Data;
 /// </summary>
 /// <remarks>Format: NumPy Enhancement Proposal 1. Arrays of bytes are pixels, 16-bit integers are samples of sound from
 /// -1 to 1, and all others numbers as they are.</remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static partial class NumpyArchive
+internal static partial class NumpyArchive
 {
     /// <summary>Maximum size in bytes of the four arrays together.</summary>
     public const long MaxBytes = 1L << 30;

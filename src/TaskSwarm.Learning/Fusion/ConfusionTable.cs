@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using TaskSwarm.Learning.Models;
 
 namespace TaskSwarm.Learning.Fusion;
@@ -7,8 +6,7 @@ namespace TaskSwarm.Learning.Fusion;
 /// Confusion matrix of a model: how often it predicts each class for images of each class, measured on held-out images
 /// (Xu, Krzyzak and Suen 1992, Methods of Combining Multiple Classifiers, section V).
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ConfusionTable
+internal sealed class ConfusionTable
 {
     private readonly float[] _rates;
 

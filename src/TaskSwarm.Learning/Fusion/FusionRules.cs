@@ -1,11 +1,9 @@
-using System.ComponentModel;
 using TaskSwarm.Learning.Models;
 
 namespace TaskSwarm.Learning.Fusion;
 
 /// <summary>Combines the outputs of an ensemble's members.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface IFusionRule
+internal interface IFusionRule
 {
     /// <summary>Fuses the members' outputs for the same images.</summary>
     /// <param name="members">For each member the class probabilities, image by image; in the order of the fit.</param>
@@ -19,8 +17,7 @@ public interface IFusionRule
 
 /// <summary>The mean of the members' probabilities: a linear opinion pool (Kittler et al. 1998, the sum
 /// rule).</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SoftVote : IFusionRule
+internal sealed class SoftVote : IFusionRule
 {
     /// <inheritdoc/>
     public float[] Fuse(IReadOnlyList<float[]> members, int classes)
@@ -36,8 +33,7 @@ public sealed class SoftVote : IFusionRule
 /// the product of experts of Hinton 2002.
 /// </summary>
 /// <remarks>Computed in logarithms. Probabilities have a lower limit, so that no member can veto a class.</remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ProductOfExperts : IFusionRule
+internal sealed class ProductOfExperts : IFusionRule
 {
     private const double Floor = 1e-6;
 
@@ -86,8 +82,7 @@ public sealed class ProductOfExperts : IFusionRule
 /// the gradient's Lipschitz constant is at most half of that. With its inverse as the learning rate, the cross-entropy
 /// never rises.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Stacking : IFusionRule
+internal sealed class Stacking : IFusionRule
 {
     private readonly PerceptronShape _shape;
     private readonly float[] _parameters;

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Numerics;
 using System.Numerics.Tensors;
 
@@ -14,8 +13,7 @@ namespace TaskSwarm.Learning.Fusion;
 /// others. On the held-out images it is never above that of any member, of their mean or of the uniform distribution,
 /// since all of them are feasible weights.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class LeastSquaresFusion : IFusionRule
+internal sealed class LeastSquaresFusion : IFusionRule
 {
     private LeastSquaresFusion(SimplexFit solution) => Solution = solution;
 
@@ -187,5 +185,4 @@ internal static class SimplexLeastSquares
 /// <param name="KktResidual">The violation of the optimality conditions; see
 /// <see cref="SimplexLeastSquares.KktResidual"/>.</param>
 /// <param name="Steps">Steps of the active-set method.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record SimplexFit(IReadOnlyList<double> Weights, double KktResidual, int Steps);
+internal sealed record SimplexFit(IReadOnlyList<double> Weights, double KktResidual, int Steps);

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using TaskSwarm.Learning.Data;
 
 namespace TaskSwarm.Learning.Models;
@@ -7,8 +6,7 @@ namespace TaskSwarm.Learning.Models;
 /// <param name="Right">Number of correctly classified images; among equally probable classes the lowest counts.</param>
 /// <param name="Count">Number of images.</param>
 /// <param name="Loss">Mean cross-entropy, nats.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record Evaluation(int Right, int Count, double Loss)
+internal sealed record Evaluation(int Right, int Count, double Loss)
 {
     /// <summary>Share of correctly classified images, 0 to 1.</summary>
     public double Accuracy => (double)Right / Count;

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
@@ -10,8 +9,7 @@ namespace TaskSwarm.Learning.Models;
 /// Each element of A B is one chain of fused multiply-adds over the inner index in ascending order, starting at zero.
 /// Vectors run across the columns of C, so the result is bit-identical for every vector width and tiling.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class MatrixProduct
+internal static class MatrixProduct
 {
     private const int TileRows = 5;
     private const int Lane = 16;
@@ -351,8 +349,7 @@ public static class MatrixProduct
 }
 
 /// <summary>A view of a matrix in row-major or column-major order.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly ref struct MatrixView
+internal readonly ref struct MatrixView
 {
     private readonly Span<float> _numbers;
 

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Numerics.Tensors;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Runs;
@@ -7,8 +6,7 @@ using TaskSwarm.Learning.Data;
 namespace TaskSwarm.Learning.Models;
 
 /// <summary>Trains perceptrons by stochastic gradient descent with <see cref="SgdSettings"/>.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class SgdTrainer
+internal static class SgdTrainer
 {
     /// <summary>Trains a model.</summary>
     /// <param name="shape">The layers.</param>
@@ -84,12 +82,10 @@ public static class SgdTrainer
 /// 2013, classical form).</param>
 /// <param name="Proximal">Weight of the proximal term, mu of FedProx (Li et al. 2020): a pull towards the initial
 /// parameters; 0 or more.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record SgdSettings(
+internal sealed record SgdSettings(
     double Rate, int Batch = 10, int Epochs = 1, double Momentum = 0, double Proximal = 0);
 
 /// <summary>The result of a training.</summary>
 /// <param name="Parameters">The trained parameters.</param>
 /// <param name="Loss">Mean cross-entropy over the last epoch, each batch measured before its step; nats.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record TrainedModel(float[] Parameters, double Loss);
+internal sealed record TrainedModel(float[] Parameters, double Loss);

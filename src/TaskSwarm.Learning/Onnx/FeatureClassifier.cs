@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using TaskSwarm.Learning.Data;
 using TaskSwarm.Learning.Models;
 
@@ -10,8 +9,7 @@ namespace TaskSwarm.Learning.Onnx;
 /// </summary>
 /// <param name="backbone">The pretrained model.</param>
 /// <param name="head">The perceptron, with an input for each output of the backbone.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class FeatureClassifier(OnnxModel backbone, TrainedPerceptron head) : IClassifier
+internal sealed class FeatureClassifier(OnnxModel backbone, TrainedPerceptron head) : IClassifier
 {
     /// <inheritdoc/>
     public int Inputs => backbone.Inputs;

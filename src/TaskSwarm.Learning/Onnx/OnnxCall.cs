@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 using Microsoft.ML.OnnxRuntime;
 using Microsoft.ML.OnnxRuntime.Tensors;
@@ -6,8 +5,7 @@ using Microsoft.ML.OnnxRuntime.Tensors;
 namespace TaskSwarm.Learning.Onnx;
 
 /// <summary>The inputs and outputs of an ONNX file in order, such as <c>pixels: float[batch, 1, 28, 28]</c>.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record OnnxSignature(IReadOnlyList<string> Inputs, IReadOnlyList<string> Outputs)
+internal sealed record OnnxSignature(IReadOnlyList<string> Inputs, IReadOnlyList<string> Outputs)
 {
     /// <summary>Reads the inputs and outputs of any model, also of one that cannot be a member.</summary>
     /// <param name="bytes">The whole file.</param>

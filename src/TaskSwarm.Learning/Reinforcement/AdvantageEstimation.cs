@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace TaskSwarm.Learning.Reinforcement;
 
 /// <summary>Generalised advantage estimation (Schulman et al. 2016).</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class AdvantageEstimation
+internal static class AdvantageEstimation
 {
     /// <summary>Estimates how much better each action was than the policy's mean.</summary>
     /// <param name="steps">A trajectory.</param>

@@ -12,8 +12,7 @@ namespace TaskSwarm.Learning.Reinforcement;
 /// </summary>
 /// <remarks>All sums run in a fixed order: the same trajectories in the same order give the same bits. The two networks
 /// can also be trained at two places at once, by <see cref="PpoPolicy"/> and <see cref="PpoCritic"/>.</remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class PpoLearner
+internal sealed class PpoLearner
 {
     private readonly PpoPolicy _policy;
     private readonly PpoCritic _critic;
@@ -360,5 +359,4 @@ public sealed record PpoSettings
 /// <summary>The result of an update.</summary>
 /// <param name="ValueLoss">Mean squared error of the value network before the update.</param>
 /// <param name="Entropy">Mean entropy of the policy in the last pass, nats.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct PpoReport(double ValueLoss, double Entropy);
+internal readonly record struct PpoReport(double ValueLoss, double Entropy);

@@ -53,8 +53,7 @@ public sealed class ConsensusTheory
 }
 
 /// <summary>Eigenvalues of a dense symmetric matrix, in O(n^3) time.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class SymmetricEigenvalues
+internal static class SymmetricEigenvalues
 {
     /// <summary>All eigenvalues in ascending order.</summary>
     public static double[] Of(double[,] symmetric)

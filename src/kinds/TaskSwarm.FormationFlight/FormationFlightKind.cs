@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Audits;
 using TaskSwarm.FormationFlight.Control;
@@ -27,8 +26,7 @@ namespace TaskSwarm.FormationFlight;
 /// The kind <c>formation-flight</c>: drones that bid for formation slots, fly them through wind and past obstacles, and
 /// close the gap after a loss; or that flock without slots.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
+internal sealed class FormationFlightKind : IScenarioKind<FormationFlightSections>
 {
     private const string GroundName = "ground";
 

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Faults;
@@ -33,8 +32,7 @@ namespace TaskSwarm.Logistics;
 /// into their route; loads not yet picked up are re-auctioned and swapped; the fleet recovers from breakdowns and
 /// congestion.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
+internal sealed class LogisticsKind : IScenarioKind<LogisticsSections>
 {
     /// <summary>By default, a fleet of up to this many vehicles has no directory: all vehicles get every call for bids.
     /// </summary>

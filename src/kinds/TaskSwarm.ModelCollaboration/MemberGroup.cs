@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Numerics.Tensors;
 using System.Text.Json;
 using TaskSwarm.Crews;
@@ -284,8 +283,7 @@ internal sealed record OnnxSection(
 }
 
 /// <summary>Reads what a scenario says of a pretrained model, for other programs.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class PretrainedModel
+internal static class PretrainedModel
 {
     /// <summary>Reads the fields beside <c>onnx.file</c>.</summary>
     /// <param name="source">Where they are from, for problems.</param>

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Metrics;
@@ -19,8 +18,7 @@ namespace TaskSwarm.ModelCollaboration;
 /// <summary>
 /// The kind <c>model-collaboration</c>: models that train on their own images and combine their results.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ModelCollaborationKind : IScenarioKind<CollaborationSections>
+internal sealed class ModelCollaborationKind : IScenarioKind<CollaborationSections>
 {
     /// <inheritdoc/>
     public string Name => "model-collaboration";

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Metrics;
@@ -23,8 +22,7 @@ namespace TaskSwarm.Serving;
 /// The kind <c>serving</c>: language models of several sizes, prices and speeds on accelerators serve requests, and
 /// routers decide which of them takes which. With <c>outcomes</c>, real models bid for tasks from their records.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ServingKind : IScenarioKind<ServingSections>
+internal sealed class ServingKind : IScenarioKind<ServingSections>
 {
     /// <inheritdoc/>
     public string Name => "serving";

@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.ComponentModel;
 using System.Security.Cryptography;
 using System.Text;
 using TaskSwarm.Serving.Teams.Forecasts;
@@ -9,8 +8,7 @@ namespace TaskSwarm.Serving;
 
 /// <summary>What a team of models has learnt, as <c>taskswarm export RUN --format rule</c> writes it. It says whom to
 /// ask for a task, without a simulation. Immutable.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class TeamRule
+internal sealed class TeamRule
 {
     /// <summary>A task's name gives it a draw from 0 to below this, by which like tasks are shared out.</summary>
     internal const int Draws = 1000;

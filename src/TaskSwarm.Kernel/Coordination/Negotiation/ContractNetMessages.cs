@@ -100,8 +100,7 @@ public sealed record InformFailure(ConversationId Conversation, int Round, int A
 
 /// <summary><c>cancel</c>: withdraws the award numbered <c>Attempt</c>; answered by <see cref="CancelAnswer"/> (FIPA
 /// cancel meta-protocol).</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record Cancel(ConversationId Conversation, int Round, int Attempt, Reason Reason)
+internal sealed record Cancel(ConversationId Conversation, int Round, int Attempt, Reason Reason)
     : ContractNetMessage(Conversation, Round);
 
 /// <summary>The answer to <see cref="Cancel"/>. <c>GivenUp</c> is true if the holder has given up the task (FIPA's
@@ -116,21 +115,18 @@ public sealed record CancelAnswer(ConversationId Conversation, int Round, int At
 
 /// <summary><c>not-understood</c>: the reply to a message that fits no known conversation. It echoes that message's
 /// conversation and round.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record NotUnderstood(ConversationId Conversation, int Round, string Reason)
+internal sealed record NotUnderstood(ConversationId Conversation, int Round, string Reason)
     : ContractNetMessage(Conversation, Round);
 
 /// <summary>Acknowledges the result or failure of an award; the participant stops repeating its report.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record Acknowledge(ConversationId Conversation, int Round, int Attempt)
+internal sealed record Acknowledge(ConversationId Conversation, int Round, int Attempt)
     : ContractNetMessage(Conversation, Round), IUrgentMessage;
 
 /// <summary>A participant's heartbeat: lists its awards and renews their leases.</summary>
 /// <param name="UpSince">When the sender last started; a change reveals a crash.</param>
 /// <param name="SentAt">Send time, from which leases count.</param>
 /// <param name="Held">Conversation and attempt of each held award.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ParticipantHeartbeat(
+internal sealed record ParticipantHeartbeat(
     SimTime UpSince, SimTime SentAt, IReadOnlyList<(ConversationId Conversation, int Attempt)> Held)
     : IUnrecordedMessage, IUrgentMessage, IHeartbeatMessage
 {

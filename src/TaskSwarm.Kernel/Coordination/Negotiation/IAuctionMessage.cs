@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -6,8 +5,7 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.Kernel.Negotiation;
 
 /// <summary>A message about several tasks, as in auctions and consensus, whose content can be listed by task.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface IAuctionMessage : INegotiationMessage
+internal interface IAuctionMessage : INegotiationMessage
 {
     /// <summary>Lists the message's offers or bids by task.</summary>
     AuctionContent Tell();
@@ -19,8 +17,7 @@ public interface IAuctionMessage : INegotiationMessage
 /// <param name="IsCall">True for a call for bids, false for an answer to a call.</param>
 /// <param name="ReplyBy">Deadline for answers; <see cref="SimTime.Never"/> if the message has none.</param>
 /// <param name="Offers">The offered tasks, or the bids for them.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record AuctionContent(
+internal sealed record AuctionContent(
     string Market, int Round, bool IsCall, SimTime ReplyBy, IReadOnlyList<AuctionOffer> Offers)
 {
     /// <summary>True if the offers' values are scores (the highest wins), false if they are costs.</summary>
@@ -32,5 +29,4 @@ public sealed record AuctionContent(
 /// <param name="Value">Cost or score of a bid; NaN in a call.</param>
 /// <param name="Together">Number of tasks in the all-or-nothing bundle; 1 in a call.</param>
 /// <param name="Terms">Details of a bid.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct AuctionOffer(TaskId Task, double Value, int Together, BidTerms? Terms);
+internal readonly record struct AuctionOffer(TaskId Task, double Value, int Together, BidTerms? Terms);

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
@@ -35,8 +34,7 @@ public sealed record BatchCall(TaskSpec Task, IReadOnlyList<Bid> Bids);
 /// as the costs, and as durations in seconds for strategies that use loads or times. After each batch, a learning
 /// strategy is told by how much the winning bids exceed the lowest bids.</summary>
 /// <param name="allocator">The strategy. A learning strategy must not be shared with other rules.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class AllocatorBatchRule(IAllocator allocator) : IBatchRule
+internal sealed class AllocatorBatchRule(IAllocator allocator) : IBatchRule
 {
     /// <summary>Cap on the result of <see cref="Excess"/>; bids may be so large that their sums are infinite.</summary>
     private const double MaxExcess = 1e9;

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
@@ -14,16 +13,13 @@ namespace TaskSwarm.Kernel.Negotiation;
 /// <param name="Called">Number of agents called.</param>
 /// <param name="Proposals">Number of proposals in time.</param>
 /// <param name="Refusals">Number of refusals.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record RoundDecided(TaskId Task, int Round, int Called, int Proposals, int Refusals) : DomainEvent;
+internal sealed record RoundDecided(TaskId Task, int Round, int Called, int Proposals, int Refusals) : DomainEvent;
 
 /// <summary>A proposal arrived after its round had been decided, and was rejected.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record BidCameLate(TaskId Task, AgentId Bidder) : DomainEvent;
+internal sealed record BidCameLate(TaskId Task, AgentId Bidder) : DomainEvent;
 
 /// <summary>A result arrived for a task that was already done: the work was redundant.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record WorkWasRedundant(TaskId Task, AgentId By) : DomainEvent;
+internal sealed record WorkWasRedundant(TaskId Task, AgentId By) : DomainEvent;
 
 /// <summary>Counts calls, bids, refusals, missing answers, late bids and redundant work.</summary>
 internal sealed class NegotiationMetrics : IRunReader

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Time;
@@ -9,8 +8,7 @@ namespace TaskSwarm.Kernel.Peers;
 /// An adaptive reply timeout for a <see cref="PeerProtocol"/> that makes one call at a time: about as long as answers
 /// have been taking, unless the scenario sets <c>replyWithin</c>.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class CallTimeout
+internal sealed class CallTimeout
 {
     private readonly ReplyTimes _times = new();
     private SentRound _sent;

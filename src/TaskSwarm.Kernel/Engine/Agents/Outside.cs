@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using TaskSwarm.Kernel.Events;
 
 namespace TaskSwarm.Kernel.Agents;
@@ -8,8 +7,7 @@ namespace TaskSwarm.Kernel.Agents;
 /// </summary>
 /// <param name="Number">The input's number in the run, from 0; for an answer, that of its agent's question.</param>
 /// <param name="Message">The message, which the agent handles next.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record InputReceived(long Number, IMessage Message) : DomainEvent
+internal sealed record InputReceived(long Number, IMessage Message) : DomainEvent
 {
     /// <summary>Whether an event is an input other than an answer. A replay need not deliver answers: the agents ask
     /// their questions again.</summary>

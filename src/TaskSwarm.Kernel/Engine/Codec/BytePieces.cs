@@ -1,11 +1,9 @@
 using System.Buffers;
-using System.ComponentModel;
 
 namespace TaskSwarm.Kernel.Codec;
 
 /// <summary>Helpers for bytes that are spread over several arrays, since one array holds at most 2 GB.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class BytePieces
+internal static class BytePieces
 {
     /// <summary>The pieces as one sequence, without copying them.</summary>
     public static ReadOnlySequence<byte> Join(IEnumerable<ReadOnlyMemory<byte>> pieces)

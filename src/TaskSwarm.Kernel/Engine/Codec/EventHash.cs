@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.ComponentModel;
 using System.Linq.Expressions;
 using System.Reflection;
 using TaskSwarm.Kernel.Events;
@@ -13,8 +12,7 @@ namespace TaskSwarm.Kernel.Codec;
 /// Folds domain events into the hash of the emitting agent: the event's name, the instant, then every parameter of the
 /// record in order, including nested records. Lists are folded with their length.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class EventHash
+internal static class EventHash
 {
     private static readonly ConcurrentDictionary<Type, (long Name, Func<ulong, object, ulong> Fields)> Known = new();
 

@@ -15,8 +15,7 @@ namespace TaskSwarm.Kernel.Codec;
 /// <param name="current">The same as an object of this program; null if this program has no such type, or a field of it
 /// has another type into which the value cannot be converted exactly.</param>
 [Immutable]
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class FormerRecord(string typeName, IReadOnlyList<FormerField> fields, object? current)
+internal sealed class FormerRecord(string typeName, IReadOnlyList<FormerField> fields, object? current)
 {
     private static readonly ConditionalWeakTable<object, FormerRecord> Converted = [];
     private static bool s_hasConverted;
@@ -89,14 +88,12 @@ public sealed class FormerRecord(string typeName, IReadOnlyList<FormerField> fie
 /// <param name="Value">Its value: an object of this program, a <see cref="FormerRecord"/>, the name of a member of an
 /// enumeration, or an array of values.</param>
 /// <param name="IsTime">Whether its type is an instant or a duration.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record FormerField(string Name, object? Value, bool IsTime);
+internal sealed record FormerField(string Name, object? Value, bool IsTime);
 
 /// <summary>
 /// A stored event whose type this program no longer has, or whose values cannot be converted to that type.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record FormerEvent(FormerRecord Content) : DomainEvent
+internal sealed record FormerEvent(FormerRecord Content) : DomainEvent
 {
     /// <inheritdoc/>
     public override string Name => Content.Name;
@@ -105,8 +102,7 @@ public sealed record FormerEvent(FormerRecord Content) : DomainEvent
 /// <summary>
 /// A stored message whose type this program no longer has, or whose values cannot be converted to that type.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record FormerMessage(FormerRecord Content) : INegotiationMessage;
+internal sealed record FormerMessage(FormerRecord Content) : INegotiationMessage;
 
 /// <summary>The sentence as which earlier versions stored a <see cref="ReasonData"/> without fields. It is a stored
 /// format, so it stays as it is when the reason is reworded.</summary>

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Globalization;
 using System.Reflection;
 using TaskSwarm.Kernel.Agents;
@@ -17,8 +16,7 @@ namespace TaskSwarm.Kernel.Codec;
 /// The format follows from a type's fields (<see cref="RecordLayout"/>). Store <see cref="LayoutOf"/> with bytes that
 /// are kept for longer: it changes when the fields of any type do.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class RecordTypes
+internal static class RecordTypes
 {
     private static readonly Assembly Kernel = typeof(RecordTypes).Assembly;
     private static readonly ConcurrentDictionary<Assembly, bool> Users = new();

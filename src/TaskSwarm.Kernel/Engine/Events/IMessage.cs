@@ -63,8 +63,7 @@ public interface IDataMessage : INegotiationMessage
 /// <summary>What is recorded of an <see cref="IDataMessage"/>.</summary>
 /// <param name="Content">What it carried.</param>
 /// <param name="Bytes">Its size on the simulated wire.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record DataTransfer(string Content, int Bytes) : INegotiationMessage
+internal sealed record DataTransfer(string Content, int Bytes) : INegotiationMessage
 {
     /// <inheritdoc/>
     public int SizeBytes => Bytes;

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using TaskSwarm.Kernel.Codec;
@@ -10,8 +9,7 @@ namespace TaskSwarm.Kernel.Events;
 /// Checks that messages and events are immutable records: agents and readers share these objects, possibly across
 /// threads.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class Immutability
+internal static class Immutability
 {
     private static readonly Type[] Mutable =
         [typeof(List<>), typeof(HashSet<>), typeof(Dictionary<,>), typeof(IList<>)];

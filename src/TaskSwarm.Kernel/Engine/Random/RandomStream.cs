@@ -155,8 +155,7 @@ public static class StreamPurposes
 /// 1, 2, 3" (SC 2011): a keyed bijection from 128-bit counters to 128-bit blocks. Distinct counters never collide
 /// under one key, so streams that differ in the upper half of the counter cannot overlap.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class Philox4x32
+internal static class Philox4x32
 {
     private const uint Multiplier0 = 0xD2511F53;
     private const uint Multiplier1 = 0xCD9E8D57;

@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>
@@ -57,5 +55,4 @@ public enum ExchangeVerdict
 }
 
 /// <summary>A window cannot be closed, because a process that executes some of the run's regions was lost.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class WindowExchangeException(string message) : Exception(message);
+internal sealed class WindowExchangeException(string message) : Exception(message);

@@ -1,11 +1,9 @@
 using System.Buffers;
-using System.ComponentModel;
 
 namespace TaskSwarm.Kernel.Metrics;
 
 /// <summary>Quoting of CSV fields (RFC 4180).</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class CsvField
+internal static class CsvField
 {
     private static readonly SearchValues<char> NumberCharacters = SearchValues.Create("0123456789.,");
 

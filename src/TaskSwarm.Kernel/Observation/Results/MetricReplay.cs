@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
@@ -10,8 +9,7 @@ namespace TaskSwarm.Kernel.Runs;
 
 /// <summary>Computes the metrics of a recorded run as they stood at any time, without running its agents. The run's own
 /// readers receive the recorded windows. Network and kernel metrics are not computed.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class MetricReplay(Simulation simulation)
+internal sealed class MetricReplay(Simulation simulation)
 {
     private readonly IRunReader[] _readers =
         RunResultBuilder.ReadersOf(

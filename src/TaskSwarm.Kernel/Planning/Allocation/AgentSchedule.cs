@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 
@@ -8,8 +7,7 @@ namespace TaskSwarm.Kernel.Allocation;
 /// One agent's task sequence with its times. A <see cref="Timetable"/> has one for each agent; a bidder has its own,
 /// cheap to copy, to evaluate bids on many tasks and bundles. All times are microseconds.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class AgentSchedule
+internal sealed class AgentSchedule
 {
     private readonly AllocationProblem _problem;
     private readonly AllocationAgent _self;

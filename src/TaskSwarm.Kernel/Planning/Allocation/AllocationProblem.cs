@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -317,8 +316,7 @@ public sealed record AllocationObjective
 /// <summary>An agent's bid for a task in contract nets and auctions: the contribution of one assignment to the
 /// <see cref="AllocationObjective"/>. The makespan depends only on the last task, so the bid uses the task's own
 /// completion time: the earliest finish wins.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class PlacementBid
+internal static class PlacementBid
 {
     /// <summary>The bid; lower is better. The start and the agent's current load are in microseconds; see
     /// <see cref="AllocationTask.LoadOf"/>.</summary>

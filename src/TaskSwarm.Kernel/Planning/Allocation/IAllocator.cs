@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Time;
 
@@ -28,8 +27,7 @@ public interface IAllocator : IStrategyPart
 }
 
 /// <summary>A strategy that learns from the cost of its earlier plans.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface ILearningAllocator : IAllocator
+internal interface ILearningAllocator : IAllocator
 {
     /// <summary>Display name of the strategy that this adaptive allocator chose for its last plan.</summary>
     string Choice { get; }

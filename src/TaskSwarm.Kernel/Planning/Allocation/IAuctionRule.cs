@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Tasks;
 
@@ -41,8 +40,7 @@ public sealed record BundleBid(AgentId Bidder, IReadOnlyList<TaskId> Tasks, doub
 /// <param name="trial">A scratch schedule of the same agent.</param>
 /// <param name="ready">Returns the time at which all inputs of a task are available at the agent, in microseconds.
 /// </param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class BundleBidder(
+internal sealed class BundleBidder(
     AllocationProblem problem, AgentSchedule schedule, AgentSchedule trial, Func<int, long> ready)
 {
     /// <summary>Number of cheapest tasks from which bundles are formed.</summary>

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.Kernel.Allocation;
@@ -14,8 +13,7 @@ namespace TaskSwarm.Kernel.Allocation;
 /// <param name="agent">The agent, with slots busy as in <see cref="AllocationAgent.FreeFrom"/>.</param>
 /// <param name="ready">When all inputs of a task are available if this agent does it, in microseconds, or
 /// <see cref="Timetable.Impossible"/>.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class PathScore(PathScoreBasis basis, int agent, Func<int, long> ready)
+internal sealed class PathScore(PathScoreBasis basis, int agent, Func<int, long> ready)
 {
     /// <summary>A tiny surcharge on an agent's bids for each skill, in mean durations. Among equal bidders the
     /// specialist thus wins, not the first in the file, and the versatile agent stays free for tasks that need it.
@@ -70,8 +68,7 @@ public sealed class PathScore(PathScoreBasis basis, int agent, Func<int, long> r
 
 /// <summary>Parameters that all agents must share so that their CBBA scores are comparable; computed once per
 /// problem.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class PathScoreBasis
+internal sealed class PathScoreBasis
 {
     private PathScoreBasis(
         AllocationProblem problem, IReadOnlyList<int> urgency, double leastCost, double costCeiling, double scale)

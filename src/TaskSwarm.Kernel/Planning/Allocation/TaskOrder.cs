@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace TaskSwarm.Kernel.Allocation;
 
 /// <summary>Priority order for strategies that allocate one task after another: predecessors first; then higher
@@ -7,8 +5,7 @@ namespace TaskSwarm.Kernel.Allocation;
 /// that keeps all successors in time). Makespan, and all problems with precedence: highest upward rank first, the
 /// longest path to the end with mean durations and transfers (Topcuoglu, Hariri and Wu, IEEE TPDS 13(3), 2002).
 /// Response: shortest first.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class TaskOrder
+internal static class TaskOrder
 {
     /// <summary>Every task once, as indices into <see cref="AllocationProblem.Tasks"/>.</summary>
     public static IReadOnlyList<int> Of(AllocationProblem problem) => Sort(problem).Order;

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Allocation;
@@ -8,8 +7,7 @@ namespace TaskSwarm.Kernel.Allocation;
 /// A schedule under construction: tasks are placed one after another, each as early as its agent, inputs, transfers and
 /// travel allow. Strategies, audits and runs all compute a plan's times with it.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Timetable
+internal sealed class Timetable
 {
     /// <summary>The start time returned for a task that has no feasible start.</summary>
     public const long Impossible = long.MaxValue;

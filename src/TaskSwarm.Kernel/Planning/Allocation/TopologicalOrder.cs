@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace TaskSwarm.Kernel.Allocation;
 
 /// <summary>Sorts a directed graph so that each vertex follows its predecessors (Kahn, CACM 5(11), 1962).</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class TopologicalOrder
+internal static class TopologicalOrder
 {
     /// <summary>Sorts topologically; among the ready vertices, the lowest number comes first.</summary>
     /// <inheritdoc cref="Of{TKey}"/>
