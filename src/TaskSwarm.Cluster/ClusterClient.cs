@@ -146,8 +146,9 @@ public sealed class ClusterClient : IAsyncDisposable
             timeout = RunOrder.RecoveryTime;
         }
 
-        // A user who has edited a program can still list, fetch and cancel the jobs of its former build.
-        ProgramVersion own = request is SubmitJob ? _settings.Version : _settings.Version with { Program = null };
+        // Listing, fetching and cancelling jobs simulate nothing, so an edited program or another .NET may do that.
+        ProgramVersion own =
+            request is SubmitJob ? _settings.Version : _settings.Version with { Program = null, Runtime = null };
         var clock = Stopwatch.StartNew();
         await WaitForContactAsync(() =>
         {

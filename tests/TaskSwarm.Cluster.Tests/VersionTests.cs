@@ -1,4 +1,5 @@
 using Shouldly;
+using TaskSwarm.Cluster.Jobs;
 using TaskSwarm.Cluster.Members;
 using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Kernel.Runs;
@@ -37,6 +38,38 @@ public sealed class VersionTests
         var other = ProgramVersion.Read((Later with { Program = program }).Announcement);
 
         (other.Program, one.Suits(other), other.Suits(one)).ShouldBe((program, suits, suits));
+    }
+
+    [Fact]
+    [Trait("Category", "Long")]
+    public async Task A_node_on_another_release_of_dotnet_is_refused_and_a_command_there_can_only_ask()
+    {
+        await using var node = ClusterNode.Start(new ClusterSettings(), Shipped.Loader, Serilog.Core.Logger.None);
+        await node.Up.WaitAsync(WaitLimit);
+        var other = new ClusterSettings
+        {
+            SeedNodes = [node.Seed],
+            Version = ProgramVersion.Own with { Runtime = "99.0" },
+        };
+        await using var stranger = ClusterNode.Start(other, Shipped.Loader, Serilog.Core.Logger.None);
+        await using var client = ClusterClient.Start(other);
+
+        await stranger.Ended.WaitAsync(WaitLimit);
+        JobNews? news = await client.AskQueueAsync(new CancelJob("none"), WaitLimit, static _ => { }, default);
+
+        news.ShouldNotBeNull();
+        string both = $@"\.NET {Environment.Version.Major}\.0.*, and this is version .*\.NET 99\.0";
+        stranger.Refusal.ShouldNotBeNull().ShouldMatch(both);
+        client.VersionObjection().ShouldNotBeNull().ShouldMatch(both);
+    }
+
+    [Fact]
+    public void The_trials_of_a_job_do_not_go_on_under_another_release_of_dotnet()
+    {
+        string own = SingleRun.VersionOf(Shipped.Loader, "workflow");
+        string former = own.Replace($".NET {Environment.Version.Major}.0", ".NET 10.0", StringComparison.Ordinal);
+
+        (SingleRun.Suits(own, own), SingleRun.Suits(own, former)).ShouldBe((true, false));
     }
 
     [Fact]
