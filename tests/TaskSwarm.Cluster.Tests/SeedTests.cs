@@ -12,24 +12,32 @@ namespace TaskSwarm.Cluster.Tests;
 /// <summary>How nodes become one cluster, and what is said when members go.</summary>
 public sealed class SeedTests
 {
+    private const string ShortTimeout = "akka.remote.dot-netty.tcp.connection-timeout = 2s";
+
     private static readonly TimeSpan WaitLimit = TimeSpan.FromSeconds(90);
 
     [Theory]
-    [InlineData("a", "a", "", false, true)]
-    [InlineData("a", "abc", "bc", false, true)]
-    [InlineData("a", "abc", "b", false, false)]
-    [InlineData("a", "abc", "", true, true)]
-    [InlineData("b", "abc", "ac", true, false)]
-    [InlineData("b", "abc", "c", false, false)]
-    [InlineData("b", "abc", "c", true, true)]
-    [InlineData("c", "abc", "b", true, false)]
-    [InlineData("b", "abc", "", true, false)]
-    [InlineData("b", "abcd", "c", true, false)]
-    [InlineData("d", "abc", "abc", true, false)]
-    [InlineData("d", "", "", true, false)]
-    public void The_first_waiting_seed_node_forms_the_cluster(
-        string me, string seeds, string waiting, bool isOverdue, bool forms) =>
-        ClusterFormationRules.Forms(me, Each(seeds), Each(waiting).Contains, isOverdue).ShouldBe(forms);
+    [InlineData("a", "a", "", "", false, true)]
+    [InlineData("a", "abc", "bc", "", false, true)]
+    [InlineData("a", "abc", "b", "", false, false)]
+    [InlineData("a", "abc", "", "bc", false, false)]
+    [InlineData("a", "abc", "", "bc", true, true)]
+    [InlineData("a", "abc", "", "", true, false)]
+    [InlineData("a", "abc", "", "b", true, false)]
+    [InlineData("a", "abc", "b", "", true, true)]
+    [InlineData("a", "abcd", "b", "", true, false)]
+    [InlineData("a", "abcd", "b", "cd", true, true)]
+    [InlineData("b", "abc", "ac", "", true, false)]
+    [InlineData("b", "abc", "c", "", false, false)]
+    [InlineData("b", "abc", "c", "", true, true)]
+    [InlineData("c", "abc", "b", "", true, false)]
+    [InlineData("b", "abc", "", "ac", true, false)]
+    [InlineData("b", "abcd", "c", "", true, false)]
+    [InlineData("d", "abc", "abc", "", true, false)]
+    [InlineData("d", "", "", "", true, false)]
+    public void The_first_waiting_seed_node_forms_the_cluster_unless_the_silent_ones_may_have_one(
+        string me, string seeds, string waiting, string closed, bool isOverdue, bool forms) => ClusterFormationRules
+        .Forms(me, Each(seeds), Each(waiting).Contains, Each(closed).Contains, isOverdue).ShouldBe(forms);
 
     [Theory]
     [InlineData("a", "bc", true)]
@@ -131,6 +139,46 @@ public sealed class SeedTests
         (first.IsAskedToLeave, first.Removal).ShouldBe((true, null));
         again.IsAskedToLeave.ShouldBeFalse();
         again.OtherCluster.ShouldBe([second.Seed, third.Seed], ignoreOrder: true);
+    }
+
+    [Fact]
+    [Trait("Category", "Long")]
+    public async Task A_first_seed_node_that_starts_in_a_partition_waits_for_its_end_and_joins_the_others()
+    {
+        using var toItself = new PortForwarder();
+        using var partition = new PortForwarder();
+        await using ClusterNode other = Start(new());
+        await using ClusterNode first = Start(new()
+        {
+            SeedNodes = [toItself.Address, partition.Address],
+            Configuration = ShortTimeout,
+        });
+        toItself.ForwardTo(first.Seed);
+
+        // Seed nodes are overdue after ten seconds.
+        await Should.ThrowAsync<TimeoutException>(first.Up.WaitAsync(TimeSpan.FromSeconds(15)));
+        partition.ForwardTo(other.Seed);
+        await first.Up.WaitAsync(WaitLimit);
+
+        await using var client = ClusterClient.Start(new() { SeedNodes = [first.Seed] });
+        (await client.StatusAsync().WaitAsync(WaitLimit)).Coordinator.ShouldBe(other.Seed);
+    }
+
+    [Fact]
+    [Trait("Category", "Long")]
+    public async Task A_first_seed_node_forms_the_cluster_alone_if_no_node_runs_at_the_others()
+    {
+        using var toItself = new PortForwarder();
+        using var closed = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        closed.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+        await using ClusterNode first = Start(new()
+        {
+            SeedNodes = [toItself.Address, $"{closed.LocalEndPoint}"],
+            Configuration = ShortTimeout,
+        });
+        toItself.ForwardTo(first.Seed);
+
+        await Should.NotThrowAsync(first.Up.WaitAsync(WaitLimit));
     }
 
     private static ClusterNode Start(ClusterSettings settings) =>

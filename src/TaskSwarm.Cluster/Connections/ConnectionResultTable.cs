@@ -26,6 +26,9 @@ internal sealed class ConnectionResultTable
         ? address.WithHost(name.Host).WithPort(name.Port)
         : address;
 
+    /// <summary>Whether the machine has last answered that nothing listens at an address.</summary>
+    public bool IsClosed(MemberAddress address) => _faults.GetValueOrDefault(address) == ConnectFault.Refused;
+
     /// <summary>The other addresses at which a member has answered. Its own name may not resolve here.</summary>
     public IEnumerable<MemberAddress> AliasesOf(MemberAddress name) =>
         _names.Where(entry => entry.Value == name && entry.Key != name).Select(static entry => entry.Key);

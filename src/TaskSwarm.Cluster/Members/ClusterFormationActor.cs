@@ -122,9 +122,11 @@ internal sealed class ClusterFormationActor(IReadOnlyList<Address> seeds, Action
         _hasJoined |= _cluster.State.Members.Count > 0;
         bool IsWaiting(string seed) =>
             _waiting.TryGetValue(seed, out long heard) && Stopwatch.GetElapsedTime(heard) < AnswerLifetime;
+        bool IsClosed(string seed) => _peers.IsClosed(MemberAddress.Parse(seed));
+        string[] names = [.. _seeds.Select(ClusterMember.At)];
         TimeSpan quiet = Stopwatch.GetElapsedTime(_heardOfCluster);
         bool isOverdue = quiet > SeedSilence && quiet > _cluster.Settings.SeedNodeTimeout;
-        if (!_hasJoined && ClusterFormationRules.Forms(Me, [.. _seeds.Select(ClusterMember.At)], IsWaiting, isOverdue))
+        if (!_hasJoined && ClusterFormationRules.Forms(Me, names, IsWaiting, IsClosed, isOverdue))
         {
             _hasJoined = true;
             _cluster.Join(_cluster.SelfAddress);
@@ -142,17 +144,27 @@ internal sealed class ClusterFormationActor(IReadOnlyList<Address> seeds, Action
 internal static class ClusterFormationRules
 {
     /// <summary>Whether a node that is in no cluster should form one. Only the first waiting seed node does. It does so
-    /// at once if all seed nodes are waiting. After the timeout, it also does if it is first in the list or a majority
-    /// is waiting.</summary>
+    /// at once if all seed nodes are waiting. After the timeout, it also does if a majority is waiting, or if it is
+    /// first in the list and no other seed node can be in a cluster. A silent one can: it may only be cut off.
+    /// </summary>
     /// <param name="me">The node.</param>
     /// <param name="seeds">The node's distinct seed nodes.</param>
     /// <param name="isWaiting">Whether another seed node has just said that it is in no cluster.</param>
+    /// <param name="isClosed">Whether a seed node's machine has answered that no node runs there.</param>
     /// <param name="isOverdue">Whether no seed node has reported a cluster within the timeout.</param>
-    public static bool Forms(string me, IReadOnlyList<string> seeds, Func<string, bool> isWaiting, bool isOverdue)
+    public static bool Forms(
+        string me, IReadOnlyList<string> seeds, Func<string, bool> isWaiting, Func<string, bool> isClosed,
+        bool isOverdue)
     {
         string[] waiting = [.. seeds.Where(seed => seed == me || isWaiting(seed))];
-        return waiting.FirstOrDefault() == me
-            && (waiting.Length == seeds.Count || (isOverdue && (seeds[0] == me || 2 * waiting.Length > seeds.Count)));
+        if (waiting.FirstOrDefault() != me)
+        {
+            return false;
+        }
+
+        bool isMajority = 2 * waiting.Length > seeds.Count;
+        bool isFirstToStart = seeds[0] == me && seeds.Except(waiting).All(isClosed);
+        return waiting.Length == seeds.Count || (isOverdue && (isMajority || isFirstToStart));
     }
 
     /// <summary>Whether the nodes of one cluster should join the other. The larger cluster wins, and on a tie the one
