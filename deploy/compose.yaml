@@ -1,5 +1,6 @@
 # Three nodes and PostgreSQL on one machine. No port is published, so commands run in a container too:
 #   export PGPASSWORD=...     # choose one
+#   export TASKSWARM_CLUSTER_SECRET=$(openssl rand -hex 32)     # keep it for later commands
 #   docker compose -f deploy/compose.yaml up --build --detach
 #   docker compose -f deploy/compose.yaml run --rm --user "$(id -u):$(id -g)" client \
 #       sweep v-formation --set network.loss=0%,5% --seed-nodes node-1:4053 --plot loss.png
@@ -15,8 +16,9 @@ x-node: &node
   stop_grace_period: 60s
   cpus: 2
   mem_limit: 2g
-  environment: &password
+  environment: &secrets
     PGPASSWORD: ${PGPASSWORD:?set a password for the database}
+    TASKSWARM_CLUSTER_SECRET: ${TASKSWARM_CLUSTER_SECRET:?set a secret for the nodes, of at least 16 characters}
   depends_on:
     db: { condition: service_healthy }
 
@@ -60,7 +62,7 @@ services:
     image: taskswarm
     pull_policy: never
     profiles: [client]
-    environment: *password
+    environment: *secrets
     working_dir: /files
     # A shell that sets no PWD gets the folder of this file.
     volumes: ["${PWD:-.}:/files"]

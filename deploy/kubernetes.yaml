@@ -1,5 +1,7 @@
 # Three nodes with stable names. All are seed nodes, so that any of them finds the others after a restart. Runs are asked
-# for from a pod of the same image with the label app=taskswarm-client.
+# for from a pod of the same image with the label app=taskswarm-client, and TASKSWARM_CLUSTER_SECRET as below. Before
+# you apply this file, make that secret:
+#   kubectl create secret generic taskswarm --from-file=cluster-secret=<(openssl rand -hex 32)
 apiVersion: v1
 kind: Service
 metadata:
@@ -49,6 +51,7 @@ spec:
             # Traces and metrics to a collector: name it here.
             # - { name: OTEL_EXPORTER_OTLP_ENDPOINT, value: "http://collector:4318" }
             - { name: POD, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
+            - { name: TASKSWARM_CLUSTER_SECRET, valueFrom: { secretKeyRef: { name: taskswarm, key: cluster-secret } } }
           ports:
             - { containerPort: 4053, name: remoting }
             - { containerPort: 8080, name: health }

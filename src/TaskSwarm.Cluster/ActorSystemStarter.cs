@@ -34,7 +34,7 @@ internal static class ActorSystemStarter
             MemberAddress[] seeds = [.. settings.SeedNodes.Select(MemberAddress.Parse)];
             Config configuration = ClusterConfiguration.Of(settings, isNode);
             Config transport = configuration.GetConfig(ClusterConfiguration.Transport);
-            var connector = new Connector(transport, settings.Peers ?? new ConnectionResultTable());
+            var connector = new Connector(transport, settings.Peers ?? new ConnectionResultTable(), settings.Secret);
             connector.Credentials?.Warn = warn;
             bool mayBeRestarted = isNode && seeds.Length > 0 && transport.GetString("port") != "0";
             var pause = Task.Delay(mayBeRestarted ? ClusterConfiguration.RestartPause : TimeSpan.Zero);

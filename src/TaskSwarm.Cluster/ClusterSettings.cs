@@ -63,6 +63,9 @@ public sealed record ClusterSettings
     /// <summary>Collects the names and connection errors of other members, for a caller that reports them.</summary>
     internal ConnectionResultTable? Peers { get; init; }
 
+    /// <summary>The cluster's secret; null for the user's.</summary>
+    internal ClusterSecret? Secret { get; init; }
+
     /// <summary>The version that the process announces. Tests override it.</summary>
     internal ProgramVersion Version { get; init; } = ProgramVersion.Own;
 }

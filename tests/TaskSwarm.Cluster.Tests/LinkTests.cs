@@ -55,6 +55,20 @@ public sealed class LinkTests(Certificates certificates) : IClassFixture<Certifi
     }
 
     [Fact]
+    public void A_caller_that_does_not_know_the_id_of_the_division_is_disconnected()
+    {
+        int port = 0;
+        using var links = new ReportLinks("127.0.0.1", null, _ => { });
+        links.Open(Part, (_, offer) => port = ((LinkOffer)offer).Port);
+        using var caller = new TcpClient("127.0.0.1", port) { ReceiveTimeout = (int)WaitLimit.TotalMilliseconds };
+        using var link = new ReportLink(caller.GetStream(), caller.GetStream());
+
+        link.Greet(78, 1);
+
+        caller.GetStream().ReadByte().ShouldBe(-1);
+    }
+
+    [Fact]
     public void Once_the_division_is_over_nothing_is_taken_any_more()
     {
         using var nodes = new Pair();

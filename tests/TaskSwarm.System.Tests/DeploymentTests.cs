@@ -43,6 +43,46 @@ public sealed class DeploymentTests : IDisposable
     }
 
     [Fact]
+    public async Task Another_user_is_refused_by_a_node_until_given_a_copy_of_its_secret()
+    {
+        using var owner = new OwnMachine();
+        using var other = new OwnMachine();
+        string port = $"{Ports.Free()}";
+        string[] status = ["dotnet", Repository.Program, "cluster", "status", "--seed-nodes", $"127.0.0.1:{port}"];
+        static string SecretOf(OwnMachine machine) =>
+            Path.Combine(machine.Folder("home"), ".local", "share", "taskswarm", "cluster-secret");
+        using Process node = owner.Start("dotnet", Repository.Program, "node", "--port", port);
+        try
+        {
+            (await node.StandardOutput.ReadLineAsync()).ShouldEndWith(" is up");
+
+            TaskSwarmProcess.Ended refused = await other.RunAsync(status);
+            File.Copy(SecretOf(owner), SecretOf(other), overwrite: true);
+            TaskSwarmProcess.Ended admitted = await other.RunAsync(status);
+
+            refused.Code.ShouldBe(2);
+            refused.Error.ShouldContain($"it has another cluster secret than the one in {SecretOf(other)}; ");
+            admitted.Output.ShouldContain($"127.0.0.1:{port}  up  node");
+        }
+        finally
+        {
+            node.Kill(entireProcessTree: true);
+        }
+    }
+
+    [Fact]
+    public async Task Local_nodes_need_no_home_folder_for_their_secret()
+    {
+        using var machine = new OwnMachine();
+        machine.Variables["HOME"] = Path.Combine(_folder, "missing");
+
+        TaskSwarmProcess.Ended run = await machine.RunAsync(
+            "dotnet", Repository.Program, "run", "three-tasks", "--nodes", "1", "--store", "none");
+
+        run.Code.ShouldBe(0, run.Error);
+    }
+
+    [Fact]
     public void The_shipped_settings_are_read_by_a_node()
     {
         int port = Ports.Free();

@@ -2,6 +2,7 @@ using System.CommandLine;
 using TaskSwarm.App.Output;
 using TaskSwarm.App.Runs;
 using TaskSwarm.Cluster;
+using TaskSwarm.Cluster.Connections;
 using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
@@ -138,6 +139,10 @@ internal sealed class ClusterRunOptions
 /// <param name="JoinTimeout">How long to wait for the cluster and for further nodes.</param>
 internal sealed record ClusterRunSettings(ClusterSettings Cluster, int Nodes, TimeSpan JoinTimeout)
 {
+    /// <summary>The settings as given. Local nodes get a new secret, and so need no file of the user's.</summary>
+    public ClusterSettings Cluster { get; } =
+        Cluster.SeedNodes.Count > 0 ? Cluster : Cluster with { Secret = ClusterSecret.New() };
+
     public bool JoinsCluster => Cluster.SeedNodes.Count > 0;
 
     /// <summary>The role of the nodes that carry regions; null for all nodes.</summary>

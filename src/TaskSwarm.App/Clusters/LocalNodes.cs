@@ -3,6 +3,7 @@ using System.Reflection;
 using System.Text;
 using TaskSwarm.App.Output;
 using TaskSwarm.Cluster;
+using TaskSwarm.Cluster.Connections;
 using TaskSwarm.Cluster.Runs;
 using TaskSwarm.Hosting.Telemetry;
 
@@ -27,6 +28,7 @@ internal sealed class LocalNodes : IDisposable
     private readonly List<Process> _nodes = [];
     private readonly string[] _arguments;
     private readonly string? _store;
+    private readonly ClusterSecret? _secret;
     private int _spare;
     private bool _over;
 
@@ -48,6 +50,7 @@ internal sealed class LocalNodes : IDisposable
             .. LogOptions.WordsOf(log),
         ];
         _store = store;
+        _secret = cluster.Secret;
         _spare = count;
         lock (_lock)
         {
@@ -180,9 +183,10 @@ internal sealed class LocalNodes : IDisposable
 
     private void StartNode()
     {
-        // The address may hold a password, and other users can read a process's arguments.
+        // Other users can read a process's arguments, and the store's address may hold a password.
         ProcessStartInfo start = Again(_arguments);
         start.Environment[NodeCredentials.Variable] = _store;
+        start.Environment[ClusterSecret.Variable] = _secret?.Text;
         Process node = Process.Start(start)!;
         _nodes.Add(node);
         _ = WatchAsync(node);

@@ -10,7 +10,7 @@ namespace TaskSwarm.Cluster.Connections;
 /// <remarks>The switch is hidden from Akka, since two members that both associate again can stop hearing each other;
 /// see <see cref="ClusterConfiguration.RestartPause"/>. Frames in transit are lost, and their senders repeat them.
 /// </remarks>
-internal class Association(Address local, Address remote) : AssociationHandle(local, remote)
+internal abstract class Association(Address local, Address remote) : AssociationHandle(local, remote)
 {
     /// <summary>Send queue limit in frames; when it is reached, Akka waits and retries.</summary>
     private const int MaxWaiting = 1000;
@@ -24,9 +24,6 @@ internal class Association(Address local, Address remote) : AssociationHandle(lo
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Channel<ByteString> _waiting = Channel.CreateBounded<ByteString>(
         new BoundedChannelOptions(MaxWaiting) { SingleReader = true });
-
-    /// <summary>An Akka frame that was already read during the handshake; empty for none.</summary>
-    public byte[] FirstFrame { get; init; } = [];
 
     /// <summary>Whether the actor system of this process is terminating.</summary>
     public Func<bool> IsShuttingDown { get; set; } = static () => false;
@@ -68,7 +65,6 @@ internal class Association(Address local, Address remote) : AssociationHandle(lo
         IHandleEventListener receiver = await ReadHandlerSource.Task;
         try
         {
-            Deliver(FirstFrame, receiver);
             FrameConnection? connection = first;
             while (connection is not null)
             {
@@ -86,12 +82,8 @@ internal class Association(Address local, Address remote) : AssociationHandle(lo
     /// <param name="current">The connection in use.</param>
     /// <param name="closed">Completes with the exception that ends the reading from the current connection.</param>
     /// <param name="stop">Cancelled when the association ends.</param>
-    protected virtual async Task<FrameConnection?> ReplacementAsync(
-        FrameConnection current, Task<Exception> closed, CancellationToken stop)
-    {
-        await closed;
-        return null;
-    }
+    protected abstract Task<FrameConnection?> ReplacementAsync(
+        FrameConnection current, Task<Exception> closed, CancellationToken stop);
 
     private async Task<FrameConnection?> UseAsync(FrameConnection connection, IHandleEventListener receiver)
     {

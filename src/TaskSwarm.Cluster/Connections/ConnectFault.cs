@@ -22,6 +22,9 @@ internal sealed record ConnectFault(string Text, bool IsMisconfiguration = false
     public static ConnectFault LacksTls { get; } =
         new("it does not use TLS, and this process does; give both the ssl settings in --config", true);
 
+    public static ConnectFault LacksSecret { get; } =
+        new("it proves no cluster secret, so it has an older version or another transport; give both the same", true);
+
     /// <summary>The fault for a failure to open a TCP connection.</summary>
     public static ConnectFault OfConnecting(Exception e) => (e as SocketException)?.SocketErrorCode switch
     {

@@ -14,8 +14,15 @@ internal sealed class Connector
     private static readonly TimeSpan UsualTimeout = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan SlowHandshake = TimeSpan.FromSeconds(2);
 
-    /// <exception cref="ClusterSetupException">A certificate cannot be used.</exception>
-    public Connector(Config transport, ConnectionResultTable peers)
+    /// <summary>Whether the members use Akka's own transport, which has no <see cref="Handshake"/>. They are then only
+    /// probed.</summary>
+    private readonly bool _isOtherTransport;
+
+    /// <param name="transport">The settings of the transport.</param>
+    /// <param name="peers">Receives the names and errors.</param>
+    /// <param name="secret">The cluster's secret; null for the user's.</param>
+    /// <exception cref="ClusterSetupException">A certificate or the user's secret cannot be used.</exception>
+    public Connector(Config transport, ConnectionResultTable peers, ClusterSecret? secret)
     {
         Peers = peers;
         Credentials = TlsCredentials.Of(transport);
@@ -25,12 +32,19 @@ internal sealed class Connector
         {
             throw new ConfigurationException($"maximum-frame-size must be at least {MinFrameBytes} bytes");
         }
+
+        _isOtherTransport =
+            !transport.GetString("transport-class", "").Contains(nameof(SocketTransport), StringComparison.Ordinal);
+        bool needsSecret = !_isOtherTransport && Credentials is not { AuthenticatesMembers: true };
+        Secret = needsSecret ? secret ?? ClusterSecret.OfUser() : ClusterSecret.None;
     }
 
     public ConnectionResultTable Peers { get; }
 
     /// <summary>Null without TLS.</summary>
     public TlsCredentials? Credentials { get; }
+
+    public ClusterSecret Secret { get; }
 
     /// <summary>The time allowed for a connection and its handshake.</summary>
     public TimeSpan Timeout { get; }
@@ -54,9 +68,8 @@ internal sealed class Connector
 
     /// <summary>Connects to the member that calls itself <paramref name="member"/>. The caller must then send a
     /// <see cref="Handshake.Request"/>.</summary>
-    /// <returns>Null if the member's version has no handshake.</returns>
     /// <exception cref="ConnectException">With the fault at the first address that was tried.</exception>
-    public async Task<FrameConnection?> ConnectAsync(MemberAddress member, CancellationToken stop)
+    public async Task<FrameConnection> ConnectAsync(MemberAddress member, CancellationToken stop)
     {
         ConnectFault? first = null;
         MemberAddress[] addresses = [.. Peers.AliasesOf(member), member];
@@ -64,18 +77,13 @@ internal sealed class Connector
         {
             try
             {
-                (FrameConnection connection, MemberAddress? name) = await GreetAsync(address, stop);
+                (FrameConnection connection, MemberAddress name) = await GreetAsync(address, stop);
                 if (name == member)
                 {
                     return connection;
                 }
 
                 connection.Dispose();
-                if (name is null)
-                {
-                    return null;
-                }
-
                 first ??= new ConnectFault($"the node there is called {name}");
             }
             catch (ConnectException e)
@@ -87,11 +95,7 @@ internal sealed class Connector
         throw new ConnectException(first!);
     }
 
-    /// <summary>Connects to a member of a version without the handshake, so that its version can be reported.</summary>
-    public async Task<FrameConnection> ConnectToOlderAsync(MemberAddress member, CancellationToken stop) =>
-        await SecureAsync(await member.ConnectAsync(stop), member, stop);
-
-    private async Task<(FrameConnection Connection, MemberAddress? Name)> GreetAsync(
+    private async Task<(FrameConnection Connection, MemberAddress Name)> GreetAsync(
         MemberAddress address, CancellationToken stop)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
@@ -108,8 +112,10 @@ internal sealed class Connector
             byte[] answer = await connection.ReadAsync(limit.Token);
             if (!Handshake.NeedsTls.Span.SequenceEqual(answer))
             {
-                MemberAddress? name = Handshake.ReadName(answer);
-                Peers.NoteName(address, name ?? address);
+                MemberAddress name = _isOtherTransport
+                    ? address
+                    : await Handshake.AnswerAsync(connection, answer, Secret, limit.Token);
+                Peers.NoteName(address, name);
                 return (connection, name);
             }
 
@@ -136,14 +142,14 @@ internal sealed class Connector
         new(Credentials is null ? stream : await Credentials.ConnectAsync(stream, peer.Host, stop), MaxFrameBytes);
 
     /// <summary>Tests whether the peer answers without TLS. This only selects the error message: nothing else is sent
-    /// on the connection, and the peer's name is not trusted.</summary>
+    /// on the connection.</summary>
     private async Task<bool> AnswersWithoutTlsAsync(MemberAddress address, CancellationToken stop)
     {
         try
         {
             using var connection = new FrameConnection(await address.ConnectAsync(stop), MaxFrameBytes);
             await connection.SendAsync(Handshake.Hello, stop);
-            return Handshake.ReadName(await connection.ReadAsync(stop)) is not null;
+            return Handshake.IsChallenge(await connection.ReadAsync(stop));
         }
         catch (Exception e) when (FrameConnection.IsClosed(e))
         {

@@ -47,8 +47,7 @@ internal sealed class OutgoingAssociation(Guid id, Address local, Address remote
     /// <exception cref="IOException">The peer cannot be reached, or no longer has this association.</exception>
     private async Task<FrameConnection?> ResumeAsync(Func<bool> isBroken, CancellationToken stop)
     {
-        FrameConnection connection = await setup.Connector.ConnectAsync(MemberAddress.Of(RemoteAddress), stop)
-            ?? throw new IOException("An older version has replaced the peer.");
+        FrameConnection connection = await setup.Connector.ConnectAsync(MemberAddress.Of(RemoteAddress), stop);
         try
         {
             // If either process had only paused, as for a garbage collection, the heartbeats arrive now.

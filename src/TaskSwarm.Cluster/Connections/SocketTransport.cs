@@ -79,16 +79,11 @@ internal sealed class SocketTransport : Transport, IDisposable
         try
         {
             connection = await _connector.ConnectAsync(peer, limit.Token);
-            if (connection is null)
-            {
-                return Run(new Association(Me, remoteAddress), await _connector.ConnectToOlderAsync(peer, limit.Token));
-            }
-
             Guid id = ClientSystemName.IdOf(System.Name) ?? Guid.NewGuid();
             await connection.SendAsync(Handshake.Request(id, resumes: false), limit.Token);
             return Run(new OutgoingAssociation(id, Me, remoteAddress, _setup), connection);
         }
-        catch (Exception e) when (e is AuthenticationException || FrameConnection.IsClosed(e))
+        catch (Exception e) when (FrameConnection.IsClosed(e))
         {
             connection?.Dispose();
             if (e is ConnectException { Fault.IsMisconfiguration: true })
@@ -221,18 +216,11 @@ internal sealed class SocketTransport : Transport, IDisposable
     }
 
     /// <summary>Answers the <see cref="Handshake"/>; true if an association has taken the connection.</summary>
+    /// <exception cref="AuthenticationException">The peer has not proved the secret.</exception>
     private async Task<bool> GreetAsync(
         FrameConnection connection, Address from, IAssociationEventListener receiver, CancellationToken stop)
     {
-        byte[] first = await connection.ReadAsync(stop);
-        if (!Handshake.Hello.Span.SequenceEqual(first))
-        {
-            // Accept a peer of a version without the handshake, so that it can report the version mismatch.
-            receiver.Notify(new InboundAssociation(Run(new Association(Me, from) { FirstFrame = first }, connection)));
-            return true;
-        }
-
-        await connection.SendAsync(Handshake.Name(_name), stop);
+        await Handshake.ChallengeAsync(connection, _name, _connector.Secret, stop);
         (Guid id, bool resumes) = Handshake.ReadRequest(await connection.ReadAsync(stop));
         if (!resumes)
         {

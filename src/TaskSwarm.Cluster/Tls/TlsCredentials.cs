@@ -46,6 +46,10 @@ internal sealed class TlsCredentials
     /// <summary>Receives the reason why renewed files cannot be used, once.</summary>
     public Action<string>? Warn { get; set; }
 
+    /// <summary>Whether only members pass the handshake. That takes an authority of the user's own, since those that a
+    /// machine trusts sign certificates for anybody.</summary>
+    public bool AuthenticatesMembers => _validates && _isMutual && _authorityFile is not null;
+
     /// <summary>Reads the <c>ssl</c> section of the transport's settings; null if encryption is off.</summary>
     /// <exception cref="ClusterSetupException">A certificate cannot be used.</exception>
     public static TlsCredentials? Of(Config transport, TimeProvider? time = null) =>
