@@ -32,6 +32,51 @@ public sealed class ProcessTests
         (await EndsAsync()).ShouldBe([10, 25, 35]);
     }
 
+    /// <summary>The first has the only place from 0 s, and loses it at 4 s. The second then needs 10 s.</summary>
+    [Theory]
+    [InlineData("crashes")]
+    [InlineData("crashes while it is silent")]
+    [InlineData("stops")]
+    [InlineData("throws")]
+    [InlineData("throws after its release")]
+    [InlineData("escalates")]
+    [InlineData("releases while it is silent")]
+    public async Task A_place_is_free_again_when_its_holder(string end)
+    {
+        var stop = new SupervisionPolicy { Directive = SupervisionDirective.Stop };
+        var swarm = new Swarm(seed: 1, latency: 1.Milliseconds()) { OnError = ErrorPolicy.Restart, Supervision = stop };
+        swarm.Squads.Add(
+            new SquadSpec("quay", new() { Directive = SupervisionDirective.Escalate }) { OnEscalation = stop });
+        Resource pickers = swarm.AddResource("pickers");
+        string squad = end == "escalates" ? "quay" : SquadSpec.DefaultName;
+        AgentId first = swarm.Add("first", () => new Told(me => me.Holding(pickers, end)), squad: squad);
+        swarm.Add("second", () => new Customer(pickers, arrives: 1.Seconds(), stays: 10.Seconds()));
+        if (end is "crashes" or "crashes while it is silent" or "escalates")
+        {
+            swarm.Faults.Add(new Fault.Crash(first, SimTime.FromSeconds(4), "x"));
+        }
+
+        if (end.EndsWith("silent", StringComparison.Ordinal))
+        {
+            swarm.Faults.Add(new Fault.Silence(first, SimTime.FromSeconds(2), SimTime.FromSeconds(6)));
+        }
+
+        SwarmResult result = await swarm.RunAsync(1.Minutes());
+
+        Said(result).ShouldBe(["14 done 0"]);
+        result.AgentOf<Stock>(pickers.Agent).Level.ShouldBe(1);
+    }
+
+    [Fact]
+    public async Task A_process_that_is_lost_while_it_waits_gives_up_its_turn()
+    {
+        Resource pickers = _swarm.AddResource("pickers");
+        IReadOnlyList<AgentId> robots = _swarm.Add("robot", 3, i => new Customer(pickers, i.Seconds(), 10.Seconds()));
+        _swarm.Faults.Add(new Fault.Crash(robots[1], SimTime.FromSeconds(5), "x") { Permanent = true });
+
+        (await EndsAsync()).ShouldBe([10, 20]);
+    }
+
     [Fact]
     [Trait("Category", "Long")]
     public async Task The_mean_wait_of_a_queue_is_that_of_Erlang_C()
@@ -264,6 +309,28 @@ internal sealed class Told(Func<Told, IEnumerable<Step>> story) : ProcessAgent
 
             Context.Emit(new Heard("sum", _drawn.Where(drawn => drawn < limit).Sum() + same.Count));
         }
+    }
+
+    public IEnumerable<Step> Holding(Resource pickers, string end)
+    {
+        yield return Request(pickers);
+        yield return Wait(4.Seconds());
+        if (end is "throws after its release" or "releases while it is silent")
+        {
+            Release(pickers);
+        }
+
+        if (end.StartsWith("throws", StringComparison.Ordinal))
+        {
+            throw new InvalidOperationException("jammed");
+        }
+
+        if (end == "stops")
+        {
+            Context.Stop("tired");
+        }
+
+        yield return Receive();
     }
 
     public IEnumerable<Step> Looping()

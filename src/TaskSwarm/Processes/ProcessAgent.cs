@@ -12,7 +12,7 @@ namespace TaskSwarm.Processes;
 /// wait for, and continues when each has happened. After a crash it continues where it was.</summary>
 /// <remarks>Snapshots save the iterator's position and its local variables. A variable that cannot be saved is reported
 /// by name at the first snapshot.</remarks>
-public abstract partial class ProcessAgent : Agent, IInitiatorHost, IRestorable, IStopsAtCrash
+public abstract partial class ProcessAgent : Agent, IInitiatorHost, IRestorable
 {
     /// <summary>More steps than this without any wait count as an endless loop.</summary>
     private const int MaxStepsAtOnce = 1_000_000;
@@ -20,6 +20,9 @@ public abstract partial class ProcessAgent : Agent, IInitiatorHost, IRestorable,
     private readonly ContractNetInitiator _contracts;
     private readonly Queue<(AgentId Sender, IMessage Message)> _inbox = [];
     private readonly List<AgentId> _places = [];
+
+    /// <summary>Every <see cref="Stock"/> that the process has asked.</summary>
+    private readonly List<AgentId> _stocks = [];
     private readonly Dictionary<TaskId, IReadOnlyList<AgentId>> _bidders = [];
     private readonly Dictionary<TaskId, TaskState> _closed = [];
     private Step? _awaited;
@@ -58,8 +61,8 @@ public abstract partial class ProcessAgent : Agent, IInitiatorHost, IRestorable,
     /// <summary>The agent's random stream.</summary>
     protected RandomStream Random => Context.Random;
 
-    /// <summary>The agent's behaviour, as the sequence of steps that it waits for. When the sequence ends, the
-    /// resources that the agent holds are released.</summary>
+    /// <summary>The agent's behaviour, as the sequence of steps that it waits for. When the sequence ends, or the
+    /// agent stops for good, the resources that it holds are released.</summary>
     protected abstract IEnumerable<Step> Life();
 
     /// <inheritdoc/>
@@ -103,22 +106,13 @@ public abstract partial class ProcessAgent : Agent, IInitiatorHost, IRestorable,
         }
     });
 
-    /// <summary>After a permanent crash, withdraws the process's pending request and releases its resources.</summary>
-    void IStopsAtCrash.OnCrash(AgentContext context, bool isLost)
+    /// <summary>The stocks know what the process holds and waits for. Its own record of that is wrong if an exception
+    /// has dropped the messages of its last reaction.</summary>
+    internal sealed override void OnLeave(AgentContext context)
     {
-        if (!isLost)
+        foreach (AgentId stock in _stocks)
         {
-            return;
-        }
-
-        if (_awaited is Step.Service service)
-        {
-            context.Send(service.Stock, new StockWithdrawal(service.Request.Ticket, service.IsPlace));
-        }
-
-        foreach (AgentId resource in _places)
-        {
-            context.Send(resource, new StockRequest(StockRequest.Unanswered, Change: 1));
+            context.Send(stock, new StockWithdrawal());
         }
     }
 
@@ -192,6 +186,11 @@ public abstract partial class ProcessAgent : Agent, IInitiatorHost, IRestorable,
                 return;
             case Step.Service service:
                 step = service with { Request = service.Request with { Ticket = ++_ticket } };
+                if (!_stocks.Contains(service.Stock))
+                {
+                    _stocks.Add(service.Stock);
+                }
+
                 break;
             case Step.Award award:
                 _awaited = step;

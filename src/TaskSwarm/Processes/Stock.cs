@@ -27,6 +27,7 @@ public sealed class Stock : Agent
     private const double Rounding = 1e-12;
 
     private readonly double _capacity;
+    private readonly bool _isResource;
     private readonly Queue<(AgentId From, StockRequest Request)> _takers = [];
     private readonly Queue<(AgentId From, StockRequest Request)> _givers = [];
     private readonly Queue<IMessage> _items = [];
@@ -35,9 +36,13 @@ public sealed class Stock : Agent
     /// crash, and then gets the same answer.</summary>
     private readonly Dictionary<AgentId, (long Ticket, StockAnswer? Answer)> _last = [];
 
-    internal Stock(double capacity, double level)
+    /// <summary>How many places of a resource each process was granted and has not released.</summary>
+    private readonly Dictionary<AgentId, int> _held = [];
+
+    internal Stock(double capacity, double level, bool isResource)
     {
         _capacity = capacity;
+        _isResource = isResource;
         Level = level;
     }
 
@@ -55,9 +60,9 @@ public sealed class Stock : Agent
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
     {
         ArgumentNullException.ThrowIfNull(context);
-        if (message is StockWithdrawal withdrawal)
+        if (message is StockWithdrawal)
         {
-            Withdraw(context, sender, withdrawal);
+            Withdraw(context, sender);
         }
 
         if (message is not StockRequest request)
@@ -81,14 +86,10 @@ public sealed class Stock : Agent
         }
     }
 
-    private void Withdraw(AgentContext context, AgentId lost, StockWithdrawal withdrawal)
+    private void Withdraw(AgentContext context, AgentId lost)
     {
-        // Take back a place that was granted, but whose answer never reached the lost process.
-        if (withdrawal.IsPlace && _last.GetValueOrDefault(lost).Answer?.Ticket == withdrawal.Ticket)
-        {
-            Level++;
-        }
-
+        _held.Remove(lost, out int places);
+        Level += places;
         foreach (Queue<(AgentId From, StockRequest Request)> queue in new[] { _takers, _givers })
         {
             for (int left = queue.Count; left > 0; left--)
@@ -127,6 +128,11 @@ public sealed class Stock : Agent
 
         queue.Dequeue();
         Level = Math.Clamp(level, 0, _capacity);
+        if (_isResource)
+        {
+            _held[first.From] = _held.GetValueOrDefault(first.From) - (int)first.Request.Change;
+        }
+
         if (first.Request.Item is IMessage put)
         {
             _items.Enqueue(put);
@@ -148,17 +154,17 @@ public sealed class Stock : Agent
 /// <param name="Ticket">Numbers the sender's requests, from 1.</param>
 /// <param name="Change">Positive to put, negative to take.</param>
 /// <param name="Item">What is put into a store.</param>
-internal sealed record StockRequest(long Ticket, double Change, IMessage? Item = null) : IMessage
+internal sealed record StockRequest(long Ticket, double Change, IMessage? Item = null) : IPhysicalMessage
 {
     /// <summary>The ticket of a request that needs no answer.</summary>
     public const long Unanswered = 0;
 }
 
 /// <summary>The request with this ticket is served; the item is what was taken from a store.</summary>
-internal sealed record StockAnswer(long Ticket, IMessage? Item) : IMessage;
+internal sealed record StockAnswer(long Ticket, IMessage? Item) : IPhysicalMessage;
 
-/// <summary>Withdraws the request with this ticket, because its sender has crashed permanently.</summary>
-internal sealed record StockWithdrawal(long Ticket, bool IsPlace) : IUnrecordedMessage;
+/// <summary>Withdraws the sender's request and frees its places, because it has stopped for good.</summary>
+internal sealed record StockWithdrawal : IUnrecordedMessage, IPhysicalMessage;
 
 /// <summary>Adds resources, stores and containers to a swarm.</summary>
 public static class Stocks
@@ -171,7 +177,7 @@ public static class Stocks
     public static Resource AddResource(this Swarm swarm, string name, int places = 1)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(places, 1);
-        return new Resource(Add(swarm, name, places, places), name);
+        return new Resource(Add(swarm, name, places, places, isResource: true), name);
     }
 
     /// <summary>Adds an empty store.</summary>
@@ -197,9 +203,9 @@ public static class Stocks
             : throw new ArgumentOutOfRangeException(
                 nameof(level), level, $"{name} needs a capacity above 0, and a level from 0 to it.");
 
-    private static AgentId Add(Swarm swarm, string name, double capacity, double level)
+    private static AgentId Add(Swarm swarm, string name, double capacity, double level, bool isResource = false)
     {
         ArgumentNullException.ThrowIfNull(swarm);
-        return swarm.AddEnvironment(name, () => new Stock(capacity, level));
+        return swarm.AddEnvironment(name, () => new Stock(capacity, level, isResource));
     }
 }

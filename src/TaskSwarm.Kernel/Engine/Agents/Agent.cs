@@ -84,6 +84,12 @@ public abstract class Agent
     /// distance in events.</summary>
     internal virtual double? MetresUntil(SimTime at) => null;
 
+    /// <summary>Called when the agent leaves the run for good, whatever the cause. It may be down, or an exception may
+    /// have left its state half changed. Must not throw.</summary>
+    internal virtual void OnLeave(AgentContext context)
+    {
+    }
+
     /// <summary>
     /// Called while the agent <see cref="IsOutdated"/>: at the instant of a fork, or when the agent restarts.
     /// </summary>

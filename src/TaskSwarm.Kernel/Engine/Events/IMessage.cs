@@ -28,6 +28,10 @@ public interface INegotiationMessage : IMessage;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public interface IUnrecordedMessage : IMessage;
 
+/// <summary>An act on the environment, such as freeing a place, or its effect. It needs no radio, so it arrives even if
+/// its sender is silent.</summary>
+internal interface IPhysicalMessage : IMessage;
+
 /// <summary>
 /// Wraps a negotiation message with extra information for its receiver. Readers get only the wrapped message.
 /// </summary>

@@ -310,7 +310,9 @@ public sealed partial class AgentCell
 
     internal void Leave(RegionCore region, SimTime now, string reason)
     {
-        region.Begin(this, now).Emit(new AgentStopped(reason));
+        AgentContext last = region.Begin(this, now);
+        Agent.OnLeave(last);
+        last.Emit(new AgentStopped(reason));
         region.Commit(this);
         Status = AgentStatus.Stopped;
         region.Withdraw(this);

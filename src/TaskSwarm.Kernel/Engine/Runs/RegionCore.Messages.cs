@@ -92,7 +92,8 @@ public sealed partial class RegionCore
         bool isOnOneMachine = crossing.Sender == crossing.Receiver && cell.Id != message.To;
         if (isOnOneMachine || NetworkModel.IsOfEnvironment(crossing))
         {
-            Arrive(cell, message, cell.IsSilent ? null : _now + Network.Lookahead);
+            bool isLost = cell.IsSilent && message.Payload is not IPhysicalMessage;
+            Arrive(cell, message, isLost ? null : _now + Network.Lookahead);
         }
         else
         {
