@@ -122,7 +122,6 @@ public sealed class FullDiskTests : IDisposable
         ShouldBeSound();
     }
 
-    /// <summary>The last commits are in the log, and the file cannot grow to take them.</summary>
     [SkippableTheory]
     [Trait("Category", "Long")]
     [InlineData("old", false)]
@@ -171,7 +170,9 @@ public sealed class FullDiskTests : IDisposable
         Mounts.Run("mount", "-o", "remount,size=8m", _folder.Root).ShouldBeTrue();
         Released.CopyTo(_folder, version);
         long before = FileBytes;
-        Fill(0);
+
+        // These have no reserve, so the user frees as much.
+        Fill(256);
 
         await using (RunStore full = await RunStore.OpenAsync(_folder.Address, Deleting))
         {
@@ -207,7 +208,7 @@ public sealed class FullDiskTests : IDisposable
 
     [SkippableFact]
     [Trait("Category", "Long")]
-    public async Task A_full_store_that_another_program_has_open_is_not_changed_in_place()
+    public async Task A_run_is_deleted_from_a_full_store_that_another_program_has_open()
     {
         Skip.IfNot(_mounted, "a small disk cannot be mounted here");
         await using (RunStore store = await RunStore.OpenAsync(_folder.Address))
@@ -220,13 +221,74 @@ public sealed class FullDiskTests : IDisposable
         await using var read = new SqliteCommand("SELECT count(*) FROM taskswarm_runs", other);
         await read.ExecuteScalarAsync();
         Fill(0);
-        await using RunStore full = await RunStore.OpenAsync(
-            _folder.Address, new Trouble { GivesUpAfter = "is full" }.Options() with { CreateIfMissing = false });
 
-        (await Should.ThrowAsync<StoreUnavailableException>(() => full.DeleteAsync("old"))).Message
-            .ShouldContain("another program has the file open; stop it, or free a few megabytes");
+        await DeleteAsync("old");
 
-        await full.CheckAsync("old");
+        (await read.ExecuteScalarAsync()).ShouldBe(0L);
+        ShouldBeSound();
+    }
+
+    [SkippableFact]
+    [Trait("Category", "Long")]
+    public async Task The_reserve_is_there_again_for_the_next_full_disk()
+    {
+        Skip.IfNot(_mounted, "a small disk cannot be mounted here");
+        await using (RunStore store = await RunStore.OpenAsync(_folder.Address))
+        {
+            await WriteAsync(store, "old", 15);
+            await WriteAsync(store, "new", 15);
+        }
+
+        foreach (string run in (string[])["old", "new"])
+        {
+            Fill(0);
+            await DeleteAsync(run);
+        }
+
+        _folder.Execute("SELECT count(*) FROM taskswarm_runs").ShouldBe(0);
+    }
+
+    /// <summary>The files are copied while the writer has them open, as a kill leaves them.</summary>
+    [SkippableFact]
+    [Trait("Category", "Long")]
+    public async Task A_run_is_deleted_from_a_full_disk_although_a_killed_writer_has_left_all_in_the_log()
+    {
+        Skip.IfNot(_mounted, "a small disk cannot be mounted here");
+        using var roomy = new TempFolder();
+        await using (RunStore store = await RunStore.OpenAsync(roomy.Address))
+        {
+            await WriteAsync(store, "old", 15);
+            await WriteAsync(store, "new", 15);
+            Mounts.Run("cp", [.. Directory.GetFiles(roomy.Root), _folder.Root]).ShouldBeTrue();
+        }
+
+        FileBytes.ShouldBeLessThan(15 * EpochBytes);
+        Fill(0);
+        await DeleteAsync("old");
+
+        await using RunStore smaller = await RunStore.OpenAsync(_folder.Address);
+        (await Some.CountAsync(smaller, "new", EpochBytes)).ShouldBe(15);
+        ShouldBeSound();
+    }
+
+    [SkippableFact]
+    [Trait("Category", "Long")]
+    public async Task Without_a_reserve_and_any_room_the_store_stays_as_it_is_and_the_remedy_is_named()
+    {
+        Skip.IfNot(_mounted, "a small disk cannot be mounted here");
+        await using (RunStore store = await RunStore.OpenAsync(_folder.Address))
+        {
+            await WriteAsync(store, "old", 15);
+        }
+
+        File.Delete(_folder.File + "-reserve");
+        byte[] before = await File.ReadAllBytesAsync(_folder.File);
+        Fill(0);
+
+        (await Should.ThrowAsync<StoreUnavailableException>(() => DeleteAsync("old"))).Message
+            .ShouldContain("free a few megabytes");
+
+        (await File.ReadAllBytesAsync(_folder.File)).ShouldBe(before);
     }
 
     [SkippableFact]
@@ -262,7 +324,7 @@ public sealed class FullDiskTests : IDisposable
         await full.DeleteAsync(run);
     }
 
-    private void Fill(int freeKilobytes) => File.WriteAllBytes(
+    private void Fill(int freeKilobytes) => File.AppendAllBytes(
         Ballast, new byte[new DriveInfo(_folder.Root).AvailableFreeSpace - (freeKilobytes << 10)]);
 
     private void ShouldBeSound()

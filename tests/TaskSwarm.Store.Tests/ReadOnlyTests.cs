@@ -50,7 +50,7 @@ public sealed class ReadOnlyTests : IDisposable
                 .ShouldContain("read-only");
         }
 
-        Directory.GetFiles(_folder.Root).ShouldBe([_folder.File]);
+        Directory.GetFiles(_folder.Root).ShouldBe([_folder.File, _folder.File + "-reserve"], ignoreOrder: true);
         (await Should.ThrowAsync<StoreException>(() => RunStore.OpenAsync(Shown))).Message
             .ShouldContain("No run can be stored in ");
     }

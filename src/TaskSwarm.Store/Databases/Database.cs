@@ -182,6 +182,12 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
 
     public abstract DatabaseError Explain(Exception exception);
 
+    /// <summary>Called before a run or job writes about so many bytes, so that the database can keep the room that it
+    /// would need to delete them on a full disk.</summary>
+    public virtual void ReserveFor(long bytes)
+    {
+    }
+
     /// <summary>Runs a transaction that deletes rows, and may be repeated. Once begun, it is completed.</summary>
     public abstract Task DeleteAsync(string during, Func<Session, Task> delete);
 

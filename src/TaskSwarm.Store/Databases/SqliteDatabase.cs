@@ -17,6 +17,7 @@ internal sealed class SqliteDatabase(StoreAddress address, StoreOptions options)
     private static readonly Lazy<bool> HasLibrary = new(LoadLibrary);
 
     private readonly string _path = SqliteFileInspector.RealPath(address.SqlitePath!);
+    private readonly SqliteReserve _reserve = new(SqliteFileInspector.RealPath(address.SqlitePath!));
     private bool _isThere;
 
     /// <summary>Why the file is read-only, worded as the end of a sentence; null if it is writable.</summary>
@@ -119,6 +120,14 @@ internal sealed class SqliteDatabase(StoreAddress address, StoreOptions options)
         SqliteException cause => Classify(cause),
     };
 
+    public override void ReserveFor(long bytes)
+    {
+        if (_obstacle is null)
+        {
+            _reserve.Grow(bytes);
+        }
+    }
+
     public override Task DeleteAsync(string during, Func<Session, Task> delete) =>
         FreeAsync(during, space => space.DeleteAsync(delete));
 
@@ -130,8 +139,19 @@ internal sealed class SqliteDatabase(StoreAddress address, StoreOptions options)
 
     public override async ValueTask DisposeAsync()
     {
+        // The last connection to close moves the log into the file, for which the reserve has held the room.
+        if (_reserve.IsUsed)
+        {
+            _reserve.Shrink();
+        }
+
         await base.DisposeAsync();
         Reopen();
+        if (_reserve.IsUsed)
+        {
+            _reserve.Grow(commit: 0);
+        }
+
         if (_isThere)
         {
             _isThere = false;
@@ -146,8 +166,8 @@ internal sealed class SqliteDatabase(StoreAddress address, StoreOptions options)
     /// <summary>Frees space, and waits for other programs as a writer does.</summary>
     private Task<bool> FreeAsync(string during, Func<SqliteSpace, Task> free) => this.AttemptAsync(during, async _ =>
     {
-        await free(new SqliteSpace(this, _path, isPooled =>
-            _obstacle is null || _isFull ? Connect(_path, SqliteOpenMode.ReadWrite, isPooled) : ConnectReadOnly()));
+        await free(new SqliteSpace(
+            this, _reserve, () => _isFull ? Connect(_path, SqliteOpenMode.ReadWrite, isPooled: true) : Connect()));
         return true;
     }, CancellationToken.None);
 

@@ -1,19 +1,15 @@
-using System.Runtime.InteropServices;
+using System.Data.Common;
 using Microsoft.Data.Sqlite;
 using SQLitePCL;
 
 namespace TaskSwarm.Store.Databases;
 
-/// <summary>Deletes rows from an SQLite file and shrinks it, however little room its disk has.</summary>
-/// <remarks>
-/// A commit needs room for its pages in the write-ahead log. If there is none, one step is made in place, with the
-/// journal in memory, and frees the room for the next. That step cannot be rolled back after a power loss, so it is the
-/// last resort, and is kept short.
-/// </remarks>
+/// <summary>Deletes rows from an SQLite file and shrinks it, on a full disk with the room of its reserve. Every step is
+/// an ordinary commit, so a kill at any moment leaves the file whole.</summary>
 /// <param name="database">The database.</param>
-/// <param name="path">Its file.</param>
-/// <param name="connect">Creates a connection that may write; the argument says whether it is pooled.</param>
-internal sealed class SqliteSpace(SqliteDatabase database, string path, Func<bool, SqliteConnection> connect)
+/// <param name="reserve">Its reserve.</param>
+/// <param name="connect">Creates a connection that may write.</param>
+internal sealed class SqliteSpace(SqliteDatabase database, SqliteReserve reserve, Func<DbConnection> connect)
 {
     /// <summary>The most pages, of 4 KiB, that one commit gives back. Each may need a page in the log.</summary>
     private const int LongestStep = 1024;
@@ -21,28 +17,13 @@ internal sealed class SqliteSpace(SqliteDatabase database, string path, Func<boo
     /// <summary>Below this number of pages, a step's own changes outweigh what it frees.</summary>
     private const int ShortestStep = 8;
 
-    /// <summary>The pages that a step in place gives back: room for the log, its index, and some short steps.</summary>
-    private const int StepInPlace = 64;
-
-    private const string Remedy = "free a few megabytes";
-
-    /// <summary>File systems that never overwrite in place, on which a step could fail halfway.</summary>
-    private static readonly string[] CopyOnWrite = ["apfs", "bcachefs", "btrfs", "f2fs", "refs", "zfs"];
-
-    private static readonly PosixSignal[] Signals = [PosixSignal.SIGINT, PosixSignal.SIGTERM, PosixSignal.SIGHUP];
-
     public static bool IsFull(SqliteException error) =>
         error.SqliteErrorCode == raw.SQLITE_FULL || error.SqliteExtendedErrorCode == raw.SQLITE_IOERR_SHMSIZE;
 
     /// <summary>Runs a transaction that deletes rows.</summary>
     public async Task DeleteAsync(Func<Session, Task> delete)
     {
-        // A checkpoint lets the log start again in the room that it has.
-        if (!await TryAsync(delete) && !(await TryAsync(CheckpointAsync) && await TryAsync(delete)))
-        {
-            await InPlaceAsync(delete);
-        }
-
+        await RequireAsync(delete);
         try
         {
             // SQLite searches the list of free pages for each one that it gives back, so the list must stay short.
@@ -58,11 +39,7 @@ internal sealed class SqliteSpace(SqliteDatabase database, string path, Func<boo
     public async Task ReclaimAsync()
     {
         await ShrinkAsync(tolerated: 0);
-        if (!await TryAsync(static session => session.Sql("PRAGMA wal_checkpoint(TRUNCATE)").RunAsync())
-            && SqliteFileInspector.HasLog(path))
-        {
-            await InPlaceAsync(static _ => Task.CompletedTask);
-        }
+        await RequireAsync(static session => session.Sql("PRAGMA wal_checkpoint(TRUNCATE)").RunAsync());
     }
 
     private static Task<int> CheckpointAsync(Session session) => session.Sql("PRAGMA wal_checkpoint").RunAsync();
@@ -87,7 +64,7 @@ internal sealed class SqliteSpace(SqliteDatabase database, string path, Func<boo
             }
             else
             {
-                await InPlaceAsync(static _ => Task.CompletedTask);
+                await RequireAsync(static session => VacuumAsync(session, ShortestStep));
             }
 
             // The file shrinks only at a checkpoint.
@@ -103,99 +80,35 @@ internal sealed class SqliteSpace(SqliteDatabase database, string path, Func<boo
             .NumberAsync() ?? 0,
         CancellationToken.None);
 
+    /// <summary>Runs a request, and makes room for it if need be.</summary>
+    /// <exception cref="IOException">There is too little; the message has the remedy.</exception>
+    private async Task RequireAsync(Func<Session, Task> request)
+    {
+        // A checkpoint lets the log start again in the room that it has.
+        async Task<bool> FitsAsync() =>
+            await TryAsync(request) || (await TryAsync(CheckpointAsync) && await TryAsync(request));
+        if (!await FitsAsync() && !(reserve.GiveUp() && await FitsAsync()))
+        {
+            throw new IOException("the disk is full, and deleting needs a little room; free a few megabytes");
+        }
+    }
+
     /// <returns>False if the disk is too full.</returns>
     private async Task<bool> TryAsync(Func<Session, Task> request)
     {
         try
         {
-            await using SqliteConnection connection = connect(true);
-            await request(await OpenAsync(connection));
+            await using DbConnection connection = connect();
+            await connection.OpenAsync();
+            await database.SetUpAsync(connection, CancellationToken.None);
+            var session = new Session(database, "", connection, CancellationToken.None);
+            await session.Sql("PRAGMA temp_store = MEMORY").RunAsync();
+            await request(session);
             return true;
         }
         catch (SqliteException e) when (IsFull(e))
         {
             return false;
-        }
-    }
-
-    private async Task<Session> OpenAsync(SqliteConnection connection, bool isAlone = false)
-    {
-        await connection.OpenAsync();
-        var session = new Session(database, "", connection, CancellationToken.None);
-        if (isAlone)
-        {
-            // Set before the first read, this also keeps the log's index in memory.
-            await session.Sql("PRAGMA locking_mode = EXCLUSIVE").RunAsync();
-        }
-
-        await database.SetUpAsync(connection, CancellationToken.None);
-        await session.Sql("PRAGMA temp_store = MEMORY").RunAsync();
-        return session;
-    }
-
-    /// <exception cref="IOException">That is not possible; the message has the remedy.</exception>
-    private async Task InPlaceAsync(Func<Session, Task> delete)
-    {
-        if (CopyOnWrite.Contains(new DriveInfo(path).DriveFormat, StringComparer.OrdinalIgnoreCase))
-        {
-            throw new IOException($"the disk is full, and its file system needs room even to overwrite; {Remedy}");
-        }
-
-        // A signal takes effect when the file is whole again.
-        var whole = new TaskCompletionSource();
-        void HoldBack(PosixSignalContext signal) => whole.Task.GetAwaiter().GetResult();
-        PosixSignalRegistration[] delays = [.. Signals.Select(one => PosixSignalRegistration.Create(one, HoldBack))];
-        try
-        {
-            database.Reopen();
-            await EmptyLogAsync();
-            await WithoutJournalAsync(delete);
-        }
-        catch (SqliteException e) when (e.SqliteErrorCode == raw.SQLITE_BUSY)
-        {
-            throw new IOException($"the disk is full, and another program has the file open; stop it, or {Remedy}");
-        }
-        finally
-        {
-            whole.SetResult();
-            foreach (PosixSignalRegistration delay in delays)
-            {
-                delay.Dispose();
-            }
-        }
-    }
-
-    /// <summary>A run that has filled the disk leaves commits in the log for which the file cannot grow.</summary>
-    private async Task EmptyLogAsync()
-    {
-        await using SqliteConnection connection = connect(false);
-        Session session = await OpenAsync(connection, isAlone: true);
-        try
-        {
-            await CheckpointAsync(session);
-        }
-        catch (SqliteException e) when (IsFull(e))
-        {
-            List<long> frames = await session.Sql("PRAGMA wal_checkpoint(NOOP)").RowsAsync(static r => r.Number(1));
-            await SqliteLog.MoveIntoFileAsync(database, connection, path, frames[0]);
-        }
-    }
-
-    private async Task WithoutJournalAsync(Func<Session, Task> delete)
-    {
-        await using SqliteConnection connection = connect(false);
-        Session session = await OpenAsync(connection, isAlone: true);
-
-        // Without spills, the file is not touched before the commit.
-        await session.Sql("PRAGMA journal_mode = MEMORY; PRAGMA cache_spill = OFF").RunAsync();
-        try
-        {
-            await delete(session);
-            await VacuumAsync(session, StepInPlace);
-        }
-        finally
-        {
-            await session.Sql("PRAGMA journal_mode = WAL").RunAsync();
         }
     }
 }

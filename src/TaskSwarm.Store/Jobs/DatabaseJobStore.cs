@@ -135,6 +135,7 @@ internal sealed class DatabaseJobStore(Database database) : IJobStore
     private async Task WriteAsync(Session session, JobUpdate update)
     {
         string job = update.Id;
+        database.ReserveFor(update.Input.Length + update.Results.Sum(static result => (long)result.Value.Length));
         await session.Sql(
             """
             INSERT INTO taskswarm_jobs(id, number, is_open, summary, input)

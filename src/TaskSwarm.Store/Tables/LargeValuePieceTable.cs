@@ -43,7 +43,11 @@ internal static class LargeValuePieceTable
     public static Task<LargeValueReference> WriteAsync(
         Database database, string run, byte[]? owner, ReadOnlySequence<byte> value, CancellationToken stop) =>
         LargeValueReference.WriteAsync(value, database.Options.PieceBytes, (key, piece) =>
-            database.RetryAsync(Database.WhileWriting(run), s => AddAsync(s, run, owner, key, piece), stop));
+            database.RetryAsync(Database.WhileWriting(run), session =>
+            {
+                database.ReserveFor(piece.Length);
+                return AddAsync(session, run, owner, key, piece);
+            }, stop));
 
     /// <summary>Reads and verifies a value. If <paramref name="withContent"/> is false, it only verifies, and returns
     /// no bytes.</summary>

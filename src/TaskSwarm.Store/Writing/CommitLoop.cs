@@ -235,7 +235,11 @@ internal sealed class CommitLoop
         // The seal covers the number of epochs, and the trigger that counts them may have been dropped meanwhile.
         await _database.RepairAsync(session);
         byte[] sum = _head.Sum;
-        if (ending is null)
+        if (ending is not null)
+        {
+            _database.ReserveFor(ending.Pieces is null ? ending.Ending.Length : 0);
+        }
+        else
         {
             EpochRecord? last = await RunTable.GetAsync(session, Id) is RunRow row && row.Record.Epochs > row.ForkEpoch
                 ? (await JournalTable.FindAsync(session, row, row.Record.Epochs)).Record

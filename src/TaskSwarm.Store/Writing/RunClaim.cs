@@ -13,6 +13,7 @@ internal sealed class RunClaim(Owner owner)
     {
         ChecksumChainState parent = await ParentAsync(session, draft);
         await session.Database.MigrateAsync(session);
+        session.Database.ReserveFor(draft.Description.Length);
         while (true)
         {
             var record = new RunRecord(draft)

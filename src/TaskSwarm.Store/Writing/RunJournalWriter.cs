@@ -17,6 +17,7 @@ internal sealed class RunJournalWriter(Database database, string run)
     /// <summary>Persists an event; fails if its sequence number is taken.</summary>
     public Task AppendAsync(long sequence, object item, CancellationToken stop) => AskAsync(system =>
     {
+        database.ReserveFor((item as StoredRecord)?.Bytes.Length ?? 0);
         var outcome = new TaskCompletionSource<object>(TaskCreationOptions.RunContinuationsAsynchronously);
         IActorRef receipt = system.Actors.ActorOf(Props.Create<Receipt>(outcome));
         var write = new AtomicWrite(new Persistent(item, sequence, run));
@@ -28,6 +29,7 @@ internal sealed class RunJournalWriter(Database database, string run)
     public async Task SaveAsync(long sequence, SnapshotRecord record, List<long> surplus, CancellationToken stop)
     {
         var anyTime = DateTime.SpecifyKind(DateTime.MinValue, DateTimeKind.Utc);
+        database.ReserveFor(record.Bytes.Length);
         await AskAsync(s => s.Snapshots.Ask(new SaveSnapshot(new(run, sequence, anyTime), record), stop), stop);
         foreach (long old in surplus)
         {
