@@ -168,8 +168,11 @@ internal sealed class WatchedRuns(RunArchive archive, ScenarioCatalog catalog, B
     private static SimTime EqualUntil(PersistedRun one, PersistedRun other)
     {
         SimTime shared = one.Description.SharedUntil(other.Description);
-        bool isOneCode =
-            one.Record.Version == other.Record.Version && one.Description.Build == other.Description.Build;
+        (string first, string second) = (one.Description.Data ?? "", other.Description.Data ?? "");
+
+        // The data of a fork begin with those of the scenarios that it shares.
+        bool isOneCode = one.Record.Version == other.Record.Version && one.Description.Build == other.Description.Build
+            && first.AsSpan().CommonPrefixLength(second) >= Math.Min(first.Length, ProgramData.Digits);
         return shared == SimTime.Never || !isOneCode ? SimTime.Zero : shared;
     }
 

@@ -208,7 +208,7 @@ internal sealed class RobustnessCommand(Terminal terminal, ScenarioCatalog catal
         (PersistedRun run, byte[] sheet) = FleetOptions.SheetOf(_store, parsed, "robustness", word);
         file = run.Description.File;
         ScenarioSegment last = run.Description.Scenarios[^1];
-        ScenarioResult loaded = catalog.Loader.LoadText(file, last.Document, new(), last.Companions);
+        ScenarioResult loaded = catalog.Loader.LoadText(file, last.Document, new(), last.StoredFiles());
         return new(run.Record.Id, PortableScenario.Of(catalog.Loader, file, loaded), sheet);
     }
 

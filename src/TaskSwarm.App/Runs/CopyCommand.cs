@@ -59,7 +59,7 @@ internal sealed class CopyCommand(Terminal terminal, ScenarioCatalog catalog)
     {
         ScenarioSegment last = run.Scenarios[^1];
         ScenarioResult loaded =
-            catalog.Loader.LoadText(run.File, last.Document, ScenarioOverrides.Stored, last.Companions);
+            catalog.Loader.LoadText(run.File, last.Document, ScenarioOverrides.Stored, last.StoredFiles());
         if (loaded.ForReading is not null)
         {
             return [$"warning: the run can be read, but not simulated again: {loaded.Problems[0]}"];

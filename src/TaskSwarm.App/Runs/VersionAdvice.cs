@@ -44,7 +44,7 @@ internal sealed record VersionAdvice(VersionWarning Warning, string? Purpose, IR
         string purpose = $"To {verb} {run.Record.Id} with the build that made it";
         if (run.Record.Version == RunReport.Version)
         {
-            return new(warning, $"{purpose}, build the program as it was then.", []);
+            return new(warning, $"{purpose}, restore the program and its files as they were then.", []);
         }
 
         if (VersionWarning.CommitOf(run.Record.Version) is not string commit)

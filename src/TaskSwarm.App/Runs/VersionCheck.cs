@@ -21,7 +21,7 @@ internal sealed class VersionCheck(Terminal terminal, Continuation from, string?
     private PersistedRun Run => from.Run;
 
     private string Versions => Run.Record.Version == RunReport.Version
-        ? "another build of this program made that run"
+        ? $"{Run.DescribeBuildFor(RunReport.Version)} made that run"
         : $"version {VersionWarning.Short(Run.Record.Version)} made that run, and this is "
             + VersionWarning.Short(RunReport.Version);
 

@@ -83,13 +83,28 @@ internal sealed class PersistedRun
         }
     }
 
-    /// <summary>Whether this run was started by the same version and build as <paramref name="other"/>.</summary>
-    public bool HasSameBuildAs(RunSpec other) => Record.Version == other.Version && Description.Build == other.Build;
+    /// <summary>Whether this run was started by the same version and build as <paramref name="other"/>, with the
+    /// <see cref="ProgramData"/> that this program has now.</summary>
+    public bool HasSameBuildAs(RunSpec other) =>
+        Record.Version == other.Version && Description.Build == other.Build && !HasOtherData;
+
+    /// <summary>Whether a build may use a snapshot of this run: it has written that, with the same data.</summary>
+    public bool IsOwn(StoredSnapshot snapshot, string build) =>
+        snapshot.Build == build + Timeline.DataUntil(snapshot.Part);
 
     /// <summary>Names the version or build that started this run, for a message of a process with the given version.
     /// </summary>
-    public string DescribeBuildFor(string version) =>
-        Record.Version == version ? "another build of this program" : $"version {Record.Version}";
+    public string DescribeBuildFor(string version)
+    {
+        if (Record.Version != version)
+        {
+            return $"version {Record.Version}";
+        }
+
+        return Description.Build == BuildId.Own.ToString() && HasOtherData
+            ? "this program with other data"
+            : "another build of this program";
+    }
 
     public bool HasEvents => Record.Keep == RunKeep.Events;
 
@@ -104,6 +119,8 @@ internal sealed class PersistedRun
     /// <summary>The run's result and summary; null if the run was interrupted before they were stored.</summary>
     /// <exception cref="RunArchiveException">The ending cannot be read.</exception>
     public StoredRunResult? Ending => _ending.Value;
+
+    private bool HasOtherData => Description.Data is not null && Description.Data != Timeline.Data;
 
     /// <summary>For a swarm, replaces the loaded squads with the stored squads, because squads are defined in the
     /// program's code, which may have changed since the run.</summary>

@@ -50,6 +50,9 @@ internal sealed class StoreRecorder(
     /// <summary>Index of the run's current scenario; stored with snapshots.</summary>
     public int Part { get; set; }
 
+    /// <summary>The <see cref="ProgramData"/> up to that scenario; stored with snapshots.</summary>
+    public string Data { get; set; } = "";
+
     /// <summary>Callback for status messages to the user.</summary>
     public Action<string> Notice { get; init; } = static _ => { };
 
@@ -167,7 +170,8 @@ internal sealed class StoreRecorder(
         try
         {
             state = StoredSnapshot.Capture(
-                run, Part, RunSerializationLayouts.OfSnapshots(kind).Id, spec, settings.PieceBytes);
+                run, Part, RunSerializationLayouts.OfSnapshots(kind).Id, spec with { Build = spec.Build + Data },
+                settings.PieceBytes);
         }
         catch (OutOfMemoryException)
         {

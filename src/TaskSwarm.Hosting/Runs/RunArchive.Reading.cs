@@ -234,7 +234,7 @@ internal sealed partial class RunArchive
             ? null
             : await StateBeforeAsync(
                 run, run.Record.Id, from.Micros, skipCorrupt: false,
-                static found => found.CanRestoreAgents && found.Build == BuildId.Own.ToString(), cancellation);
+                found => found.CanRestoreAgents && run.IsOwn(found, BuildId.Own.ToString()), cancellation);
         return await PastAsync(run, run.Record.Id, snapshot, long.MaxValue, cancellation);
     }
 

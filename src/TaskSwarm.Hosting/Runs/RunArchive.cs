@@ -40,8 +40,8 @@ internal sealed partial class RunArchive(
         var description = new RunDescription(
             request.Spec.File, "", Sampling.Of(simulation).Period.Micros,
             [new ScenarioSegment(0, loaded.Document, loaded.Companions, [])]);
-        return StartAsync(
-            new NewRun(description, RunScenarioSequence.Of(simulation), loaded.Hash), ReplayData.None, request);
+        var run = new NewRun(description, RunScenarioSequence.Of(simulation, loader), loaded.Hash);
+        return StartAsync(run, ReplayData.None, request);
     }
 
     /// <summary>Resumes an interrupted run. If another build started the run, and this build simulates or stores events
@@ -107,7 +107,7 @@ internal sealed partial class RunArchive(
         ScenarioResult Load(params string[] more) => _storedLoader.LoadText(
             parent.Description.File, last.Document,
             changes with { Set = [.. changes.Set, .. more], IsFork = true, ForkedAt = at, IsStored = at.Micros > 0 },
-            last.Companions);
+            last.StoredFiles());
 
         // Keep the parent's derived heartbeat interval: with a shorter interval, the leases of all agents would expire
         // before their next heartbeat.
@@ -138,7 +138,8 @@ internal sealed partial class RunArchive(
                 + $"({string.Join(", ", later.Changes)}); to keep those changes, fork later or set them again");
         }
 
-        var next = new ScenarioSegment(at.Micros, changed.Document, changed.Companions, changes.Set);
+        var files = changed.Companions.Where(static file => file.Key != CompanionFiles.StoreMark).ToDictionary();
+        var next = new ScenarioSegment(at.Micros, changed.Document, files, changes.Set);
         RunDescription description = parent.Description with { Scenarios = [.. PastOf(parent, at), next] };
         var fork = new NewRun(
             description, RunScenarioSequence.Of(description, _storedLoader), changed.Hash, parent.Record.Id);
@@ -292,7 +293,7 @@ internal sealed partial class RunArchive(
             ? null
             : await StateBeforeAsync(
                 run, holder.Id, atOrBeforeMicros, skipCorrupt: true,
-                found => found.CanRestoreAgents && found.Version == spec.Version && found.Build == spec.Build,
+                found => found.CanRestoreAgents && found.Version == spec.Version && run.IsOwn(found, spec.Build),
                 request.Cancellation);
     }
 
@@ -337,7 +338,7 @@ internal sealed partial class RunArchive(
             Keep = spec.Keep,
             Parent = run.Parent,
             ForkEpoch = run.ForkEpoch,
-            Description = (run.Description with { Build = spec.Build }).ToBytes(),
+            Description = (run.Description with { Build = spec.Build, Data = run.Data }).ToBytes(),
             LayoutId = run.Description.Format < RunDescription.FormatWithLayoutId ? "" : run.Description.Layout,
             Layout = () =>
                 RunSerializationLayouts.Pack(RunSerializationLayouts.OfWindows(loader.AssemblyOf(simulation.Kind))),
@@ -374,5 +375,10 @@ internal sealed partial class RunArchive(
     /// epoch.</summary>
     private sealed record NewRun(
         RunDescription Description, RunScenarioSequence Timeline, string ScenarioHash, string? Parent = null,
-        long ForkEpoch = 0);
+        long ForkEpoch = 0)
+    {
+        /// <summary>Computed at once, since that calls the program's code, which the run must not do meanwhile.
+        /// </summary>
+        public string? Data { get; } = Timeline.Data;
+    }
 }

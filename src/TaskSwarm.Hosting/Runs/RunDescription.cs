@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios.Format;
 
 namespace TaskSwarm.Hosting.Runs;
 
@@ -24,6 +25,10 @@ internal sealed record RunDescription(
 
     /// <summary>The <see cref="BuildId"/> that has started the run; null if its version did not store one.</summary>
     public string? Build { get; init; }
+
+    /// <summary>The run's <see cref="RunScenarioSequence.Data"/> at its start; null if it had none, or if its version
+    /// did not store them.</summary>
+    public string? Data { get; init; }
 
     /// <summary>The schedule on which the agents' positions are stored.</summary>
     [JsonIgnore]
@@ -89,7 +94,7 @@ internal sealed partial class DescriptionJson : JsonSerializerContext
 
 /// <summary>A scenario and the time from which it applies.</summary>
 /// <param name="FromMicros">Start in microseconds of simulated time; 0 for the first.</param>
-/// <param name="Document">The scenario as JSON; see <see cref="Scenarios.Format.ScenarioResult.Document"/>.</param>
+/// <param name="Document">The scenario as JSON; see <see cref="ScenarioResult.Document"/>.</param>
 /// <param name="Companions">The texts of the files that the scenario references.</param>
 /// <param name="Changes">The fork's changes as given by the user: <c>path=value</c>.</param>
 internal sealed record ScenarioSegment(
@@ -97,6 +102,10 @@ internal sealed record ScenarioSegment(
 {
     [JsonIgnore]
     public SimTime From => new(FromMicros);
+
+    /// <summary>The files with which to load the scenario of a stored run.</summary>
+    public IReadOnlyDictionary<string, string> StoredFiles() =>
+        new Dictionary<string, string>(Companions) { [CompanionFiles.StoreMark] = "" };
 
     public bool IsSameAs(ScenarioSegment other) => FromMicros == other.FromMicros && Document == other.Document
         && Companions.All(file => other.Companions.GetValueOrDefault(file.Key) == file.Value);

@@ -42,6 +42,7 @@ internal sealed class RunRecording(RunService service, StorageSettings settings,
                 part =>
                 {
                     recorder.Part = part;
+                    recorder.Data = timeline.DataUntil(part);
                     return recorder;
                 },
                 gateway, stop.Token, isDivided: request.Host.Carrier is not null);

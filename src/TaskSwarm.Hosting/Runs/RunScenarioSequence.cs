@@ -9,8 +9,12 @@ namespace TaskSwarm.Hosting.Runs;
 
 /// <summary>A run's consecutive scenarios (the initial one and one per fork) as simulations, for replaying the run.
 /// </summary>
-internal sealed class RunScenarioSequence(IReadOnlyList<(SimTime From, Simulation Simulation)> parts)
+internal sealed class RunScenarioSequence(
+    IReadOnlyList<(SimTime From, Simulation Simulation)> parts, ScenarioLoader loader)
 {
+    private readonly Lazy<string[]> _data =
+        new(() => [.. parts.Select(part => ProgramData.HashOf(part.Simulation, loader))]);
+
     public Simulation Last => parts[^1].Simulation;
 
     /// <summary>The scenario that the run started with.</summary>
@@ -23,6 +27,9 @@ internal sealed class RunScenarioSequence(IReadOnlyList<(SimTime From, Simulatio
     /// <inheritdoc cref="ScenarioResult.HasClockDurations"/>
     public bool HasClockDurations { get; private init; }
 
+    /// <summary>The <see cref="ProgramData"/> of all scenarios; null for a shipped kind.</summary>
+    public string? Data => DataUntil(parts.Count - 1) is { Length: > 0 } data ? data : null;
+
     private Problem? LoadProblem { get; init; }
 
     /// <summary>Creates the simulations of a stored run.</summary>
@@ -30,14 +37,14 @@ internal sealed class RunScenarioSequence(IReadOnlyList<(SimTime From, Simulatio
     public static RunScenarioSequence Of(RunDescription description, ScenarioLoader loader)
     {
         ScenarioResult[] loaded = [.. description.Scenarios.Select(
-            s => loader.LoadText(description.File, s.Document, ScenarioOverrides.Stored, s.Companions))];
+            s => loader.LoadText(description.File, s.Document, ScenarioOverrides.Stored, s.StoredFiles()))];
         List<(SimTime From, Simulation Simulation)> all = [];
         foreach ((ScenarioSegment segment, Simulation next) in description.Scenarios.Zip(loaded.Select(SimulationOf)))
         {
             all.Add((segment.From, all.Count == 0 ? next : AsFork(next, all[^1].Simulation, segment)));
         }
 
-        return new RunScenarioSequence(all)
+        return new RunScenarioSequence(all, loader)
         {
             LoadProblem = loaded.SelectMany(result => result.Problems).FirstOrDefault(),
             HasClockDurations = loaded.Any(result => result.HasClockDurations),
@@ -55,7 +62,12 @@ internal sealed class RunScenarioSequence(IReadOnlyList<(SimTime From, Simulatio
     }
 
     /// <summary>The timeline of a run without forks.</summary>
-    public static RunScenarioSequence Of(Simulation simulation) => new([(SimTime.Zero, simulation)]);
+    public static RunScenarioSequence Of(Simulation simulation, ScenarioLoader loader) =>
+        new([(SimTime.Zero, simulation)], loader);
+
+    /// <summary>The <see cref="ProgramData"/> of the scenarios up to an index, on which a snapshot there depends.
+    /// </summary>
+    public string DataUntil(int part) => string.Concat(_data.Value.Take(part + 1));
 
     /// <summary>Replays the run up to the start of its last scenario, from the run's start or from a snapshot.
     /// <paramref name="recorder"/> creates the recorder for each scenario index. Cancellation stops the run between two

@@ -62,8 +62,8 @@ internal sealed class StoredSnapshot
     /// <summary>The version that wrote the snapshot; null if the snapshot stores no <see cref="Build"/>.</summary>
     public string? Version { get; }
 
-    /// <summary>The <see cref="BuildId"/> that wrote the snapshot; null if that version did not store build ids.
-    /// </summary>
+    /// <summary>The <see cref="BuildId"/> that wrote the snapshot, followed by its <see cref="ProgramData"/>; null if
+    /// that version did not store build ids.</summary>
     public string? Build { get; }
 
     /// <summary>The serialization layout of the states; null if it equals this version's layout.</summary>

@@ -42,6 +42,10 @@ internal static class UserAssemblies
         return Convert.ToHexStringLower(hash.GetHashAndReset(), 0, HashBytes);
     }
 
+    /// <summary>Whether an assembly is a user's own, or a library that TaskSwarm does not bring along.</summary>
+    public static bool Includes(Assembly assembly) => FirstWordOf(assembly.GetName()) is var word
+        && !PlatformNames.Contains(word) && word is not ("Akka" or "Serilog") && !IsTaskSwarm(assembly);
+
     /// <summary>Checks both name and product attribute: a user's project may be named like TaskSwarm.Demo, and the
     /// samples have TaskSwarm's product attribute.</summary>
     private static bool IsTaskSwarm(Assembly assembly) => FirstWordOf(assembly.GetName()) == nameof(TaskSwarm)

@@ -15,6 +15,10 @@ internal sealed class CompanionFiles(string scenario, IDictionary<string, string
     /// stores the mark, so it holds for forks too.</summary>
     public const string DropMark = "(dropped)";
 
+    /// <summary>A scenario with this among its files was read from a store, so <see cref="Shares"/> apply. The mark
+    /// goes wherever its files go, as to the trials of <c>robustness</c>.</summary>
+    public const string StoreMark = "(stored)";
+
     private const string PlanMark = "(plan) ";
 
     private readonly HashSet<string> _resolved = new(StringComparer.Ordinal);
@@ -27,6 +31,9 @@ internal sealed class CompanionFiles(string scenario, IDictionary<string, string
 
     /// <summary>The folder of the store that holds the scenario; null if there is none.</summary>
     public string? StoreFolder { get; init; }
+
+    /// <summary>The servers that the scenario may name; null for all.</summary>
+    public NetworkShares? Shares { get; init; }
 
     /// <summary>The paths that were looked up on this machine.</summary>
     public IReadOnlySet<string> Resolved => _resolved;
@@ -134,14 +141,22 @@ internal sealed class CompanionFiles(string scenario, IDictionary<string, string
         }
 
         _resolved.Add(path);
-        return WindowsPath.Find(ScenarioFile.FolderOf(scenario), path);
+        return Find(path);
     }
 
     /// <summary>The path of a file that is read before overrides count, such as a table.</summary>
     /// <exception cref="FileRefusedException">It lies outside a drop.</exception>
     public string Locate(string path) => OutsideOfDrop(path) is { } objection
         ? throw new FileRefusedException(objection)
-        : WindowsPath.Find(ScenarioFile.FolderOf(scenario), path);
+        : Find(path);
+
+    /// <inheritdoc cref="ScenarioReading.CandidatesFor"/>
+    public IEnumerable<string> CandidatesFor(string path) =>
+        MovedFile.CandidatesFor(path, StoreFolder, mayVisit: Shares?.IsForeign(path) != true);
+
+    private string Find(string path) => Shares?.IsForeign(path) == true
+        ? Shares.Local(path)
+        : WindowsPath.Find(ScenarioFile.FolderOf(Shares?.Local(scenario) ?? scenario), path);
 
     private Problem? ObjectionTo(string path) =>
         OutsideOfDrop(path) ?? (Admits?.Invoke(path) == false ? Refusal(path) : null);
@@ -167,7 +182,7 @@ internal sealed class CompanionFiles(string scenario, IDictionary<string, string
             return null;
         }
 
-        if (File.Exists(path))
+        if (Shares?.IsForeign(path) != true && File.Exists(path))
         {
             notes.Add($"warning: {path} is the data set {data.Name}, since paths start at the scenario's folder; for "
                 + $"the file here, write {Path.GetFullPath(path)}");

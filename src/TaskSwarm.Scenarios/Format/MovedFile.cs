@@ -10,14 +10,18 @@ internal static class MovedFile
     /// <summary>The files that may be the one which was at a full path, the likeliest first: that path; then its end
     /// below the store's folder, the working folder, or a parent of theirs; then the path with another name for its
     /// first missing folder.</summary>
-    public static IEnumerable<string> CandidatesFor(string path, string? storeFolder)
+    /// <param name="path">The full path.</param>
+    /// <param name="storeFolder">The store's folder; null for a store on a server.</param>
+    /// <param name="mayVisit">False to leave out the path itself and its renamed folders.</param>
+    public static IEnumerable<string> CandidatesFor(string path, string? storeFolder, bool mayVisit = true)
     {
         // The run may come from another operating system.
         string[] names = path.Split(['/', '\\'], StringSplitOptions.RemoveEmptyEntries);
         string[] ends = [.. names.Select((_, first) => Path.Join(names[first..]))];
         IEnumerable<string> moved = WithParents(storeFolder).Concat(WithParents(Environment.CurrentDirectory))
             .SelectMany(folder => ends.Select(end => Path.Join(folder, end)));
-        return moved.Prepend(path).Concat(InRenamedFolder(path)).Distinct().Where(File.Exists).Take(MaxCandidates);
+        IEnumerable<string> all = mayVisit ? moved.Prepend(path).Concat(InRenamedFolder(path)) : moved;
+        return all.Distinct().Where(File.Exists).Take(MaxCandidates);
     }
 
     private static IEnumerable<string> InRenamedFolder(string path)

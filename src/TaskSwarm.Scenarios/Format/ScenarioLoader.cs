@@ -152,6 +152,7 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
         {
             Admits = overrides.NamesNoNewFiles ? path => usual.Value.Contains(path) : null,
             StoreFolder = StoreFolder,
+            Shares = files.ContainsKey(CompanionFiles.StoreMark) ? SharesOf(overrides) : null,
             KeepsPlans = overrides.IsStored
                 || (overrides.ForkedAt > SimTime.Zero && files.Keys.Any(CompanionFiles.IsPlan)),
         };
@@ -191,6 +192,15 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
             problems.Add(e.Problem);
             return Failed(problems, "");
         }
+    }
+
+    /// <summary>The user has chosen the working folder, and the values of <c>--set</c>.</summary>
+    private static NetworkShares SharesOf(ScenarioOverrides overrides)
+    {
+        IEnumerable<string> typed = overrides.NamesNoNewFiles ? [] : overrides.Set;
+        return new NetworkShares(
+            [Environment.CurrentDirectory, .. typed.Select(static set => set.Split('=', 2)[^1].Trim('\'', ' '))],
+            OperatingSystem.IsWindows());
     }
 
     /// <summary>The scenario with the lists of its tables and data sets; null if it cannot be read. If it has any,

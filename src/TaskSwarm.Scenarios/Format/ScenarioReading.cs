@@ -253,8 +253,7 @@ public abstract partial class ScenarioReading
     /// <summary>The files that may be the one which a stored run has known by a full path, the likeliest first. Its
     /// folder may have been renamed or moved since, so compare their contents with a checksum.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
-    public IEnumerable<string> CandidatesFor(string path) =>
-        MovedFile.CandidatesFor(path, _context.Companions.StoreFolder);
+    public IEnumerable<string> CandidatesFor(string path) => _context.Companions.CandidatesFor(path);
 
     /// <summary>A plan that is made before a run and stored with it, so that forks and later versions have the same.
     /// </summary>
