@@ -170,7 +170,7 @@ public sealed class EditedProgramLaws : JobCluster
         return file;
     }
 
-    private static async Task<bool> HasSnapshotAsync(string file)
+    internal static async Task<bool> HasSnapshotAsync(string file)
     {
         if (!File.Exists(file))
         {

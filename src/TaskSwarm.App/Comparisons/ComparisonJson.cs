@@ -63,15 +63,18 @@ internal static class ComparisonJson
         return RunJson.Text(json);
     }
 
-    /// <summary>The version that made all runs; this program's if they differ, as each run names its own.</summary>
+    /// <summary>The version that made a run; null if it was not made.</summary>
+    public static string? VersionOf(ComparedRun run) =>
+        run.Outcome == "not run" ? null : run.Version ?? RunReport.Version;
+
+    /// <summary>The version that made all runs of the figures; this program's if they differ, as each run names its
+    /// own.</summary>
     private static string VersionOf(ComparisonResult result)
     {
-        string[] versions = [.. result.All.Select(VersionOf).OfType<string>().Distinct()];
+        string[] versions =
+            [.. result.All.Where(static run => !run.IsOfOtherBuild).Select(VersionOf).OfType<string>().Distinct()];
         return versions is [string only] ? only : RunReport.Version;
     }
-
-    private static string? VersionOf(ComparedRun run) =>
-        run.Outcome == "not run" ? null : run.Version ?? RunReport.Version;
 
     private static object Metric(ComparisonPlan plan, MetricComparison metric) => new
     {

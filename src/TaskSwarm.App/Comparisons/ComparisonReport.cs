@@ -331,15 +331,17 @@ internal static class ComparisonReport
         SweepDesign? design = result.Plan.Design;
         IReadOnlyList<string> names = result.MetricNames;
         bool hasDates = result.Plan.Sample is { Dates.Count: > 0 };
+        bool hasVersions = result.All.Any(static run => run.IsOfOtherBuild);
         string header = CsvWriter.Line(
         [
             result.Plan.ColumnWord, .. design?.Parameters.Select(p => p.Path) ?? [], "seed", "outcome", "reason",
-            "digest", .. hasDates ? (string[])["date"] : [], .. names,
+            "digest", .. hasDates ? (string[])["date"] : [], .. hasVersions ? (string[])["version"] : [], .. names,
         ]);
         return header + string.Concat(result.All.Select(run => CsvWriter.Line(
         [
             result.Columns[run.Column].Name, .. design?.Points[run.Column] ?? [], result.Seeds[run.Seed], run.Outcome,
             run.Reason, run.Digest, .. hasDates ? new[] { result.Plan.Sample!.DateOf(run.Seed) } : [],
+            .. hasVersions ? new[] { ComparisonJson.VersionOf(run) } : [],
             .. names.Select(n => Finite(run.Metrics.GetValueOrDefault(n, double.NaN))),
         ])));
     }

@@ -3,6 +3,7 @@ using System.Globalization;
 using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Fleets;
 using TaskSwarm.App.Output;
+using TaskSwarm.App.Runs;
 using TaskSwarm.App.Scenarios;
 using TaskSwarm.Cluster.Jobs;
 using TaskSwarm.Experiments.Comparison;
@@ -13,6 +14,7 @@ using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Answers;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Answers;
+using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Format;
@@ -197,7 +199,9 @@ internal sealed class ComparisonSession(
 
     private ComparisonResult ResultOf(ComparisonPlan plan, IReadOnlyDictionary<int, ResultsLine> results)
     {
-        ComparisonResult result = plan.ResultOf(results);
+        var build = new CountedBuild(results.Values, RunReport.Version);
+        _note ??= build.Note is null ? null : $"{build.Note} {plan.Note}".TrimEnd();
+        ComparisonResult result = plan.ResultOf(results, build);
         bool isForPrograms =
             parsed.GetValue(options.Format) is "json" or "csv" && parsed.GetValue(options.Plot) is null;
         if (plan.Sample is not null || isForPrograms)
@@ -219,6 +223,19 @@ internal sealed class ComparisonSession(
         PlannedTrial trial = plan.TrialOf(column, 0);
         return (column == 0 ? _simulation : null)
             ?? plan.Scenarios[trial.Scenario].Load(catalog.Loader, trial.Overrides).Simulation;
+    }
+
+    /// <summary>A hash of the <see cref="ProgramData"/> of all columns; empty for a shipped kind.</summary>
+    private string DataOf(ComparisonPlan plan)
+    {
+        if (!ProgramData.IsOfProgram(plan.Kind, catalog.Loader))
+        {
+            return "";
+        }
+
+        IEnumerable<string> columns = plan.Columns.Select((_, column) => SimulationOf(plan, column))
+            .OfType<Simulation>().Select(simulation => ProgramData.HashOf(simulation, catalog.Loader));
+        return StableHash.Of(string.Concat(columns)).ToString("x16", CultureInfo.InvariantCulture);
     }
 
     /// <summary>Reports a search for troubles.</summary>
@@ -276,7 +293,8 @@ internal sealed class ComparisonSession(
         OutputFile.Require(file, mayReplace: true, "--results");
         IScenarioKind kind = catalog.Kinds.Single(k => k.Name == plan.Kind);
         bool isShipped = plan.Text == kind.Template || ShippedScenarios.Has(plan.File, plan.Text);
-        ResultsFile results = ResultsFile.Open(file, plan, ProgramBuild.Of(kind), isShipped, failed, out string why)
+        ResultsFile results =
+            ResultsFile.Open(file, plan, ProgramBuild.Of(kind), DataOf(plan), isShipped, failed, out string why)
             ?? throw new UsageException($"--results {file}: {why}");
         if (results.FormerRelease is not null)
         {
@@ -287,12 +305,17 @@ internal sealed class ComparisonSession(
 
         if (results.Runs.Count > 0)
         {
-            // Who has changed the code since may want the runs of other builds anew.
             terminal.Error.WriteLine(
                 $"{file}: {Readable.Count(results.Runs.Count)} of {Readable.Of(plan.Runs, "run")} already done"
-                + (results.RunsOfOtherBuilds is > 0 and int others
+                + (results.RunsOfOtherVersions is > 0 and int others
                     ? $", {Readable.Count(others)} of them by another build; use a new file to repeat all runs"
                     : ""));
+        }
+
+        if (results.OutdatedRuns > 0)
+        {
+            terminal.Error.WriteLine($"{file}: repeating {Readable.Of(results.OutdatedRuns, "run")} from before this "
+                + "program or its data changed; the file keeps both");
         }
 
         if (results.DamagedLines > 0)
@@ -313,7 +336,7 @@ internal sealed class ComparisonSession(
 
         // The report counts the failed missions, which may be thousands; one of each column is enough to look into.
         IEnumerable<ComparedRun> missions = result.All.Where(r => r.HasMissedPurpose).DistinctBy(r => r.Column);
-        IEnumerable<ComparedRun> broken = result.All.Where(r => r.Outcome == "failed" && !r.Counts);
+        IEnumerable<ComparedRun> broken = result.All.Where(r => r.Outcome == "failed" && !r.HasMissedPurpose);
         foreach (ComparedRun run in broken.Concat(missions.Take(ComparisonPlanner.MaxReasons)))
         {
             ComparisonColumn column = plan.Columns[run.Column];

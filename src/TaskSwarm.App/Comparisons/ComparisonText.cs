@@ -42,7 +42,7 @@ internal static class ComparisonText
         int missing = result.All.Count(r => r.Outcome == "not run");
         WriteList(console, "Excluded runs",
         [
-            .. result.All.Where(r => !r.Counts && r.Outcome != "not run").Select(
+            .. result.All.Where(r => !r.Counts && !r.IsOfOtherBuild && r.Outcome != "not run").Select(
                 r => $"{result.Columns[r.Column].Name}, seed {result.Seeds[r.Seed]}: {r.Outcome}"
                     + (r.Reason.Length == 0 || r.Reason == r.Outcome ? "" : $", {r.Reason}")),
             .. missing > 0 ? (string[])[$"{Readable.Of(missing, "run")} not started"] : [],

@@ -131,11 +131,19 @@ internal sealed record ComparisonPlan(
     public PlannedTrial[] Next(IReadOnlyDictionary<int, ResultsLine> results) =>
         [.. Trials(results).Where(trial => !results.ContainsKey(trial.Number))];
 
-    public ComparisonResult ResultOf(IReadOnlyDictionary<int, ResultsLine> results) => ComparisonResult.Of(this,
-    [
-        .. Columns.Select((_, c) => Seeds.Select(
-            (_, s) => results.GetValueOrDefault(NumberOf(c, s))?.ToRun(c, s, this) ?? new ComparedRun(c, s)).ToArray()),
-    ]);
+    /// <summary>The comparison of the runs that one build has made; it lists the others without counting them.
+    /// </summary>
+    public ComparisonResult ResultOf(IReadOnlyDictionary<int, ResultsLine> results, CountedBuild build)
+    {
+        ComparedRun RunOf(int column, int seed) => results.GetValueOrDefault(NumberOf(column, seed)) switch
+        {
+            null => new ComparedRun(column, seed),
+            var line when build.HasMade(line) => line.ToRun(column, seed, this),
+            var line => line.ToRun(column, seed, this) with { IsOfOtherBuild = true, Awards = null },
+        };
+        return ComparisonResult.Of(
+            this, [.. Columns.Select((_, column) => Seeds.Select((_, seed) => RunOf(column, seed)).ToArray())]);
+    }
 
     /// <summary>The changes that make a trial of the user's files.</summary>
     public ScenarioOverrides OverridesOf(int column, int seed)

@@ -213,6 +213,9 @@ internal sealed record ComparedRun(int Column, int Seed)
     /// <summary>The version that made it, if it comes from a store or a results file; else null.</summary>
     public string? Version { get; init; }
 
+    /// <summary>Whether another than the <see cref="CountedBuild"/> has made it.</summary>
+    public bool IsOfOtherBuild { get; init; }
+
     /// <summary>The metrics up to the run's end; see <see cref="Counts"/>.</summary>
     public IReadOnlyDictionary<string, double> Metrics { get; init; } = new SortedDictionary<string, double>();
 
@@ -254,5 +257,5 @@ internal sealed record ComparedRun(int Column, int Seed)
 
     /// <summary>Whether its metrics are compared. Those of a failed mission are: a mean of collisions without the runs
     /// that collided would be zero.</summary>
-    public bool Counts => IsComplete || HasMissedPurpose;
+    public bool Counts => (IsComplete || HasMissedPurpose) && !IsOfOtherBuild;
 }

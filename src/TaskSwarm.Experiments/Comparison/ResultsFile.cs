@@ -31,6 +31,7 @@ internal sealed class ResultsFile : IDisposable
 
     private readonly ComparisonPlan _plan;
     private readonly string _version;
+    private readonly string _data;
     private readonly FileStream _file;
     private readonly Action<string> _failed;
     private readonly Lock _lock = new();
@@ -38,11 +39,12 @@ internal sealed class ResultsFile : IDisposable
     private string _headVersion;
     private bool _isBroken;
 
-    private ResultsFile(ComparisonPlan plan, string version, FileStream file, Action<string> failed)
+    private ResultsFile(ComparisonPlan plan, string version, string data, FileStream file, Action<string> failed)
     {
         _plan = plan;
-        _version = version;
-        _headVersion = version;
+        _data = data.Length == 0 ? "" : $", data {data}";
+        _version = version + _data;
+        _headVersion = _version;
         _file = file;
         _failed = failed;
     }
@@ -54,9 +56,12 @@ internal sealed class ResultsFile : IDisposable
     /// <summary>The runs that the file held when it was opened, by the numbers of their trials.</summary>
     public Dictionary<int, ResultsLine> Runs { get; } = [];
 
-    /// <summary>How many of <see cref="Runs"/> other builds of the program have made, in this version or another.
-    /// </summary>
-    public int RunsOfOtherBuilds { get; private set; }
+    /// <summary>How many of <see cref="Runs"/> other versions have made.</summary>
+    public int RunsOfOtherVersions { get; private set; }
+
+    /// <summary>How many trials the file has only from this version with other code or data, as before an edit of a
+    /// user's program. They stay in the file, but are not among <see cref="Runs"/>.</summary>
+    public int OutdatedRuns { get; private set; }
 
     /// <summary>Number of lines that are damaged; their runs have to be made again.</summary>
     public int DamagedLines { get; private set; }
@@ -64,21 +69,23 @@ internal sealed class ResultsFile : IDisposable
     /// <summary>Opens a file, or creates it.</summary>
     /// <param name="path">The file.</param>
     /// <param name="plan">The comparison.</param>
-    /// <param name="version">The version and the build of the program. Runs of others are kept: an update, which need
-    /// not change the version, must not cost anyone the runs that were made before.</param>
+    /// <param name="version">The version and the build of the program. Runs of other versions are kept: an update must
+    /// not cost anyone the runs that were made before.</param>
+    /// <param name="data">A hash of what a user's program gives its agents; empty for a shipped kind.</param>
     /// <param name="isShipped">Whether the scenario comes with the program, so that an update can change it.</param>
     /// <param name="failed">Called once, on any thread, if a run cannot be written; with the reason.</param>
     /// <param name="objection">Why the file cannot be used; empty if it can. It is then unchanged.</param>
     public static ResultsFile? Open(
-        string path, ComparisonPlan plan, string version, bool isShipped, Action<string> failed, out string objection)
+        string path, ComparisonPlan plan, string version, string data, bool isShipped, Action<string> failed,
+        out string objection)
     {
         FileStream? file = null;
         try
         {
             // Without a buffer each run is one write, which another process sees whole.
             file = new FileStream(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, bufferSize: 0);
-            var results = new ResultsFile(plan, version, file, failed);
-            objection = results.Read(ResultsHeader.Of(plan, version), isShipped);
+            var results = new ResultsFile(plan, version, data, file, failed);
+            objection = results.Read(ResultsHeader.Of(plan, results._version), isShipped);
             if (objection.Length == 0)
             {
                 return results;
@@ -108,7 +115,7 @@ internal sealed class ResultsFile : IDisposable
             return;
         }
 
-        string maker = run.Origin?.Build ?? _version;
+        string maker = run.Origin is null ? _version : run.Origin.Build + _data;
         run = run with { Version = maker == _headVersion ? null : maker, Origin = null };
         byte[] line = LineOf(run with { Check = run.Checksum() });
         lock (_lock)
@@ -225,6 +232,7 @@ internal sealed class ResultsFile : IDisposable
     {
         var columns = _plan.Columns.Select((c, i) => (c.Name, i)).ToDictionary();
         var seeds = _plan.Seeds.Select((s, i) => (s, i)).ToDictionary();
+        HashSet<int> outdated = [];
         foreach (string line in Lines().Skip(1))
         {
             if (Parse<ResultsLine>(line) is not { IsWhole: true } result
@@ -236,11 +244,19 @@ internal sealed class ResultsFile : IDisposable
             }
 
             string version = result.Version ?? _headVersion;
-            if (Runs.TryAdd(_plan.NumberOf(column, seed), result with { Version = version }) && version != _version)
+            int trial = _plan.NumberOf(column, seed);
+            bool isOfThisVersion = ResultsLine.ReleaseOf(version) == ResultsLine.ReleaseOf(_version);
+            if (isOfThisVersion && version != _version && FormerRelease is null)
             {
-                RunsOfOtherBuilds++;
+                outdated.Add(trial);
+            }
+            else if (Runs.TryAdd(trial, result with { Version = version }) && !isOfThisVersion)
+            {
+                RunsOfOtherVersions++;
             }
         }
+
+        OutdatedRuns = outdated.Count(trial => !Runs.ContainsKey(trial));
     }
 
     private IEnumerable<string> Lines()

@@ -123,22 +123,45 @@ public sealed partial class SweepTests : CommandLineTest
 
     [Fact]
     [Trait("Category", "Long")]
-    public void Runs_of_other_builds_are_kept_and_each_says_which_build_made_it()
+    public void Runs_from_before_an_edit_of_the_program_stay_in_the_file_and_are_repeated_once()
     {
         string whole = Sweep();
         string[] lines = File.ReadAllLines(Results);
         string build = Build().Match(lines[0]).Value;
-        File.WriteAllLines(Results, [lines[0].Replace(build, "another", StringComparison.Ordinal), .. lines[1..6]]);
+        string[] before = [lines[0].Replace(build, "another", StringComparison.Ordinal), .. lines[1..6]];
+        File.WriteAllLines(Results, before);
 
         Sweep().ShouldBe(whole);
-        _error.ToString().ShouldContain("results.jsonl: 5 of 12 runs already done, 5 of them by another build");
+        _error.ToString().ShouldContain("results.jsonl: repeating 5 runs from before this program or its data changed");
         string[] continued = File.ReadAllLines(Results);
-        continued[..6].ShouldAllBe(line => !line.Contains(build));
-        continued[6..].ShouldAllBe(line => line.Contains(build));
+        continued[..6].ShouldBe(before);
+        continued[6..].Count(line => line.Contains(build)).ShouldBe(12);
 
         Sweep().ShouldBe(whole);
-        _error.ToString().ShouldContain("12 of 12 runs already done, 5 of them by another build;");
         File.ReadAllLines(Results).ShouldBe(continued);
+    }
+
+    [Theory]
+    [Trait("Category", "Long")]
+    [InlineData(4, false, 8, "The figures are of the 8 runs of version ")]
+    [InlineData(8, true, 8, "The figures are of the 8 runs of version 0.1.0, and leave out 4 of other builds.")]
+    [InlineData(12, true, 12, "These runs are of version 0.1.0.")]
+    public void Runs_of_another_version_are_kept_and_listed_but_figures_are_of_one_version(
+        int old, bool countsOld, int counted, string note)
+    {
+        Sweep();
+        string[] lines = File.ReadAllLines(Results)[..(1 + old)];
+        lines[0] = lines[0].Replace(RunReport.Version, "0.1.0", StringComparison.Ordinal);
+        File.WriteAllLines(Results, lines);
+
+        JsonNode report = JsonNode.Parse(Sweep("--format", "json", "--metric", "tasks.makespan.seconds"))!;
+
+        $"{report["note"]}".ShouldStartWith(note);
+        $"{report["version"]}".ShouldBe(countsOld ? "0.1.0" : RunReport.Version);
+        report["metrics"]![0]!["results"]!.AsArray().Sum(column => (int)column!["runs"]!).ShouldBe(counted);
+        report["runs"]!.AsArray().Count(run => $"{run!["version"]}" == "0.1.0").ShouldBe(old);
+        File.ReadAllLines(Results)[..lines.Length].ShouldBe(lines);
+        Sweep("--format", "text").ShouldContain(note[..15]);
     }
 
     [Theory]
