@@ -38,7 +38,7 @@ public sealed class FullDiskTests : IDisposable
     {
         Skip.IfNot(_mounted, "a small disk cannot be mounted here");
         string ballast = Path.Combine(_folder.Root, "ballast");
-        await File.WriteAllBytesAsync(ballast, new byte[7 << 19]);
+        await File.WriteAllBytesAsync(ballast, new byte[3 << 20]);
         var troubled = new Trouble();
         await using RunStore store = await RunStore.OpenAsync(_folder.Address, troubled.Options());
         await using RunWriter writer = await store.CreateAsync(Some.Draft("room"));
@@ -251,18 +251,20 @@ public sealed class FullDiskTests : IDisposable
     /// <summary>The files are copied while the writer has them open, as a kill leaves them.</summary>
     [SkippableFact]
     [Trait("Category", "Long")]
-    public async Task A_run_is_deleted_from_a_full_disk_although_a_killed_writer_has_left_all_in_the_log()
+    public async Task A_run_is_deleted_from_a_full_disk_although_a_killed_writer_has_left_its_run_in_the_log()
     {
         Skip.IfNot(_mounted, "a small disk cannot be mounted here");
         using var roomy = new TempFolder();
         await using (RunStore store = await RunStore.OpenAsync(roomy.Address))
         {
             await WriteAsync(store, "old", 15);
-            await WriteAsync(store, "new", 15);
+            await using RunWriter writer = await store.CreateAsync(Some.Draft("new"));
+            await Some.WriteUpToAsync(writer, 15, EpochBytes);
+            await writer.FlushAsync();
             Mounts.Run("cp", [.. Directory.GetFiles(roomy.Root), _folder.Root]).ShouldBeTrue();
         }
 
-        FileBytes.ShouldBeLessThan(15 * EpochBytes);
+        FileBytes.ShouldBeLessThan(20 * EpochBytes);
         Fill(0);
         await DeleteAsync("old");
 

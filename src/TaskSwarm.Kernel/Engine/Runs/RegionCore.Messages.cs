@@ -90,10 +90,10 @@ public sealed partial class RegionCore
     {
         NetworkModel.Crossing crossing = CrossingTo(cell, World.Table.HolderOf(message.To), size);
         bool isOnOneMachine = crossing.Sender == crossing.Receiver && cell.Id != message.To;
-        if (isOnOneMachine || NetworkModel.IsOfEnvironment(crossing))
+        bool isPhysical = message.Payload is IPhysicalMessage;
+        if (isOnOneMachine || isPhysical || NetworkModel.IsOfEnvironment(crossing))
         {
-            bool isLost = cell.IsSilent && message.Payload is not IPhysicalMessage;
-            Arrive(cell, message, isLost ? null : _now + Network.Lookahead);
+            Arrive(cell, message, cell.IsSilent && !isPhysical ? null : _now + Network.Lookahead);
         }
         else
         {
