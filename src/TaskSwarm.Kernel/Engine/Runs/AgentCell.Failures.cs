@@ -345,7 +345,10 @@ public sealed partial class AgentCell
 
     internal void Leave(RegionCore region, SimTime now, Reason reason)
     {
-        Record(region, now, new AgentStopped(reason));
+        AgentContext last = region.Begin(this, now);
+        Agent.OnLeave(last);
+        last.Emit(new AgentStopped(reason));
+        region.Commit(this);
         Status = AgentStatus.Stopped;
         region.Withdraw(this);
     }
