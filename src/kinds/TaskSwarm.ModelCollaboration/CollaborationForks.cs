@@ -35,10 +35,11 @@ internal sealed class CollaborationForks(ProtocolSection protocol, ModelPlan pla
                 "members train only at the start, with the initial rate, batch, epochs, momentum and proximal");
         }
 
-        if (before.Protocol is FederatedSection { Adjust: var adjust } && protocol is FederatedSection now
-            && (adjust is null) != (now.Adjust is null))
+        if (isSameProtocol && (before.Protocol.HeldOutShare == 0) != (protocol.HeldOutShare == 0))
         {
-            yield return new ForkLimit("collaboration.adjust", "its images are held out at the start");
+            bool isByTarget = before.Protocol.Terms.Target < 1 || protocol.Terms.Target < 1;
+            yield return new ForkLimit(
+                isByTarget ? "collaboration.target" : "collaboration.adjust", "its images are held out at the start");
         }
 
         // Members that share data make their models at the end.

@@ -21,10 +21,10 @@ internal sealed class LearningCurve
     /// <summary>The round in which a target was reached, as in McMahan et al. (2017, section 3): the curve is made
     /// monotone by the best accuracy so far, and the crossing is interpolated between two rounds. The rounds must be in
     /// order. Null if the target, an accuracy from 0 to 1, was not reached.</summary>
-    public static double? RoundsTo(IReadOnlyList<RoundJudged> rounds, double target)
+    public static double? RoundsTo(IReadOnlyList<RoundValidated> rounds, double target)
     {
         (int Round, double Accuracy)? before = null;
-        foreach (RoundJudged round in rounds)
+        foreach (RoundValidated round in rounds)
         {
             if (round.Accuracy >= target)
             {
@@ -109,22 +109,26 @@ internal static class Disagreement
         [.. Enumerable.Range(0, models.First().Length).Select(direction => models.Average(m => m[direction]))];
 }
 
-/// <summary>Decides when round-based training ends: at the target accuracy (0 to 1), or after the last round. The
-/// server handles stagnating accuracy.</summary>
+/// <summary>Decides when round-based training ends: at the target accuracy (0 to 1) on the held-out images, or after
+/// the last round. The server handles stagnating accuracy.</summary>
 internal sealed class EarlyStopping(double target, int rounds)
 {
+    /// <summary>The share of the training images that is held out if only this needs them.</summary>
+    public const double HeldOutShare = 0.1;
+
+    private double _latest;
     private double _best;
     private int _bestRound;
 
-    /// <summary>Whether a test accuracy meets a target. A target of 1 is none: a training that ended with the first
-    /// lucky round would report more than its model can do.</summary>
+    /// <summary>Whether an accuracy meets a target. A target of 1 is none.</summary>
     public static bool Meets(double accuracy, double target) => target < 1 && accuracy >= target;
 
-    /// <summary>Notes a round's accuracy on the held-out images, which alone says whether the training stalls.
+    /// <summary>Notes a round's accuracy on the held-out images, which alone decides how the training goes on.
     /// </summary>
     public void Validate(AgentContext context, int round, double accuracy)
     {
         context.Emit(new RoundValidated(round, accuracy));
+        _latest = accuracy;
         if (accuracy > _best)
         {
             _best = accuracy;
@@ -133,9 +137,9 @@ internal sealed class EarlyStopping(double target, int rounds)
     }
 
     /// <summary>Finishes the run, and returns true, if the round was the last one needed.</summary>
-    public bool Finishes(AgentContext context, int round, double accuracy)
+    public bool Finishes(AgentContext context, int round)
     {
-        bool isMet = Meets(accuracy, target);
+        bool isMet = Meets(_latest, target);
         if (!isMet && round < rounds)
         {
             return false;

@@ -151,7 +151,8 @@ internal sealed record RoundSection(
         "heartbeat interval; after three missed heartbeats a member counts as failed", Above = "0s",
         Max = "3650d", Default = "1s")]
     SimDuration Heartbeat,
-    [Field("test accuracy at which the run ends; 100% for none", Unit = "%", Default = 1)] double Target);
+    [Field("accuracy on held-out training images at which the run ends; 100% for none", Unit = "%", Default = 1)]
+    double Target);
 
 /// <summary>A speed in billions of floating-point operations per second; the record gets operations.</summary>
 internal sealed class OperationsAttribute(string who)

@@ -100,18 +100,21 @@ internal record ModelPlan(
     }
 
     /// <summary>Evaluates a round's aggregated model; the simulated time depends on the number of updates and the
-    /// server's speed, in operations per second.</summary>
-    /// <returns>The accuracy, valid from the time of <see cref="EvaluationTimer"/>.</returns>
-    public double EvaluateRound(
-        AgentContext context, int round, int updates, ImmutableArray<float> model, double speed)
+    /// server's speed, in operations per second. The test accuracy is only reported.</summary>
+    public void EvaluateRound(
+        AgentContext context, int round, int updates, ImmutableArray<float> model, double speed, EarlyStopping stopping)
     {
+        if (HeldOut is not null)
+        {
+            stopping.Validate(context, round, Evaluation.Of(Shape, model.AsSpan(), HeldOut).Accuracy);
+        }
+
         var evaluation = Evaluation.Of(Shape, model.AsSpan(), Testing);
         context.Emit(new RoundJudged(
             round, updates, evaluation.Accuracy, FiniteLoss(evaluation.Loss), ModelFingerprint.Of(model.AsSpan())));
         double images = Testing.Count + (HeldOut?.Count ?? 0);
         double operations = (Shape.ForwardOperations * images) + (2.0 * updates * Shape.ParameterCount);
         ScheduleEvaluation(context, round, operations, speed);
-        return evaluation.Accuracy;
     }
 
     /// <summary>Lets a server's work on a round take its time, at a speed in operations per second.</summary>

@@ -27,7 +27,7 @@ internal sealed class ModelPlanBuilder(ScenarioReading<CollaborationSections> sc
         {
             scenario.Problem(
                 nameof(_sections.Collaboration), "a held-out share that rounds to no example",
-                "more examples, or a greater heldOut");
+                "more examples, a greater heldOut, or no target");
             return null;
         }
 

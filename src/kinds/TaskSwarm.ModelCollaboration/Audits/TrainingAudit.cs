@@ -52,14 +52,25 @@ internal sealed class TrainingAudit(ModelPlan plan, TrainingTerms terms)
     /// <summary>The best accuracy on held-out images; zero if rounds are not validated.</summary>
     private double _bestValidated;
 
+    /// <summary>The latest accuracy on held-out images; null if rounds are not validated.</summary>
+    private double? _validated;
+
     public override IReadOnlyList<string> Rules => terms.Rounds > 0 ? [Rounds, Targets] : [];
 
     public IReadOnlyList<string> Troubles => _now == SimTime.Zero || IsOnTarget ? [] : [.. Omissions()];
 
     public IReadOnlyList<string> Advice =>
-        [.. new[] { _health.Judge(Accuracy), IsOnTarget ? null : CureOfRounds() }.OfType<string>()];
+        [.. new[] { _health.Judge(Accuracy), IsOnTarget ? GapToTarget : CureOfRounds() }.OfType<string>()];
 
-    private bool IsOnTarget => _ended > 0 && EarlyStopping.Meets(_accuracy, terms.Target);
+    /// <summary>Stored runs of older versions met their targets on the test images.</summary>
+    private bool IsOnTarget => _ended > 0 && EarlyStopping.Meets(_validated ?? _accuracy, terms.Target);
+
+    private double BestTowardsTarget => _validated is null ? _best : _bestValidated;
+
+    private string? GapToTarget => _accuracy >= terms.Target
+        ? null
+        : Invariant($"The target was met on the {plan.HeldOut?.Count} held-out examples, with {100 * _validated:0.#} %")
+            + ". The accuracy above is that on the test examples, which decide nothing.";
 
     /// <summary>The rounds that were due: fewer than all if the scenario lets a stagnating training end.</summary>
     private int Due =>
@@ -90,10 +101,10 @@ internal sealed class TrainingAudit(ModelPlan plan, TrainingTerms terms)
                 Invariant($"ends the training with round {terms.Rounds}, but round {_lastBegun} has begun"));
         }
 
-        if (terms.Target < old.Target && _ended > 0 && terms.Target <= _best)
+        if (terms.Target < old.Target && _ended > 0 && terms.Target <= BestTowardsTarget)
         {
-            throw ForkPoint.ChangeOfPast(
-                Invariant($"sets a target at which the training would have ended (best so far {100 * _best:0.##} %)"));
+            throw ForkPoint.ChangeOfPast(Invariant(
+                $"sets a target at which the training would have ended (best {100 * BestTowardsTarget:0.##} %)"));
         }
     }
 
@@ -107,9 +118,10 @@ internal sealed class TrainingAudit(ModelPlan plan, TrainingTerms terms)
             case RoundBegan began:
                 Begin(began, record.Time);
                 break;
-            case RoundValidated validated when validated.Accuracy > _bestValidated:
-                _bestValidated = validated.Accuracy;
-                _bestRound = validated.Round;
+            case RoundValidated validated:
+                _validated = validated.Accuracy;
+                _bestRound = validated.Accuracy > _bestValidated ? validated.Round : _bestRound;
+                _bestValidated = Math.Max(_bestValidated, validated.Accuracy);
                 break;
             case RoundJudged judged:
                 End(judged.Round, judged.Updates, judged.Accuracy, record.Time);
@@ -218,7 +230,7 @@ internal sealed class TrainingAudit(ModelPlan plan, TrainingTerms terms)
         if (terms.Target < 1)
         {
             yield return Invariant($"target accuracy of {100 * terms.Target:0.##} % missed")
-                + (_ended > 0 ? Invariant($" (best {100 * _best:0.##} %)") : "");
+                + (_ended > 0 ? Invariant($" (best {100 * BestTowardsTarget:0.##} %)") : "");
         }
     }
 

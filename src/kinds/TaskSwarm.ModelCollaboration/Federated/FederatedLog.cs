@@ -10,6 +10,7 @@ namespace TaskSwarm.ModelCollaboration.Federated;
 internal sealed class FederatedLog(FederatedPlan plan) : IRunReader, IPlotSource
 {
     private readonly LearningCurve _curve = new();
+    private readonly List<RoundValidated> _validations = [];
     private readonly List<Moment> _adjustments = [];
     private readonly EventSums _sums = new EventSums()
         .Count<ModelTrained>(ModelMetrics.LearningTrainings)
@@ -30,6 +31,9 @@ internal sealed class FederatedLog(FederatedPlan plan) : IRunReader, IPlotSource
             case RoundJudged judged:
                 _curve.Add(record.Time.Seconds, judged);
                 _bytes += (long)judged.Updates * (plan.Edges.Count > 0 ? plan.ModelBytes : plan.UpdateBytes);
+                break;
+            case RoundValidated validated:
+                _validations.Add(validated);
                 break;
             case EdgeAveraged averaged:
                 _bytes += (long)averaged.Updates * plan.UpdateBytes;
@@ -57,7 +61,7 @@ internal sealed class FederatedLog(FederatedPlan plan) : IRunReader, IPlotSource
             _curve.Rounds.Select(r => (double)r.Updates).DefaultIfEmpty(double.NaN).Average());
         metrics.Set(
             ModelMetrics.LearningRoundsTarget,
-            LearningCurve.RoundsTo(_curve.Rounds, plan.Options.Round.Target) ?? double.NaN);
+            LearningCurve.RoundsTo(_validations, plan.Options.Round.Target) ?? double.NaN);
     }
 
     public RunPlot Plot(IReadOnlyList<string> agentNames) =>

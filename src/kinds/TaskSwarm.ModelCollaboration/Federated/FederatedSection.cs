@@ -28,9 +28,7 @@ internal sealed record FederatedSection(
     [Field("secure aggregation: the server sees no single update")] Located<SecureAggregationSection>? Secure,
     [Field("servers between members and the cloud")] Located<EdgeSection>? Edges) : ProtocolSection
 {
-    private const double ValidationShare = 0.1;
-
-    internal override double HeldOutShare => Adjust is null ? 0 : ValidationShare;
+    internal override double HeldOutShare => Adjust is not null || Round.Target < 1 ? EarlyStopping.HeldOutShare : 0;
 
     internal override IReadOnlyList<string> Servers =>
         Edges is { Value.Count: var count } ? ["server", .. NumberedNames.Of("edge", count)] : ["server"];

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Time;
-using TaskSwarm.Learning.Models;
 
 namespace TaskSwarm.ModelCollaboration.Federated;
 
@@ -17,7 +16,6 @@ internal sealed class FederatedServer : Agent
     private readonly ScatterGather _members;
     private readonly RoundAggregator _aggregator;
     private readonly EarlyStopping _stopping;
-    private double _accuracy;
     private int _adjusted;
     private bool _hasLostEdges;
 
@@ -44,7 +42,7 @@ internal sealed class FederatedServer : Agent
 
     public override void OnRestart(AgentContext context, bool restored)
     {
-        if (!_members.IsOpen && _aggregator.Round > 0 && _stopping.Finishes(context, _aggregator.Round, _accuracy))
+        if (!_members.IsOpen && _aggregator.Round > 0 && _stopping.Finishes(context, _aggregator.Round))
         {
             return;
         }
@@ -75,7 +73,7 @@ internal sealed class FederatedServer : Agent
     {
         if (tag is EvaluationTimer evaluated)
         {
-            if (evaluated.Round == _aggregator.Round && !_stopping.Finishes(context, evaluated.Round, _accuracy))
+            if (evaluated.Round == _aggregator.Round && !_stopping.Finishes(context, evaluated.Round))
             {
                 GoOn(context);
             }
@@ -94,14 +92,8 @@ internal sealed class FederatedServer : Agent
     {
         if (_aggregator.OnGathered(context) is int updates)
         {
-            if (_plan.HeldOut is { } heldOut)
-            {
-                double accuracy = Evaluation.Of(_plan.Shape, _aggregator.Model.AsSpan(), heldOut).Accuracy;
-                _stopping.Validate(context, _aggregator.Round, accuracy);
-            }
-
-            _accuracy = _plan.EvaluateRound(
-                context, _aggregator.Round, updates, _aggregator.Model, _plan.Options.ServerSpeed);
+            _plan.EvaluateRound(
+                context, _aggregator.Round, updates, _aggregator.Model, _plan.Options.ServerSpeed, _stopping);
         }
     }
 

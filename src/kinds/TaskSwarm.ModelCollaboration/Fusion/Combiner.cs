@@ -19,7 +19,6 @@ internal sealed class Combiner(ModelPlan plan, FusionSection options, SimDuratio
     private readonly EarlyStopping _stopping = new(options.Round.Target, options.Rounds);
     private int _round;
     private int _form;
-    private double _accuracy;
 
     /// <summary>Members ignore a round whose number they know, so no number may be used twice.</summary>
     public override bool KeepsJournal => true;
@@ -33,7 +32,7 @@ internal sealed class Combiner(ModelPlan plan, FusionSection options, SimDuratio
     public override void OnRestart(AgentContext context, bool restored)
     {
         // Timers are lost; models still in training for the open round will arrive late.
-        if (_members.IsOpen || _round == 0 || !_stopping.Finishes(context, _round, _accuracy))
+        if (_members.IsOpen || _round == 0 || !_stopping.Finishes(context, _round))
         {
             OnStart(context);
         }
@@ -59,8 +58,7 @@ internal sealed class Combiner(ModelPlan plan, FusionSection options, SimDuratio
         {
             OnGathered(context);
         }
-        else if (tag is EvaluationTimer evaluated && evaluated.Round == _round
-            && !_stopping.Finishes(context, _round, _accuracy))
+        else if (tag is EvaluationTimer evaluated && evaluated.Round == _round && !_stopping.Finishes(context, _round))
         {
             GoOn(context);
         }
@@ -126,9 +124,8 @@ internal sealed class Combiner(ModelPlan plan, FusionSection options, SimDuratio
         }
 
         var evaluation = Evaluation.Of(fused.Outputs, plan.Testing.Labels, classes);
-        _accuracy = evaluation.Accuracy;
         context.Emit(new OpinionsFused(
-            _round, (int)form, testing.Length, _accuracy, evaluation.Loss, best, fused.KktResidual,
+            _round, (int)form, testing.Length, evaluation.Accuracy, evaluation.Loss, best, fused.KktResidual,
             ModelFingerprint.Of(fused.Outputs)));
         return fused.Operations;
     }

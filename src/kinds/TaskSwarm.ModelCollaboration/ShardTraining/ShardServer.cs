@@ -27,7 +27,6 @@ internal sealed class ShardServer : Agent, IInitiatorHost
     private int _calling = Nothing;
     private int _open;
     private int _round;
-    private double _accuracy;
 
     public ShardServer(ShardPlan plan, IAwardRule rule)
     {
@@ -211,12 +210,12 @@ internal sealed class ShardServer : Agent, IInitiatorHost
             _model = ImmutableCollectionsMarshal.AsImmutableArray(new WeightedAverage().Aggregate(updates));
         }
 
-        _accuracy = _plan.EvaluateRound(context, _round, updates.Length, _model, _plan.Options.ServerSpeed);
+        _plan.EvaluateRound(context, _round, updates.Length, _model, _plan.Options.ServerSpeed, _stopping);
     }
 
     private void GoOn(AgentContext context)
     {
-        if (!_stopping.Finishes(context, _round, _accuracy))
+        if (!_stopping.Finishes(context, _round))
         {
             BeginRound(context);
         }

@@ -17,11 +17,14 @@ internal sealed record ShardTrainingSection(
         Max = 1_000, Default = 2, FixedAtStart = "shards are cut at the start")]
     Located<int> Shards,
     [Field("maximum number of rounds; each covers every shard once", Min = 1, Max = 100_000, Default = 20)] int Rounds,
-    [Field("test accuracy at which the run ends; 100% for none", Unit = "%", Default = 1)] double Target,
+    [Field("accuracy on held-out training images at which the run ends; 100% for none", Unit = "%", Default = 1)]
+    double Target,
     [Inline] TrainingSection Training,
     [Operations("the server", Default = 1000)] double ServerSpeed) : ProtocolSection
 {
     internal override IReadOnlyList<string> Servers { get; } = ["server"];
+
+    internal override double HeldOutShare => Target < 1 ? EarlyStopping.HeldOutShare : 0;
 
     internal override TrainingTerms Terms => new(Training.Rate, Rounds, Target);
 

@@ -42,7 +42,7 @@ public sealed class ForkedPastTests
         network: { latency: 100ms }
         model: { hidden: [] }
         members: [{ name: phone, count: 2, images: 100 }]
-        collaboration: { protocol: federated-averaging, rounds: 9, share: 100% }
+        collaboration: { protocol: federated-averaging, rounds: 9, share: 100%, target: 99% }
         """;
 
     // A right turn, which no signal stops, after 300 of 600 m.
@@ -73,6 +73,7 @@ public sealed class ForkedPastTests
     [InlineData(Flight, 75, "search.swath=20m", "the strips of leg 3")]
     [InlineData(Training, 1, "collaboration.rounds=1", "has begun")]
     [InlineData(Training, 1, "collaboration.target=20%", "would have ended")]
+    [InlineData(Training, 1, "collaboration.target=100%", "held out at the start")]
     public void A_change_of_the_past_is_refused(string text, int seconds, string set, string reason) =>
         Should.Throw<InvalidOperationException>(() => Fork(text, seconds, set)).Message.ShouldContain(reason);
 

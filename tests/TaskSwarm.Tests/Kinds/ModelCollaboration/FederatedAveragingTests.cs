@@ -53,8 +53,8 @@ public sealed class FederatedAveragingTests
     {
         var run = CollaborationRun.Run(Twenty, "rounds: 50, share: 50%, target: 70%");
 
-        run.Of<RoundJudged>().Last().Accuracy.ShouldBeGreaterThanOrEqualTo(0.7);
-        run.Of<RoundJudged>().SkipLast(1).ShouldAllBe(r => r.Accuracy < 0.7);
+        run.Of<RoundValidated>().Last().Accuracy.ShouldBeGreaterThanOrEqualTo(0.7);
+        run.Of<RoundValidated>().SkipLast(1).ShouldAllBe(r => r.Accuracy < 0.7);
         run.Metric("learning.rounds.target").ShouldBeInRange(0.99, run.Metric("learning.rounds"));
     }
 
@@ -153,6 +153,6 @@ public sealed class LearningCurveTests
     public void A_target_that_was_not_reached_has_no_rounds() =>
         LearningCurve.RoundsTo(Curve(0.6, 0.7, 0.5), 0.71).ShouldBeNull();
 
-    private static RoundJudged[] Curve(params double[] accuracies) =>
-        [.. accuracies.Select((accuracy, i) => new RoundJudged(i + 1, 1, accuracy, 1, 0))];
+    private static RoundValidated[] Curve(params double[] accuracies) =>
+        [.. accuracies.Select((accuracy, i) => new RoundValidated(i + 1, accuracy))];
 }

@@ -34,6 +34,9 @@ public sealed class TestRowTests : IDisposable
     [InlineData("federated-averaging, rounds: 30, adjust: { after: 2 }")]
     [InlineData("shard-training, rounds: 5")]
     [InlineData("fusion, rounds: 30, otherwise: [stacking]")]
+    [InlineData("federated-averaging, rounds: 10, target: 99%")]
+    [InlineData("shard-training, rounds: 5, target: 99%")]
+    [InlineData("fusion, rounds: 30, target: 99%")]
     public void Test_rows_change_neither_models_nor_terms_nor_rules_nor_the_last_round(string protocol)
     {
         CollaborationRun plain = Train(protocol, WidthOf);
