@@ -5,6 +5,10 @@ namespace TaskSwarm.Learning.Models;
 /// <summary>Standardises examples for a training, and then makes the model take the numbers as they were.</summary>
 internal sealed class InputScaling
 {
+    /// <summary>The most standard deviations of an input. Only a test row can exceed it, and would overflow models.
+    /// </summary>
+    public const double MaxDeviations = 1e9;
+
     private readonly double[] _means;
     private readonly double[] _deviations;
 
@@ -27,16 +31,18 @@ internal sealed class InputScaling
             _deviations[input] = isFlag || deviation == 0 ? 1 : deviation;
         }
 
-        for (int i = 0; i < numbers.Length; i++)
-        {
-            numbers[i] = (float)((numbers[i] - _means[i % inputs]) / _deviations[i % inputs]);
-        }
-
-        Scaled = new LabelledImages(numbers, labels, training.Sizes);
+        Scaled = new LabelledImages(Scale(numbers), labels, training.Sizes);
     }
 
     /// <summary>The standardised examples.</summary>
     public LabelledImages Scaled { get; }
+
+    /// <summary>Standardises other examples, such as some of those, in the same way.</summary>
+    public LabelledImages Scale(LabelledImages examples) =>
+        new(examples.Map((numbers, _) => Scale(numbers), examples.Inputs), examples.Labels.ToArray(), examples.Sizes);
+
+    /// <summary>A model that standardises examples before it gives them to one that was trained so.</summary>
+    public IClassifier Before(IClassifier model) => new ScalingClassifier(this, model);
 
     /// <summary>Moves the scaling into the first layer of a model that was trained on <see cref="Scaled"/>.</summary>
     public TrainedPerceptron ForUnscaled(TrainedPerceptron model)
@@ -57,5 +63,28 @@ internal sealed class InputScaling
         }
 
         return new TrainedPerceptron(model.Shape, parameters);
+    }
+
+    private float[] Scale(ReadOnlySpan<float> numbers)
+    {
+        float[] scaled = new float[numbers.Length];
+        for (int i = 0; i < numbers.Length; i++)
+        {
+            double standard = (numbers[i] - _means[i % _means.Length]) / _deviations[i % _means.Length];
+            scaled[i] = (float)Math.Clamp(standard, -MaxDeviations, MaxDeviations);
+        }
+
+        return scaled;
+    }
+
+    private sealed class ScalingClassifier(InputScaling scaling, IClassifier model) : IClassifier
+    {
+        public int Inputs => model.Inputs;
+
+        public int Classes => model.Classes;
+
+        public double OperationsPerImage => model.OperationsPerImage;
+
+        public float[] Predict(ReadOnlySpan<float> pixels, int rows) => model.Predict(scaling.Scale(pixels), rows);
     }
 }

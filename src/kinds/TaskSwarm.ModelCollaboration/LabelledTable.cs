@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using TaskSwarm.Learning.Data;
+using TaskSwarm.Learning.Models;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
 using static System.FormattableString;
@@ -22,10 +23,6 @@ internal sealed class LabelledTable(string file, List<Problem> problems, Action<
     /// <summary>Every fifth example of a class is for tests, whatever the seed: runs are judged by the same ones.
     /// </summary>
     private const int TestEvery = 5;
-
-    /// <summary>The most standard deviations of an input. Only a test row can exceed it, and would overflow models.
-    /// </summary>
-    private const double MaxDeviations = 1e9;
 
     private static readonly string[] Labels = ["label", "target", "class", "klasse", "species", "diagnosis", "outcome"];
 
@@ -265,7 +262,8 @@ internal sealed class LabelledTable(string file, List<Problem> problems, Action<
 
             double number = IsGap(row) ? _numbers.Mean : NumberIn(row) ?? Refuse(row, "a number, as in other rows");
             double deviation = _numbers.Squares > 0 ? Math.Sqrt(_numbers.Squares / _numbers.Count) : 1;
-            double standard = Math.Clamp((number - _numbers.Mean) / deviation, -MaxDeviations, MaxDeviations);
+            double standard = Math.Clamp(
+                (number - _numbers.Mean) / deviation, -InputScaling.MaxDeviations, InputScaling.MaxDeviations);
             to.Add((float)(scales ? standard : number));
         }
 

@@ -30,6 +30,10 @@ internal record ModelPlan(
     PerceptronShape Shape, LabelledImages Training, LabelledImages Testing, LabelledImages? HeldOut,
     IReadOnlyList<int[]> Shards)
 {
+    /// <summary>Standardises the rows of a table for the members without an ONNX model, if others need them as they
+    /// are; else null.</summary>
+    public InputScaling? Scaling { get; init; }
+
     /// <summary>The agent after the last member: the server, if the protocol has one.</summary>
     public AgentId Server => new(Members.Count);
 
@@ -57,17 +61,21 @@ internal record ModelPlan(
         { Pretrained: { } pretrained } => pretrained,
         { Backbone: { } backbone } =>
             new FeatureClassifier(backbone, new TrainedPerceptron(ShapeOf(member), parameters)),
+        _ when Scaling is not null => Scaling.Before(new TrainedPerceptron(ShapeOf(member), parameters)),
         _ => new TrainedPerceptron(ShapeOf(member), parameters),
     };
 
     /// <summary>Trains the perceptron of a member on some images, or on their features.</summary>
     public TrainedModel Train(
         int member, ReadOnlySpan<float> begin, LabelledImages images, int[] members, SgdSettings settings,
-        RandomStream random) => Traits[member].Backbone is { } backbone
-            ? SgdTrainer.Train(
-                ShapeOf(member), begin, FeatureClassifier.FeaturesOf(backbone, images.Take(members)),
-                [.. Enumerable.Range(0, members.Length)], settings, random)
-            : SgdTrainer.Train(ShapeOf(member), begin, images, members, settings, random);
+        RandomStream random)
+    {
+        LabelledImages? inputs = Traits[member].Backbone is { } backbone
+            ? FeatureClassifier.FeaturesOf(backbone, images.Take(members))
+            : Scaling?.Scale(images.Take(members));
+        int[] rows = inputs is null ? members : [.. Enumerable.Range(0, members.Length)];
+        return SgdTrainer.Train(ShapeOf(member), begin, inputs ?? images, rows, settings, random);
+    }
 
     /// <summary>Floating-point operations of one inference by a member.</summary>
     public double OperationsPerImage(int member) =>

@@ -14,6 +14,9 @@ internal sealed class ModelPlanBuilder(ScenarioReading<CollaborationSections> sc
     private readonly CollaborationSections _sections = scenario.Sections;
     private readonly DataSection _data = scenario.Sections.Data;
 
+    /// <summary>ONNX models take the numbers of a table as they are.</summary>
+    private bool HasOnnxMembers => _sections.Members.Any(group => group.Onnx is not null);
+
     public ModelPlan? Build()
     {
         if (Open() is not { } data)
@@ -46,9 +49,13 @@ internal sealed class ModelPlanBuilder(ScenarioReading<CollaborationSections> sc
 
         MemberGroup[] traits = [.. groups.SelectMany(g => Enumerable.Repeat(g, g.Count))];
         IReadOnlyList<AgentId> members = [.. Enumerable.Range(0, traits.Length).Select(i => new AgentId(i))];
+        bool isUnscaledTable = HasOnnxMembers && _data.File is { } file && TableImport.IsTable(file.Value);
         return Split(training, traits) is not { } parts ? null : new ModelPlan(
             scenario.Seed, scenario.End, scenario.TalkTime, members, traits, new PerceptronShape(layers), training,
-            data.Testing, heldOut, [.. parts.Select((part, member) => Limited(part, traits[member].Images, member))]);
+            data.Testing, heldOut, [.. parts.Select((part, member) => Limited(part, traits[member].Images, member))])
+        {
+            Scaling = isUnscaledTable ? new InputScaling(training) : null,
+        };
     }
 
     private DataSet? Open()
@@ -87,7 +94,7 @@ internal sealed class ModelPlanBuilder(ScenarioReading<CollaborationSections> sc
     {
         List<Problem> problems = [];
         DataSet? data = new LabelledTable(file, problems, scenario.Note).Read(
-            scenario.ReadBytes(file, NumpyArchive.ReadFile), _data.Label, _sections.Members.All(m => m.Onnx is null));
+            scenario.ReadBytes(file, NumpyArchive.ReadFile), _data.Label, scales: !HasOnnxMembers);
         foreach (Problem problem in problems)
         {
             scenario.Problem(problem);

@@ -66,6 +66,6 @@ internal sealed class ModelHealth(ModelPlan plan, double rate)
             return "check that onnx.white, mean and deviation scale the inputs as in the models' training";
         }
 
-        return TrainingAdvice.Cure(plan.Training, rate, hasDiverged, "collaboration.");
+        return TrainingAdvice.Cure(plan.Scaling?.Scaled ?? plan.Training, rate, hasDiverged, "collaboration.");
     }
 }

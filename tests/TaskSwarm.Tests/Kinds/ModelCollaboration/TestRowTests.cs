@@ -1,4 +1,6 @@
 using Shouldly;
+using TaskSwarm.Learning.Models;
+using TaskSwarm.Learning.Onnx;
 using TaskSwarm.ModelCollaboration;
 using TaskSwarm.ModelCollaboration.Federated;
 using TaskSwarm.ModelCollaboration.Fusion;
@@ -49,9 +51,22 @@ public sealed class TestRowTests : IDisposable
         swapped.Of<FusionRuleChanged>().ShouldBe(plain.Of<FusionRuleChanged>());
     }
 
+    /// <summary>The file's model knows that the classes part at a width of 1,005.</summary>
+    [Fact]
+    public void An_onnx_member_gets_the_numbers_as_they_are_and_the_others_get_them_standardised()
+    {
+        var expert = new TrainedPerceptron(new PerceptronShape(1, 2), [0, 1, 0, -1005]);
+        File.WriteAllBytes(Path.Combine(_folder, "expert.onnx"), OnnxFile.Of(expert));
+
+        CollaborationRun run = Train(
+            "fusion, rounds: 1, epochs: 5", row => 1000 + WidthOf(row), ", { name: expert, onnx: expert.onnx }");
+
+        run.Of<OpinionJudged>().Select(member => member.Accuracy).ShouldBe([1, 1, 1]);
+    }
+
     private static double WidthOf(int row) => 2.7 + (4 * (row % 2)) + (0.1 * (row % 7));
 
-    private CollaborationRun Train(string protocol, Func<int, double> widthOf)
+    private CollaborationRun Train(string protocol, Func<int, double> widthOf, string moreMembers = "")
     {
         File.WriteAllLines(
             Path.Combine(_folder, "rows.csv"),
@@ -64,7 +79,7 @@ public sealed class TestRowTests : IDisposable
             duration: 1h
             data: { file: rows.csv, label: label }
             model: { hidden: [] }
-            members: [{ name: site, count: 2 }]
+            members: [{ name: site, count: 2 }{{moreMembers}}]
             collaboration: { protocol: {{protocol}} }
             """);
         return CollaborationRun.Run(Shipped.Loader.LoadFile(file, ScenarioOverrides.None));
