@@ -148,7 +148,7 @@ internal sealed class ModelCommand(Terminal terminal)
             _ => "features (members train a classifier on them)",
         };
         Write($"meaning     {meaning}");
-        Write($"operations  {model.OperationsPerImage:N0} per image (two per parameter)");
+        Write($"operations  {model.OperationsPerImage:N0} per image");
         if (model.Output == OnnxOutput.Features)
         {
             Write($"features    {model.Outputs}");

@@ -25,6 +25,7 @@ public sealed record OnnxSignature(IReadOnlyList<string> Inputs, IReadOnlyList<s
 internal sealed class OnnxCall : IDisposable
 {
     private const int MaxRows = 100;
+    private const int ProbeRows = 2;
 
     // Activations take many times the memory of the input.
     private const int MaxNumbers = 1 << 20;
@@ -89,11 +90,22 @@ internal sealed class OnnxCall : IDisposable
                 Fill(examples.Slice(row * Numbers, Numbers), window, part.AsSpan(row * _input.Numbers, _input.Numbers));
             }
 
-            (sizes, float[] numbers) = Run(part, batch, state);
+            (sizes, float[] numbers) = Run(_session, part, batch, state);
             sum = window == 0 ? numbers : [.. sum.Zip(numbers, (a, b) => a + b)];
         }
 
         return (sizes, Windows == 1 ? sum : [.. sum.Select(number => number / Windows)]);
+    }
+
+    /// <summary>Runs another session of the graph on one window of the examples that <see cref="Probe"/> has tried.
+    /// </summary>
+    /// <returns>Their number.</returns>
+    /// <exception cref="OnnxRuntimeException">The model fails.</exception>
+    public int RunBlankWindow(InferenceSession session)
+    {
+        int rows = Math.Max(_onlyBatch, _input.Batch) is > 0 and var batch ? batch : ProbeRows;
+        Run(session, new float[rows * _input.Numbers], rows, []);
+        return rows;
     }
 
     /// <summary>Tests the model with blank examples, so that errors occur before the run.</summary>
@@ -103,7 +115,7 @@ internal sealed class OnnxCall : IDisposable
     {
         // Two examples if possible: with one, rows and columns of the output could not be distinguished. Some graphs
         // announce any batch size and work with one example only.
-        int rows = _input.Batch > 0 ? _input.Batch : 2;
+        int rows = _input.Batch > 0 ? _input.Batch : ProbeRows;
         (long[] sizes, float[] numbers) = Try(rows, _input.Batch == 0) ?? Try(_onlyBatch = rows = 1, false)!.Value;
         bool isRight = sizes.Length > 0 && sizes[0] == rows && numbers.Length > 0
             && (output == OnnxOutput.Features || sizes.Skip(1).Count(size => size > 1) <= 1);
@@ -215,7 +227,8 @@ internal sealed class OnnxCall : IDisposable
         _input.Adapter.Convert(part, to);
     }
 
-    private (long[] Sizes, float[] Numbers) Run(float[] examples, int rows, Dictionary<string, float[]> state)
+    private (long[] Sizes, float[] Numbers) Run(
+        InferenceSession session, float[] examples, int rows, Dictionary<string, float[]> state)
     {
         long[] sizes = [rows, .. _input.Sizes.Select(size => (long)size)];
         var symbols = new Dictionary<string, long>(StringComparer.Ordinal);
@@ -239,7 +252,7 @@ internal sealed class OnnxCall : IDisposable
 
             string[] outputs = [_result, .. _others.Select(other => other.From).OfType<string>()];
             using var options = new RunOptions();
-            using IDisposableReadOnlyCollection<OrtValue> results = _session.Run(
+            using IDisposableReadOnlyCollection<OrtValue> results = session.Run(
                 options, [_input.Tensor.Name, .. _others.Select(other => other.Tensor.Name)], values, outputs);
             for (int i = 1; i < outputs.Length; i++)
             {

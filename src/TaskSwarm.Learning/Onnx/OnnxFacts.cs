@@ -14,10 +14,12 @@ public sealed record OnnxFacts(string Producer, long OperatorVersion, long Param
     /// <summary>Reads the metadata of a file.</summary>
     /// <exception cref="InvalidDataException">It is no ONNX file, or has external weights or random
     /// operators.</exception>
-    public static OnnxFacts Read(ReadOnlySpan<byte> bytes)
+    public static OnnxFacts Read(ReadOnlySpan<byte> bytes) => Read(bytes, new OnnxContents());
+
+    /// <summary>The same, and adds the file's graphs to empty contents.</summary>
+    internal static OnnxFacts Read(ReadOnlySpan<byte> bytes, OnnxContents contents)
     {
         var model = new ProtoValue(bytes.ToArray());
-        var contents = new OnnxContents();
         string[] results = [];
         foreach (ProtoValue graph in model.Repeated(7))
         {
@@ -59,6 +61,9 @@ internal sealed class OnnxContents
 
     /// <summary>Number of weights.</summary>
     public long Parameters { get; private set; }
+
+    /// <summary>Whether some operator may use a weight several times for one example.</summary>
+    public bool MayReuseWeights { get; private set; }
 
     /// <summary>The operator that makes a value, ignoring those that only change its format.</summary>
     public string OperatorOf(string? value)
@@ -114,6 +119,7 @@ internal sealed class OnnxContents
         }
 
         RefuseRandom(name, inputs);
+        MayReuseWeights |= OnnxMultiplications.MayReuseWeights(name);
         for (int i = 0; isNamed && i < outputs.Length; i++)
         {
             _makers[outputs[i]] = (name, name == "If" ? branch.ElementAtOrDefault(i) : inputs.FirstOrDefault());

@@ -22,16 +22,17 @@ public sealed class OnnxModel : IClassifier, IDisposable
 
     private readonly OnnxCall _call;
 
-    private OnnxModel(OnnxCall call, OnnxFacts facts, OnnxSettings settings, string sha256)
+    private OnnxModel(OnnxCall call, OnnxFacts facts, OnnxSettings settings, byte[] bytes, bool mayReuseWeights)
     {
         _call = call;
         Facts = facts;
-        Sha256 = sha256;
+        Sha256 = Convert.ToHexStringLower(SHA256.HashData(bytes));
         Output = settings.Output
             ?? (facts.LastOperator is "Softmax" or "Sigmoid" ? OnnxOutput.Probabilities : OnnxOutput.Logits);
         Inputs = call.Numbers;
-        OperationsPerImage = settings.Operations ?? Math.Max(1, 2.0 * facts.Parameters * call.Windows);
         Outputs = call.Probe(Output);
+        double counted = settings.Operations is null && mayReuseWeights ? OnnxMultiplications.Count(bytes, call) : 0;
+        OperationsPerImage = settings.Operations ?? Math.Max(1, 2 * Math.Max(facts.Parameters, counted) * call.Windows);
         Classes = Output != OnnxOutput.Features && Outputs == 1 ? 2 : Outputs;
         if (settings.Output is null && Output == OnnxOutput.Logits && Outputs > 1 && call.GivesProbabilities(Outputs))
         {
@@ -58,8 +59,8 @@ public sealed class OnnxModel : IClassifier, IDisposable
     /// </summary>
     public int Classes { get; }
 
-    /// <summary>Floating-point operations per image: as declared, or two per weight of the file. The latter is right
-    /// for dense layers; convolutions use each weight many times.</summary>
+    /// <summary>Floating-point operations per image: as declared, or two for each multiplication in convolutions,
+    /// matrix products and recurrent layers, and at least two for each weight of the file.</summary>
     public double OperationsPerImage { get; }
 
     /// <summary>Opens a model, and tests it with one prediction.</summary>
@@ -71,13 +72,13 @@ public sealed class OnnxModel : IClassifier, IDisposable
     public static OnnxModel Load(byte[] bytes, OnnxSettings? settings = null, IReadOnlyList<int>? example = null)
     {
         settings ??= new OnnxSettings();
-        var facts = OnnxFacts.Read(bytes);
+        var contents = new OnnxContents();
+        var facts = OnnxFacts.Read(bytes, contents);
         InferenceSession session = OnnxSession.Open(bytes);
         try
         {
             return new OnnxModel(
-                new OnnxCall(session, settings, example), facts, settings,
-                Convert.ToHexStringLower(SHA256.HashData(bytes)));
+                new OnnxCall(session, settings, example), facts, settings, bytes, contents.MayReuseWeights);
         }
         catch (InvalidDataException)
         {

@@ -10,14 +10,25 @@ internal static class OnnxSession
     private static readonly Lock Gate = new();
 
     /// <summary>Opens a model.</summary>
+    /// <param name="bytes">The whole file.</param>
+    /// <param name="profile">The beginning of the path of a profile of its calls; null for none.</param>
     /// <exception cref="InvalidDataException">ONNX Runtime does not support the model, or is not installed.
     /// </exception>
-    public static InferenceSession Open(byte[] bytes)
+    public static InferenceSession Open(byte[] bytes, string? profile = null)
     {
         try
         {
             Start();
             using SessionOptions options = Options();
+            if (profile is not null)
+            {
+                options.ProfileOutputPathPrefix = profile;
+                options.EnableProfiling = true;
+
+                // A profile omits the weights that were packed for the processor.
+                options.AddSessionConfigEntry("session.disable_prepacking", "1");
+            }
+
             return new InferenceSession(bytes, options);
         }
         catch (OnnxRuntimeException error)

@@ -14,7 +14,7 @@ public sealed record OnnxSettings
     /// <summary>Name of the output to use; null: the first that is a tensor of floating-point numbers.</summary>
     public string? Result { get; init; }
 
-    /// <summary>Floating-point operations per example, above zero; null: two per weight and window.</summary>
+    /// <summary>Floating-point operations per example, above zero; null: counted from the model.</summary>
     public double? Operations { get; init; }
 
     /// <summary>Values of inputs other than the examples, such as a sample rate.</summary>

@@ -204,7 +204,7 @@ internal sealed record OnnxSection(
     [Field("how many numbers before each window the model receives again", Min = 0, Max = 10_000_000, Default = 0)]
     int Overlap = 0,
     [Field(
-        "floating-point operations per example (default: two per weight)", Min = 1,
+        "floating-point operations per example (default: counted from the model)", Min = 1,
         Max = 1e15)]
     double? Operations = null) : IShaped<OnnxSection>
 {

@@ -96,13 +96,33 @@ public sealed class OnnxModelTests
         model.OperationsPerImage.ShouldBe(250);
     }
 
+    /// <summary>The kernel of 9 weights is applied at 2 x 2 places, and the dense layer has 4 x 3.</summary>
     [Fact]
-    public void Operations_are_two_for_each_weight_if_nobody_says_otherwise()
+    public void A_convolution_takes_two_operations_for_each_weight_and_place()
     {
         using var model = OnnxModel.Load(SomeGraph.Convolution.ToFile());
 
         model.Facts.Parameters.ShouldBe(12 + 3 + 9);
-        model.OperationsPerImage.ShouldBe(48);
+        model.OperationsPerImage.ShouldBe(2 * ((9 * 4) + 12));
+    }
+
+    /// <summary>Each of 4 tokens of 4 numbers is multiplied by 4 x 3 weights, and then come 12 x 3 more.</summary>
+    [Theory]
+    [InlineData(0)]
+    [InlineData(5)]
+    public void A_product_with_each_token_counts_for_each_token_whatever_the_batch(int batch)
+    {
+        OnnxGraph graph = SomeGraph.Of(
+            [batch, 4, 4],
+            [
+                new OnnxNode("MatMul", ["image", "each"], "tokens"), new OnnxNode("Flatten", ["tokens"], "flat"),
+                new OnnxNode("Gemm", ["flat", "w", "b"], "out"),
+            ],
+            [.. SomeGraph.Dense(12), new OnnxTensor("each", [4, 3], SomeGraph.Images(1, pixels: 12))]);
+
+        using var model = OnnxModel.Load(graph.ToFile());
+
+        model.OperationsPerImage.ShouldBe(2 * ((4 * 12) + 36));
     }
 
     [Fact]

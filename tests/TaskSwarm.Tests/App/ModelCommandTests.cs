@@ -37,7 +37,7 @@ public sealed class ModelCommandTests : CommandLineTest
             "size        25,856 bytes",
             "SHA-256     7fb56c92b8a8d5d7117e608ee715fdf597a0d03eee8480ab36f474e1413acde0",
             "meaning     probabilities",
-            "operations  12,740 per image (two per parameter)",
+            "operations  12,740 per image",
             "classes     10",
             "accuracy    399 of 500 correct (79.8 %), cross-entropy 0.832 on mnist-2000",
             "",
