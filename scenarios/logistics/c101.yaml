@@ -12,5 +12,5 @@ network: { latency: 1ms }
 allocation: { strategy: contract-net, replyWithin: 500ms, heartbeat: 1min }
 reauction: { rounds: 2000 }
 
-instance: instances/c101.txt   # the data set c101; see 'taskswarm data list'
+instance: dataset:c101   # see 'taskswarm data list'
 bestKnown: { vehicles: 10, distance: 828.94 }

@@ -12,5 +12,5 @@ network: { latency: 1ms }
 allocation: { strategy: contract-net, replyWithin: 500ms, heartbeat: 1min }
 reauction: { rounds: 1500 }
 
-instance: instances/lc101.txt   # the data set lc101; see 'taskswarm data list'
+instance: dataset:lc101   # see 'taskswarm data list'
 bestKnown: { vehicles: 10, distance: 828.94 }

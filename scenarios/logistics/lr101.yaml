@@ -12,5 +12,5 @@ network: { latency: 1ms }
 allocation: { strategy: contract-net, replyWithin: 500ms, heartbeat: 1min }
 reauction: { rounds: 3000 }
 
-instance: instances/lr101.txt   # the data set lr101; see 'taskswarm data list'
+instance: dataset:lr101   # see 'taskswarm data list'
 bestKnown: { vehicles: 19, distance: 1650.80 }

@@ -19,7 +19,7 @@ members:
     power: 1
     cases: { count: 20, rate: 1 }
     onnx: &detector
-      file: on-hold/silero_vad_16k_op15.onnx   # the data set silero-vad
+      file: dataset:silero-vad
       window: 512             # samples that it takes at once,
       overlap: 64             # after the last ones of the window before
       deviation: 127          # from bytes to -1 ... 1

@@ -16,6 +16,6 @@ instances:
   - { name: slow, model: coder, accelerator: A100, parallel: 2, stepTokens: 1024 }   # shorter steps
 requests:
   - name: completion
-    trace: { file: traces/azure-code.csv.gz, most: 1500 }
+    trace: { file: "dataset:azure-code", most: 1500 }
     firstToken: 1s
     perToken: 150ms

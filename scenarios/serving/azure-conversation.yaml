@@ -17,7 +17,7 @@ instances:
   - { name: large, model: large, accelerator: H100, parallel: 4 }
 requests:
   - name: chat
-    trace: { file: traces/azure-conversation.csv.gz, most: 2000 }
+    trace: { file: "dataset:azure-conversation", most: 2000 }
     firstToken: 1s
     perToken: 60ms
     worth: 3

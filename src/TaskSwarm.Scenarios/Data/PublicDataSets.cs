@@ -18,7 +18,7 @@ internal static class PublicDataSets
                 GitHub + "iRB-Lab/py-ga-VRPTW/bf8061949cbad5015532b207af99cbe40d4076de/data/text/C101.txt",
             ])
         {
-            ScenarioPath = "instances/c101.txt",
+            Former = ("c101", "instances/c101.txt"),
         },
         new("ft06", $"a job shop, by Fisher and Thompson (Industrial Scheduling, 1963); {NoLicence}",
             ["ft06.txt", "ft06"], "d237dd862b93cb8117c8f63d514aca53250f76844e2b6c2afb3882f2badb4da2",
@@ -54,7 +54,7 @@ internal static class PublicDataSets
                     + "silero_vad_16k_op15.onnx",
             ])
         {
-            ScenarioPath = "on-hold/silero_vad_16k_op15.onnx",
+            Former = ("on-hold", "on-hold/silero_vad_16k_op15.onnx"),
             IsBinary = true,
         },
         Uchoa("X-n101-k25", "96dfaf206b8d3c2c95c71b4b0896d5ff6b26762cd98f26ddf03ba1ed4b340ea9"),
@@ -68,13 +68,16 @@ internal static class PublicDataSets
     /// <summary>The data set of a name; null if there is none.</summary>
     public static PublicData? Named(string name) => All.FirstOrDefault(set => set.Name == name);
 
-    /// <summary>The data set that a path stands for if there is no such file; null for none.</summary>
-    public static PublicData? AtPath(string path) => All.FirstOrDefault(set => set.ScenarioPath is string end
-        && ("/" + path.Replace('\\', '/')).EndsWith("/" + end, StringComparison.Ordinal));
+    /// <summary>The data set that a scenario names in place of a file; null if it names a file.</summary>
+    public static PublicData? InPlaceOf(string path) => All.FirstOrDefault(set => set.Reference == path);
+
+    /// <summary>The data set that a released scenario named by a path; null for none.</summary>
+    public static PublicData? FormerlyAt(string path) => All.FirstOrDefault(set => set.Former?.Path == path);
 
     /// <summary>The data sets that the text of a shipped scenario names, without loading it.</summary>
-    public static IEnumerable<PublicData> NamedIn(string scenario) => All.Where(set => scenario.Contains(
-        set.ScenarioPath ?? $"{{ {DataSetLists.Key}: {set.Name} }}", StringComparison.Ordinal));
+    public static IEnumerable<PublicData> NamedIn(string scenario) => All.Where(set =>
+        new[] { set.Reference, set.Former?.Path, $"{{ {DataSetLists.Key}: {set.Name} }}" }.OfType<string>()
+            .Any(mention => scenario.Contains(mention, StringComparison.Ordinal)));
 
     private static PublicData LiLim(string name, string sha256) => new(
         name, $"pickups and deliveries with time windows, by Li and Lim (ICTAI 2001); {NoLicence}", [name + ".txt"],
@@ -85,7 +88,7 @@ internal static class PublicDataSets
                 + $"LiLim/{name}.txt",
         ])
     {
-        ScenarioPath = $"instances/{name}.txt",
+        Former = (name, $"instances/{name}.txt"),
     };
 
     private static PublicData Uchoa(string name, string sha256) => new(
@@ -115,7 +118,7 @@ internal static class PublicDataSets
                 + $"AzureLLMInferenceTrace_{file}.csv",
         ])
     {
-        ScenarioPath = $"traces/azure-{name}.csv.gz",
+        Former = ($"azure-{name}", $"traces/azure-{name}.csv.gz"),
         Lines = requests + 1,
     };
 }

@@ -135,9 +135,18 @@ public sealed class DataSetTests : CommandLineTest
 
         loaded.Problems.ShouldBeEmpty();
         loaded.Document.ShouldNotContain("dataSet");
-        (PublicDataSets.Named(name)!.ScenarioPath is not string path || loaded.Companions.ContainsKey(path))
-            .ShouldBeTrue();
+        (PublicDataSets.Named(name)!.Former is null || loaded.Companions.ContainsKey("dataset:" + name)).ShouldBeTrue();
     }
+
+    [Theory]
+    [InlineData("mine.yaml", "instances/lc101.txt", "or dataset:lc101 for the public data set")]
+    [InlineData("lc101.yaml", "changed/instances/lc101.txt", "no such file")]
+    public void A_missing_file_is_not_replaced_by_the_data_set_of_its_name(string file, string path, string message) =>
+        Shipped.Loader.LoadText(
+                Path.Combine(_folder, file),
+                $"{{ taskswarm: 1, kind: logistics, name: mine, duration: 1d, instance: {path} }}",
+                ScenarioOverrides.None)
+            .Problems.ShouldHaveSingleItem().ToString().ShouldContain(message);
 
     [SkippableFact]
     [Trait("Category", "Long")]

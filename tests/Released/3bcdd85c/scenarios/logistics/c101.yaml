@@ -1,0 +1,16 @@
+# Solomon 1987: 100 deliveries from the depot, in clusters.
+# 1 unit of length is 1 km, 1 unit of time is 1 min, all vehicles drive 60 km/h: travel time is distance.
+taskswarm: 1
+kind: logistics
+name: c101
+description: A published delivery instance with clustered customers, served by bidding.
+seed: 1
+duration: 24h
+planning: 15min
+
+network: { latency: 1ms }
+allocation: { strategy: contract-net, replyWithin: 500ms, heartbeat: 1min }
+reauction: { rounds: 2000 }
+
+instance: instances/c101.txt   # the data set c101; see 'taskswarm data list'
+bestKnown: { vehicles: 10, distance: 828.94 }
