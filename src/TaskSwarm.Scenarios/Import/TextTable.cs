@@ -93,8 +93,7 @@ public sealed class TextTable
             from separator in CsvText.Separators
             from row in CsvText.Rows(text, separator[0]).Take(TitleRows).Index()
             from names in headers
-            let places = Array.ConvertAll(names, name => Array.FindIndex(
-                row.Item.Cells, cell => TableColumn.IsSame(TableColumn.Fold(cell), TableColumn.Fold(name))))
+            let places = Array.ConvertAll(names, name => PlaceIn(row.Item.Cells, name))
             where !places.Contains(-1)
             select new TextTable(file, () => CsvText.Rows(text, separator[0]), row.Index + 1, places, names, problems);
         if (tables.FirstOrDefault() is { } table)
@@ -105,6 +104,16 @@ public sealed class TextTable
         string first = TextBytes.Lines(text).Select(line => line.Text.TrimEnd()).FirstOrDefault("");
         problems.Add(new Problem(new SourcePlace(file, 1, 1), "first line", InstanceText.Quoted(first), expected));
         return null;
+    }
+
+    /// <summary>A table from <c>Open</c> with further columns after its own: those of some names that the file has.
+    /// </summary>
+    public TextTable Including(IEnumerable<string> names)
+    {
+        string[] header = _rows().ElementAt(_titles - 1).Cells;
+        string[] all = [.. _names, .. names.Where(name => PlaceIn(header, name) >= 0)];
+        return new TextTable(
+            _file, _rows, _titles, Array.ConvertAll(all, name => PlaceIn(header, name)), all, _problems);
     }
 
     /// <summary>A table with all columns of some rows, which each call of <paramref name="rows"/> reads again.
@@ -155,6 +164,9 @@ public sealed class TextTable
             ? CsvText.Rows(line, $"{separator}").FirstOrDefault().Cells ?? []
             : line.Split(separator, StringSplitOptions.TrimEntries);
     }
+
+    private static int PlaceIn(string[] header, string name) =>
+        Array.FindIndex(header, cell => TableColumn.IsSame(TableColumn.Fold(cell), TableColumn.Fold(name)));
 
     private static bool HasText(string cell) => cell.Length > 0;
 

@@ -99,6 +99,9 @@ internal sealed record ServingPlan(
         };
     }
 
+    /// <summary>The longest context that an instance of a model can hold, tokens.</summary>
+    public int LongestContextOf(int model) => Sorts.Where(i => i.Model == model).Max(i => i.Context);
+
     public StreamSection StreamOf(Request request) => Streams[request.Stream];
 
     /// <summary>The requests that arrive whatever the routers do: not the later turns of conversations, which wait for
@@ -125,8 +128,8 @@ internal sealed record ServingPlan(
         ReachesQuality(model, request) || !Sorts.Any(
             sort => QualityOf(sort.Model, request) > QualityOf(model, request) && Fits(sort, request, output));
 
-    /// <summary>Whether a request is within the context of an instance, and the instance within its budget.</summary>
-    public bool Fits(InstancePlan instance, Request request, double output) => instance.CanHold(request)
+    /// <summary>Whether a request can be served by an instance, and within its budget.</summary>
+    public bool Fits(InstancePlan instance, Request request, double output) => instance.CanServe(request)
         && !(PriceOf(instance).OfThousand(request.Prompt, 0, output) > StreamOf(request).Budget);
 
     /// <summary>
@@ -140,7 +143,8 @@ internal sealed record ServingPlan(
     }
 
     /// <summary>Whether the fleet has a dearer model to answer a request again: only in a cascade.</summary>
-    public bool CanEscalate(int model) => IsCascade && Sorts.Any(sort => IsDearer(sort, model));
+    public bool CanEscalate(int model, Request request) =>
+        IsCascade && request.Model is null && Sorts.Any(sort => IsDearer(sort, model));
 
     public bool IsDearer(InstancePlan instance, int model) => PriceOf(instance).Level > Models[model].Price.Level;
 

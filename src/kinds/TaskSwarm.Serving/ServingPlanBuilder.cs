@@ -313,7 +313,7 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
             }
 
             IEnumerable<Request>? requests = section.Trace is { } trace
-                ? _traces[stream] ??= new RequestReader(scenario, trace, longest).Read(stream)
+                ? _traces[stream] ??= new RequestReader(scenario, trace, longest, ServedModels()).Read(stream)
                 : ArrivalGenerator.Draw(section.Arrivals!, stream, longest, RandomOf(section, draw));
             if (requests is null)
             {
@@ -325,6 +325,10 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
 
         return drawn;
     }
+
+    private Dictionary<string, int> ServedModels() => _sections.Models.Index()
+        .Where(model => _sections.Instances.Any(instance => instance.Model.Value == model.Item.Name))
+        .ToDictionary(model => model.Item.Name, model => model.Index, StringComparer.Ordinal);
 
     /// <summary>Whether too many requests would be drawn, found before they take memory.</summary>
     private bool AreTooMany(int draw, int longest)

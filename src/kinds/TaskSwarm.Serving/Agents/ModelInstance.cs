@@ -209,6 +209,12 @@ internal sealed class ModelInstance : Agent, IParticipantHost, IMeteredAgent
                 "longer than its context", new UnmetConstraint(Obstacle.Other, "cannot hold its context"));
         }
 
+        if (!_self.CanServe(request))
+        {
+            return BidDecision.Refuse(
+                "asks for another model", new UnmetConstraint(Obstacle.Other, "lacks the model that it asks for"));
+        }
+
         if (!_plan.IsGoodEnough(_self.Model, request, terms.ExpectedOutput))
         {
             return BidDecision.Refuse(
@@ -380,7 +386,8 @@ internal sealed class ModelInstance : Agent, IParticipantHost, IMeteredAgent
         Request request = _plan.Requests[served.Request];
         _learned?.OnAnswer(context, _plan.StreamOf(request), held.Task.Release, served, request.Output);
         bool isLastResort = _lastResorts.Remove(served.Request);
-        bool isAccepted = isLastResort || !_plan.CanEscalate(_self.Model) || _plan.IsAccepted(_self.Model, request);
+        bool isAccepted = isLastResort || !_plan.CanEscalate(_self.Model, request)
+            || _plan.IsAccepted(_self.Model, request);
         context.Emit(new RequestAnswered(
             task, served.FirstToken, served.End, served.Cached, served.Preemptions, isAccepted));
         if (isAccepted)

@@ -178,7 +178,7 @@ internal sealed class Router : Dispatcher, IInitiatorHost
         int model = _plan.Instances[winner.Bidder.Index].Model;
         bool IsBetter(AgentId other) =>
             _plan.IsDearer(_plan.Instances[other.Index], model) && !ContractNet.IsFailed(other);
-        if (_plan.CanEscalate(model) && !AbleFor(task).Any(IsBetter))
+        if (_plan.CanEscalate(model, request) && !AbleFor(task).Any(IsBetter))
         {
             context.Send(winner.Bidder, new LastResort(task.Id.Number));
         }
@@ -359,8 +359,9 @@ internal sealed class Router : Dispatcher, IInitiatorHost
             ContractNet.Announce(context, task);
             if (IsTooLong(request))
             {
+                int longest = LongestFor(request);
                 ContractNet.Abandon(context, new TaskId(number), Invariant(
-                    $"{request.Prompt} + {request.Output} tokens are more than the longest context, {_longest}"));
+                    $"{request.Prompt} + {request.Output} tokens are more than the longest context, {longest}"));
             }
             else if (_plan.Scaling is not null && NeedsColdStart(task))
             {
@@ -440,7 +441,9 @@ internal sealed class Router : Dispatcher, IInitiatorHost
         }
     }
 
-    private bool IsTooLong(Request request) => request.Prompt + request.Output > _longest;
+    private bool IsTooLong(Request request) => request.Prompt + request.Output > LongestFor(request);
+
+    private int LongestFor(Request request) => request.Model is int model ? _plan.LongestContextOf(model) : _longest;
 
     private void ScheduleScaling(AgentContext context)
     {

@@ -16,6 +16,9 @@ internal sealed record Request(int Number, int Stream, SimTime Arrival, int Prom
     /// <summary>The segments of the prompt that other requests may share, from its first token on.</summary>
     public ImmutableArray<PrefixSegment> Prefix { get; init; } = [];
 
+    /// <summary>The index of the model that it asks for, and which alone may answer it; null for any.</summary>
+    public int? Model { get; init; }
+
     /// <summary>Whether the last segment is the prompt's end and the next turn of the conversation goes on after its
     /// output.</summary>
     public bool KeepsOutput { get; init; }

@@ -15,7 +15,9 @@ namespace TaskSwarm.Serving.Requests;
 /// <param name="scenario">Provides the file; receives problems.</param>
 /// <param name="section">The trace.</param>
 /// <param name="longest">The longest context that an instance can hold, tokens.</param>
-internal sealed class RequestReader(ScenarioReading scenario, TraceSection section, int longest)
+/// <param name="models">The indices of the models that instances run, by name.</param>
+internal sealed class RequestReader(
+    ScenarioReading scenario, TraceSection section, int longest, IReadOnlyDictionary<string, int> models)
 {
     /// <summary>Most requests of a scenario: BurstGPT's longest file has 5.3 million.</summary>
     public const int MaxRequests = 10_000_000;
@@ -58,11 +60,26 @@ internal sealed class RequestReader(ScenarioReading scenario, TraceSection secti
             return null;
         }
 
+        TellOfUnknownModels(taken);
         return taken.ConvertAll(r => new Request(r.Line, stream, ArrivalOf(r), Math.Max(1, r.Prompt), r.Output)
         {
             Prefix = r.Blocks is null ? [] : PrefixOf(r.Blocks, r.Prompt),
+            Model = r.Model is not null && models.TryGetValue(r.Model, out int model) ? model : null,
             AnswerSeed = StableHash.Mix(StableHash.Combine(scenario.Seed, (ulong)r.Line)),
         });
+    }
+
+    /// <summary>A trace is often replayed on other models than those that it was recorded with.</summary>
+    private void TellOfUnknownModels(List<TracedRequest> taken)
+    {
+        const int MaxNamed = 5;
+        string[] unknown =
+            [.. taken.Select(r => r.Model).OfType<string>().Distinct().Where(name => !models.ContainsKey(name))];
+        if (unknown.Length > 0)
+        {
+            string names = string.Join(", ", unknown.Take(MaxNamed)) + (unknown.Length > MaxNamed ? ", ..." : "");
+            scenario.Note($"{section.File}: no instance runs {names}, so any model may answer such requests");
+        }
     }
 
     private SimTime ArrivalOf(TracedRequest request) =>
@@ -142,12 +159,6 @@ internal sealed class RequestReader(ScenarioReading scenario, TraceSection secti
         {
             // Older versions replayed such traces, and their runs can still be read.
             scenario.Lack(file.Dependency);
-        }
-
-        if (file.NamesModels && _problems.Count == 0)
-        {
-            scenario.Note($"warning: {section.File}: its field model is ignored, since the router chooses the models; "
-                + "to steer it, divide the trace into streams, each with a task and a required quality");
         }
 
         if (file.HasUnixSeconds)

@@ -56,15 +56,15 @@ internal sealed class TraceDependencies
         }
     }
 
-    /// <summary>Looks at a table whose first column is one of <see cref="Columns"/>.</summary>
-    public void Check(TextTable table)
+    /// <summary>Looks at the cells of a row that are in one of <see cref="Columns"/>.</summary>
+    public void Check(TableRow row)
     {
-        string key = table.Names[0];
-        foreach (TableRow row in table.Rows.TakeWhile(_ => Found is null))
+        for (int column = 0; column < row.Cells.Count && Found is null; column++)
         {
-            if (SignIn(key, row.Cells[0]) is { } sign)
+            string key = row.Table.Names[column];
+            if ((Links.ContainsKey(key) || Sessions.Contains(key)) && SignIn(key, row.Cells[column]) is { } sign)
             {
-                Found = new Problem(table.PlaceOf(row.Line), key, sign, Expected, Remedy);
+                Found = new Problem(row.Table.PlaceOf(row.Line), key, sign, Expected, Remedy);
             }
         }
     }

@@ -31,14 +31,14 @@ internal sealed class TraceFile(TraceSection section, Func<TextReader> text, boo
     private static readonly string Expected =
         $"the columns {string.Join(" or ", Headers.Select(h => string.Join(',', h)))}, or a JSON object a line";
 
+    /// <summary>The names of models, which millions of requests share.</summary>
+    private readonly Dictionary<string, string> _models = new(StringComparer.Ordinal);
+
     private double? _firstTimestamp;
     private TraceDependencies _dependencies = new();
 
     /// <summary>The first sign that the requests which were read wait for each other; null if there is none.</summary>
     public Problem? Dependency => _dependencies.Found;
-
-    /// <summary>Whether the requests that were read name the models that answered them.</summary>
-    public bool NamesModels { get; private set; }
 
     /// <summary>Whether JSON lines that were read count Unix seconds: they begin in the years 2001 to 2096, which as
     /// milliseconds would be the twelfth day or later.</summary>
@@ -57,8 +57,19 @@ internal sealed class TraceFile(TraceSection section, Func<TextReader> text, boo
         };
     }
 
-    private static TracedRequest OfRow(TableRow row) =>
-        new(row.Line, row.Instant(0).Micros, row.Whole(1, MaxTokens), row.Whole(2, MaxTokens));
+    private TracedRequest OfRow(TableRow row)
+    {
+        _dependencies.Check(row);
+        string? model = row.Table.Names[^1] == Model ? Shared(row.Cells[^1]) : null;
+        return new TracedRequest(
+            row.Line, row.Instant(0).Micros, row.Whole(1, MaxTokens), row.Whole(2, MaxTokens), Model: model);
+    }
+
+    private string? Shared(string model)
+    {
+        _models.TryAdd(model, model);
+        return model.Length > 0 ? _models[model] : null;
+    }
 
     /// <summary>The lines that are neither blank nor comments, with their numbers.</summary>
     private IEnumerable<(int Number, string Text)> Lines() =>
@@ -72,15 +83,8 @@ internal sealed class TraceFile(TraceSection section, Func<TextReader> text, boo
         }
 
         // BurstGPT records when people asked, and is meant to be replayed at those times.
-        TextTable? Column(string name) => TextTable.Open(section.File, text, [], "", [name, .. table.Names]);
-        foreach (TextTable links in TraceDependencies.Columns(withSessions: !table.Names.SequenceEqual(BurstGpt))
-            .Select(Column).OfType<TextTable>())
-        {
-            _dependencies.Check(links);
-        }
-
-        NamesModels = Column(Model) is not null;
-        return table.Rows.Select(OfRow);
+        IEnumerable<string> links = TraceDependencies.Columns(withSessions: !table.Names.SequenceEqual(BurstGpt));
+        return table.Including(links.Append(Model)).Rows.Select(OfRow);
     }
 
     /// <summary>An object of many lines is no trace that can be read, but may be one of spans.</summary>
@@ -120,11 +124,11 @@ internal sealed class TraceFile(TraceSection section, Func<TextReader> text, boo
     private TracedRequest OfObject(JsonPart item, int line)
     {
         _dependencies.Check(item);
-        NamesModels = NamesModels || item[Model].Exists;
         SimTime arrival = InstantOf(item["timestamp"].Number(0, 1e19));
         int prompt = (int)item["input_length"].Number(0, MaxTokens);
         int output = (int)item["output_length"].Number(0, MaxTokens);
-        return new TracedRequest(line, arrival.Micros, prompt, output, BlocksOf(item, prompt));
+        string? model = item[Model] is { Exists: true } named ? Shared(named.Value.ToString()) : null;
+        return new TracedRequest(line, arrival.Micros, prompt, output, BlocksOf(item, prompt), model);
     }
 
     /// <summary>Mooncake counts milliseconds from its start; other recorders write Unix time in any unit.</summary>
@@ -173,4 +177,6 @@ internal sealed class TraceFile(TraceSection section, Func<TextReader> text, boo
 /// <param name="Prompt">Tokens of its prompt.</param>
 /// <param name="Output">Tokens of its output; 0 if it failed.</param>
 /// <param name="Blocks">The ids of the blocks of its prompt; null if the trace has none.</param>
-internal readonly record struct TracedRequest(int Line, long Micros, int Prompt, int Output, long[]? Blocks = null);
+/// <param name="Model">The name of the model that it asks for; null for any.</param>
+internal readonly record struct TracedRequest(
+    int Line, long Micros, int Prompt, int Output, long[]? Blocks = null, string? Model = null);

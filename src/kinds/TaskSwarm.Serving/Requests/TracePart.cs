@@ -33,7 +33,8 @@ internal sealed class TracePart(SimDuration from, SimDuration? length, int most,
         return taken;
     }
 
-    /// <summary>A part as bytes: differences between neighbours, which are small, seven bits a byte.</summary>
+    /// <summary>A part as bytes: differences between neighbours, which are small, seven bits a byte. No two
+    /// requests have one line, so a difference of 0 lines announces the model of those that follow.</summary>
     public static byte[] Pack(List<TracedRequest> part)
     {
         using var bytes = new MemoryStream();
@@ -41,6 +42,12 @@ internal sealed class TracePart(SimDuration from, SimDuration? length, int most,
         TracedRequest before = default;
         foreach (TracedRequest request in part)
         {
+            if (request.Model != before.Model)
+            {
+                writer.Write7BitEncodedInt(0);
+                writer.Write(request.Model ?? "");
+            }
+
             writer.Write7BitEncodedInt(request.Line - before.Line);
             writer.Write7BitEncodedInt64(request.Micros - before.Micros);
             writer.Write7BitEncodedInt(request.Prompt);
@@ -67,15 +74,24 @@ internal sealed class TracePart(SimDuration from, SimDuration? length, int most,
         {
             for (TracedRequest request = default; reader.BaseStream.Position < bytes.Length; part.Add(request))
             {
+                string? model = request.Model;
+                int lines = reader.Read7BitEncodedInt();
+                if (lines == 0)
+                {
+                    model = reader.ReadString() is { Length: > 0 } name ? name : null;
+                    lines = reader.Read7BitEncodedInt();
+                }
+
                 request = new TracedRequest(
-                    request.Line + reader.Read7BitEncodedInt(), request.Micros + reader.Read7BitEncodedInt64(),
+                    request.Line + lines, request.Micros + reader.Read7BitEncodedInt64(),
                     reader.Read7BitEncodedInt(), reader.Read7BitEncodedInt(),
                     Math.Min(reader.Read7BitEncodedInt(), bytes.Length) is int blocks and > 0
                         ? [.. Enumerable.Range(0, blocks).Select(_ => reader.Read7BitEncodedInt64())]
-                        : null);
+                        : null,
+                    model);
             }
         }
-        catch (Exception e) when (e is EndOfStreamException or FormatException)
+        catch (Exception e) when (e is IOException or FormatException)
         {
             throw new InvalidDataException("what is stored of it is damaged", e);
         }

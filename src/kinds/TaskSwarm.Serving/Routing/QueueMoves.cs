@@ -112,13 +112,13 @@ internal sealed class QueueMoves(
         int routers = plan.Routing.Routers;
         EngineLoad ahead = fleet.LoadOf(source, context.Now);
         Dictionary<int, EngineLoad> targets = [];
-        HashSet<(int Stream, int Sorts)> staying = [];
+        HashSet<(int Stream, int? Model, int Sorts)> staying = [];
         for (int place = queue.Count - 1; place >= 0 && ahead.Waiting > 0; place--)
         {
             Request request = plan.Requests[queue[place]];
             ahead = ahead.Without(request.Prompt, routers);
             List<ReadyInstances> sorts = fleet.SortsFor(request, routing.ExpectedOutput(request));
-            if (staying.Contains((request.Stream, sorts.Count)))
+            if (staying.Contains((request.Stream, request.Model, sorts.Count)))
             {
                 continue;
             }
@@ -126,7 +126,7 @@ internal sealed class QueueMoves(
             if (BetterFor(context.Now, request, source, ahead, sorts, targets) is not Bid better)
             {
                 // Those like it that are further ahead would gain even less.
-                staying.Add((request.Stream, sorts.Count));
+                staying.Add((request.Stream, request.Model, sorts.Count));
                 continue;
             }
 

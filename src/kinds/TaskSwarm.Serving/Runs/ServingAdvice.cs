@@ -52,7 +52,8 @@ internal sealed class ServingAdvice(ServingPlan plan, IReadOnlyList<AnsweredRequ
         int best = plan.Sorts.Select(sort => sort.Model).MaxBy(model => plan.QualityOf(model, request));
         double quality = plan.QualityOf(best, request);
         double mean = answers.Average(answer => plan.QualityOf(answer.Model, request));
-        if (!Weighs || stream.Worth > 0 || stream.Quality.Value > 0 || quality - mean < NotableShare)
+        if (!Weighs || request.Model is not null || stream.Worth > 0 || stream.Quality.Value > 0
+            || quality - mean < NotableShare)
         {
             return null;
         }
@@ -77,7 +78,7 @@ internal sealed class ServingAdvice(ServingPlan plan, IReadOnlyList<AnsweredRequ
         Request request = requests[requests.Length / 2];
         double output = answers.Average(answer => answer.Output);
         InstancePlan used = plan.Sorts.First(sort => sort.Model == crowded);
-        string? cause = plan.Sorts.Where(sort => sort.Model != crowded && sort.CanHold(request) && HadRoom(sort.Model))
+        string? cause = plan.Sorts.Where(sort => sort.Model != crowded && sort.CanServe(request) && HadRoom(sort.Model))
             .OrderBy(sort => !plan.Fits(sort, request, output) || !plan.IsGoodEnough(sort.Model, request, output))
             .ThenBy(sort => plan.CostOf(sort, request, expected: default, cached: 0, output))
             .Select(spare => WhyUnused(spare, used, request, output)).FirstOrDefault();

@@ -140,7 +140,7 @@ internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : 
         {
             Request request = plan.Requests[number];
             bool IsAble(InstancePlan its) =>
-                its.CanHold(request) && plan.IsGoodEnough(its.Model, request, request.Output);
+                its.CanServe(request) && plan.IsGoodEnough(its.Model, request, request.Output);
             AgentId[] able = [.. plan.Members.Where(i => IsAble(plan.Instances[i.Index]))];
             if (_lost.CauseFor(able, result) is string cause)
             {

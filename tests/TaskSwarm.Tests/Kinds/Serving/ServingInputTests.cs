@@ -181,8 +181,11 @@ public sealed class ServingInputTests
     [Theory]
     [InlineData("""{ "timestamp": 0, "model": "large", "input_length": 5, "output_length": 5 }""")]
     [InlineData("Timestamp,Model,Request tokens,Response tokens\n5,large,7,1")]
-    public void The_models_that_a_trace_names_are_not_ignored_in_silence(string trace) =>
-        Load(trace, "").Notes.ShouldContain(note => note.Contains("its field model is ignored"));
+    public void A_request_for_a_model_that_no_instance_runs_is_open_to_all(string trace)
+    {
+        Read(trace, "").ShouldHaveSingleItem().Model.ShouldBeNull();
+        Load(trace, "").Notes.ShouldContain(note => note.Contains("no instance runs large"));
+    }
 
     [Theory]
     [InlineData("model: small", "model: smal", "did you mean")]

@@ -35,6 +35,15 @@ public sealed class TracePartTests : IDisposable
     }
 
     [Fact]
+    public void Models_survive_packing()
+    {
+        List<TracedRequest> part =
+            [new(1, 0, 1, 1, Model: "a"), new(3, 1, 1, 1, Model: "a"), new(2, 2, 1, 1), new(4, 3, 1, 1, Model: "b")];
+
+        TracePart.Unpack(TracePart.Pack(part)).ShouldBe(part);
+    }
+
+    [Fact]
     public void Blocks_of_prompts_survive_packing() =>
         TracePart.Unpack(TracePart.Pack([new(9, 5, 600, 3, [7, -1]), new(2, 8, 1, 1)]))
             .Select(r => $"{r.Line} {r.Micros} {r.Prompt} {r.Output} {string.Join(',', r.Blocks ?? [])}")
