@@ -24,12 +24,19 @@ internal sealed record PriceHint(TaskId Task, double Factor) : IUnrecordedMessag
 /// higher number than the one before.</summary>
 internal sealed record Bill(long Number, double Usd) : IUnrecordedMessage;
 
+/// <summary>Asks for the US dollars of all answers that a recorded model has begun. It stands for the meter of a
+/// prepaid account, which stops an answer when the money runs out.</summary>
+internal sealed record PaymentRequest(double Usd) : IUnrecordedMessage;
+
+/// <summary>The US dollars of a <see cref="PaymentRequest"/>, and all that the model has been granted.</summary>
+internal sealed record Payment(double Asked, double Granted) : IUnrecordedMessage;
+
 /// <summary>Why a model returns a task. In a vote it is <see cref="ReasonCode.Doubtful"/>, with its ballot.</summary>
 internal static class TeamReasons
 {
     public const string FailedCheck = "its answer failed the check";
 
-    /// <summary>Begins the reason of a live model that has no answer; the cause follows.</summary>
+    /// <summary>Begins the reason of a model that has no answer; the cause follows.</summary>
     public const string NoAnswer = "no usable answer: ";
 }
 

@@ -16,7 +16,7 @@ namespace TaskSwarm.Serving.Teams;
 /// <summary>
 /// A model of a team: bids from its record, and answers its awards within its rate limits. A recorded model gives the
 /// answer of the table, and a live one asks its server. A crash loses the answers that are under way, but not their
-/// price.
+/// price. A recorded answer for which the budget does not last is cut off, and costs what was left.
 /// </summary>
 internal sealed class TeamModel : Agent, IParticipantHost
 {
@@ -41,6 +41,11 @@ internal sealed class TeamModel : Agent, IParticipantHost
     private SimTime _nextStart;
     private bool _awaitsTurn;
     private Bill _bill = new(0, 0);
+
+    /// <summary>The US dollars of all recorded answers that it has begun.</summary>
+    private double _begunUsd;
+
+    private bool _awaitsPayment;
 
     public TeamModel(TeamPlan plan, int model)
     {
@@ -69,12 +74,13 @@ internal sealed class TeamModel : Agent, IParticipantHost
 
     public override void OnRestart(AgentContext context, bool restored)
     {
-        Charge(context, -_waiting.Sum(job => job.ExpectedUsd));
+        Charge(context, -_waiting.Concat(_running.Where(job => job.IsUnpaid)).Sum(job => job.ExpectedUsd));
         _waiting.Clear();
         _running.Clear();
         _reading.Clear();
         _studying.Clear();
         _awaitsTurn = false;
+        _awaitsPayment = false;
         _participant.FailAll(context, ReasonCode.HolderCrashed);
         _participant.OnRestart(context);
     }
@@ -84,6 +90,10 @@ internal sealed class TeamModel : Agent, IParticipantHost
         if (message is Answer answer)
         {
             Hear(context, answer);
+        }
+        else if (message is Payment payment)
+        {
+            TakePayment(context, payment);
         }
         else if (message is CallForProposals call && Self.Live is { ReadsCalls: true } live)
         {
@@ -103,6 +113,11 @@ internal sealed class TeamModel : Agent, IParticipantHost
         if (tag is AnswerReady ready)
         {
             FinishRecorded(context, _running.First(job => job.Task == ready.Task && job.Since == ready.Since));
+        }
+        else if (tag is PaymentOverdue)
+        {
+            _awaitsPayment = false;
+            RequestPayment(context);
         }
         else if (!_participant.OnTimer(context, tag))
         {
@@ -170,13 +185,18 @@ internal sealed class TeamModel : Agent, IParticipantHost
         return true;
     }
 
-    /// <summary>An answer that is under way still takes its time and its price.</summary>
+    /// <summary>An answer that has been paid for still takes its time and its price.</summary>
     bool IParticipantHost.OnCancelled(AgentContext context, HeldTask held, Reason reason)
     {
         if (_waiting.Find(job => job.Task == held.Task.Id) is Job waiting)
         {
             _waiting.Remove(waiting);
             Charge(context, -waiting.ExpectedUsd);
+        }
+
+        if (_running.Find(job => job.Task == held.Task.Id && job.IsUnpaid) is Job unpaid)
+        {
+            Release(context, unpaid, usd: 0);
         }
 
         foreach (Job running in _running.Where(job => job.Task == held.Task.Id))
@@ -186,6 +206,9 @@ internal sealed class TeamModel : Agent, IParticipantHost
 
         return true;
     }
+
+    private static SimDuration TimeOf(AgentContext context, double seconds) =>
+        SimDuration.CeilingSeconds(Math.Max(1e-6, seconds / context.SpeedFactor));
 
     private int RowOf(TaskId task) => _plan.Tasks[task.Number];
 
@@ -233,25 +256,81 @@ internal sealed class TeamModel : Agent, IParticipantHost
         _running.Add(job);
         _nextStart = context.Now + Self.Pace;
         _participant.Start(context, job.Task);
-        SimDuration TimeOf(double seconds) => SimDuration.CeilingSeconds(Math.Max(1e-6, seconds / context.SpeedFactor));
         if (Self.Live is LiveSection live)
         {
             job.Question = _plan.QuestionOf(_model, RowOf(job.Task));
-            context.Ask(job.Question, TimeOf(live.Time.Seconds));
+            context.Ask(job.Question, TimeOf(context, live.Time.Seconds));
             return;
         }
 
-        Prospect outcome = _plan.OutcomeOf(_model, RowOf(job.Task));
-        context.Emit(new ModelPaid(job.Task, outcome.Usd + _plan.CheckPrice));
-        context.Schedule(TimeOf(outcome.Seconds), new AnswerReady(job.Task, job.Since));
+        Prospect outcome = _plan.WithCheck(_plan.OutcomeOf(_model, RowOf(job.Task)));
+        _begunUsd += outcome.Usd;
+        job.Usd = outcome.Usd;
+        job.Time = TimeOf(context, outcome.Seconds);
+        if (_plan.Options.Budget is null || outcome.Usd == 0)
+        {
+            Proceed(context, job);
+            return;
+        }
+
+        job.NeedsGrantOf = _begunUsd;
+        RequestPayment(context);
+    }
+
+    /// <summary>Asks until the router answers, since messages get lost.</summary>
+    private void RequestPayment(AgentContext context)
+    {
+        if (!_running.Exists(job => job.IsUnpaid))
+        {
+            return;
+        }
+
+        context.Send(_plan.Router, new PaymentRequest(_begunUsd));
+        if (!_awaitsPayment)
+        {
+            _awaitsPayment = true;
+            context.Schedule(_plan.ContractNet.Heartbeat, new PaymentOverdue());
+        }
+    }
+
+    private void TakePayment(AgentContext context, Payment payment)
+    {
+        foreach (Job job in _running.Where(job => job.NeedsGrantOf <= payment.Asked))
+        {
+            double lacking = job.NeedsGrantOf!.Value - payment.Granted;
+            job.NeedsGrantOf = null;
+            if (lacking > 0)
+            {
+                double paid = Math.Max(0, job.Usd - lacking);
+                job.Time = SimDuration.CeilingSeconds(job.Time.Seconds * paid / job.Usd);
+                job.Usd = paid;
+                job.IsCutOff = true;
+            }
+
+            Proceed(context, job);
+        }
+    }
+
+    /// <summary>A recorded answer has been paid for. Its time counts from its beginning.</summary>
+    private static void Proceed(AgentContext context, Job job)
+    {
+        context.Emit(new ModelPaid(job.Task, job.Usd));
+        long left = (job.Since + job.Time - context.Now).Micros;
+        context.Schedule(new SimDuration(Math.Max(1, left)), new AnswerReady(job.Task, job.Since));
     }
 
     private void FinishRecorded(AgentContext context, Job job)
     {
         int row = RowOf(job.Task);
-        Prospect outcome = _plan.OutcomeOf(_model, row);
-        Release(context, job, outcome.Usd + _plan.CheckPrice);
-        Hand(context, job, outcome, _plan.Table.OutcomesOf(_model)[row].Ballot);
+        Release(context, job, job.Usd);
+        if (!job.IsCutOff)
+        {
+            Hand(context, job, _plan.OutcomeOf(_model, row), _plan.Table.OutcomesOf(_model)[row].Ballot);
+        }
+        else if (!job.IsCancelled)
+        {
+            _participant.Fail(context, job.Task, TeamReasons.NoAnswer + "the budget ran out");
+        }
     }
 
     private void Hear(AgentContext context, Answer answer)
@@ -373,6 +452,8 @@ internal sealed class TeamModel : Agent, IParticipantHost
 
     private sealed record NextTurn : IUnrecordedMessage;
 
+    private sealed record PaymentOverdue : IUnrecordedMessage;
+
     private sealed class Job
     {
         public required TaskId Task { get; init; }
@@ -382,6 +463,18 @@ internal sealed class TeamModel : Agent, IParticipantHost
         public double ExpectedUsd { get; init; }
 
         public SimTime Since { get; set; }
+
+        /// <summary>What a recorded answer costs, with its check.</summary>
+        public double Usd { get; set; }
+
+        public SimDuration Time { get; set; }
+
+        /// <summary>The <see cref="Payment.Granted"/> that covers it; null if it awaits no payment.</summary>
+        public double? NeedsGrantOf { get; set; }
+
+        public bool IsUnpaid => NeedsGrantOf is not null;
+
+        public bool IsCutOff { get; set; }
 
         public Question? Question { get; set; }
 

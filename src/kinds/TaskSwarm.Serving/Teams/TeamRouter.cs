@@ -23,7 +23,7 @@ internal sealed class TeamRouter : Agent, IInitiatorHost
 
     private readonly TeamPlan _plan;
     private readonly ContractNetInitiator _net;
-    private readonly Purse _purse;
+    private readonly TeamBudget _budget;
     private readonly SortedDictionary<int, Tries> _open = [];
 
     /// <summary>The tasks that no model is left for; they are closed at the end of the reaction.</summary>
@@ -37,7 +37,7 @@ internal sealed class TeamRouter : Agent, IInitiatorHost
     {
         _plan = plan;
         _net = new ContractNetInitiator(plan.ContractNet, rule, this);
-        _purse = new Purse(plan);
+        _budget = new TeamBudget(plan);
         _nextArrival = plan.Start;
     }
 
@@ -64,7 +64,13 @@ internal sealed class TeamRouter : Agent, IInitiatorHost
     {
         if (message is Bill bill)
         {
-            _purse.Take(sender, bill);
+            _budget.Take(sender, bill);
+            return;
+        }
+
+        if (message is PaymentRequest request)
+        {
+            context.Send(sender, _budget.Pay(sender, request));
             return;
         }
 
@@ -108,7 +114,7 @@ internal sealed class TeamRouter : Agent, IInitiatorHost
     IMessage? IInitiatorHost.TermsOf(AgentContext context, TaskSpec task, AgentId winner)
     {
         Tries tries = _open[task.Id.Number];
-        double allowance = _purse.AllowanceFor(isFirstTry: tries.Failed.Count + tries.Ballots.Count == 0);
+        double allowance = _budget.AllowanceFor(isFirstTry: tries.Failed.Count + tries.Ballots.Count == 0);
         return new TeamTerms([.. tries.Failed], [.. tries.Answers], tries.Worth, allowance, tries.PriceFactor);
     }
 
@@ -133,7 +139,7 @@ internal sealed class TeamRouter : Agent, IInitiatorHost
         if (!tries.HasBegun)
         {
             tries.HasBegun = true;
-            _purse.Begin(tries.ExpectedUsd);
+            _budget.Begin(tries.ExpectedUsd);
         }
     }
 
@@ -163,11 +169,11 @@ internal sealed class TeamRouter : Agent, IInitiatorHost
         _open.Remove(task.Id.Number, out Tries? tries);
         if (tries!.HasBegun)
         {
-            _purse.End(tries.ExpectedUsd);
+            _budget.End(tries.ExpectedUsd);
         }
         else
         {
-            _purse.Begin(0);
+            _budget.Begin(0);
         }
     }
 
@@ -238,7 +244,7 @@ internal sealed class TeamRouter : Agent, IInitiatorHost
         while (_next < _plan.Tasks.Length && _nextArrival <= context.Now && _open.Count < MaxOpen)
         {
             var task = new TaskId(_next++);
-            (double worth, double usd) = _purse.Plan();
+            (double worth, double usd) = _budget.Plan();
             _open[task.Number] = new Tries { Worth = worth, ExpectedUsd = usd, Bids = new double[_plan.Members.Count] };
             _net.Announce(context, new TaskSpec(task, _plan.NameOf(task))
             {

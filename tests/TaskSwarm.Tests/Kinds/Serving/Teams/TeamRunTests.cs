@@ -56,22 +56,25 @@ public sealed class TeamRunTests : TeamTest
         ((string)run["shortfall"]!).ShouldContain("of 160 tasks not done");
     }
 
-    [Fact]
+    /// <summary>All tasks together would cost 2,470 USD or more, and the budget has 19 x 60.</summary>
+    [Theory]
     [Trait("Category", "Long")]
-    public void A_budget_that_prices_overrun_is_reported()
+    [InlineData("network.loss=0%")]
+    [InlineData("network.loss=20%")]
+    [InlineData("faults=[{ at: 500ms, crash: router, repair: 2s }, { at: 4s, crash: only, repair: 1s }]")]
+    public void Prices_that_nobody_expected_use_the_budget_up_but_do_not_overrun_it(string trouble)
     {
-        // The one task that is learnt from is cheap, whichever the seed draws first.
+        // Some seeds learn from a cheap task.
         string table = Table("task,model,correct,usd", 20, task => $"{task},only,1,{task * task}");
 
         JsonNode[] runs =
         [
             .. Enumerable.Range(1, 6).Select(seed => Run(
-                Write("rising.csv", table), ["--budget", "60", "--seed", $"{seed}", .. Set("outcomes.learnFrom=1")])),
+                Write("rising.csv", table),
+                ["--budget", "60", "--seed", $"{seed}", .. Set("outcomes.learnFrom=1", trouble)])),
         ];
 
-        runs.ShouldContain(run => Metric(run, "outcomes.cost.per.task.usd") > 60);
-        runs.ShouldAllBe(run =>
-            Metric(run, "outcomes.cost.per.task.usd") > 60 == ((string)run["shortfall"]!).Contains("over the budget"));
+        runs.Max(run => Metric(run, "outcomes.cost.per.task.usd")).ShouldBe(60, tolerance: 1e-9);
     }
 
     [Fact]

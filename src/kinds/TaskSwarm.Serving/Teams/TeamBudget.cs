@@ -1,9 +1,12 @@
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
 
 namespace TaskSwarm.Serving.Teams;
 
-/// <summary>A router's account of the budget. It spreads what is left over the tasks that are still to begin.</summary>
-internal sealed class Purse(TeamPlan plan)
+/// <summary>A router's account of the budget. It spreads what is left over the tasks that are still to begin, and pays
+/// for no more than the budget holds.</summary>
+[FormerName("TaskSwarm.Serving.Teams.Purse")]
+internal sealed class TeamBudget(TeamPlan plan)
 {
     /// <summary>Prices are known only afterwards, so the money of so many tasks is kept back, for an unlucky end.
     /// </summary>
@@ -14,7 +17,14 @@ internal sealed class Purse(TeamPlan plan)
     /// <summary>The curve counts as much as the bills of so many tasks.</summary>
     private const double TrustInCurve = 50;
 
+    /// <summary>Sums of prices are not exact.</summary>
+    private const double Rounding = 1 + 1e-9;
+
     private readonly Bill[] _bills = [.. plan.Members.Select(_ => new Bill(0, 0))];
+
+    /// <summary>The US dollars that each recorded model has drawn. They only stop answers: plans go by the bills, since
+    /// nobody knows a price before the answer has ended.</summary>
+    private readonly double[] _drawn = new double[plan.Members.Count];
 
     /// <summary>Whether each task takes one answer, whose price is known beforehand.</summary>
     private readonly bool _isCertain = !plan.Options.IsChecked && plan.Options.Votes.Value == 1
@@ -45,6 +55,17 @@ internal sealed class Purse(TeamPlan plan)
         {
             _bills[model.Index] = bill;
         }
+    }
+
+    /// <summary>Pays what a model asks for, as far as the budget lasts. A repeated request costs nothing.</summary>
+    public Payment Pay(AgentId model, PaymentRequest request)
+    {
+        double total = (plan.Options.Budget?.Value ?? double.PositiveInfinity) * plan.Tasks.Length;
+        double others = Enumerable.Range(0, _drawn.Length).Where(other => other != model.Index)
+            .Sum(other => plan.Members[other].Live is null ? _drawn[other] : _bills[other].Usd);
+        double granted = request.Usd + others <= total * Rounding ? request.Usd : total - others;
+        _drawn[model.Index] = Math.Max(_drawn[model.Index], granted);
+        return new Payment(request.Usd, _drawn[model.Index]);
     }
 
     /// <summary>What a right answer to the next task is worth, and what the task is expected to cost then.</summary>
@@ -94,8 +115,6 @@ internal sealed class Purse(TeamPlan plan)
             return double.MaxValue;
         }
 
-        // Sums of prices are not exact.
-        const double Rounding = 1 + 1e-9;
         double left = (budget * plan.Tasks.Length * Rounding) - Billed;
         return Math.Max(0, isFirstTry ? left : left - (plan.Curve!.Least * Waiting) - (budget * Spare));
     }
