@@ -277,16 +277,17 @@ internal sealed partial class TeamBuilder(ScenarioReading scenario, OutcomesSect
     private Simulation Assemble(TeamPlan plan)
     {
         IAwardRule rule = scenario.AwardRule;
-        var baselines = new TeamBaselines(plan);
         Simulation simulation = scenario.Assemble(
         [
             .. plan.Members.Select(
                 (member, model) => new AgentBlueprint(member.Name, () => new TeamModel(plan, model))),
             new AgentBlueprint(TeamPlan.RouterName, () => new TeamRouter(plan, rule)) { IsLeader = true },
         ]);
+        simulation = simulation with { End = SimTime.Min(simulation.End, LatestEnd(plan)) };
+        var baselines = new TeamBaselines(
+            plan, new RivalRun(plan, scenario.HasOutsideRules ? WithoutOutsideRules(simulation) : simulation));
         return simulation with
         {
-            End = SimTime.Min(simulation.End, LatestEnd(plan)),
             Facts = new TeamFacts(plan, baselines),
             ChatEndpoints = [.. plan.Members.Where(member => member.Live is not null).Select(EndpointOf)],
             CreateReaders = () => [new TeamLog(plan, baselines)],
@@ -299,6 +300,19 @@ internal sealed partial class TeamBuilder(ScenarioReading scenario, OutcomesSect
             },
         };
     }
+
+    private static Simulation WithoutOutsideRules(Simulation simulation) => new()
+    {
+        Name = simulation.Name,
+        Kind = simulation.Kind,
+        Strategy = simulation.Strategy,
+        Seed = simulation.Seed,
+        End = simulation.End,
+        Network = simulation.Network,
+        Agents = simulation.Agents,
+        Squads = simulation.Squads,
+        Faults = simulation.Faults,
+    };
 
     private static ChatEndpoint EndpointOf(TeamMember member) => new(
         member.Name, member.Live!.Address, member.Live.KeyFrom, member.Live.InputPrice, member.Live.OutputPrice,

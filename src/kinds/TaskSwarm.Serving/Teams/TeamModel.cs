@@ -62,7 +62,7 @@ internal sealed class TeamModel : Agent, IParticipantHost
     public override void OnStart(AgentContext context)
     {
         _participant.Register(context, _plan.Router);
-        if (Self.Live is { ReadsCalls: false } live)
+        if (Self.Live is { ReadsCalls: false } live && _plan.Routing is null)
         {
             foreach (int row in _plan.Learnt)
             {
@@ -144,9 +144,16 @@ internal sealed class TeamModel : Agent, IParticipantHost
             return BidDecision.Refuse("an answer would come after the deadline");
         }
 
-        if (terms.Failed.Length > 0 && _plan.BidOf(expected, terms.Worth) > terms.Worth)
+        if (terms.Failed.Length > 0
+            && (_plan.Routing?.IsSubstitute(_model, call.Task.Id) ?? _plan.BidOf(expected, terms.Worth) > terms.Worth))
         {
             return BidDecision.Refuse("another try is not worth its price");
+        }
+
+        if (_plan.Routing is { } routing)
+        {
+            int place = Array.IndexOf(routing.ModelsFor(call.Task.Id), _model);
+            return BidDecision.Propose(place, new BidTerms { Start = start, End = end });
         }
 
         // To begin with a cheap model pays only if there is time for another.

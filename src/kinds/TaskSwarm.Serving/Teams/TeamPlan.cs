@@ -8,6 +8,7 @@ using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Serving.Outcomes;
 using TaskSwarm.Serving.Teams.Forecasts;
+using TaskSwarm.Serving.Teams.Rules;
 
 namespace TaskSwarm.Serving.Teams;
 
@@ -68,6 +69,9 @@ internal sealed record TeamPlan(
 
     /// <summary>What tasks are expected to cost; null without a budget.</summary>
     public SpendingCurve? Curve { get; init; }
+
+    /// <summary>Whom the router asks in the run of a rival; null in that of the team.</summary>
+    public FixedRouting? Routing { get; init; }
 
     public AgentId Router => new(Members.Count);
 

@@ -246,6 +246,12 @@ internal sealed class TeamRouter : Agent, IInitiatorHost
             var task = new TaskId(_next++);
             (double worth, double usd) = _budget.Plan();
             _open[task.Number] = new Tries { Worth = worth, ExpectedUsd = usd, Bids = new double[_plan.Members.Count] };
+            if (_plan.Routing is { } routing)
+            {
+                _open[task.Number].Excluded.UnionWith(
+                    Enumerable.Range(0, _plan.Members.Count).Except(routing.ModelsFor(task)));
+            }
+
             _net.Announce(context, new TaskSpec(task, _plan.NameOf(task))
             {
                 Release = _nextArrival,

@@ -6,12 +6,13 @@ namespace TaskSwarm.Serving.Teams.Rules;
 /// <param name="Key">Its word in the names of metrics.</param>
 /// <param name="Title">Its name for people.</param>
 /// <param name="Models">Whom it asks, in words.</param>
-/// <param name="Result">The mean over its draws and over the checker's errors.</param>
+/// <param name="Result">The mean over its draws and over the checker's errors, or that of a <see cref="RivalRun"/>.
+/// </param>
 internal sealed record Rival(string Key, string Title, string Models, ShareAndPrice Result);
 
 /// <summary>Chooses the rivals of a team among the recorded models. Like the team, they know only the tasks that are
 /// learnt from. Unlike it, they treat all tasks alike.</summary>
-internal sealed class Rivals(TeamPlan plan)
+internal sealed class Rivals(TeamPlan plan, RivalRun run)
 {
     private const int LongestCascade = 50;
 
@@ -25,9 +26,10 @@ internal sealed class Rivals(TeamPlan plan)
             yield break;
         }
 
-        Option single = Affordable(singles).MaxBy(option => RankOf(option.Mean))!;
-        yield return RivalOf("single", "one model", new Mix(single, single, 0));
-        yield return RivalOf("mix", "mix of two", BestMix(singles));
+        Option[] affordable = [.. Affordable(singles).OrderByDescending(option => RankOf(option.Mean))];
+        int[] substitutes = Array.ConvertAll(affordable, option => option.Cascade.Models[0]);
+        yield return RivalOf("single", "one model", new Mix(affordable[0], affordable[0], 0), substitutes);
+        yield return RivalOf("mix", "mix of two", BestMix(singles), substitutes);
         if (plan.Options.IsChecked)
         {
             // Under a check that errs, weak models do harm: the most accurate first, up to some price, may be better.
@@ -36,7 +38,7 @@ internal sealed class Rivals(TeamPlan plan)
                 .Select(one => one.Cascade.Models[0]).Take(LongestCascade).ToArray());
             Mix best = orders.Prepend(GreedyOrder()).Select(order => BestMix(OptionsOf(order, isChecked: true)))
                 .MaxBy(mix => (-Math.Max(mix.Mean.Usd, Budget), RankOf(mix.Mean)))!;
-            yield return RivalOf("cascade", "cascade", best);
+            yield return RivalOf("cascade", "cascade", best, substitutes);
         }
     }
 
@@ -91,7 +93,7 @@ internal sealed class Rivals(TeamPlan plan)
         return [.. order];
     }
 
-    private Rival RivalOf(string key, string title, Mix mix)
+    private Rival RivalOf(string key, string title, Mix mix, int[] substitutes)
     {
         (Cascade cheap, Cascade dear) = (mix.Cheap.Cascade, mix.Dear.Cascade);
         string Names(IEnumerable<int> models) => string.Join(", ", models.Select(plan.TitleOf));
@@ -99,8 +101,15 @@ internal sealed class Rivals(TeamPlan plan)
         string others = cheap.IsChecked
             ? Invariant($", and also {added} for {100 * mix.Share:0.#} % of the tasks")
             : Invariant($" for {100 * (1 - mix.Share):0.#} % of the tasks and {added} for the rest");
+        string models = Names(cheap.Models) + (mix.Share > 0 ? others : "");
+        if (run.IsNeeded)
+        {
+            ShareAndPrice simulated = run.Of(new FixedRouting(cheap, dear, mix.Share, substitutes));
+            return new Rival(key, title, models + ", or else the best that can answer within the budget", simulated);
+        }
+
         return new Rival(
-            key, title, Names(cheap.Models) + (mix.Share > 0 ? others : ""),
+            key, title, models,
             new ShareAndPrice([.. plan.Tasks.Select(row => mix.Of(cheap.On(plan, row), dear.On(plan, row)))]));
     }
 

@@ -5,7 +5,7 @@ namespace TaskSwarm.Serving.Teams.Rules;
 /// <summary>What a team is held against, on the tasks that count. No agent sees any of it, and each part is worked out
 /// when it is first needed.</summary>
 [Immutable]
-internal sealed class TeamBaselines(TeamPlan plan)
+internal sealed class TeamBaselines(TeamPlan plan, RivalRun run)
 {
     /// <summary>Each recorded model by itself.</summary>
     public ShareAndPrice[] Alone => field ??=
@@ -19,7 +19,10 @@ internal sealed class TeamBaselines(TeamPlan plan)
         .Select((_, model) => plan.OutcomeOf(model, row)).Where(outcome => outcome.Chance == 1)
         .DefaultIfEmpty().MinBy(outcome => outcome.Usd));
 
-    public Rival[] Rivals => field ??= [.. new Rivals(plan).Choose()];
+    public Rival[] Rivals => field ??= [.. new Rivals(plan, run).Choose()];
+
+    /// <summary>Whether the rivals are simulated, while all others are figures of the table.</summary>
+    public bool AreRivalsSimulated => run.IsNeeded;
 
     /// <summary>Why the team has no rule; null if it has one.</summary>
     public string? LackOfRule => plan switch

@@ -44,10 +44,11 @@ internal sealed class TeamComparison(TeamPlan plan, TeamBaselines baselines, Sha
         if (baselines.Alone is not [])
         {
             ShareAndPrice best = baselines.Alone[baselines.Best];
-            yield return $"  best model   {best.Brief(plan.HasPrices)}, by {plan.TitleOf(baselines.Best)}";
-            if (plan.Table.Models.Length < plan.Members.Count || plan.Options.Deadline is not null)
+            yield return $"  best model   {best.Brief(plan.HasPrices)}, by {plan.TitleOf(baselines.Best)}"
+                + (baselines.AreRivalsSimulated ? ", if nothing kept it from answering" : "");
+            if (plan.Table.Models.Length < plan.Members.Count)
             {
-                yield return "All but the team leave out live models and deadlines.";
+                yield return "All but the team leave out live models.";
             }
         }
     }

@@ -193,6 +193,34 @@ public sealed class TeamRunTests : TeamTest
         Metric(run, "outcomes.correct.share").ShouldBe(0.5, tolerance: 0.06);
     }
 
+    /// <summary>The dear model would be right on all tasks, and the cheap one is on half.</summary>
+    [Theory]
+    [Trait("Category", "Long")]
+    [InlineData("outcomes.deadline=2s")]
+    [InlineData("faults=[{ at: 0s, crash: dear, permanent: true }]")]
+    public void The_alternatives_lose_a_model_that_is_too_slow_or_down_as_the_team_does(string change)
+    {
+        JsonNode run = Run(Write("ladder.csv", Ladder(isDescribed: false)), Set("outcomes.checked=true", change));
+
+        foreach (string rival in new[] { "single", "mix", "cascade" })
+        {
+            Metric(run, $"outcomes.{rival}.correct.share").ShouldBe(Metric(run, "outcomes.alone.cheap.correct.share"));
+            Metric(run, $"outcomes.{rival}.cost.per.task.usd").ShouldBe(0.01, tolerance: 1e-9);
+        }
+    }
+
+    /// <summary>The budget buys the dear model for a fifth of the tasks.</summary>
+    [Fact]
+    [Trait("Category", "Long")]
+    public void A_limit_that_hinders_nobody_leaves_the_alternatives_their_prices()
+    {
+        JsonNode run = Run(
+            Write("ladder.csv", Ladder(isDescribed: false)), Set("outcomes.budget=0.2081", "outcomes.deadline=1h"));
+
+        Metric(run, "outcomes.single.cost.per.task.usd").ShouldBe(0.01, tolerance: 1e-9);
+        Metric(run, "outcomes.mix.cost.per.task.usd").ShouldBe(0.208, tolerance: 1e-9);
+    }
+
     [Fact]
     [Trait("Category", "Long")]
     public void A_sweep_gives_the_price_of_budgets_that_leave_more_undone_and_draws_quality_over_it()
