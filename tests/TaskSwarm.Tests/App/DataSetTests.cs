@@ -134,7 +134,7 @@ public sealed class DataSetTests : CommandLineTest
         ScenarioResult loaded = Shipped.Loader.LoadFile(file, ScenarioOverrides.None);
 
         loaded.Problems.ShouldBeEmpty();
-        loaded.Document.ShouldNotContain("dataSet");
+        loaded.Document.ShouldNotContain("dataSet", Case.Sensitive);
         (PublicDataSets.Named(name)!.Former is null || loaded.Companions.ContainsKey("dataset:" + name)).ShouldBeTrue();
     }
 

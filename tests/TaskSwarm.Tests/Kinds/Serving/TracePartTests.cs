@@ -55,7 +55,7 @@ public sealed class TracePartTests : IDisposable
     {
         string trace = Path.Combine(_folder, "trace.csv"), filler = new('x', 1000);
         File.WriteAllLines(trace, Enumerable.Range(0, RequestReader.SmallBytes / filler.Length)
-            .Select(i => $"{i},{filler},{i + 1},9").Prepend("Timestamp,Model,Request tokens,Response tokens"));
+            .Select(i => $"{i},{filler},{i + 1},9").Prepend("Timestamp,Log Type,Request tokens,Response tokens"));
         ScenarioResult Load(IReadOnlyDictionary<string, string> stored) => Shipped.Loader.LoadText(
             Path.Combine(_folder, "some.yaml"),
             """
