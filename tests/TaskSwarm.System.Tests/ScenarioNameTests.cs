@@ -15,16 +15,15 @@ public sealed class ScenarioNameTests : IDisposable
         RunElsewhere("run", "help-desk", "--duration", "5s", "--format", "json").Digest.ShouldBe(InProcess.Run(
             "run", "scenarios/serving/help-desk.yaml", "--duration", "5s", "--format", "json").Digest);
 
-    [Fact]
-    public void A_file_in_the_working_directory_is_not_passed_over_for_a_data_set()
+    [SkippableFact]
+    public void A_file_in_the_working_directory_is_not_passed_over_for_a_data_set_without_a_warning()
     {
+        Needs.DataSet("lc101");
         string instances = Directory.CreateDirectory(Path.Combine(_folder, "instances")).FullName;
         File.WriteAllText(Path.Combine(instances, "lc101.txt"), "mine");
 
-        using var process = TaskSwarmProcess.StartProgram(
-            Repository.Program, _folder, ["validate", "lc101", "--set", "instance=instances/lc101.txt"]);
-
-        process.End().Error.ShouldContain("expected a path from the scenario's folder");
+        RunElsewhere("validate", "lc101", "--set", "instance=instances/lc101.txt")
+            .Error.ShouldContain("instances/lc101.txt is the data set lc101");
     }
 
     [Fact]
