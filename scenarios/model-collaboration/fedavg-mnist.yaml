@@ -3,7 +3,7 @@
 taskswarm: 1
 kind: model-collaboration
 name: fedavg-mnist
-description: One hundred clients with 600 images each train a 784-200-200-10 perceptron to 97 % by federated averaging.
+description: One hundred clients train a 784-200-200-10 perceptron to 97 % by federated averaging.
 seed: 1
 duration: 30d
 
@@ -25,4 +25,4 @@ collaboration:
   batch: 10
   epochs: 1
   rate: 0.2    # chosen by a sweep
-  target: 97%
+  target: 97%  # on a held-out tenth, which leaves 540 images each

@@ -9,17 +9,19 @@ public sealed class MnistTests
 {
     private const string Scenario = "scenarios/model-collaboration/fedavg-mnist.yaml";
 
-    /// <summary>McMahan et al. 2017, Table 1: 87 rounds; the test allows 15 % more.</summary>
+    /// <summary>McMahan et al. 2017, Table 1: 97 % of the test images after 87 rounds on all training images; the test
+    /// allows 15 % more rounds.</summary>
     [SkippableFact]
     [Trait("Category", "Exhaustive")]
     public void Federated_averaging_reaches_the_papers_accuracy_in_its_rounds()
     {
         RequireMnist();
-        TaskSwarmProcess.Ended ended = InProcess.Run("run", Scenario, "--store", "none", "--format", "json");
+        TaskSwarmProcess.Ended ended = InProcess.Run(
+            "run", Scenario, "--set", "collaboration.target=100%", "--set", "collaboration.rounds=100", "--store",
+            "none", "--format", "json");
 
         ended.Code.ShouldBe(0, ended.Error);
-        ended.Json["metrics"]!["model.accuracy"]!.GetValue<double>().ShouldBeGreaterThanOrEqualTo(0.97);
-        ended.Json["metrics"]!["learning.rounds.target"]!.GetValue<double>().ShouldBeLessThanOrEqualTo(1.15 * 87);
+        ended.Json["metrics"]!["model.accuracy.best"]!.GetValue<double>().ShouldBeGreaterThanOrEqualTo(0.97);
     }
 
     /// <summary>The digest covers every bit of every model.</summary>
