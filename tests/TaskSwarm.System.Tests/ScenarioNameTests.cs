@@ -22,7 +22,8 @@ public sealed class ScenarioNameTests : IDisposable
         string instances = Directory.CreateDirectory(Path.Combine(_folder, "instances")).FullName;
         File.WriteAllText(Path.Combine(instances, "lc101.txt"), "mine");
 
-        RunElsewhere("validate", "lc101").Error.ShouldContain("instances/lc101.txt is the data set lc101");
+        RunElsewhere("validate", "lc101", "--set", "instance=instances/lc101.txt")
+            .Error.ShouldContain("instances/lc101.txt is the data set lc101");
     }
 
     [Fact]

@@ -30,6 +30,10 @@ internal record ModelPlan(
     PerceptronShape Shape, LabelledImages Training, LabelledImages Testing, LabelledImages? HeldOut,
     IReadOnlyList<int[]> Shards)
 {
+    /// <summary>Standardises the rows of a table for the members without an ONNX model, if others need them as they
+    /// are; else null.</summary>
+    public InputScaling? Scaling { get; init; }
+
     /// <summary>The agent after the last member: the server, if the protocol has one.</summary>
     public AgentId Server => new(Members.Count);
 
@@ -57,17 +61,21 @@ internal record ModelPlan(
         { Pretrained: { } pretrained } => pretrained,
         { Backbone: { } backbone } =>
             new FeatureClassifier(backbone, new TrainedPerceptron(ShapeOf(member), parameters)),
+        _ when Scaling is not null => Scaling.Before(new TrainedPerceptron(ShapeOf(member), parameters)),
         _ => new TrainedPerceptron(ShapeOf(member), parameters),
     };
 
     /// <summary>Trains the perceptron of a member on some images, or on their features.</summary>
     public TrainedModel Train(
         int member, ReadOnlySpan<float> begin, LabelledImages images, int[] members, SgdSettings settings,
-        RandomStream random) => Traits[member].Backbone is { } backbone
-            ? SgdTrainer.Train(
-                ShapeOf(member), begin, FeatureClassifier.FeaturesOf(backbone, images.Take(members)),
-                [.. Enumerable.Range(0, members.Length)], settings, random)
-            : SgdTrainer.Train(ShapeOf(member), begin, images, members, settings, random);
+        RandomStream random)
+    {
+        LabelledImages? inputs = Traits[member].Backbone is { } backbone
+            ? FeatureClassifier.FeaturesOf(backbone, images.Take(members))
+            : Scaling?.Scale(images.Take(members));
+        int[] rows = inputs is null ? members : [.. Enumerable.Range(0, members.Length)];
+        return SgdTrainer.Train(ShapeOf(member), begin, inputs ?? images, rows, settings, random);
+    }
 
     /// <summary>Floating-point operations of one inference by a member.</summary>
     public double OperationsPerImage(int member) =>
@@ -100,18 +108,21 @@ internal record ModelPlan(
     }
 
     /// <summary>Evaluates a round's aggregated model; the simulated time depends on the number of updates and the
-    /// server's speed, in operations per second.</summary>
-    /// <returns>The accuracy, valid from the time of <see cref="EvaluationTimer"/>.</returns>
-    public double EvaluateRound(
-        AgentContext context, int round, int updates, ImmutableArray<float> model, double speed)
+    /// server's speed, in operations per second. The test accuracy is only reported.</summary>
+    public void EvaluateRound(
+        AgentContext context, int round, int updates, ImmutableArray<float> model, double speed, EarlyStopping stopping)
     {
+        if (HeldOut is not null)
+        {
+            stopping.Validate(context, round, Evaluation.Of(Shape, model.AsSpan(), HeldOut).Accuracy);
+        }
+
         var evaluation = Evaluation.Of(Shape, model.AsSpan(), Testing);
         context.Emit(new RoundJudged(
             round, updates, evaluation.Accuracy, FiniteLoss(evaluation.Loss), ModelFingerprint.Of(model.AsSpan())));
         double images = Testing.Count + (HeldOut?.Count ?? 0);
         double operations = (Shape.ForwardOperations * images) + (2.0 * updates * Shape.ParameterCount);
         ScheduleEvaluation(context, round, operations, speed);
-        return evaluation.Accuracy;
     }
 
     /// <summary>Lets a server's work on a round take its time, at a speed in operations per second.</summary>

@@ -134,10 +134,18 @@ public sealed class DataSetTests : CommandLineTest
         ScenarioResult loaded = Shipped.Loader.LoadFile(file, ScenarioOverrides.None);
 
         loaded.Problems.ShouldBeEmpty();
-        loaded.Document.ShouldNotContain("dataSet");
-        (PublicDataSets.Named(name)!.ScenarioPath is not string path || loaded.Companions.ContainsKey(path))
-            .ShouldBeTrue();
+        loaded.Document.ShouldNotContain("dataSet", Case.Sensitive);
+        (PublicDataSets.Named(name)!.Former is null || loaded.Companions.ContainsKey("dataset:" + name)).ShouldBeTrue();
     }
+
+    [Theory]
+    [InlineData("lc101.yaml", "changed/instances/lc101.txt", "no such file")]
+    public void A_missing_file_is_not_replaced_by_the_data_set_of_its_name(string file, string path, string message) =>
+        Shipped.Loader.LoadText(
+                Path.Combine(_folder, file),
+                $"{{ taskswarm: 1, kind: logistics, name: mine, duration: 1d, instance: {path} }}",
+                ScenarioOverrides.None)
+            .Problems.ShouldHaveSingleItem().ToString().ShouldContain(message);
 
     [SkippableFact]
     [Trait("Category", "Long")]

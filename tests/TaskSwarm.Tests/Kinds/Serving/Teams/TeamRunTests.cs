@@ -56,22 +56,25 @@ public sealed class TeamRunTests : TeamTest
         ((string)run["shortfall"]!).ShouldContain("of 160 tasks not done");
     }
 
-    [Fact]
+    /// <summary>All tasks together would cost 2,470 USD or more, and the budget has 19 x 60.</summary>
+    [Theory]
     [Trait("Category", "Long")]
-    public void A_budget_that_prices_overrun_is_reported()
+    [InlineData("network.loss=0%")]
+    [InlineData("network.loss=20%")]
+    [InlineData("faults=[{ at: 500ms, crash: router, repair: 2s }, { at: 4s, crash: only, repair: 1s }]")]
+    public void Prices_that_nobody_expected_use_the_budget_up_but_do_not_overrun_it(string trouble)
     {
-        // The one task that is learnt from is cheap, whichever the seed draws first.
+        // Some seeds learn from a cheap task.
         string table = Table("task,model,correct,usd", 20, task => $"{task},only,1,{task * task}");
 
         JsonNode[] runs =
         [
             .. Enumerable.Range(1, 6).Select(seed => Run(
-                Write("rising.csv", table), ["--budget", "60", "--seed", $"{seed}", .. Set("outcomes.learnFrom=1")])),
+                Write("rising.csv", table),
+                ["--budget", "60", "--seed", $"{seed}", .. Set("outcomes.learnFrom=1", trouble)])),
         ];
 
-        runs.ShouldContain(run => Metric(run, "outcomes.cost.per.task.usd") > 60);
-        runs.ShouldAllBe(run =>
-            Metric(run, "outcomes.cost.per.task.usd") > 60 == ((string)run["shortfall"]!).Contains("over the budget"));
+        runs.Max(run => Metric(run, "outcomes.cost.per.task.usd")).ShouldBe(60, tolerance: 1e-9);
     }
 
     [Fact]
@@ -188,6 +191,34 @@ public sealed class TeamRunTests : TeamTest
 
         run["metrics"]!["team.dear.place"].ShouldBeNull();
         Metric(run, "outcomes.correct.share").ShouldBe(0.5, tolerance: 0.06);
+    }
+
+    /// <summary>The dear model would be right on all tasks, and the cheap one is on half.</summary>
+    [Theory]
+    [Trait("Category", "Long")]
+    [InlineData("outcomes.deadline=2s")]
+    [InlineData("faults=[{ at: 0s, crash: dear, permanent: true }]")]
+    public void The_alternatives_lose_a_model_that_is_too_slow_or_down_as_the_team_does(string change)
+    {
+        JsonNode run = Run(Write("ladder.csv", Ladder(isDescribed: false)), Set("outcomes.checked=true", change));
+
+        foreach (string rival in new[] { "single", "mix", "cascade" })
+        {
+            Metric(run, $"outcomes.{rival}.correct.share").ShouldBe(Metric(run, "outcomes.alone.cheap.correct.share"));
+            Metric(run, $"outcomes.{rival}.cost.per.task.usd").ShouldBe(0.01, tolerance: 1e-9);
+        }
+    }
+
+    /// <summary>The budget buys the dear model for a fifth of the tasks.</summary>
+    [Fact]
+    [Trait("Category", "Long")]
+    public void A_limit_that_hinders_nobody_leaves_the_alternatives_their_prices()
+    {
+        JsonNode run = Run(
+            Write("ladder.csv", Ladder(isDescribed: false)), Set("outcomes.budget=0.2081", "outcomes.deadline=1h"));
+
+        Metric(run, "outcomes.single.cost.per.task.usd").ShouldBe(0.01, tolerance: 1e-9);
+        Metric(run, "outcomes.mix.cost.per.task.usd").ShouldBe(0.208, tolerance: 1e-9);
     }
 
     [Fact]
