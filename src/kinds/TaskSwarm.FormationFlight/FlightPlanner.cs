@@ -126,14 +126,13 @@ internal static class FlightPlanner
         PreflightCheck.Run(scenario, plan);
         FlightConditionsCheck.Run(scenario, plan);
         PadPlanner.Check(scenario, plan);
-        plan = WithReserves(plan, ProcedureOf(scenario, plan));
+        plan = WithReserves(plan with { LostLink = ProcedureOf(scenario, plan) });
         if (plan.Visits is not null)
         {
             plan = plan with { VisitForecast = new VisitForecast(plan) };
         }
 
-        plan = plan with { Clearances = [.. GroundClearance.Of(plan)] };
-        return plan with { LostLink = ProcedureOf(scenario, plan) };
+        return plan with { Clearances = [.. GroundClearance.Of(plan)] };
     }
 
     private static LostLinkPlan? ProcedureOf(ScenarioReading scenario, FlightPlan plan) =>
@@ -142,14 +141,14 @@ internal static class FlightPlanner
             : null;
 
     /// <summary>Gives each type without a stated reserve the one that the lost-link procedure needs.</summary>
-    private static FlightPlan WithReserves(FlightPlan plan, LostLinkPlan? procedure)
+    private static FlightPlan WithReserves(FlightPlan plan)
     {
-        if (procedure is null)
+        if (plan.LostLink is not { } procedure)
         {
             return plan;
         }
 
-        var check = new LostLinkCheck(procedure);
+        var check = new LostLinkCheck(plan, procedure);
         DroneType[] types =
         [
             .. plan.Types.Select(type => type.HasStatedReserve || !type.Model.CanLift

@@ -40,7 +40,7 @@ internal sealed class FlightStormReferee(FlightPlan plan, Simulation simulation)
         new(DroneMetrics.OrderPhiCorr) { IsMaximised = true },
     ];
 
-    private LostLinkCheck? Foreseen => plan.LostLink is { } procedure ? new LostLinkCheck(procedure) : null;
+    private LostLinkCheck? Foreseen => plan.LostLink is { } procedure ? new LostLinkCheck(plan, procedure) : null;
 
     public override void OnEvent(in EventRecord record)
     {

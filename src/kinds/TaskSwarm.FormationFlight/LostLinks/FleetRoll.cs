@@ -54,6 +54,9 @@ internal sealed class FleetRoll(FlightPlan plan)
     /// <summary>One entry for each tracked drone, this drone included, by ascending number.</summary>
     public List<RollEntry> Entries { get; private set; } = [];
 
+    /// <summary>Whether the drone hears the station, which tells it of the distant drones that are lost.</summary>
+    public bool HasStation { get; set; } = true;
+
     private LostLinkPlan Procedure => plan.LostLink!;
 
     public static bool IsGrounded(FlightPlan plan, in Contact drone) =>
@@ -66,6 +69,7 @@ internal sealed class FleetRoll(FlightPlan plan)
         _repeated = flown._repeated;
         _current = flown._current;
         _isStart = flown._isStart;
+        HasStation = flown.HasStation;
     }
 
     /// <summary>Receives the broadcasts of one tick. <paramref name="position"/> is the drone's true position.
@@ -82,18 +86,22 @@ internal sealed class FleetRoll(FlightPlan plan)
         }
 
         Body own = Hearing.BroadcastOf(plan, context.Self, context).Body;
-        if (Entries.Count == 0 || Procedure.RollAt(context.Now) > _current)
+        bool begins = Entries.Count == 0 || Procedure.RollAt(context.Now) > _current;
+        if (begins)
         {
             Close();
             _current = Procedure.RollAt(context.Now);
-            ChooseEntries(context, neighbours);
-            NoteRepeated(context);
+            bool callsAll = Procedure.HasFullRoll || new LinkOutages(plan, context).MayNeedSchedule();
+            ChooseEntries(context, neighbours, callsAll);
+            NoteRepeated(context, callsAll);
             _isStart = false;
         }
 
+        // To save time, a distant drone that has been silent for long is called only once in a roll call.
+        SimDuration patience = Procedure.StopsAfter;
         foreach (RollEntry entry in Entries)
         {
-            if (entry.HeardAt < _current)
+            if (entry.HeardAt < _current && (begins || !entry.IsDistant || entry.HeardAt + patience > _current))
             {
                 Call(context, position, own, entry);
             }
@@ -109,10 +117,11 @@ internal sealed class FleetRoll(FlightPlan plan)
         return entry;
     }
 
-    /// <summary>Whether a drone has missed a roll call and may be in the way: it is neither grounded nor far away.
-    /// </summary>
+    /// <summary>Whether a drone has missed a roll call and may be in the way: it is neither grounded nor far away, nor
+    /// one that the station would have announced.</summary>
     public bool IsUnheard(RollEntry entry, SimTime now) =>
-        now - entry.HeardAt > Procedure.RollPeriod && !IsGrounded(plan, entry.Other) && !IsFar(entry);
+        now - entry.HeardAt > Procedure.RollPeriod && !IsGrounded(plan, entry.Other) && !IsFar(entry)
+        && !(HasStation && entry is { IsDistant: true, Avoidance: Avoidance.Boundary });
 
     /// <summary>The last roll call that included a drone, or else the nearest roll call that is still kept.</summary>
     public Roll LastRollWith(RollEntry entry) =>
@@ -183,9 +192,9 @@ internal sealed class FleetRoll(FlightPlan plan)
         _rolls.Add(new Roll(_current, drones.DrainToImmutable()));
     }
 
-    private void NoteRepeated(AgentContext context)
+    private void NoteRepeated(AgentContext context, bool callsAll)
     {
-        if (Procedure.Doubt == default || !Procedure.HasFullRoll)
+        if (Procedure.Doubt == default || !callsAll)
         {
             _repeated.Clear();
             return;
@@ -198,9 +207,9 @@ internal sealed class FleetRoll(FlightPlan plan)
         }
     }
 
-    /// <summary>Chooses the drones to track: all, or in a large fleet the neighbours. If roll calls were skipped until
-    /// now, each of them counts as just heard, since no drone could be missing.</summary>
-    private void ChooseEntries(AgentContext context, List<Contact> neighbours)
+    /// <summary>Chooses the drones to track: all, or the neighbours. If roll calls were skipped until now, each of them
+    /// counts as just heard, since no drone could be missing.</summary>
+    private void ChooseEntries(AgentContext context, List<Contact> neighbours, bool callsAll)
     {
         bool isFirst = Entries.Count == 0;
         if (Procedure.HasFullRoll && !isFirst)
@@ -208,17 +217,24 @@ internal sealed class FleetRoll(FlightPlan plan)
             return;
         }
 
-        AgentId[] called = Procedure.HasFullRoll
-            ? [.. plan.Drones.Where(drone => _isStart || context.World.HasBody(drone))]
-            : [.. neighbours.Select(static other => other.Id).Append(context.Self).Order()];
+        AgentId[] near = [.. neighbours.Select(static other => other.Id).Append(context.Self).Order()];
+        AgentId[] called = callsAll ? [.. plan.Drones.Where(drone => _isStart || context.World.HasBody(drone))] : near;
         Entries.RemoveAll(entry => !IsUnheard(entry, context.Now) && called.BinarySearch(entry.Other.Id) < 0);
         Body own = StateOf(context, context.Self).Body;
-        foreach (AgentId drone in called.Where(drone => PlaceOf(drone) < 0))
+        foreach (AgentId drone in called)
         {
-            if (isFirst || Arrives(context, drone))
+            bool isDistant = !Procedure.HasFullRoll && near.BinarySearch(drone) < 0;
+            if (Find(drone) is { } known)
+            {
+                known.IsDistant = isDistant && (known.IsDistant || !IsUnheard(known, context.Now));
+            }
+            else if (isFirst || Arrives(context, drone)
+                || (!isDistant && new LinkOutages(plan, context).CanRelay(drone)))
             {
                 Contact heard = StateOf(context, drone);
-                Add(heard).Hear(heard, own, context.Now);
+                RollEntry entry = Add(heard);
+                entry.Hear(heard, own, context.Now);
+                entry.IsDistant = isDistant;
             }
         }
 

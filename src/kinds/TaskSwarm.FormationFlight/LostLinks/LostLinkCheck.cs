@@ -4,29 +4,22 @@ using TaskSwarm.FormationFlight.Metrics;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.FormationFlight.Piloting;
-using TaskSwarm.FormationFlight.Visits;
-using TaskSwarm.Kernel.World;
 using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.LostLinks;
 
-/// <summary>The pre-flight check of the lost-link procedure. It plans ways out from the lowest and the highest slot at
-/// sample places along the mission.</summary>
-internal sealed class LostLinkCheck(LostLinkPlan procedure)
+/// <summary>The pre-flight check of the lost-link procedure. It judges the <see cref="SampleWaysOut"/>.</summary>
+internal sealed class LostLinkCheck(FlightPlan plan, LostLinkPlan procedure)
 {
-    private const int MaxLegs = 20, PlacesOnLeg = 8;
-
-    private readonly FlightPlan _plan = procedure.Flight;
-
     /// <summary>The procedure in one line.</summary>
     public string Text
     {
         get
         {
-            string after = Invariant($"after {_plan.Control.LinkTimeout.Seconds:0.#} s, ");
+            string after = Invariant($"after {plan.Control.LinkTimeout.Seconds:0.#} s, ");
             if (procedure.Peers is { } peers)
             {
-                string own = Range([.. _plan.Drones.Select(peers.Of)]);
+                string own = Range([.. plan.Drones.Select(peers.Of)]);
                 return procedure.Turns is null
                     ? $"{after}continue the search at {own}"
                     : Invariant($"{after}fly home at {own}, and take turns of {procedure.Turns.Seconds / 60:0} min");
@@ -46,20 +39,14 @@ internal sealed class LostLinkCheck(LostLinkPlan procedure)
     {
         get
         {
-            int drones = _plan.Drones.Count;
+            int drones = plan.Drones.Count;
             if (procedure.Peers is { } peers && peers.Count < drones)
             {
                 return Invariant($"{peers.Count} of {drones} peers have a lost-link height; others may collide");
             }
 
-            if (!procedure.HasFullRoll)
-            {
-                return Invariant($"with more than {LostLinkPlan.MaxFullRoll} drones, ")
-                    + "those that lose their links at the same time may collide on their way home";
-            }
-
-            double apart = ProximityPairs.SmallestDistance([.. _plan.Pads.Select(VectorMath.Horizontal)]);
-            double needed = (2 * _plan.Control.Collision) + Margins.ForNoise(_plan);
+            double apart = ProximityPairs.SmallestDistance([.. plan.Pads.Select(VectorMath.Horizontal)]);
+            double needed = (2 * plan.Control.Collision) + Margins.ForNoise(plan);
             if (apart < needed)
             {
                 return Invariant($"pads are {apart:0.##} m apart; landings without a link need {needed:0.##} m");
@@ -73,36 +60,31 @@ internal sealed class LostLinkCheck(LostLinkPlan procedure)
     }
 
     /// <summary>Why the battery may not last for the way out; null if it does.</summary>
-    public string? LackOfEnergy => Ways.Length == 0 ? null : _plan.Types.Select(LackOfEnergyOf).FirstOrDefault(
+    public string? LackOfEnergy => Ways.Length == 0 ? null : plan.Types.Select(LackOfEnergyOf).FirstOrDefault(
         lack => lack is not null);
 
     /// <summary>A warning that names a place from which a drone without a link cannot get home; null if there is no
     /// such place.</summary>
     public string? LackOfWay =>
-        !LandsOnTheSpot && OneWayMissionRange.Of(_plan) is null && Array.Find(Ways, way => way.Pad is null) is { } none
+        !LandsOnTheSpot && OneWayMissionRange.Of(plan) is null && Array.Find(Ways, way => way.Pad is null) is { } none
             ? $"from {PlaceOf(none)}, no way home clears the ground and obstacles within the fence; a drone without "
                 + "a link lands there"
             : null;
 
-    private bool LandsOnTheSpot => _plan.Control.WithoutStation == WithoutStation.Land;
+    private bool LandsOnTheSpot => plan.Control.WithoutStation == WithoutStation.Land;
 
-    private WayOut[] Ways => field ??= procedure.Peers is not null ? [] :
-    [
-        .. _plan.Legs.Where(leg => leg.Number % (1 + (_plan.Legs.Count / MaxLegs)) == 0).SelectMany(PlacesOn)
-            .Select(place => place with { Z = Math.Min(place.Z, _plan.Airspace.Ceiling) })
-            .Distinct().Where(_plan.Airspace.IsFree).Select(place => WayOut.From(procedure, _plan.Drones[0], place)),
-    ];
+    private WayOut[] Ways => procedure.SampleWays;
 
     /// <summary>The most energy that any sampled way out needs for a type of drone, J.</summary>
     public double MostJoulesOf(DroneType type) =>
-        Ways.Select(way => JoulesOf(_plan.For(type.First), way)).DefaultIfEmpty().Max();
+        Ways.Select(way => JoulesOf(plan.For(type.First), way)).DefaultIfEmpty().Max();
 
     /// <summary>The reserve that a type of drone needs, as a share of its battery: its own if that suffices, else in
     /// whole percent. A drone turns home in time to land with its reserve, so the reserve must cover what the way out
     /// needs beyond the usual way home.</summary>
     public double ReserveFor(DroneType type)
     {
-        FlightPlan own = _plan.For(type.First);
+        FlightPlan own = plan.For(type.First);
         double lacking = Ways.Select(way => JoulesOf(own, way) - EnergyBudget.ForHome(own, way.Start, way.Spot))
             .DefaultIfEmpty().Max();
         return lacking > 0
@@ -112,41 +94,17 @@ internal sealed class LostLinkCheck(LostLinkPlan procedure)
 
     private static string PlaceOf(WayOut way) => Invariant($"[{(int)way.Start.X}, {(int)way.Start.Y}]");
 
-    private static IEnumerable<Vec3> PlacesOn(MissionLeg leg)
-    {
-        IEnumerable<int> steps = Enumerable.Range(0, PlacesOnLeg + 1);
-        if (leg is VisitLeg { Points: var points })
-        {
-            return steps.Select(step => points[(points.Count - 1) * step / PlacesOnLeg].At);
-        }
-
-        if (leg is SearchLeg { Strips: [_, ..] strips })
-        {
-            return steps.Select(step => strips[(strips.Count - 1) * step / PlacesOnLeg])
-                .SelectMany(strip => new[] { strip.From, strip.To });
-        }
-
-        if (leg is not FormationLeg flown)
-        {
-            return [];
-        }
-
-        IReadOnlyList<Vec3> offsets = flown.Shape.With(flown.Slots).Offsets;
-        Vec3[] outer = [offsets.MinBy(offset => offset.Z), offsets.MaxBy(offset => offset.Z)];
-        return steps.SelectMany(step => outer.Select(flown.Course.At(flown.Course.Seconds * step / PlacesOnLeg).Place));
-    }
-
     private double JoulesOf(FlightPlan own, WayOut way)
     {
         double waiting = procedure.LeavesAfter.Seconds + procedure.LongestTurn + PiecewiseLinearWay.TouchdownSeconds;
-        var highest = TimedWay.Through(_plan, way.CornersAt(_plan, way.Band.Top));
+        var highest = TimedWay.Through(plan, way.CornersAt(plan, way.Band.Top));
         return EnergyBudget.Margin * (highest.JoulesOf(own) + EnergyBudget.ForHover(own, waiting));
     }
 
     private string Range(double[] heights)
     {
         double[] ends = [heights.Min(), heights.Max()];
-        int digits = _plan.Scale < 1 ? 1 : 0;
+        int digits = plan.Scale < 1 ? 1 : 0;
         return string.Join(" to ", ends.Select(end => Invariant($"{Math.Round(end, digits)}")).Distinct()) + " m";
     }
 
@@ -156,8 +114,8 @@ internal sealed class LostLinkCheck(LostLinkPlan procedure)
     {
         double needed = ReserveFor(type);
         return type.HasStatedReserve && needed > type.Model.Reserve
-            && needed > 1 - (EnergyEstimate.Of(_plan, type).Joules / type.Model.Battery)
-            ? _plan.PrefixOf(type) + "with a low battery, drones without a link may land on the way, or collide; "
+            && needed > 1 - (EnergyEstimate.Of(plan, type).Joules / type.Model.Battery)
+            ? plan.PrefixOf(type) + "with a low battery, drones without a link may land on the way, or collide; "
                 + Invariant($"they need a drones.reserve of {needed:0%}")
             : null;
     }

@@ -20,12 +20,13 @@ namespace TaskSwarm.FormationFlight.LostLinks;
 [Immutable]
 internal sealed class LostLinkPlan
 {
-    /// <summary>In a larger fleet, a drone keeps track of its neighbours only, since time and memory would grow with
-    /// the square of the fleet. It learns of the others from the station.</summary>
-    public const int MaxFullRoll = 256;
-
     /// <summary>The time that other drones get to leave a reserved space, s.</summary>
     public const double ClearingSeconds = 5;
+
+    /// <summary>In a larger fleet, the broadcasts of distant drones are simulated only around
+    /// <see cref="LinkOutages"/>, since time and memory would grow with the square of the fleet. At other times a drone
+    /// learns of those drones from the station.</summary>
+    private const int MaxFullRoll = 256;
 
     private const long RollMicros = 200_000, LargeFleetRollMicros = 500_000;
 
@@ -39,8 +40,10 @@ internal sealed class LostLinkPlan
     private const double MaxDoubtSeconds = 6;
 
     private readonly Lazy<ReturnHeightSelector> _layers;
+    private readonly Lazy<WayOut[]> _sampleWays;
 
-    /// <param name="plan">The flight, with the limits of its weakest drone.</param>
+    /// <param name="plan">The flight, with the limits of its weakest drone. Its reserves are not yet raised for this
+    /// procedure.</param>
     /// <param name="link">The usual link of its network.</param>
     /// <param name="hasStation">False for peers.</param>
     public LostLinkPlan(FlightPlan plan, LinkSpec link, bool hasStation)
@@ -50,6 +53,7 @@ internal sealed class LostLinkPlan
         Turns = Peers is not null && plan.Visits is not null ? new PeerTurnTakingSchedule(plan, Peers) : null;
         Schedule = new WayOutSchedule(this);
         _layers = new Lazy<ReturnHeightSelector>(() => new ReturnHeightSelector(plan));
+        _sampleWays = new Lazy<WayOut[]>(() => SampleWaysOut.Of(this));
         RollPeriod = plan.Tick * Math.Max(1, (HasFullRoll ? RollMicros : LargeFleetRollMicros) / plan.Tick.Micros);
         double gap = Math.Max(link.Burst.Seconds, plan.Tick.Seconds * link.Loss / (1 - link.Loss));
         Doubt = link.Loss > 0 ? RollPeriod + SimDuration.FromSeconds(Math.Min(MaxDoubtSeconds, 2 * gap)) : default;
@@ -73,6 +77,9 @@ internal sealed class LostLinkPlan
     /// <summary>Built on first use, since the layers need path planning, which most runs never need.</summary>
     public ReturnHeightSelector Layers => _layers.Value;
 
+    /// <summary>The ways by which the reserves are set, and the procedure is checked before the flight.</summary>
+    public WayOut[] SampleWays => _sampleWays.Value;
+
     public bool HasFullRoll => Flight.Drones.Count <= MaxFullRoll;
 
     /// <summary>How often each pair of drones renews its contact.</summary>
@@ -94,7 +101,7 @@ internal sealed class LostLinkPlan
     public SimDuration LeavesAfter => ReservedAfter + SimDuration.FromSeconds(ClearingSeconds);
 
     /// <summary>How much later than the first lost drone the last may leave, s.</summary>
-    public double LongestTurn => TurnSeconds * Math.Sqrt(Math.Min(Flight.Drones.Count, MaxFullRoll));
+    public double LongestTurn => TurnSeconds * Math.Sqrt(Flight.Drones.Count);
 
     /// <summary>For how long an unheard drone still counts as present. On a lossy network, some link of a large fleet
     /// is always in a long outage, so this includes the time for the station to relay.</summary>

@@ -168,6 +168,7 @@ internal sealed class MissingDrones(FlightPlan plan)
             _station = context.World.MachineOf(plan.Ground);
         }
 
+        _roll.HasStation = link.StateAt(now) == LinkState.Heard;
         _unheard.Clear();
         foreach (RollEntry entry in _roll.Entries)
         {
@@ -187,7 +188,7 @@ internal sealed class MissingDrones(FlightPlan plan)
             LeavesFrom = null;
         }
 
-        if (_unheard.Count > 0 && Procedure.Peers is null && link.StateAt(now) != LinkState.Heard)
+        if (_unheard.Count > 0 && Procedure.Peers is null && !_roll.HasStation)
         {
             WaitOrLeave(context, link);
         }
@@ -371,7 +372,7 @@ internal sealed class MissingDrones(FlightPlan plan)
         bool IsAgreed(LastPosition listed) => !entry.IsRelayed && listed.Id == last.Id && listed.At == last.At;
         LastPosition drone = entry.LeavesFrom ?? roll.Drones.FirstOrDefault(IsAgreed, last);
         Roll others = roll with { Drones = roll.Drones.RemoveAll(other => other.Id == drone.Id) };
-        List<Reservation> earlier = Reservation.OfMissing(Procedure, others);
+        List<Reservation> earlier = Reservation.OfMissing(Procedure, others, before: drone.At);
         if (entry.LostThisAt is { } own)
         {
             earlier.Add(Reservation.For(Procedure, own, WayOut.From(Procedure, own.Id, own.Stop), earlier));
@@ -380,7 +381,7 @@ internal sealed class MissingDrones(FlightPlan plan)
         Roll heard = new LastContactList(Procedure, context.Broadcasts, drone, _station).Apply(others);
         if (!heard.Drones.SequenceEqual(others.Drones))
         {
-            earlier.AddRange(Reservation.OfMissing(Procedure, heard));
+            earlier.AddRange(Reservation.OfMissing(Procedure, heard, before: drone.At));
         }
 
         var reservation = Reservation.For(Procedure, drone, WayOut.From(Procedure, drone.Id, drone.Stop), earlier);

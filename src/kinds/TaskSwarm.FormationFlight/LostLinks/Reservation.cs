@@ -31,11 +31,13 @@ internal sealed record Reservation(SimTime LostAt, double Begins, double Latest,
     public Vec3 Spot => Blocks[^1].To;
 
     /// <summary>The reservations of the drones that were missing at a roll call, in the order in which they were lost.
+    /// Only those lost before <paramref name="before"/> are planned, since later ones do not delay a drone lost then.
     /// </summary>
-    public static List<Reservation> OfMissing(LostLinkPlan procedure, Roll roll)
+    public static List<Reservation> OfMissing(LostLinkPlan procedure, Roll roll, SimTime before)
     {
         List<Reservation> reservations = [];
-        foreach (LastPosition drone in roll.Drones.Where(drone => drone.At < roll.At).OrderBy(drone => drone.At))
+        var limit = SimTime.Min(roll.At, before);
+        foreach (LastPosition drone in roll.Drones.Where(drone => drone.At < limit).OrderBy(drone => drone.At))
         {
             reservations.Add(For(procedure, drone, WayOut.From(procedure, drone.Id, drone.Stop), reservations));
         }

@@ -65,6 +65,10 @@ internal sealed class RollEntry(Contact other)
     /// <summary>The space reserved for the other drone; null until it is needed.</summary>
     public Reservation? Reservation { get; set; }
 
+    /// <summary>Whether the other drone is no neighbour in a large fleet, and is called only for the schedule.
+    /// </summary>
+    public bool IsDistant { get; set; }
+
     public bool IsRelayed => KnownAt > HeardAt;
 
     public void Hear(in Contact other, in Body own, SimTime now)

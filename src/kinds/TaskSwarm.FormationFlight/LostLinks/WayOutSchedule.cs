@@ -82,7 +82,7 @@ internal sealed class WayOutSchedule(LostLinkPlan procedure)
     private List<Waiting> WaitingIn(Roll roll)
     {
         FlightPlan plan = procedure.Flight;
-        List<Reservation> earlier = Reservation.OfMissing(procedure, roll);
+        List<Reservation> earlier = Reservation.OfMissing(procedure, roll, before: roll.At);
         List<Waiting> waiting = [];
         double room = (2 * plan.Control.Collision) + Margins.ForNoise(plan);
         bool IsTaken(Vec3 spot) => waiting.Exists(other => other.Way.Spot.DistanceTo(spot) < room);

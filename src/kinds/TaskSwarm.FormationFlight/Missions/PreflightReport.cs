@@ -42,7 +42,7 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
             return [];
         }
 
-        LostLinkCheck? lostLink = plan.LostLink is { } procedure ? new LostLinkCheck(procedure) : null;
+        LostLinkCheck? lostLink = plan.LostLink is { } procedure ? new LostLinkCheck(plan, procedure) : null;
         AddGroups();
         AddSome("warning", _visits.SelectMany(visit => visit.Warnings()));
         AddHeights();
@@ -226,7 +226,7 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
         }
 
         var alone = new LostLinkPlan(plan, new LinkSpec(plan.TalkTime), hasStation: true);
-        return new LostLinkCheck(alone).LackOfWay is string lack ? [lack] : [];
+        return new LostLinkCheck(plan, alone).LackOfWay is string lack ? [lack] : [];
     }
 
     private void AddStrips()

@@ -64,6 +64,43 @@ public sealed class LargeFleetTests
         string.Concat(problems).ShouldContain(problem ?? "");
     }
 
+    [Fact]
+    [Trait("Category", "Long")]
+    public void More_than_256_drones_that_lose_their_links_together_fly_home_apart()
+    {
+        var flown = FlownMission.Of("""
+            drones: { count: 260, start: { spacing: 5m } }
+            control: { tick: 200ms }
+            formations: { grid: { shape: grid, spacing: 6m } }
+            mission: { at: [150, 0, 30], legs: [{ formation: grid, hold: 60s }, { land: home }] }
+            faults: [{ at: 30s, silence: "*" }]
+            """, "duration=90s");
+
+        flown.Of<LinkLost>().Count().ShouldBe(260);
+        flown.Metric("separation.smallest.m").ShouldBeGreaterThan(2.85);
+    }
+
+    /// <summary>They start in opposite corners of the fleet, and fly head-on along one line.</summary>
+    [Fact]
+    [Trait("Category", "Long")]
+    public void Two_drones_of_a_large_fleet_that_have_never_heard_each_other_pass_by_the_station_s_relay()
+    {
+        var flown = FlownMission.Of("""
+            drones: { count: 260, start: { spacing: 20m } }
+            control: { tick: 200ms }
+            formations: { l: { shape: line } }
+            mission:
+              groups: [{ name: a, drones: [drone-001] }, { name: b, drones: [drone-260] }]
+              legs:
+                - { group: a, formation: l, at: [100, -100, 30], speed: 10m/s, waypoints: [[-100, 100, 30]] }
+                - { group: b, formation: l, at: [-100, 100, 30], speed: 10m/s, waypoints: [[100, -100, 30]] }
+            faults: [{ at: 0s, cut: { between: drone-001, and: drone-260 } }]
+            """, "duration=2min");
+
+        flown.Result.EndReason.ShouldBe("the mission is flown");
+        flown.Metric("separation.smallest.m").ShouldBeGreaterThan(2.85);
+    }
+
     /// <summary>Strips are 100 m long. All drones but the first are busy; the second at the strips, the others
     /// 10 km away.</summary>
     [Theory]
