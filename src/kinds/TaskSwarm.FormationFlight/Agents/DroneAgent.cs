@@ -410,6 +410,11 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
         _failsafes.Review(context);
         Route.Proceed(context);
         Setpoint? setpoint = _pilot.Steer(context, _body, _failsafes);
+        if (!_body.IsAirborne && setpoint?.Velocity.Z > 0 && !_failsafes.AllowsTakeOff(context))
+        {
+            setpoint = null;
+        }
+
         bool isRecorded = _plan.IsSampledAt(context.Now);
         if (isRecorded)
         {

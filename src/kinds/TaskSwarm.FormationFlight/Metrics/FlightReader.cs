@@ -335,6 +335,7 @@ internal sealed class FlightReader(FlightPlan plan, IReadOnlyList<Fault> faults)
         _tracks[drone].Add(sample.Position);
         _heights.GetValueOrDefault(drone)?.Add(new Vec3(_openAt.Seconds, 0, sample.Position.Z));
         _last[drone] = sample;
+        _battery.OnSample(drone, sample);
         _highest = Math.Max(_highest, sample.Position.Z);
         _fastest = Math.Max(_fastest, VectorMath.Horizontal(sample.Velocity).Length);
     }
@@ -346,11 +347,6 @@ internal sealed class FlightReader(FlightPlan plan, IReadOnlyList<Fault> faults)
         {
             double height = plan.Airspace.Terrain.HeightOf(sample.Position);
             _clearance.OnSample(drone.Index, sample, height);
-            if (height > 0)
-            {
-                _battery.OnAirborne(drone.Index, sample);
-            }
-
             if (height > 0 && !_down.Contains(drone))
             {
                 flying.Add((drone, sample));

@@ -2,10 +2,7 @@ using TaskSwarm.FormationFlight.Agents;
 
 namespace TaskSwarm.FormationFlight.Metrics;
 
-/// <summary>
-/// Finds the lowest battery charge that any drone had in the air. Time on the ground is ignored: a parked drone may
-/// drain its battery until the run ends.
-/// </summary>
+/// <summary>Finds the lowest battery charge that any drone had, in the air or on the ground.</summary>
 internal sealed class LowestBattery(FlightPlan plan)
 {
     /// <summary>The energy that each drone had used when its battery was last renewed, J.</summary>
@@ -16,7 +13,7 @@ internal sealed class LowestBattery(FlightPlan plan)
 
     public void OnRenewed(int drone, DroneSampled last) => _usedBefore[drone] = last.Energy;
 
-    public void OnAirborne(int drone, DroneSampled sample)
+    public void OnSample(int drone, DroneSampled sample)
     {
         double used = sample.Energy - _usedBefore.GetValueOrDefault(drone);
         Share = Math.Clamp(1 - (used / plan.TypeOf(drone).Model.Battery), 0, Share);

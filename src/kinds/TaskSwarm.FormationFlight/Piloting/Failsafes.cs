@@ -94,11 +94,6 @@ internal sealed class Failsafes(FlightPlan plan, int number, DroneAgent drone, D
             drone.Finish(context, ContactLost);
         }
 
-        if (LacksEnergyToTakeOff())
-        {
-            Withdraw(context, Shortage);
-        }
-
         body.IsOffPlan |= Link.IsDelayed || HasWithdrawn || Battery.IsAway;
         body.MustLand = IsEmergency;
         if (Landing != LandingPlace.Home)
@@ -109,6 +104,19 @@ internal sealed class Failsafes(FlightPlan plan, int number, DroneAgent drone, D
         {
             _chosenLanding ??= OneWayMissionRange.Of(plan)?.LandingFor(number, drone.Position, body.State.EnergyJoules);
         }
+    }
+
+    /// <summary>Checks the battery before a take-off as in the air, since it drains on the ground too.</summary>
+    /// <returns>False if the check has changed where the drone has to land, so that it must steer anew.</returns>
+    public bool AllowsTakeOff(AgentContext context)
+    {
+        LandingPlace? before = Landing;
+        if (!_isShow)
+        {
+            CheckBattery(context, staysAloft: true);
+        }
+
+        return Landing == before;
     }
 
     public void Withdraw(AgentContext context, Withdrawal why)
@@ -140,12 +148,6 @@ internal sealed class Failsafes(FlightPlan plan, int number, DroneAgent drone, D
         IsEmergency |= plan.HasPads && pilot.Lander.IsStranded;
     }
 
-    /// <summary>Whether the drone stands on the ground with too little energy to take off and land again, as after a
-    /// long wait there. A formation's spares take off without a bid, which would have checked that.</summary>
-    private bool LacksEnergyToTakeOff() => !body.IsAirborne && Landing is null && pilot.Leg is FormationLeg
-        && !plan.Ideal && !UsesPads
-        && body.State.EnergyJoules < EnergyBudget.ForLanding(plan, drone.Position, plan.Pads[number]);
-
     private void CheckFitness(AgentContext context)
     {
         if (!plan.Model.CanLift && !plan.Ideal)
@@ -159,23 +161,25 @@ internal sealed class Failsafes(FlightPlan plan, int number, DroneAgent drone, D
             return;
         }
 
-        if (!plan.Ideal && context.Now >= _nextBatteryCheck)
-        {
-            _nextBatteryCheck = Ticks.After(context.Now, BatteryCheck);
-            CheckBattery(context);
-        }
-
+        CheckBattery(context, staysAloft: body.IsAirborne && !pilot.IsDescending(body));
         if (plan.Ground != AgentId.None && isUnderWay && Link.TimesOut(context.Now))
         {
             LoseLink(context);
         }
     }
 
-    private void CheckBattery(AgentContext context)
+    /// <summary>Does nothing if the last check was within the same second. <paramref name="staysAloft"/> is false if
+    /// the drone stays on the ground, or is on its final descent.</summary>
+    private void CheckBattery(AgentContext context, bool staysAloft)
     {
+        if (plan.Ideal || context.Now < _nextBatteryCheck)
+        {
+            return;
+        }
+
+        _nextBatteryCheck = Ticks.After(context.Now, BatteryCheck);
         double joules = body.State.EnergyJoules;
-        IsEmergency |= _isTooWindy || (body.IsAirborne && !pilot.IsDescending(body)
-            && joules < EnergyBudget.ForEmergency(plan, drone.Position));
+        IsEmergency |= _isTooWindy || (staysAloft && joules < EnergyBudget.ForEmergency(plan, drone.Position));
         if (UsesPads)
         {
             KeepBattery(context);

@@ -74,10 +74,16 @@ public sealed class FlightMeasureTests
     {
         var flown = FlownMission.Of(Pass, "drones.battery=6Wh", "pads=[{ swap: 5s }]", "mission.legs[0].hold=100s");
         double swapped = flown.Of<BatteryRenewed>().Single().Seconds;
-        double joules = flown.Samples.Last(at => at.Seconds < swapped && at.Event.Position.Z > 0).Event.Energy;
+        double joules = flown.Samples.Last(at => at.Seconds < swapped).Event.Energy;
 
         flown.Metric("battery.lowest.share").ShouldBe(1 - (joules / (6 * 3600)), 1e-4);
     }
+
+    /// <summary>The drone never hears of a slot. In 3 min, avionics of 8 W use 0.4 of its 2 Wh.</summary>
+    [Fact]
+    public void The_lowest_battery_counts_the_drain_on_the_ground() => FlownMission
+        .Of(Pass, "drones.battery=2Wh", "duration=3min", "control.tick=200ms", "faults=[{ at: 0s, silence: \"*\" }]")
+        .Metric("battery.lowest.share").ShouldBe(0.8, 0.002);
 
     /// <summary>Each step is a weighted mean of positions, however old they are.</summary>
     [Fact]

@@ -44,6 +44,17 @@ public sealed class ReserveTests
         flown.Samples.Where(sample => sample.Seconds > 200).ShouldAllBe(sample => sample.Event.Position.Z == 0);
     }
 
+    /// <summary>The battery lasts for less than 2 s of hovering.</summary>
+    [Fact]
+    public void A_flock_without_the_energy_to_land_again_does_not_take_off()
+    {
+        var flown = FlownMission.Of(
+            "drones: { count: 2, battery: 0.05Wh }\ncontrol: { law: flocking }", "duration=10s");
+
+        flown.Of<DroneRetired>().Count().ShouldBe(2);
+        flown.Samples.ShouldAllBe(sample => sample.Event.Position.Z == 0);
+    }
+
     [Fact]
     public void A_type_keeps_its_stated_reserve_and_a_light_one_a_tenth()
     {
