@@ -23,7 +23,7 @@ internal static class SearchPattern
     private const double LeastAside = 3;
 
     /// <summary>A strip ends where rising ground comes this near, m, or halfway up if the search is lower.</summary>
-    private const double GroundClearance = 5;
+    private const double LeastHeight = 5;
 
     /// <summary>
     /// Strips along a unit vector, at most <paramref name="spacing"/> metres apart, without their parts in obstacles,
@@ -36,7 +36,7 @@ internal static class SearchPattern
         double low = corners.Min(c => c.Y) - widening;
         double high = corners.Max(c => c.Y) + widening;
         double rows = Math.Ceiling(((high - low) / spacing) - 1e-9);
-        double clearance = Math.Min(GroundClearance, search.Height / 2);
+        double clearance = Math.Min(LeastHeight, search.Height / 2);
         bool IsFree(Vec3 at) => plan.Airspace.IsFree(at)
             && (!plan.Airspace.Terrain.IsStated || plan.Airspace.Terrain.HeightOf(at) >= clearance);
         List<Strip> strips = [];
