@@ -47,6 +47,19 @@ public sealed class NamedFile
     /// <param name="most">Most bytes.</param>
     public byte[]? ReadBytes(string path, int most) => _fields.ReadBytes(Name with { Value = path }, most);
 
+    /// <summary>Adds what else the file holds to another list of the scenario, unless that list has it already.
+    /// </summary>
+    /// <param name="path">The list, written like <see cref="FileField.Path"/>. It must be a field of one of the maps
+    /// that hold the file's name, as <c>mission.rally</c> is for <c>mission.legs.[].waypoints</c>.</param>
+    /// <param name="items">The items; without any, the scenario stays as it is.</param>
+    public void Append(string path, JsonArray items)
+    {
+        if (items.Count > 0)
+        {
+            _fields.Additions.Add((path.Split('.'), (ListNode)TableSections.ToNode(items, Name.Place)));
+        }
+    }
+
     /// <summary>Shows a note before the run on what was assumed or left out.</summary>
     public void Note(string sentence) => _fields.Notes.Add(sentence);
 
@@ -61,6 +74,9 @@ internal sealed record FileFields(MapNode Root, CompanionFiles Companions, Probl
     private const string EveryItem = "[]";
 
     public MapProjection? Map { get; set; } = EarthPlaces.ProjectionOf(Root);
+
+    /// <summary>The items that files add to other lists, until the map with that list is rebuilt.</summary>
+    public List<(string[] Steps, ListNode List)> Additions { get; } = [];
 
     /// <summary>Lets these fields of a JSON Schema also accept a string, the file name.</summary>
     public static void AllowNames(JsonNode schema, IEnumerable<FileField> fields)
@@ -130,14 +146,38 @@ internal sealed record FileFields(MapNode Root, CompanionFiles Companions, Probl
             => TableSections.ToNode(value, name.Place),
         (ListNode list, [EveryItem, .. var rest]) => new ListNode(
             list.Place, [.. list.Items.Select((item, i) => Replace(item, rest, path.Item(i), field))]),
-        (MapNode map, [var key, .. var rest]) => new MapNode(map.Place,
-        [
-            .. map.Entries.Select(entry => key == EveryKey || key == entry.Key
-                ? With(entry, Replace(entry.Value, rest, path.Field(entry.Key), field), rest is [] ? field : null)
-                : entry).Reverse().DistinctBy(entry => entry.Key).Reverse(),
-        ]),
+        (MapNode map, [var key, .. var rest]) => new MapNode(map.Place, WithAdditions(
+            [
+                .. map.Entries.Select(entry => key == EveryKey || key == entry.Key
+                    ? With(entry, Replace(entry.Value, rest, path.Field(entry.Key), field), rest is [] ? field : null)
+                    : entry).Reverse().DistinctBy(entry => entry.Key).Reverse(),
+            ],
+            depth: field.Path.Split('.').Length - rest.Length)),
         _ => node,
     };
+
+    /// <summary>The entries of a map with the additions whose paths end in it, after <paramref name="depth"/> steps.
+    /// An entry that is no list stays, so that its field reports what it expects.</summary>
+    private List<MapEntry> WithAdditions(List<MapEntry> entries, int depth)
+    {
+        foreach ((string[] steps, ListNode added) in Additions.Where(addition => addition.Steps.Length == depth))
+        {
+            int place = entries.FindIndex(entry => entry.Key == steps[^1]);
+            if (place < 0)
+            {
+                entries.Add(new MapEntry(steps[^1], added.Place, added));
+            }
+            else if (entries[place].Value is ListNode list)
+            {
+                HashSet<string> known = [.. list.Items.Select(item => $"{item.ToJson()}")];
+                IEnumerable<SourceNode> fresh = added.Items.Where(item => !known.Contains($"{item.ToJson()}"));
+                entries[place] = entries[place] with { Value = new ListNode(list.Place, [.. list.Items, .. fresh]) };
+            }
+        }
+
+        Additions.RemoveAll(addition => addition.Steps.Length == depth);
+        return entries;
+    }
 
     private static MapEntry With(MapEntry entry, SourceNode value, FileField? field) =>
         value == entry.Value ? entry : entry with { Key = field?.ValueKey ?? entry.Key, Value = value };

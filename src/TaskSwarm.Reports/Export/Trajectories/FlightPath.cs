@@ -27,6 +27,12 @@ internal sealed class FlightPath(string name)
     /// <summary>The commands for its autopilot, in their order.</summary>
     public List<AutopilotCommand> Commands { get; } = [];
 
+    /// <summary>The places at which its autopilot may land instead of at home, m.</summary>
+    public IReadOnlyList<Vec3> RallyPoints { get; set; } = [];
+
+    /// <summary>The polygons of a geofence that only its own plans have.</summary>
+    public IReadOnlyList<SceneArea> OwnFence { get; set; } = [];
+
     public bool IsEmpty => _times.Count == 0;
 
     public bool HasLights => _lights.Exists(rgb => rgb != 0);

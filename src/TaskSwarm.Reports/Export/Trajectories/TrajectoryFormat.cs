@@ -66,7 +66,7 @@ internal sealed record TrajectoryFormat(
         string?[] notes =
         [
             !HasLights && set.Agents.Any(agent => agent.HasLights) ? $"Lights are omitted: {Name} has none." : null,
-            !HasPlans && (set.RallyPoints.Count > 0 || set.Agents.Any(agent => agent.Commands.Count > 0))
+            !HasPlans && set.Agents.Any(agent => agent.RallyPoints.Count + agent.Commands.Count > 0)
                 ? "Camera commands and rally points are omitted: only qgc has them."
                 : null,
             .. HasPlans ? PlanFiles.Notes(set, onlyFile) : [],

@@ -130,7 +130,7 @@ internal sealed class TrajectoryPlan
     public void Write(Stream stream)
     {
         GeoPoint home = TrajectoryMap.OnEarth(_set.Map!, _home);
-        var polygons = _set.Fence.Select(area => new
+        var polygons = _set.Fence.Concat(_agent.OwnFence).Select(area => new
         {
             version = 1,
             inclusion = !area.IsObstacle,
@@ -161,7 +161,7 @@ internal sealed class TrajectoryPlan
                     items = _items,
                 },
                 geoFence,
-                rallyPoints = new { version = 2, points = _set.RallyPoints.Select(CoordinatesOf) },
+                rallyPoints = new { version = 2, points = _agent.RallyPoints.Select(CoordinatesOf) },
             },
             PlainJson.Indented);
     }
@@ -286,13 +286,13 @@ internal sealed class TrajectoryPlan
     /// <summary>Adds the next commands, as long as they are due.</summary>
     private void AddCommands(Predicate<AutopilotCommand> isDue)
     {
-        const int BeforePlace = 4;
         while (_commands.TryPeek(out AutopilotCommand? next) && isDue(next))
         {
             _commands.Dequeue();
             if (next.At is Vec3 place)
             {
-                Add(next.Command, AboveHome, [.. next.Parameters.Take(BeforePlace), .. CoordinatesOf(place)]);
+                IEnumerable<double?> first = next.Parameters.Take(AutopilotCommand.ParametersBeforePlace);
+                Add(next.Command, AboveHome, [.. first, .. CoordinatesOf(place)]);
             }
             else
             {

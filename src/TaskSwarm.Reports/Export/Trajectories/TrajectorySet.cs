@@ -1,5 +1,6 @@
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
@@ -36,9 +37,6 @@ internal sealed record TrajectorySet(IReadOnlyList<FlightPath> Agents, Trajector
 
     /// <summary>The greatest height at which they may fly, m; null if there is none.</summary>
     public double? Ceiling { get; private init; }
-
-    /// <summary>The places at which an autopilot may land instead of at home, m.</summary>
-    public IReadOnlyList<Vec3> RallyPoints { get; private init; } = [];
 
     public LaunchRoofs Roofs { get; private init; } = new([], []);
 
@@ -84,11 +82,16 @@ internal sealed record TrajectorySet(IReadOnlyList<FlightPath> Agents, Trajector
             agents.GetValueOrDefault(command.Agent.Index)?.Commands.Add(command);
         }
 
+        foreach ((int index, FlightPath agent) in agents)
+        {
+            agent.RallyPoints = scene.Autopilot?.RallyPointsOf(new AgentId(index)) ?? [];
+            agent.OwnFence = scene.Autopilot?.FenceOf(new AgentId(index)) ?? [];
+        }
+
         var set = new TrajectorySet(moving, request with { Map = request.Map ?? run.Facts.Simulation.Map })
         {
             Fence = [.. scene.Areas.Where(a => a.Form == AreaForm.Polygon && (a.IsObstacle || a.Name == "fence"))],
             Ceiling = scene.Ceiling,
-            RallyPoints = scene.Autopilot?.RallyPoints ?? [],
             Roofs = new LaunchRoofs(scene.Areas, moving),
         };
         return set.Millis > 0 ? set : throw new RunArchiveException(Invariant(

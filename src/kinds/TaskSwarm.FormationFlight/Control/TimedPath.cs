@@ -1,3 +1,5 @@
+using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Control;
@@ -14,6 +16,15 @@ internal readonly record struct PathPoint(double Seconds, Vec3 Position, int Lig
 /// <param name="Points">At least one, by strictly ascending time.</param>
 internal sealed record TimedPath(string Name, IReadOnlyList<PathPoint> Points)
 {
+    /// <summary>The commands of the plan that the path was made from, each with its time since the start.</summary>
+    public IReadOnlyList<CommandSection> Commands { get; init; } = [];
+
+    /// <summary>The rally points of that plan, m.</summary>
+    public IReadOnlyList<Vec3> Rally { get; init; } = [];
+
+    /// <summary>The geofence of that plan, unless the scenario has it for all drones.</summary>
+    public IReadOnlyList<SceneArea> OwnFence { get; init; } = [];
+
     /// <summary>Time of the last point, s.</summary>
     public double End => Points[^1].Seconds;
 

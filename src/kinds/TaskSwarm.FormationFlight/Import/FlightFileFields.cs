@@ -14,7 +14,7 @@ internal static class FlightFileFields
     /// <summary>The fields in reading order. Missions come first, since a mission's home is the best origin.</summary>
     public static IReadOnlyList<FileField> All { get; } =
     [
-        new("mission.legs.[].waypoints", named => FromMap(named, (file, map) => Waypoints(file, map, HeightIn(named)))),
+        new("mission.legs.[].waypoints", named => FromMap(named, (file, map) => Waypoints(named, file, map))),
         new("drones.start.pads", named => FromMap(named, Pads)),
         new("fence", named => FromMap(named, (file, map) => FenceOf(file, map).ToJson())),
         new("fence.area", named => FromMap(named, (file, map) => Polygon(file, map, ZoneRole.Inclusion))),
@@ -88,7 +88,7 @@ internal static class FlightFileFields
         _ => null,
     } ?? MapCoordinateConverter.UsualHeight;
 
-    private static JsonArray Waypoints(FlightImportFile file, FlightMap map, JsonNode height)
+    private static JsonArray Waypoints(NamedFile named, FlightImportFile file, FlightMap map)
     {
         IReadOnlyList<Vec3> places;
         if (map.Waypoints is [_, ..] way)
@@ -109,26 +109,24 @@ internal static class FlightFileFields
             file.Note("places without a height are flown at that of mission.at");
         }
 
-        if (map.Ground.Count > 0)
+        named.Append("mission.legs.[].commands", [.. map.CommandsAtWaypoints().Select(command => command.ToJson())]);
+        named.Append("mission.rally", PlaceJsonWriter.Of(map.Rally, 0));
+        if (map.Ground.Count > 0 && named.Section("mission")?["ground"] is null)
         {
-            file.Note("left out its terrain; import writes that as mission.ground");
-        }
-
-        if (map.HasAutopilotItems)
-        {
-            file.Note("left out its camera commands and rally points; import keeps them for exported plans");
+            file.Note(MapScenarioWriter.TerrainNote(map));
+            named.Append("mission.ground", PlaceJsonWriter.Of(map.Ground, 0));
         }
 
         if (map.Stops.Any(s => s.Speed is not null) || map.Routes.Any(r => r.Hold > 0 || r.End != RouteEnd.FlyOn))
         {
-            file.Note("took only its places; import makes legs of its speeds, waits and landings too");
+            file.Note("left out its speeds, waits and landings; import makes legs of them");
         }
         else if (map.Routes.Count > 1)
         {
             file.Note($"its {map.Routes.Count} paths are flown one after another; FILE#NAME takes one");
         }
 
-        return PlaceJsonWriter.Of(places, height);
+        return PlaceJsonWriter.Of(places, HeightIn(named));
     }
 
     /// <summary>The start positions in a map. Pads given in degrees are put on the ground, whatever their altitude.

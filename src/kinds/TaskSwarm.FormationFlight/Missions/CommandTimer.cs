@@ -1,4 +1,5 @@
 using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
@@ -7,7 +8,8 @@ namespace TaskSwarm.FormationFlight.Missions;
 
 /// <summary>Finds when the <c>commands</c> of a mission were due for each drone. The holder of each slot gets a command
 /// once, when the formation passes its waypoint, or when the holder is in its place if that is later. A drone that
-/// joins on the way, or has a fresh battery and so a new plan, first gets the settings that are in force.</summary>
+/// joins on the way, or has a fresh battery and so a new plan, first gets the settings that are in force. In a show,
+/// a drone has the commands of its path, as far as it has flown.</summary>
 internal sealed class CommandTimer(FlightPlan plan)
 {
     /// <summary>A drone is in its place within this distance of its slot, m.</summary>
@@ -23,11 +25,16 @@ internal sealed class CommandTimer(FlightPlan plan)
     /// <summary>How many of a leg's commands the holders of a slot have got.</summary>
     private readonly Dictionary<(int Leg, int Slot), int> _given = [];
 
-    /// <summary>What a mission adds to exported plans; null if nothing.</summary>
-    public static AutopilotItems? ItemsOf(FlightPlan plan, MissionSection? mission) =>
-        mission is not null && (mission.Rally.Count > 0 || plan.Legs.Any(leg => leg.Commands.Count > 0))
-            ? new AutopilotItems(mission.Rally, events => new CommandTimer(plan).Read(events))
-            : null;
+    /// <summary>What a mission, or the plans of a show, add to exported plans.</summary>
+    public static AutopilotItems ItemsOf(FlightPlan plan, MissionSection? mission)
+    {
+        IReadOnlyList<TimedPath> paths = plan.Show?.Paths ?? [];
+        bool hasCommands = plan.Legs.Any(leg => leg.Commands.Count > 0) || paths.Any(path => path.Commands.Count > 0);
+        return new AutopilotItems(
+            drone => mission?.Rally ?? paths.ElementAtOrDefault(drone.Index)?.Rally ?? [],
+            drone => paths.ElementAtOrDefault(drone.Index)?.OwnFence ?? [],
+            events => hasCommands ? new CommandTimer(plan).Read(events) : []);
+    }
 
     /// <summary>What a command sets until another replaces it, by the numbers of MAV_CMD; null if it acts only once.
     /// </summary>
@@ -53,6 +60,9 @@ internal sealed class CommandTimer(FlightPlan plan)
                 case LegBegan began:
                     Begin(plan.Legs[began.Leg], seconds);
                     break;
+                case DroneSampled { Slot: >= 0 } when plan.Show is not null:
+                    _drones[record.Agent.Index].Seconds = seconds;
+                    break;
                 case DroneSampled sample:
                     Follow(_drones[record.Agent.Index], seconds, sample);
                     break;
@@ -69,6 +79,11 @@ internal sealed class CommandTimer(FlightPlan plan)
         foreach (Carrier drone in _drones)
         {
             LeaveSlot(drone);
+
+            // A path may end between the last sample and the end of the run.
+            double flown = drone.Seconds + plan.Control.Sample.Seconds;
+            IEnumerable<CommandSection> timed = plan.Show?.Paths[drone.Id.Index].Commands ?? [];
+            Give(drone, timed.Where(command => command.After.Seconds <= flown), arrival: 0);
         }
 
         return _due;
@@ -223,7 +238,7 @@ internal sealed class CommandTimer(FlightPlan plan)
         /// <summary>Its last sample; null if it had no slot then.</summary>
         public DroneSampled? Last { get; set; }
 
-        /// <summary>The time of <see cref="Last"/>, s.</summary>
+        /// <summary>The time of its last sample with a slot, s.</summary>
         public double Seconds { get; set; }
 
         /// <summary>How far its slot had moved since the sample before, m.</summary>

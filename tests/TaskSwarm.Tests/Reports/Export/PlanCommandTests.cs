@@ -4,6 +4,7 @@ using TaskSwarm.FormationFlight.Import;
 using TaskSwarm.FormationFlight.Import.Maps;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports.Export.Trajectories;
+using TaskSwarm.Tests.App;
 using TaskSwarm.Tests.Hosting;
 using TaskSwarm.Tests.Kinds.FormationFlight;
 using TaskSwarm.Tests.Kinds.FormationFlight.Files;
@@ -12,7 +13,7 @@ using Xunit;
 namespace TaskSwarm.Tests.Reports.Export;
 
 /// <summary>Imports a mission on the equator, flies it, and reads its exported plans as an autopilot would.</summary>
-public sealed class PlanCommandTests
+public sealed class PlanCommandTests : CommandLineTest
 {
     private const int Waypoint = 16, Land = 21, Takeoff = 22, Servo = 183, Trigger = 206;
 
@@ -57,6 +58,47 @@ public sealed class PlanCommandTests
         (commands[3].Waited - commands[2].Waited).ShouldBe(4, 0.6);
         plan["rallyPoints"]!["points"]!.ToJsonString().ShouldBe("[[0.0005,10.0005,25]]");
     }
+
+    /// <summary>The leg has neither the wait nor the landing of the file, so the last command is due in the air.
+    /// </summary>
+    [Fact]
+    public void A_leg_that_names_a_mission_keeps_its_commands_and_rally_points()
+    {
+        JsonNode plan = PlansOf(FlownMission.Text($$"""
+            drones: { count: 1 }
+            formations: { f: { shape: line } }
+            mission:
+              at: [0, 0, 12]
+              legs: [{ formation: f, waypoints: '{{Saved("a.txt", Mission)}}' }, { land: home }]
+            """)).Single();
+
+        Step[] commands = [.. CommandsOf(plan)];
+        commands.Select(step => step.Command).ShouldBe([530, 195, Servo, Servo, Trigger, Trigger, 2501]);
+        commands.Select(step => step.East).ToArray().ShouldBe([0, 0, 66.8, 66.8, 33.4, 11.1, 11.1], 1);
+        commands[1].Parameters.ShouldBe("[0,0,0,0,0.0002,10.0004,0]");
+        plan["rallyPoints"]!["points"]!.ToJsonString().ShouldBe("[[0.0005,10.0005,25]]");
+    }
+
+    /// <summary>A show rounds the corner at the top of the climb over 7 m, and so passes it up to 2 m lower.</summary>
+    [Fact]
+    public void Each_plan_of_a_folder_keeps_its_own_commands_rally_points_and_fence()
+    {
+        JsonNode[] plans = PlansOf(TwoPlans());
+
+        Step[] commands = [.. CommandsOf(plans[0])];
+        commands.Select(step => step.Command).ShouldBe([530, 195, Servo, Servo, Trigger, Trigger, 2501]);
+        commands.Select(step => step.East).ToArray().ShouldBe([0, 0, 66.8, 66.8, 33.4, 11.1, 0], 1.5);
+        commands.Select(step => step.Height).ToArray().ShouldBe([0, 12, 12, 12, 12, 12, 0], 2);
+        commands[1].Parameters.ShouldBe("[0,0,0,0,0.0002,10.0004,0]");
+        CommandsOf(plans[1]).ShouldHaveSingleItem().Parameters.ShouldBe("[25,0,1,0,0,0,0]");
+        plans.Select(plan => plan["rallyPoints"]!["points"]!.ToJsonString()).ShouldBe(["[[0.0005,10.0005,25]]", "[]"]);
+        plans.Select(plan => plan["geoFence"]!["polygons"]!.AsArray().Count).ShouldBe([0, 2]);
+    }
+
+    /// <summary>The climb takes less than 3 s, and the way to the servo's waypoint 13 s more.</summary>
+    [Fact]
+    public void A_plan_of_a_folder_has_no_commands_for_the_part_that_was_not_flown() =>
+        CommandsOf(PlansOf(TwoPlans(), null, "duration=10s")[0]).Select(step => step.Command).ShouldBe([530, 195]);
 
     [Fact]
     public void The_rally_points_of_a_plan_come_out_as_they_went_in()
@@ -108,6 +150,24 @@ public sealed class PlanCommandTests
         formations: { f: { shape: line } }
         mission: { at: [0, 0, 10], legs: [{ formation: f, commands: [{ waypoint: 1, command: 206 }] }] }
         """)).ShouldHaveSingleItem().ShouldContain("mission.legs[0].commands");
+
+    private string Saved(string name, string text)
+    {
+        string path = Path.Combine(_folder, name);
+        File.WriteAllText(path, text);
+        return path;
+    }
+
+    /// <summary>A show of the mission, and of a plan with a fence that lies 33 m further north.</summary>
+    private string TwoPlans()
+    {
+        Saved("1.plan", Mission);
+        Saved("2.plan", SomeFile.Plan.Replace("0, 10", "0.0003, 10", StringComparison.Ordinal));
+        return FlownMission.Text($$"""
+            origin: { lat: 0, lon: 10, alt: 400 }
+            drones: { paths: '{{_folder}}', maxClimb: 10m/s, maxAcceleration: 8m/s2 }
+            """);
+    }
 
     private static string Imported(string text)
     {

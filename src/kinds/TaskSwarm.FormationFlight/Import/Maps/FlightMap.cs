@@ -31,10 +31,6 @@ internal sealed record FlightMap
     /// <summary>The rally points of a mission.</summary>
     public IReadOnlyList<Vec3> Rally { get; init; } = [];
 
-    /// <summary>Whether it has commands or rally points, which only an imported mission keeps.</summary>
-    public bool HasAutopilotItems =>
-        Rally.Count > 0 || Routes.Any(route => route.Commands.Count + route.AfterLanding.Count > 0);
-
     /// <summary>A ceiling that belongs to no polygon, as in an exported plan; null if there is none.</summary>
     public double? Ceiling { get; init; }
 
@@ -97,6 +93,26 @@ internal sealed record FlightMap
     /// <summary>The places that are flown to, in order: those of the paths, or else the points.</summary>
     public IReadOnlyList<Vec3> Waypoints => [.. Stops.Select(stop => stop.At)];
 
+    /// <summary>The commands for a flight through all <see cref="Waypoints"/> without waits and landings. Those that
+    /// follow a wait or a landing are due at its waypoint.</summary>
+    public IEnumerable<MapCommand> CommandsAtWaypoints()
+    {
+        int before = 0;
+        foreach (MapRoute route in Routes)
+        {
+            foreach (MapCommand command in route.Commands)
+            {
+                yield return command with { Waypoint = before + command.Waypoint, After = 0 };
+            }
+
+            before += route.Stops.Count;
+            foreach (MapCommand command in route.AfterLanding)
+            {
+                yield return command with { Waypoint = before };
+            }
+        }
+    }
+
     public IEnumerable<MapWaypoint> Stops =>
         Routes.Count > 0 ? Routes.SelectMany(route => route.Stops) : Points.Select(point => new MapWaypoint(point.At));
 }
@@ -133,13 +149,6 @@ internal sealed record MapRoute(string Name, IReadOnlyList<MapWaypoint> Stops)
     /// <summary>The commands on the ground after its landing.</summary>
     public IReadOnlyList<MapCommand> AfterLanding { get; init; } = [];
 }
-
-/// <summary>A command that moves no drone.</summary>
-/// <param name="Item">The command as the file has it.</param>
-/// <param name="At">The place that it points at; null if it has none.</param>
-/// <param name="Waypoint">The waypoint of its route that it follows, counted from 1; 0 on the ground.</param>
-/// <param name="After">The time since the arrival there, s.</param>
-internal sealed record MapCommand(MissionItem Item, Vec3? At, int Waypoint = 0, double After = 0);
 
 internal enum RouteEnd
 {

@@ -71,6 +71,10 @@ internal static partial class MapScenarioWriter
             map.Zones.Count > 0 ? "name it as the fence of a scenario" : null);
     }
 
+    public static string TerrainNote(FlightMap map) =>
+        $"gives the terrain at {FlightImportFile.Count(map.Ground.Count, "point")}; "
+        + "the ground between and around them is interpolated";
+
     private static string UseOf(FlightImportFile file, FlightMap map)
     {
         string title = TableColumn.Fold(Path.GetFileName(file.Name) + " " + file.Lines.FirstOrDefault().Text);
@@ -125,8 +129,7 @@ internal static partial class MapScenarioWriter
         text.Field("  at", PlaceJsonWriter.Of(first, 0));
         if (map.Ground.Count > 0)
         {
-            string known = FlightImportFile.Count(map.Ground.Count, "point");
-            file.Note($"gives the terrain at {known}; the ground between and around them is interpolated");
+            file.Note(TerrainNote(map));
             text.Field("  ground", PlaceJsonWriter.Of(map.Ground, 0));
         }
 
@@ -183,26 +186,14 @@ internal static partial class MapScenarioWriter
 
     private static void WriteCommands(ScenarioTextBuilder text, IReadOnlyList<MapCommand> commands)
     {
-        const int BeforePlace = 4;
         if (commands.Count > 0)
         {
             text.Line($"      commands:");
         }
 
-        foreach ((MissionItem item, Vec3? at, int waypoint, double after) in commands)
+        foreach (MapCommand command in commands)
         {
-            double[] parameters = [.. item.Parameters.Take(at is null ? CommandSection.Size : BeforePlace)];
-            parameters = parameters[..(Array.FindLastIndex(parameters, value => value != 0) + 1)];
-            var fields = new JsonObject(new KeyValuePair<string, JsonNode?>[]
-            {
-                new("waypoint", waypoint > 0 ? waypoint : null),
-                new("after", after > 0 ? Invariant($"{after:0.###}s") : null),
-                new("command", (int)item.Command),
-                new("params", parameters.Length > 0 ? new JsonArray([.. parameters]) : null),
-                new("unset", item.Unset.Count > 0 ? new JsonArray([.. item.Unset]) : null),
-                new("at", at is Vec3 place ? PlaceJsonWriter.Of(place, 0) : null),
-            }.Where(field => field.Value is not null));
-            text.Line($"        - {TableImport.ToYaml(fields)}");
+            text.Line($"        - {TableImport.ToYaml(command.ToJson())}");
         }
     }
 

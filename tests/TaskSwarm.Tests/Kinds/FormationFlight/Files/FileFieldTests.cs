@@ -46,6 +46,32 @@ public sealed class FileFieldTests : CommandLineTest
     }
 
     [Fact]
+    public void The_commands_of_a_plan_join_those_of_its_own_leg()
+    {
+        JsonNode legs = Read(Mission, """
+            mission.legs=[{ formation: f, waypoints: a.plan, commands: [{ command: 2500 }] }, { formation: f }]
+            """)["mission"]!["legs"]!;
+
+        legs[0]!["commands"]!.ToJsonString()
+            .ShouldBe("""[{"command":2500},{"waypoint":3,"command":206,"params":[25,0,1]}]""");
+        legs[1]!["commands"].ShouldBeNull();
+    }
+
+    /// <summary>The waypoint is 20 m above ground that is 70 m higher than home.</summary>
+    [Fact]
+    public void The_terrain_of_a_plan_is_the_ground_unless_the_mission_has_its_own()
+    {
+        Write("a.plan", """
+            { "mission": { "plannedHomePosition": [0, 10, 400], "items": [
+              { "command": 16, "frame": 0, "AltitudeMode": 3, "Altitude": 20, "AMSLAltAboveTerrain": 490,
+                "params": [0, 0, 0, 0, 0, 10.001, 490] }] } }
+            """);
+
+        Read(Mission)["mission"]!["ground"]!.ToJsonString().ShouldBe("[[111.319,0,70]]");
+        Read(Mission, "mission.ground=[]")["mission"]!["ground"]!.AsArray().ShouldBeEmpty();
+    }
+
+    [Fact]
     public void An_origin_of_the_scenario_holds_for_its_files() =>
         Read(Mission + "origin: { lat: 0, lon: 10.0002, alt: 0.39km }")["mission"]!["legs"]![0]!["waypoints"]![1]!
             .ToJsonString().ShouldBe("[0,0,22]");
