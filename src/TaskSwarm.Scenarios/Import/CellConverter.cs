@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import.Inference;
 using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Import;
@@ -32,6 +33,10 @@ internal sealed record CellNotation(string Unit, WritingHabits Locale)
 
     /// <summary>The word that a yes stands for in a column of yes and no.</summary>
     public string? Flag { get; init; }
+
+    /// <summary>Whether a yes stands for the unusual one of the field's two words, and a no for the usual one.
+    /// </summary>
+    public bool IsAnswer { get; init; }
 }
 
 /// <summary>The decision that a cell needs and its notation lacks.</summary>
@@ -83,6 +88,8 @@ internal sealed partial class CellConverter(TableColumn column, CellNotation not
     {
         CellForm.Clock when ClockCell.WithDash(text) is { } clock => new(clock),
         _ when column.HasClocks && ClockCell.NumbersIn(text) is [_, ..] numbers => Clocks(numbers),
+        _ when notation.IsAnswer && column.Notation is { } words && words.Read(text) is null =>
+            new(words.Read(RowStates.IsYes(text) ? words.Expected : "")),
         _ when column.Notation is { } own => column.HasPlaces ? Pair(text) : Or(own.Read(text), own.Expected),
         CellForm.Date => Date(ForeignDate.WithDashes(text), "yyyy-MM-dd", "a date such as 2026-03-02"),
         CellForm.Clock => ClockCell.Read(text) is { } clock

@@ -207,7 +207,7 @@ internal sealed class TableAccount(TableReading table, string file)
             return;
         }
 
-        HashSet<string> unknown = [.. reader.Resolved.Texts.Where(cell => notation.Read(cell) is null)];
+        HashSet<string> unknown = [.. reader.Resolved.Texts.Where(cell => reader.Resolved.Convert(cell).Value is null)];
         foreach (TableRow row in table.Rows.Where(row => unknown.Contains(reader.TextIn(row))))
         {
             string word = reader.TextIn(row);

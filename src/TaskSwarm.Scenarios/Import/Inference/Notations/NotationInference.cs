@@ -44,6 +44,7 @@ internal sealed partial class NotationInference
             // Crates or rolls can be counted, as long as all rows count the same.
             Pieces = _field.Units is ["pcs"] ? ColumnReader.Split(column.Cells.FirstOrDefault("")).Unit : null,
             Flag = _field.Form == CellForm.Words && IsYesOrNo() ? TableColumn.Fold(column.Title) : null,
+            IsAnswer = OwnWordsRule.AnswersItsTitle(column.Profile, _field),
         };
         _decisions.AddRange(locale.Decisions);
     }

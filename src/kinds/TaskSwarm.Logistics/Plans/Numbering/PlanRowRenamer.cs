@@ -37,8 +37,11 @@ internal sealed partial class PlanRowRenamer(
             () => described.Value);
         if (IsUnderWay)
         {
-            new ServedOrderIdChecker(described.Value).Check(
-                one => !orders.ContainsKey(one.Name) && !RowNumberDetector.HasForm(Order, one.Name), mapper);
+            bool IsId(Description one) => !orders.ContainsKey(one.Name) && !RowNumberDetector.HasForm(Order, one.Name);
+            foreach ((string listed, string? current) in new ServedOrderMatcher(described.Value).Match(IsId, mapper))
+            {
+                orders[listed] = current ?? listed + Gone;
+            }
         }
 
         Dictionary<string, string> vehicles = NewNames(

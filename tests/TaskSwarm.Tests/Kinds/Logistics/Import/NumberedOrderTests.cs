@@ -89,19 +89,23 @@ public sealed class NumberedOrderTests : DispatcherTest
 
     [Theory]
     [Trait("Category", "Long")]
-    [InlineData("5102", "5102,Mill,51.31,12.37,20,12:00-16:00", "5102 (Bakery) counts by its id")]
-    [InlineData("2", "2,Mill,51.31,12.37,20,12:00-16:00", "2 (Bakery) counts by its id")]
-    [InlineData("A100", "A-100,Bakery,51.36,12.34,50,08:00-09:00", "A100 (Bakery) does not count for the order")]
-    [InlineData("5102", "5102,Bakery,51.37,12.33,55,08:00-09:00", null)]
-    [InlineData("512", "00512,Bakery,51.36,12.34,50,08:00-09:00", null)]
-    public void A_served_id_is_an_assumption_if_the_cells_contradict_it(string id, string row, string? said)
+    [InlineData("5102", "5102,Mill,51.31,12.37,20,12:00-16:00", "5102 (Bakery) does not count for", "")]
+    [InlineData("2", "2,Mill,51.31,12.37,20,12:00-16:00", "2 (Bakery) does not count for", "")]
+    [InlineData("A100", "A-100,Bakery,51.36,12.34,50,08:00-09:00", "A100 (Bakery) counts for", "A-100")]
+    [InlineData("7", "7,Mill,51.31,12.37,20,12:00-16:00|8,Bakery,51.36,12.34,50,08:00-09:00", "counts for", "8")]
+    [InlineData("5102", "5102,Bakery,51.37,12.33,55,08:00-09:00", null, "5102")]
+    [InlineData("512", "00512,Bakery,51.36,12.34,50,08:00-09:00", null, "00512")]
+    public void The_cells_say_who_is_served_if_they_contradict_an_id(string id, string row, string? said, string served)
     {
         const string Others = "id,Customer,lat,lon,kg,window|1,Florist,51.40,12.30,40,14:00-15:00|";
         PlanMorning($"{Others}{id},Bakery,51.36,12.34,50,08:00-09:00");
 
         PlanAgain(Others + row, Strict).ShouldBe(said is null ? ExitCode.Done : ExitCode.Usage, Said);
+        PlanAgain(Others + row).ShouldBe(ExitCode.Done, Said);
 
         Said.ShouldContain(said ?? "1 is done by now");
+        Served("order").ShouldBe(served, Said);
+        Sheet().Count(stop => stop["what"] == "delivery").ShouldBe(1 + row.Split('|').Length);
     }
 
     [Fact]
