@@ -112,6 +112,7 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
                 break;
             case BreakBegan rest:
                 _logs[vehicle].Spend(record.Time, rest.Until, "break");
+                _logs[vehicle].NoteBreak(rest.Number);
                 break;
             case VehicleCharged charge:
                 _logs[vehicle].Spend(charge.Began, record.Time, "charging");
@@ -121,6 +122,9 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
                 break;
             case TourBegan:
                 _logs[vehicle].BeginTour(record.Time);
+                break;
+            case TourEnded:
+                _logs[vehicle].EndTour(record.Time);
                 break;
             case LoadStranded:
                 _strandedLoads++;
@@ -165,7 +169,7 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
         metrics.Set(CommonMetrics.DistanceMaxKm, _logs.Select(l => l.Millimetres).DefaultIfEmpty().Max() / 1e6);
         metrics.Set(FleetMetrics.VehiclesUsed, used);
         metrics.Set(FleetMetrics.VehiclesTours, _logs.Sum(l => l.Tours.Count));
-        metrics.Set(FleetMetrics.VehiclesBackSeconds, used > 0 ? _logs.Max(log => log.BusyUntil.Seconds) : double.NaN);
+        metrics.Set(FleetMetrics.VehiclesBackSeconds, used > 0 ? _logs.Max(log => log.DoneAt.Seconds) : double.NaN);
         metrics.Set(FleetMetrics.RequestsTotal, plan.Requests.Count - plan.Cancelled.Count);
         metrics.Set(CommonMetrics.RequestsLate, _doneLate);
         metrics.Set(FleetMetrics.RequestsServed, _delivered.Count);
@@ -320,6 +324,12 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
     private List<(double From, double To, string What)>? _atPlaces;
     private SimTime _busyUntil;
     private SimTime _brokeDown;
+
+    /// <summary>The breaks with a window that the driver has had, one bit each.</summary>
+    private ulong _rested;
+
+    /// <summary>The end of the <see cref="LastBreaks"/>, if the tour that ended last is followed by no other.</summary>
+    private SimTime _restsUntil;
     private long _drivingMicros;
     private Vec3? _door;
     private int _atSameDoor;
@@ -337,6 +347,9 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
     public long WorkedMicros { get; private set; }
 
     public SimTime BusyUntil => _busyUntil;
+
+    /// <summary>The end of the last activity on tour, or of the breaks after it.</summary>
+    public SimTime DoneAt => SimTime.Max(_busyUntil, _restsUntil);
 
     /// <summary>The number of stops. Consecutive orders at one address count as one stop; loading in the vehicle's own
     /// depot does not count.</summary>
@@ -414,8 +427,21 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
 
     public void BreakDown(SimTime at) => _brokeDown = at;
 
+    public void NoteBreak(int number) => _rested |= number == BreakBegan.ByRule ? 0 : 1UL << number;
+
+    public void EndTour(SimTime at)
+    {
+        if (vehicle.Duty is { } rules)
+        {
+            _restsUntil = new SimTime(LastBreaks.Of(rules, _rested, at.Micros).LastOrDefault().End);
+        }
+    }
+
     public void BeginTour(SimTime at)
     {
+        var inDepot = new DutyLog(0, 0, 0) { Back = _busyUntil.Micros, Rested = _rested };
+        _rested = vehicle.Duty?.RestedBy(inDepot, at.Micros) ?? 0;
+        _restsUntil = default;
         Tours.Add(new Tour { Began = at, Way = { vehicle.Depot } });
         _busyUntil = at;
         _door = null;

@@ -121,14 +121,16 @@ internal sealed class VehicleStopRecorder(VehicleSpec vehicle)
         }
 
         List<RecordedStop> last = tours[^1];
-        foreach ((int b, (TimeWindow window, long length)) in Among(rules.TakesAllBreaks ? ~rested : 0))
+        if (last[^1].Kind != RouteStopKind.End)
         {
-            if (last[^1] is { Kind: RouteStopKind.End } end && end.Arrived.Micros <= window.Due)
-            {
-                RecordedStop rest = Break(end, b, Math.Max(end.Arrived.Micros, window.Ready), length);
-                last[^1] = rest with { Arrived = end.Arrived, Aboard = last[^2].Aboard };
-                last.Add(Here(RouteStopKind.End, rest.Served));
-            }
+            return;
+        }
+
+        foreach ((int b, long begin, long over) in LastBreaks.Of(rules, rested, back))
+        {
+            RecordedStop end = last[^1];
+            last[^1] = Break(end, b, begin, over - begin) with { Arrived = end.Arrived, Aboard = last[^2].Aboard };
+            last.Add(Here(RouteStopKind.End, new SimTime(over)));
         }
     }
 
