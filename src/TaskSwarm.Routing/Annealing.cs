@@ -65,7 +65,7 @@ internal sealed partial class Annealing
 
     private double FixedCost => _solution.Routes.Sum(route => route.IsIdle ? 0.0 : route.Vehicle.Spec.FixedCost);
 
-    private Score Current => new(IsComplete ? [] : RanksOfAbsent(), _solution.Cost);
+    private Score Current => new(IsComplete ? [] : LossOfAbsent(), _solution.Cost);
 
     /// <summary>Improves the best plan until the work has reached an amount.</summary>
     public void Run(long until, Cooling cooling, Action onProgress)
@@ -182,24 +182,9 @@ internal sealed partial class Annealing
         }
     }
 
-    /// <summary>Highest first. A request of a kept plan ranks above a new one of its priority, so that it does not give
-    /// way to a cheaper one.</summary>
-    private int[] RanksOfAbsent()
-    {
-        int[] ranks = new int[_solution.Absent.Count];
-        for (int k = 0; k < ranks.Length; k++)
-        {
-            int request = _solution.Absent[k];
-            bool isKept = _model.KeptAt[RoutingModel.DeliveryOf(request)].Exists;
-            ranks[k] = (2 * _model.Requests[request].Priority) + (isKept ? 1 : 0);
-        }
+    private int[] LossOfAbsent() => _model.Terms.LossOf(_solution.Absent.Select(request => _model.Requests[request]));
 
-        Array.Sort(ranks);
-        Array.Reverse(ranks);
-        return ranks;
-    }
-
-    /// <summary>The ranks of the absent requests, highest first, and the cost.</summary>
+    /// <summary>The <see cref="PlanTerms.LossOf"/> the absent requests, and the cost.</summary>
     private readonly record struct Score(int[] Absent, double Cost)
     {
         public bool Beats(Score other, double tolerance)

@@ -48,6 +48,37 @@ internal sealed record PlanTerms
 
     /// <summary>Names of the vehicles whose routes neither gain nor lose a stop.</summary>
     public IReadOnlySet<string> PinnedVehicles { get; init; } = new SortedSet<string>(StringComparer.Ordinal);
+
+    /// <summary>Whether several requests outweigh one whose priority is less than the sum of theirs.</summary>
+    public bool SumsPriorities { get; init; }
+
+    /// <summary>A request's rank by priority. At equal priority, a request of a kept plan ranks above a new one, so
+    /// that it does not give way to a cheaper one.</summary>
+    public int RankOf(TransportRequest request) => (2 * request.Priority) + (Kept.ContainsKey(request.Id) ? 1 : 0);
+
+    /// <summary>What a plan loses by leaving out some requests. Of two such lists, the lexicographically lesser is
+    /// better. They hold the ranks, highest first; or the sum of the priorities, the number of requests, and the number
+    /// of those that a kept plan has promised.</summary>
+    public int[] LossOf(IEnumerable<TransportRequest> leftOut)
+    {
+        if (!SumsPriorities)
+        {
+            int[] ranks = [.. leftOut.Select(RankOf)];
+            Array.Sort(ranks);
+            Array.Reverse(ranks);
+            return ranks;
+        }
+
+        (int sum, int count, int promised) = (0, 0, 0);
+        foreach (TransportRequest request in leftOut)
+        {
+            sum += Math.Max(0, request.Priority);
+            count++;
+            promised += MovePrice != 0 && Kept.ContainsKey(request.Id) ? 1 : 0;
+        }
+
+        return count == 0 ? [] : [sum, count, promised];
+    }
 }
 
 /// <summary>The place of a request in an earlier plan: its vehicle's name, and the index of its last stop in that

@@ -114,10 +114,12 @@ internal sealed class RuinAndRecreate(RoutingModel model, Solution solution, Ran
             skipped = Math.Max(0, absentBefore - MaxRetried);
         }
 
+        // Where priorities add up, several lesser requests must get the chance to take the place of a greater one.
+        bool isByPriority = model.HasPriorities && !hasLimit && (!model.Terms.SumsPriorities || random.NextInt(2) == 0);
         _queue.Clear();
         foreach (int request in absent[skipped..])
         {
-            int rank = model.HasPriorities && !hasLimit ? -model.Requests[request].Priority : 0;
+            int rank = isByPriority ? -model.Requests[request].Priority : 0;
             _queue.Add((rank, KeyOf(request, order), request));
         }
 

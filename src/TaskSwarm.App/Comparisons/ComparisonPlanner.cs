@@ -67,7 +67,8 @@ internal sealed class ComparisonPlanner(
         }
 
         Simulation simulation = _first!.Simulation!;
-        DaySampler? days = _days?.ShiftsToShare is { } shifts ? SampleAgain(scenarios, shifts) : _days;
+        bool mustShare = _days is { ShiftsToShare: not null } or { DepotToShare: not null };
+        DaySampler? days = mustShare ? SampleAgain(scenarios) : _days;
         var plan = new ComparisonPlan(
             inputs[0].File, simulation.Name, simulation.Kind, columnWord, _columns, seeds ?? [simulation.Seed],
             options.Metrics(parsed))
@@ -156,9 +157,10 @@ internal sealed class ComparisonPlanner(
             : new TrialScenario(input.File, first.WithTables ?? scenario.Text, companions);
     }
 
-    /// <summary>Loads the columns again, once the shifts of all are known.</summary>
-    private DaySampler SampleAgain(List<TrialScenario> scenarios, FleetShifts shifts)
+    /// <summary>Loads the columns again, once the shifts and depots of all are known.</summary>
+    private DaySampler SampleAgain(List<TrialScenario> scenarios)
     {
+        FleetShifts? shifts = _days!.ShiftsToShare;
         ScenarioResult Load(ComparisonColumn column)
         {
             ScenarioResult loaded =
@@ -167,6 +169,7 @@ internal sealed class ComparisonPlanner(
         }
 
         DaySampler days = options.Days.SamplerOf(parsed, seeds)!;
+        days.SharedDepot = _days.DepotToShare;
         _columns.Clear();
         _columns.AddRange(_asked.Select(column => days.Add(column, Load(column), Load)));
         return days;

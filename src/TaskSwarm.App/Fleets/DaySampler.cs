@@ -9,6 +9,7 @@ using TaskSwarm.Logistics;
 using TaskSwarm.Logistics.Days;
 using TaskSwarm.Scenarios.Fleets;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Scenarios.Import;
 using TaskSwarm.Scenarios.Import.Inference;
 using static System.FormattableString;
 
@@ -31,6 +32,10 @@ internal sealed class DaySampler(IReadOnlyList<ulong> seeds, double level, doubl
     private readonly HashSet<int> _inputs = [];
     private readonly HashSet<TimeSpan?> _mornings = [];
     private readonly SortedSet<string> _unequal = new(StringComparer.Ordinal);
+    private readonly HashSet<Vec3> _usualDepots = [];
+
+    /// <summary>The places at which all fleets have a depot, beginning with that of the first fleet's loads.</summary>
+    private Vec3[]? _commonDepots;
     private (string Section, ulong Hash)[]? _conditions;
     private GeoPoint? _origin;
     private Dictionary<string, Vec3?>? _loads;
@@ -41,6 +46,12 @@ internal sealed class DaySampler(IReadOnlyList<ulong> seeds, double level, doubl
 
     /// <summary>The shifts of all columns, if their own would divide dated orders differently; else null.</summary>
     public FleetShifts? ShiftsToShare => _mornings.Count > 1 ? _shifts : null;
+
+    /// <summary>A depot that all fleets have, if they would by default load at different ones; else null.</summary>
+    public Vec3? DepotToShare => _usualDepots.Count > 1 && _commonDepots is [var first, ..] ? first : null;
+
+    /// <summary>Where the loads lie whose orders name no depot; null to leave that to each fleet.</summary>
+    public Vec3? SharedDepot { get; set; }
 
     /// <summary>What the seeds of a comparison do not show; null for a scenario without orders.</summary>
     public static string? NoteWithoutDays(Simulation simulation)
@@ -90,10 +101,20 @@ internal sealed class DaySampler(IReadOnlyList<ulong> seeds, double level, doubl
             added.Add(Invariant($"{OnTimeIs}{100 * Math.Min(share, MaxPlanned):0.######}%"));
         }
 
+        void Set(IEnumerable<string> settings)
+        {
+            column = column with { Overrides = column.Overrides with { Set = [.. column.Overrides.Set, .. settings] } };
+            loaded = load(column);
+        }
+
         if (added is not [])
         {
-            column = column with { Overrides = column.Overrides with { Set = [.. column.Overrides.Set, .. added] } };
-            loaded = load(column);
+            Set(added);
+        }
+
+        if (DepotToName(DaysOf(loaded)) is { } depot)
+        {
+            Set(["defaultDepot=" + TableImport.ToYaml(depot)]);
         }
 
         _first ??= loaded;
@@ -181,6 +202,24 @@ internal sealed class DaySampler(IReadOnlyList<ulong> seeds, double level, doubl
             + Invariant($"Their number varies by about {Math.Sqrt(count):0}: ")
             + $"a quiet day omits some, and a busy day repeats some {where}. "
             + "The intervals do not cover how your real days differ from this one.";
+    }
+
+    /// <summary>Takes note of a fleet's depots, and returns its name for the <see cref="SharedDepot"/> if it would load
+    /// elsewhere.</summary>
+    private string? DepotToName(DaySimulationBuilder days)
+    {
+        if (days.Sections.DefaultDepot is not null && SharedDepot is not null)
+        {
+            return null;
+        }
+
+        IReadOnlyList<KeyValuePair<string, Vec3>> depots = days.Sections.Depots!;
+        Vec3[] places = [days.DepotOfLoads, .. depots.Select(depot => depot.Value)];
+        _commonDepots = [.. (_commonDepots ?? places).Intersect(places)];
+        _usualDepots.Add(days.DepotOfLoads);
+        return SharedDepot is { } shared && shared != days.DepotOfLoads
+            ? depots.First(depot => depot.Value == shared).Key
+            : null;
     }
 
     private ComparedFleet FleetOf(ComparisonColumn column, DaySimulationBuilder days, IEnumerable<Fault> faults)

@@ -81,8 +81,8 @@ internal sealed class FleetSummary(ComparisonResult result, FleetChoice choice, 
         if (Those(fleet => fleet.HasLoadsElsewhere) is [_, ..] moved)
         {
             yield return $"The loads lie at other places for {Readable.List(moved)} than for "
-                + $"{NameOf(Choice.Fleets[0])}, which changes costs and times. By default they lie in the first depot "
-                + "where vehicles start. If that is not meant, give the orders a depot that all fleets share. With "
+                + $"{NameOf(Choice.Fleets[0])}, which changes costs and times. If that is not meant, give all fleets "
+                + "a depot at the same place, and the orders no other. With "
                 + "tables, --depot LAT,LON puts the loads and the vehicles at one place.";
         }
 

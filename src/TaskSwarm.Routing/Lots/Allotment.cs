@@ -28,7 +28,7 @@ internal sealed class Allotment
 
     public double BestPrice { get; private set; }
 
-    /// <summary>The <see cref="RanksOf"/> of the tasks that the best allocation leaves out.</summary>
+    /// <summary>The <see cref="ILotTasks.LossOf"/> the tasks that the best allocation leaves out.</summary>
     public int[] BestOpen { get; private set; } = [];
 
     public double Price => Agents.Sum(agent => _members[agent].Price);
@@ -81,7 +81,7 @@ internal sealed class Allotment
     /// <summary>Takes the allocation for the best so far, as after a change of prices.</summary>
     public void MarkAsBest(ILotTasks tasks)
     {
-        BestOpen = RanksOf(Open, tasks);
+        BestOpen = tasks.LossOf(Open);
         _sinceBest.Clear();
         BestPrice = Price;
         Epoch++;
@@ -90,7 +90,7 @@ internal sealed class Allotment
     /// <returns>Whether the allocation is the best so far.</returns>
     public bool MarkIfBest(ILotTasks tasks)
     {
-        int order = RanksOf(Open, tasks).AsSpan().SequenceCompareTo(BestOpen);
+        int order = tasks.LossOf(Open).AsSpan().SequenceCompareTo(BestOpen);
         bool isBest = order < 0 || (order == 0 && Price < BestPrice - (Rounding * Math.Abs(BestPrice)));
         if (isBest)
         {
@@ -111,10 +111,6 @@ internal sealed class Allotment
 
         _sinceBest.Clear();
     }
-
-    /// <summary>Highest first, so that of two such lists the lesser leaves out less.</summary>
-    public static int[] RanksOf(IEnumerable<int> open, ILotTasks tasks) =>
-        [.. open.Select(tasks.RankOf).OrderDescending()];
 
     private void Assign(int task, int winner, WinningBid bid)
     {

@@ -8,6 +8,10 @@ internal interface ILotTasks
     /// <summary>A task of a higher rank goes before any number of lower ones.</summary>
     int RankOf(int task);
 
+    /// <summary>What is lost by leaving out some tasks; of two such lists, the lesser leaves out less. By default, it
+    /// has their ranks, highest first.</summary>
+    int[] LossOf(IEnumerable<int> open) => [.. open.Select(RankOf).OrderDescending()];
+
     /// <summary>The tasks around one of a task's places, nearest first.</summary>
     ReadOnlySpan<int> Around(int task, RandomStream random);
 

@@ -94,7 +94,7 @@ internal sealed class LotAcceptance
 
         int[] placed = [.. lot.Sales.Where(IsPlaced).Select(static sale => sale.Task)];
         int[] dropped = [.. lot.Sales.Where(IsDropped).Select(static sale => sale.Task)];
-        int order = Allotment.RanksOf(dropped, tasks).AsSpan().SequenceCompareTo(Allotment.RanksOf(placed, tasks));
+        int order = tasks.LossOf(dropped).AsSpan().SequenceCompareTo(tasks.LossOf(placed));
         if (order != 0)
         {
             return order < 0 ? Verdict.LeavesOutLess : Verdict.Worse;

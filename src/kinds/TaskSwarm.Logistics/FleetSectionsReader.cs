@@ -166,7 +166,7 @@ internal sealed class FleetSectionsReader(ScenarioReading<LogisticsSections> sce
     {
         List<TransportRequest> requests = [];
         var names = new HashSet<string>(StringComparer.Ordinal);
-        Vec3 first = Sections.DefaultDepot(starts);
+        Vec3 first = Sections.DepotOfLoads(starts);
         foreach (RequestDeclaration declared in all)
         {
             if (!names.Add(declared.Name.Value))
@@ -185,7 +185,7 @@ internal sealed class FleetSectionsReader(ScenarioReading<LogisticsSections> sce
 
     /// <summary>Converts one declared order to a request. By default, the stops of request 0 have the node numbers 1
     /// and 2 in plans, those of request 1 have 3 and 4, and so on. <paramref name="depot"/> is the depot that the order
-    /// names, or else the first depot where vehicles start.</summary>
+    /// names, or else the default depot.</summary>
     private TransportRequest RequestOf(
         RequestDeclaration declared, int id, LoadVector load, Vec3 depot, Vec3[] starts, Vec3[] ends)
     {

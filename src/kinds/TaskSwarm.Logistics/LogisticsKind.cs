@@ -173,7 +173,12 @@ public sealed class LogisticsKind : IScenarioKind<LogisticsSections>
             },
             MaxRounds = settings.Strategy.Name == "iterated-contract-net" ? settings.Options.MaxRounds : 1,
             Reauction = reauction,
-            Terms = new() { Balance = scenario.Sections.Balance * PlanTerms.Unit, Makespan = objective.Makespan },
+            Terms = new()
+            {
+                Balance = scenario.Sections.Balance * PlanTerms.Unit,
+                Makespan = objective.Makespan,
+                SumsPriorities = scenario.Sections.SumPriorities,
+            },
             DayRounds = scenario.Sections.Reauction.DayRounds,
             TalkTime = scenario.TalkTime,
             RadioReach = scenario.ShortestReach,

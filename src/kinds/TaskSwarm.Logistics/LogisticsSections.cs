@@ -90,7 +90,13 @@ internal sealed record LogisticsSections(
     [Field(
         "false: the setup of a stop begins only when its window is open, as in VROOM", Default = true,
         FixedAtStart = "routes are planned with their windows")]
-    bool EarlySetup)
+    bool EarlySetup,
+    [Field(
+        "true: the orders with the highest sum of priorities are served, as in VROOM; false: an order goes before "
+        + "any number of less important ones", Default = false, FixedAtStart = "orders are chosen by it")]
+    bool SumPriorities,
+    [Name("depot of the loads whose orders name none (default: the first depot where vehicles start)")]
+    Located<string>? DefaultDepot)
     : ICheckedSection
 {
     /// <summary>The orders that are listed, and then those that <see cref="Arrivals"/> draws.</summary>
@@ -133,16 +139,24 @@ internal sealed record LogisticsSections(
             && fleet.Any(group => next <= group.Shift!.To) ? next : null;
     }
 
-    /// <summary>The depot for the loads of orders that name none: the first listed depot at which a vehicle starts.
-    /// </summary>
-    public Vec3 DefaultDepot(IEnumerable<Vec3> starts) =>
-        Depots!.Select(depot => depot.Value).FirstOrDefault(starts.ToHashSet().Contains, Depots![0].Value);
+    /// <summary>The depot for the loads of orders that name none: <see cref="DefaultDepot"/>, or else the first listed
+    /// depot at which a vehicle starts.</summary>
+    public Vec3 DepotOfLoads(IEnumerable<Vec3> starts) => DefaultDepot is { } named
+        ? Depots!.First(depot => depot.Key == named.Value).Value
+        : Depots!.Select(depot => depot.Value).FirstOrDefault(starts.ToHashSet().Contains, Depots![0].Value);
 
     public void Check(SectionProblems problems)
     {
         if (Vehicles?.All(group => group.Count == 0) == true)
         {
             problems.Add(nameof(Vehicles), "a count of 0 in every group", "at least one vehicle");
+        }
+
+        if (DefaultDepot is { Value: var usual } && Depots?.Any(depot => depot.Key == usual) != true)
+        {
+            problems.Add(
+                nameof(DefaultDepot), $"\"{usual}\", which is no depot", "the name of a depot",
+                Suggestion.DidYouMean(usual, Depots?.Select(depot => depot.Key) ?? []));
         }
 
         if (Matrix is not null && Travel?.Usual.Matrix is not null)
@@ -212,7 +226,7 @@ internal sealed record RequestDeclaration(
     [Field("delivery stop; omit it if the load goes to a depot")] SiteDeclaration? Delivery,
     [Instant("time of day at which it becomes known (default: before the day)")] SimDuration? Release,
     [Name(
-        "without a pickup: the load's depot, or the word any (default: the first depot where vehicles start); "
+        "without a pickup: the load's depot, or the word any (default: defaultDepot); "
         + "without a delivery: the destination depot (default: that of its vehicle)")]
     Located<string>? Depot,
     [Name("skills that its vehicle must all have", OrSingle = true, MaxItems = 100)]

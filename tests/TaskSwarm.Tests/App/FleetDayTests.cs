@@ -107,20 +107,41 @@ public sealed class FleetDayTests : FleetCommandTest
 
     [Theory]
     [Trait("Category", "Long")]
-    [InlineData("", true)]
-    [InlineData("depot: hub,", false)]
-    [InlineData("depot: any,", false)]
-    public void The_verdict_says_if_the_loads_move_with_the_first_group(string depot, bool isSaid)
+    [InlineData("1,0", "2 10")]
+    [InlineData("0,1", "8 8")]
+    public void All_fleets_load_where_the_first_does(string vans, string kilometres)
     {
-        string file =
-            Write("day.yaml", Day + $"  - {{ name: e, {depot} load: {{ kg: 1 }}, delivery: {{ at: [1km, 1km] }} }}");
+        string file = Write("day.yaml", Head + """
+            duration: 20h
+            start: 2026-03-06
+            requests:
+              - { name: e, load: { kg: 1 }, delivery: { at: [1km, 0km], window: [2026-03-06 08:00, 2026-03-06 16:00] } }
+            """);
 
-        JsonNode report = Json(
-            "sweep", file, "--set", "depots.east=[5km, 0km]", "--set", "vehicles[1].depot=east", "--set",
-            "vehicles[0].count=1,0", "--days", "1");
+        string[] rows = Do(
+            ExitCode.Done, "sweep", file, "--set", "depots.east=[5km, 0km]", "--set", "vehicles[1].depot=east", "--set",
+            "vehicles[0].count=" + vans, "--days", "1", "--format", "csv").Trim().Split('\n');
 
-        $"{report["days"]!["verdict"]}".Contains("other places for vehicles[0].count=0", StringComparison.Ordinal)
-            .ShouldBe(isSaid);
+        string[] titles = rows[0].Trim().Split(',');
+        Index distance = ^(titles.Length - Array.IndexOf(titles, "distance.km"));
+        string.Join(' ', rows[1..].Select(row => row.Trim().Split(',')[distance])).ShouldBe(kilometres);
+    }
+
+    [Fact]
+    [Trait("Category", "Long")]
+    public void Tables_that_list_the_same_vehicles_in_another_order_cost_the_same()
+    {
+        const string Titles = "vehicle,start,max_kg\n";
+        const string West = "west van,\"48.15, 11.5\",90\n";
+        const string East = "east van,\"48.15, 11.7\",90\n";
+
+        string[] rows = Do(
+            ExitCode.Done, "compare", Write("o.csv", "order,lat,lon,kg,date\na,48.1,11.5,5,2026-03-06"), "--vehicles",
+            Write("one.csv", Titles + West + East), Write("two.csv", Titles + East + West), "--days", "1", "--format",
+            "csv").Trim().Split('\n');
+
+        int cost = Array.IndexOf(rows[0].Trim().Split(','), "cost.total");
+        rows[2].Split(',')[cost].ShouldBe(rows[1].Split(',')[cost]);
     }
 
     [Fact]

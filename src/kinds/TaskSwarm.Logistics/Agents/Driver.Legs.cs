@@ -276,7 +276,7 @@ internal sealed partial class Driver
         tour.EndTour(context);
         if (Route.Start.InDepot)
         {
-            _depot.OnBack(context, Odometer.Driven - Odometer.Charged);
+            QueueForPlug(context);
         }
 
         SendStatus(context);

@@ -76,15 +76,19 @@ internal sealed partial class Driver(
     public void Suspend() => Enter(DriverMode.Suspended);
 
     /// <summary>Ends the driver's suspension after a route sheet has been replayed. The vehicle is then at the start of
-    /// its route.</summary>
-    public void Resume(AgentContext context, bool isTourOver)
+    /// its route. <paramref name="arrived"/> is when it got there, if it has done nothing since.</summary>
+    public void Resume(AgentContext context, bool isTourOver, long? arrived)
     {
         Enter(DriverMode.Idle);
+        _queue.EarlierArrival = arrived is long at ? (Route.Start.Place, at) : null;
         _clock = Route.Start.Duty?.Clock ?? default;
         _isAtEnd = isTourOver && !Route.Start.InDepot;
         cargo.Carried = Route.Start.Load;
         SendStatus(context);
     }
+
+    /// <inheritdoc cref="DepotStay.OnBack" path="/summary"/>
+    public void QueueForPlug(AgentContext context) => _depot.OnBack(context, Odometer.Driven - Odometer.Charged);
 
     /// <summary>Departs if the departure is due, and otherwise sets the timer for it. Called after every event.
     /// </summary>

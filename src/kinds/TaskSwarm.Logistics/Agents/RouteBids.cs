@@ -101,8 +101,7 @@ internal sealed class RouteBids(FleetPlan plan, VehicleSpec spec, OwnedRoute own
             return null;
         }
 
-        int[] displaced = [.. Route.Stops.Where(s => s.Kind != StopKind.Reload).Select(s => s.Request.Id).Distinct()
-            .Where(id => changed.IndexOf(id) < 0)];
+        int[] displaced = [.. DisplacedBy(changed).Select(other => other.Id)];
         own.Reset(Route.Start, changed.Stops);
         return displaced;
     }
@@ -117,8 +116,19 @@ internal sealed class RouteBids(FleetPlan plan, VehicleSpec spec, OwnedRoute own
         return liesInDepot && !isHurried && (request.Load + request.Load).FitsIn(spec.Capacity);
     }
 
-    private Route? WithRoomFor(TransportRequest request) =>
-        Route.WithTourFor(request) ?? Route.InPlaceOfOthers(request, id => own.IsOpen(id) && !own.IsPinned(id));
+    private Route? WithRoomFor(TransportRequest request)
+    {
+        Route? changed =
+            Route.WithTourFor(request) ?? Route.InPlaceOfOthers(request, id => own.IsOpen(id) && !own.IsPinned(id));
+        return changed is not null
+            && plan.Terms.LossOf(DisplacedBy(changed)).AsSpan().SequenceCompareTo(plan.Terms.LossOf([request])) < 0
+            ? changed
+            : null;
+    }
+
+    private IEnumerable<TransportRequest> DisplacedBy(Route changed) => Route.Stops
+        .Where(stop => stop.Kind != StopKind.Reload && changed.IndexOf(stop.Request.Id) < 0)
+        .Select(stop => stop.Request).DistinctBy(request => request.Id);
 
     private Option? Cheapest(TransportRequest request, long now, Diversion? turn)
     {

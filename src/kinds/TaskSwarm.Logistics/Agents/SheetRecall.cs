@@ -34,13 +34,22 @@ internal sealed class SheetRecall(
                 return;
             }
 
-            visit.Leave(context, context.Now.Micros);
+            if (!ContinuesStay(_recalled))
+            {
+                visit.Leave(context, context.Now.Micros);
+            }
+
             Recall(context, Past[_recalled]);
             _recalled++;
             TakePlace(context);
         }
 
-        End(context);
+        // A sheet without the begin of a service shows a queue only by a later departure.
+        long leaves = Math.Min(visit.End ?? 0, plan.Kept.PastOf(index)!.Start.Time);
+        if (visit.For != StayFor.Stops || !timer.TrySet(context, leaves))
+        {
+            End(context);
+        }
     }
 
     /// <summary>When a lost award finally arrives, reports the start and the delivery of its request if they were
@@ -82,29 +91,61 @@ internal sealed class SheetRecall(
         End(context);
     }
 
-    /// <summary>Occupies the dock or plug that the vehicle needs until the next step, so that other vehicles queue
-    /// behind it. The vehicle itself keeps the route sheet's times.</summary>
+    /// <summary>Whether a step belongs to the same stay at a dock as the step before it.</summary>
+    private bool ContinuesStay(int step) => Past.ElementAtOrDefault(step) switch
+    {
+        PastVehicleAction.ServiceEnd => true,
+        PastVehicleAction.LegBegin { Leg.Millimetres: 0 } or PastVehicleAction.LegEnd or PastVehicleAction.ServiceBegin
+            => Past[step].At == Past[step - 1].At,
+        _ => false,
+    };
+
+    /// <summary>Queues for the dock or plug that the vehicle needs next, so that its wait counts, and other vehicles
+    /// queue behind it. The vehicle itself keeps the route sheet's times.</summary>
     private void TakePlace(AgentContext context)
     {
         long now = context.Now.Micros;
-        PastVehicleAction? next = Past.ElementAtOrDefault(_recalled);
-        (SharedPlace? place, StayFor purpose, long from) = (Past[_recalled - 1], next) switch
+        VehicleSpec van = plan.Fleet[index];
+        switch (Past[_recalled - 1], Past.ElementAtOrDefault(_recalled))
         {
-            (PastVehicleAction.Loading, _) => (plan.Places.DepotAt(plan.Fleet[index].Depot), StayFor.Loading, now),
-            (_, PastVehicleAction.ServiceEnd service) => (plan.Places.QueueFor(service.Stop), StayFor.Stops, now),
-            (_, PastVehicleAction.Charge charge) =>
-                (plan.Places.PlugsAt(tour.PositionAt(context.Now)), StayFor.Stops, charge.Began),
-            _ => default,
-        };
-        if (place is not null && next?.At > from)
-        {
-            visit.Join(context, place, purpose, next.At - from, leaveBy: 0);
+            case (PastVehicleAction.Loading, { At: var left }) when left > now:
+                long loading = Math.Min(van.LoadingMicros, left - now);
+                visit.Join(context, plan.Places.DepotAt(van.Depot)!, StayFor.Loading, loading, leaveBy: left);
+                break;
+            case (PastVehicleAction.ServiceBegin service, _) when visit.For is null:
+                TakeDock(context, service.Stop);
+                break;
+            case (PastVehicleAction.TourEnd, _) when tour.PositionAt(context.Now) == van.Depot:
+                driver.QueueForPlug(context);
+                break;
+            case (_, PastVehicleAction.Charge charge)
+                when charge.At > charge.Began && plan.Places.PlugsAt(tour.PositionAt(context.Now)) is { } plugs:
+                visit.Join(context, plugs, StayFor.Stops, charge.At - charge.Began, leaveBy: charge.Began);
+                break;
         }
+    }
+
+    /// <summary>Takes a site's dock for all stops in a row there. The vehicle has queued since its arrival.</summary>
+    private void TakeDock(AgentContext context, Stop stop)
+    {
+        long now = context.Now.Micros;
+        long end = Past[Enumerable.Range(_recalled, Past.Count).TakeWhile(ContinuesStay).Last()].At;
+        if (end == now || plan.Places.QueueFor(stop) is not { } place)
+        {
+            return;
+        }
+
+        long since = Past[_recalled - 2] is PastVehicleAction.LegEnd arrival
+            ? Math.Min(now, StopQueue.JoinsAt(plan, stop, arrival.At))
+            : now;
+        visit.Join(context, place, StayFor.Stops, end - now, leaveBy: 0, since);
+        visit.CountEarlierWait();
     }
 
     private void End(AgentContext context) => driver.Resume(
         context,
-        isTourOver: Past.LastOrDefault(step => step is not PastVehicleAction.Breakdown) is PastVehicleAction.TourEnd);
+        isTourOver: Past.LastOrDefault(step => step is not PastVehicleAction.Breakdown) is PastVehicleAction.TourEnd,
+        arrived: _recalled == Past.Count && Past[^1] is PastVehicleAction.LegEnd arrival ? arrival.At : null);
 
     private void Recall(AgentContext context, PastVehicleAction step)
     {

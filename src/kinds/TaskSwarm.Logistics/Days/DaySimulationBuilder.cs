@@ -27,6 +27,9 @@ internal sealed class DaySimulationBuilder(
     /// <summary>The number of vehicles; a vehicle that works several shifts counts once.</summary>
     public int Vehicles => Sections.Vehicles!.Sum(group => group.Count);
 
+    /// <inheritdoc cref="LogisticsSections.DepotOfLoads"/>
+    public Vec3 DepotOfLoads => Sections.DepotOfLoads(Fleet.Select(vehicle => vehicle.Depot));
+
     /// <summary>Whether vehicles bid only because the scenario sets no rule, so that a caller may switch to central
     /// planning.</summary>
     public bool BidsByDefault => plan.Router is null && new FleetStrategy(scenario).BidsByDefault;
@@ -51,7 +54,7 @@ internal sealed class DaySimulationBuilder(
     public Dictionary<string, Vec3?> PlacesOfLoads()
     {
         var depots = Sections.Depots!.ToDictionary(depot => depot.Key, depot => (Vec3?)depot.Value);
-        Vec3 usual = Sections.DefaultDepot(Fleet.Select(vehicle => vehicle.Depot));
+        Vec3 usual = DepotOfLoads;
         return Sections.Requests!.Where(order => order is { Pickup: null, IsVisit: false }).ToDictionary(
             order => order.Name.Value,
             order => order.Depot is { } named ? depots.GetValueOrDefault(named.Value) : usual);

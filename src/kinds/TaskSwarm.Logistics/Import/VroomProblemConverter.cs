@@ -8,8 +8,8 @@ using static System.FormattableString;
 namespace TaskSwarm.Logistics.Import;
 
 /// <summary>Converts a VROOM problem to a scenario with VROOM's rules: one tour per vehicle, every break is taken, no
-/// late service, no setup before a window opens, goods are available wherever a vehicle starts, and a second of driving
-/// costs 1.</summary>
+/// late service, no setup before a window opens, goods are available wherever a vehicle starts, priorities add up, the
+/// search begins with the vehicles' steps, and a second of driving costs 1.</summary>
 internal sealed class VroomProblemConverter
 {
     /// <summary>Times from this value on are Unix timestamps; smaller times are seconds since the start of the day.
@@ -29,7 +29,7 @@ internal sealed class VroomProblemConverter
         "id description location location_index setup service setup_per_type service_per_type time_windows";
     private const string JobKeys = SiteKeys + " amount delivery pickup skills priority";
     private const string VehicleKeys = "id profile description start start_index end end_index capacity costs skills "
-        + "time_window breaks speed_factor max_tasks max_travel_time max_distance type";
+        + "time_window breaks speed_factor max_tasks max_travel_time max_distance type steps";
 
     private readonly JsonPart _root;
     private readonly string _file;
@@ -64,6 +64,7 @@ internal sealed class VroomProblemConverter
         _scenario.Head["duration"] = Seconds(_horizon + Day);
         _scenario.Head["lateService"] = false;
         _scenario.Head["earlySetup"] = false;
+        _scenario.Head["sumPriorities"] = true;
         string? start = _zero == 0 ? null : Invariant($"{DateTime.UnixEpoch.AddSeconds(_zero):yyyy-MM-dd}");
         Set(_scenario.Head, "start", start);
         _scenario.Vehicles.AddRange(Items("vehicles").Select(VehicleOf));
@@ -80,6 +81,12 @@ internal sealed class VroomProblemConverter
         if (_places.Rows is { } rows)
         {
             _scenario.Head["travel"] = new JsonObject { ["matrix"] = path, ["places"] = new JsonArray(rows) };
+        }
+
+        IEnumerable<JsonPart> steps = Items("vehicles").SelectMany(vehicle => vehicle["steps"].OptionalList(MaxItems));
+        if (steps.Any(step => step["type"].Text is "job" or "pickup" or "delivery"))
+        {
+            _scenario.Head["fromPlan"] = new JsonObject { ["file"] = path };
         }
 
         NoteOtherKeys(_root, "vehicles jobs shipments matrices matrix");

@@ -42,6 +42,10 @@ internal sealed record VehicleDayHistory(
     /// <summary>The requests whose loads are aboard after the last step.</summary>
     public IReadOnlyList<int> Aboard { get; init; } = [];
 
+    /// <summary>From when on the vehicle could go on, microseconds. In its depot, that may be before
+    /// <see cref="Start"/>, which is no earlier than the time of replanning.</summary>
+    public long Ready { get; init; }
+
     /// <summary>The delays that the sheet states, microseconds; an end is null if its cell is empty.</summary>
     public IReadOnlyList<(long? From, long? Until)> Delays { get; init; } = [];
 
@@ -67,7 +71,7 @@ internal abstract record PastVehicleAction(long At)
         _ => this with { At = Math.Min(At, time) },
     };
 
-    /// <summary>The vehicle began loading, which lasts until the next step.</summary>
+    /// <summary>The vehicle joined the queue for loading, and has left the dock by the next step.</summary>
     public sealed record Loading(long At) : PastVehicleAction(At);
 
     /// <summary>The vehicle left its depot with the loads of the listed requests.</summary>

@@ -5,11 +5,12 @@ namespace TaskSwarm.Logistics.Plans;
 
 [Section("a plan to start from")]
 internal sealed record FromPlanSection(
-    [Field("route sheet (CSV or .xlsx), solution in VROOM's format, or file written with --plan")] Located<string> File,
+    [Field("route sheet (CSV or .xlsx), VROOM's solution or problem with steps, or file written with --plan")]
+    Located<string> File,
     [Field("true: only drive and audit the routes, even if they break rules", Default = false)] bool AsIs,
     [Field(
         "what moving an order to another vehicle must save at least (default: orders move only to make room for "
-        + "others)", Min = 0, Max = 1_000_000)]
+        + "others; 0 for the steps of a problem)", Min = 0, Max = 1_000_000)]
     double? MovePrice,
     [Agents("names or patterns of orders that keep their vehicle, and of vehicles that keep their routes")]
     IReadOnlyList<Located<string>>? Pinned,

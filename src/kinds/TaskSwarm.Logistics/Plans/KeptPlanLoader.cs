@@ -4,6 +4,7 @@ using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Queues;
 using TaskSwarm.Logistics.Reauction;
 using TaskSwarm.Logistics.Routing;
 using TaskSwarm.Routing;
@@ -25,11 +26,20 @@ internal sealed class KeptPlanLoader(
     private const int MaxNamed = 10;
 
     private readonly FromPlanSection _section = scenario.Sections.FromPlan!;
+    private readonly PlanRowReader _rows = new(scenario, plan, scenario.Sections.FromPlan!.File.Value);
     private readonly PlanWarnings _warnings = new(scenario.Sections.FromPlan!.AsIs);
     private readonly SortedDictionary<int, Placement> _placements = [];
     private readonly SortedSet<string> _pinnedVehicles = new(StringComparer.Ordinal);
     private readonly HashSet<int> _pinnedOrders = [];
     private readonly Func<string, int> _orderOf = PlanMatcher.OrderIndexOf(plan);
+
+    /// <summary>Where and from when on each vehicle can drive to any order; null for a vehicle that is lost.</summary>
+    private Lazy<RouteStart?[]> _starts = new([]);
+    private bool _hasNewOrders;
+
+    private SheetBreakdownReader Breakdowns => field ??= new(plan, scenario.Sections.NowMicros, _warnings);
+
+    private PlanMatcher Matcher => field ??= new(scenario, plan, _warnings, Breakdowns, _orderOf);
 
     public static Stop ReloadOf(VehicleSpec van) =>
         new(Tours.NoRequest, StopKind.Reload, new(van.Depot, TimeWindow.Always, van.TurnaroundMicros));
@@ -40,7 +50,7 @@ internal sealed class KeptPlanLoader(
     {
         try
         {
-            return Keep(new PlanRowReader(scenario, plan, _section.File.Value).Read(_warnings));
+            return Keep(_rows.Read(_warnings));
         }
         catch (InputException e)
         {
@@ -61,18 +71,23 @@ internal sealed class KeptPlanLoader(
     {
         ReadPins();
         long? now = scenario.Sections.NowMicros;
-        var breakdowns = new SheetBreakdownReader(plan, now, _warnings);
-        var matcher = new PlanMatcher(scenario, plan, _warnings, breakdowns, _orderOf);
-        PlanStop[] known = matcher.Identify(rows);
+        PlanStop[] known = Matcher.Identify(rows);
         _pinnedOrders.UnionWith(known.Where(stop => stop.Row.IsPinned).Select(stop => stop.Request.Id));
-        _pinnedVehicles.UnionWith(matcher.VehiclesPinnedBy(rows));
+        _pinnedVehicles.UnionWith(Matcher.VehiclesPinnedBy(rows));
 
         if (_section.AsIs && rows.Find(row => row.What == PlanRow.Turn && !(row.Arrival <= now)) is { } turn)
         {
             scenario.Note($"{turn.Place}: turns are not driven again, so the distance may be less than the sheet's");
         }
 
-        ILookup<int, PlanStop> stops = matcher.StopsByVehicle(known);
+        ILookup<int, PlanStop> stops = Matcher.StopsByVehicle(known);
+        _hasNewOrders = plan.Requests.Select(order => order.Id).Except(plan.Cancelled)
+            .Except(known.Select(stop => stop.Request.Id)).Any();
+        _starts = new(() =>
+        [
+            .. plan.Fleet.Select(
+                (_, vehicle) => StartOf(vehicle, [.. stops[vehicle]], Breakdowns.OthersOf(vehicle), now!.Value)),
+        ]);
         var routes = new Route[plan.Fleet.Count];
         List<VehicleDayHistory> pasts = [];
         for (int vehicle = 0; vehicle < routes.Length; vehicle++)
@@ -84,7 +99,7 @@ internal sealed class KeptPlanLoader(
             }
 
             (VehicleDayHistory done, routes[vehicle]) =
-                DivideDay(vehicle, [.. stops[vehicle]], breakdowns.OthersOf(vehicle), now.Value);
+                DivideDay(vehicle, [.. stops[vehicle]], Breakdowns.OthersOf(vehicle), now.Value);
             pasts.Add(done);
         }
 
@@ -92,7 +107,9 @@ internal sealed class KeptPlanLoader(
         DaySoFar? past = now is null ? null : new DaySoFar(now.Value, pasts);
         ILookup<int, PlanStop> unstarted = stops.Where(own => past?.Vehicles[own.Key].Steps is null or [])
             .SelectMany(own => own).ToLookup(stop => stop.Vehicle);
-        PlannedTimes? times = new PlannedTimesSelector(scenario, plan, _warnings).Choose(unstarted, routes, rows);
+        PlannedTimes? times = _rows.IsStartOfSearch
+            ? null
+            : new PlannedTimesSelector(scenario, plan, _warnings).Choose(unstarted, routes, rows);
         Report(known, routes, times, past);
         return With(routes, known, times, past);
     }
@@ -103,14 +120,9 @@ internal sealed class KeptPlanLoader(
         int vehicle, PlanStop[] stops, PlanRow[] others, long now, bool losesGoal = false)
     {
         VehicleSpec van = plan.Fleet[vehicle];
-        PlanRow[] breakdowns = ReportedBreakdowns.Of(others, CrashesOf(vehicle, now), now, _section.File.Place);
-        var reader = new VehicleProgressReader(van, vehicle, now, TrafficOf(vehicle), _warnings, breakdowns)
-        {
-            LosesGoal = losesGoal,
-            OrderOf = name => _orderOf(name) is >= 0 and int order ? order : null,
-        };
+        PlanRow[] breakdowns = BreakdownsOf(vehicle, others, now);
         (VehicleDayHistory past, PlanStop[] underWay, PlanStop[] later) =
-            reader.Read(stops, others, Positions.ElementAtOrDefault(vehicle));
+            ProgressOf(vehicle, stops, others, now, losesGoal);
         var empty = new Route(van, past.Start, []);
         if (breakdowns is [.., { Departure: null }])
         {
@@ -145,6 +157,14 @@ internal sealed class KeptPlanLoader(
         Route route = WithLooseOrders(own.Route, later);
         own.Reset(past.Start, route.Stops.Select(NotYet).ToArray());
         Route whole = own.Route.Copy();
+        if (underWay is [var next, ..] && !past.Aboard.Contains(next.Request.Id)
+            && KeptAlthoughLate(vehicle, whole, next.Request, now) is { } kept)
+        {
+            _warnings.Add(next.Row, $"{van.Name} is too late for {kept.Name}, but no other vehicle gets there sooner");
+            stops = Array.ConvertAll(stops, stop => stop.Request == next.Request ? stop with { Request = kept } : stop);
+            return DivideDay(vehicle, stops, others, now, losesGoal);
+        }
+
         List<int> late = own.Reschedule(
             isCommitted: order => _section.AsIs || _pinnedOrders.Contains(order),
             keepsPosition: order => _section.Timed == true || IsPinned(van.Name, order));
@@ -183,6 +203,58 @@ internal sealed class KeptPlanLoader(
         }
 
         return (past, own.Route);
+    }
+
+    private PlanRow[] BreakdownsOf(int vehicle, PlanRow[] others, long now) =>
+        ReportedBreakdowns.Of(others, CrashesOf(vehicle, now), now, _section.File.Place);
+
+    private (VehicleDayHistory Past, PlanStop[] UnderWay, PlanStop[] Later) ProgressOf(
+        int vehicle, PlanStop[] stops, PlanRow[] others, long now, bool losesGoal)
+    {
+        VehicleSpec van = plan.Fleet[vehicle];
+        PlanRow[] breakdowns = BreakdownsOf(vehicle, others, now);
+        var reader = new VehicleProgressReader(van, vehicle, now, TrafficOf(vehicle), _warnings, breakdowns)
+        {
+            LosesGoal = losesGoal,
+            HasNewOrders = _hasNewOrders,
+            LongestWait = DepotStay.LongestWait(plan, van),
+            CancelledLoadOf = tour => Matcher.CancelledLoadOf(vehicle, tour),
+            OrderOf = name => _orderOf(name) is >= 0 and int order ? order : null,
+        };
+        return reader.Read(stops, others, Positions.ElementAtOrDefault(vehicle));
+    }
+
+    private RouteStart? StartOf(int vehicle, PlanStop[] stops, PlanRow[] others, long now) =>
+        BreakdownsOf(vehicle, others, now) is [.., { Departure: null }]
+            ? null
+            : ProgressOf(vehicle, stops, others, now, losesGoal: true).Past.Start;
+
+    /// <summary>The order of a route's next stop with a longer window, if only that order is late, and no other vehicle
+    /// gets there sooner; else null. A vehicle that gave it back would drive off, win it again, and turn round.
+    /// </summary>
+    private TransportRequest? KeptAlthoughLate(int vehicle, Route route, TransportRequest goal, long now)
+    {
+        if (route.IsFeasible || !plan.ServesLate || _section.AsIs || _pinnedOrders.Contains(goal.Id))
+        {
+            return null;
+        }
+
+        Stop Unbounded(Stop stop) =>
+            stop with { Site = stop.Site with { Window = stop.Window with { Due = TimeWindow.Latest } } };
+        Stop[] stops = [.. route.Stops.Select(stop => stop.Request.Id == goal.Id ? Unbounded(stop) : stop)];
+        var late = new Route(route.Vehicle, route.Start, stops);
+        if (!late.IsFeasible || stops[0].Request.Id != goal.Id)
+        {
+            return null;
+        }
+
+        long begin = late.BeginOf(Array.FindLastIndex(stops, stop => stop.Request.Id == goal.Id));
+        bool IsSooner(RouteStart? start, int other) => other != vehicle && start is { } from
+            && plan.Fleet[other].TripAt(from.Place, stops[0].Place, from.Time) is { Exists: true } trip
+            && Math.Max(now, from.Time) + trip.Micros < late.BeginOf(0);
+        return begin > goal.Delivery.Window.Due && !_starts.Value.Where(IsSooner).Any()
+            ? PlanMatcher.OpenUntil(plan, goal, begin)
+            : null;
     }
 
     /// <summary>The traffic model for one vehicle: the scenario's jams, plus the slowdown faults of that vehicle.
@@ -304,7 +376,7 @@ internal sealed class KeptPlanLoader(
 
     private FleetPlan With(Route[] routes, PlanStop[] known, PlannedTimes? times, DaySoFar? past)
     {
-        long? movePrice = (long?)(_section.MovePrice * PlanTerms.Unit);
+        long? movePrice = (long?)(_section.MovePrice * PlanTerms.Unit) ?? (_rows.IsStartOfSearch ? 0 : null);
         PlanTerms terms =
             plan.Terms with { Kept = _placements, MovePrice = movePrice, PinnedVehicles = _pinnedVehicles };
         Stop[][] stops = [.. routes.Select(route => route.Stops.ToArray())];

@@ -99,12 +99,15 @@ internal sealed class PastActionRecorder(VehicleSpec van, int index, long now, T
         }
     }
 
-    public void BeginTour(long at, IReadOnlyList<TransportRequest> loads)
+    /// <summary>Records a departure from the depot. A sheet has no times of loading, so the vehicle queues as in any
+    /// run: <paramref name="longestWait"/> earlier than it must, but not before it is ready.</summary>
+    public void BeginTour(long at, IReadOnlyList<TransportRequest> loads, long longestWait)
     {
         at = Math.Max(at, State.Time);
         if (van.LoadingMicros > 0)
         {
-            _steps.Add(new PastVehicleAction.Loading(Math.Max(State.Time, at - van.LoadingMicros)));
+            long loaded = Math.Clamp(ReadyToLeave(turnsAround: HasLeft), at - longestWait, at);
+            _steps.Add(new PastVehicleAction.Loading(Math.Max(State.Time, loaded - van.LoadingMicros)));
         }
 
         _steps.Add(new PastVehicleAction.TourBegin(at, [.. loads.Select(request => request.Id)]));
@@ -243,6 +246,10 @@ internal sealed class PastActionRecorder(VehicleSpec van, int index, long now, T
         }
     }
 
+    /// <summary>Adds a load that stays aboard until the tour ends.</summary>
+    public void Keep(LoadVector load) =>
+        State = State with { Load = State.Load + load, Collected = State.Collected + load };
+
     /// <summary>Records that the vehicle stands still until the given time.</summary>
     public void Stand(long until)
     {
@@ -310,33 +317,40 @@ internal sealed class PastActionRecorder(VehicleSpec van, int index, long now, T
     public VehicleDayHistory Close()
     {
         RouteStart start = State;
+        long ready = start.Time;
         if (!IsOnTour)
         {
             bool isInDepot = start.Place == van.Depot && !(HasLeft && van.IsOpenEnded);
-            bool turnsAround = HasLeft && (isInDepot || van.HasOneTour);
-            long ready = turnsAround
-                ? start.Time + van.TurnaroundAfter(start.Driven - start.Charged)
-                : van.Shift.Ready + van.LoadingMicros;
+            ready = ReadyToLeave(turnsAround: HasLeft && (isInDepot || van.HasOneTour));
             long driven = isInDepot ? 0 : start.Driven;
-            ready = Math.Max(ready, _restsUntil);
             start = start with { Time = Math.Max(now, ready), InDepot = isInDepot, Driven = driven };
             start = isInDepot ? start with { Charged = HasLeft ? 0 : -van.UsedAtStartMillimetres } : start;
         }
 
         if (Held.AnyAfter(now))
         {
-            start = start with { Time = Math.Max(start.Time, Held.FreeFrom(now)) };
+            ready = Math.Max(start.Time, Held.FreeFrom(now));
+            start = start with { Time = ready };
         }
 
         return new VehicleDayHistory(_steps, start, _begun)
         {
             Aboard = [.. _aboard.Select(load => load.Id)],
+            Ready = ready,
             Delays = Delays,
         };
     }
 
     private static long LengthOf(long direct, long? stated) =>
         stated is { } length && Math.Abs(length - direct) > RoundedMillimetres ? length : direct;
+
+    private long ReadyToLeave(bool turnsAround)
+    {
+        long ready = turnsAround
+            ? State.Time + van.TurnaroundAfter(State.Driven - State.Charged)
+            : van.Shift.Ready + van.LoadingMicros;
+        return Math.Max(ready, _restsUntil);
+    }
 
     private void Cover(Vec3 to, long millimetres, long left, long arrival)
     {

@@ -53,6 +53,8 @@ internal sealed partial class PlanMatcher(
     /// </summary>
     private readonly HashSet<(int Vehicle, int Rank)> _gaps = [];
 
+    private readonly Dictionary<int, (int Vehicle, int Tour)> _cancelledAboard = [];
+
     /// <summary>Normalises an order's name for look-ups: case and a number's leading zeros are ignored.</summary>
     public static string KeyOfOrder(string name) => LeadingZeros().Replace(name, "").ToUpperInvariant();
 
@@ -65,6 +67,14 @@ internal sealed partial class PlanMatcher(
     /// </summary>
     public static Func<string, int> OrderIndexOf(FleetPlan plan) =>
         IndexOf(plan.Requests.Select(order => order.Name), KeyOfOrder);
+
+    /// <summary>An order whose window is extended to a minute after a late arrival, in microseconds.</summary>
+    public static TransportRequest OpenUntil(FleetPlan plan, TransportRequest order, long arrival)
+    {
+        TaskSpec task = FleetPlan.TaskOf(order);
+        long end = Math.Max(task.WindowEnd.Micros, arrival) + PlannedTimes.Minute;
+        return plan.RequestOf(task with { WindowEnd = new SimTime(Math.Min(TimeWindow.Latest, end)) });
+    }
 
     /// <summary>Matches the rows with orders, and skips rows of unknown or cancelled orders. Rows of unknown or retired
     /// vehicles are kept.</summary>
@@ -105,7 +115,13 @@ internal sealed partial class PlanMatcher(
             {
                 bool isUnderWay = scenario.Sections.FromPlan!.Now is not null;
                 PlanRow placed = row with { At = row.At ?? PlaceOf(order, row) };
-                string loss = isUnderWay ? LossBySkipping(vehicle, placed, served.Contains(row.Order)) : "";
+                bool isServed = served.Contains(row.Order);
+                if (order != Unknown && vehicle != Unknown && !isServed && PutsAboard(vehicle, row, order))
+                {
+                    _cancelledAboard[order] = (vehicle, row.Tour);
+                }
+
+                string loss = isUnderWay ? LossBySkipping(vehicle, placed, isServed, isKnown: order != Unknown) : "";
                 warnings.Add(row, $"{WhySkipped(row, order)}; skipped{loss}");
                 continue;
             }
@@ -120,6 +136,11 @@ internal sealed partial class PlanMatcher(
 
         return [.. known];
     }
+
+    /// <summary>The cancelled loads that a vehicle has aboard on a tour, if that has begun.</summary>
+    public LoadVector CancelledLoadOf(int vehicle, int tour) => _cancelledAboard
+        .Where(load => load.Value == (vehicle, tour))
+        .Aggregate(LoadVector.Zero, (sum, load) => sum + plan.Requests[load.Key].Load);
 
     /// <summary>The names of the vehicles that are pinned by a row without an order, such as a start row.</summary>
     public IEnumerable<string> VehiclesPinnedBy(List<PlanRow> rows) =>
@@ -179,6 +200,20 @@ internal sealed partial class PlanMatcher(
     private bool IsServed(PlanRow row) =>
         row.What is PlanRow.Delivery or PlanRow.Visit && (row.IsDone ?? breakdowns.HasPassed(row));
 
+    /// <summary>Whether a row is a done pickup, or an open delivery of a load from the vehicle's own depot.</summary>
+    private bool PutsAboard(int vehicle, PlanRow row, int order)
+    {
+        TransportRequest request = plan.Requests[order];
+        bool isDone = !row.WasTried && (row.IsDone ?? breakdowns.HasPassed(row));
+        if (row.What == PlanRow.Pickup || request.IsCollected)
+        {
+            return isDone;
+        }
+
+        VehicleSpec van = plan.Fleet[vehicle];
+        return !isDone && !row.IsLoose && LiesInDepot(request) && FleetPlan.OriginOf(request, van) == van.Depot;
+    }
+
     /// <summary>The place of the stop that a row stands for; null if the order is unknown, or if the row may be either
     /// its pickup or its delivery.</summary>
     private Vec3? PlaceOf(int order, PlanRow row) => (plan.Requests.ElementAtOrDefault(order), row.What) switch
@@ -203,11 +238,14 @@ internal sealed partial class PlanMatcher(
 
     /// <summary>Skips a row when replanning during the day, and returns the warning text on what the recorded past
     /// lacks as a result.</summary>
-    private string LossBySkipping(int vehicle, PlanRow row, bool isServed)
+    private string LossBySkipping(int vehicle, PlanRow row, bool isServed, bool isKnown)
     {
-        string loss = isServed
-            ? ". It was served, but no longer counts among the orders done"
-            : ". If its load is aboard, the room that it takes is no longer counted";
+        string loss = (isServed, isKnown) switch
+        {
+            (true, _) => ". It was served, but no longer counts among the orders done",
+            (_, false) => ". If its load is aboard, keep the order and cancel it, so that its room still counts",
+            _ => "",
+        };
         if (row.What == PlanRow.Stranded || breakdowns.KeepWayTo(vehicle, row))
         {
             return loss;
@@ -227,10 +265,7 @@ internal sealed partial class PlanMatcher(
             return rows;
         }
 
-        TaskSpec task = FleetPlan.TaskOf(rows[0].Request);
-        long last = Math.Max(task.WindowEnd.Micros, rows.Max(stop => stop.Row.Arrival) ?? 0);
-        var end = new SimTime(Math.Min(TimeWindow.Latest, last + PlannedTimes.Minute));
-        TransportRequest late = plan.RequestOf(task with { WindowEnd = end });
+        TransportRequest late = OpenUntil(plan, rows[0].Request, rows.Max(stop => stop.Row.Arrival) ?? 0);
         return Array.ConvertAll(rows, stop => stop with { Request = late });
     }
 

@@ -1,6 +1,8 @@
+using System.Text;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Agents;
 using TaskSwarm.Logistics.Plans.Numbering;
+using TaskSwarm.Logistics.Travel;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
 using static System.FormattableString;
@@ -101,17 +103,23 @@ internal sealed class PlanRowReader(ScenarioReading<LogisticsSections> scenario,
 
     private static readonly string[] Stays = ["waiting_time", "setup", "service"];
 
+    private static readonly string[] ForcedTimes = ["service_at", "service_after", "service_before"];
+
     private readonly TimeOfDayConverter _days = new(scenario);
+
+    /// <summary>Whether the file that was read is a problem for VROOM, whose <c>steps</c> are only the routes that a
+    /// search begins with.</summary>
+    public bool IsStartOfSearch { get; private set; }
 
     /// <exception cref="InputException">The file is not a plan.</exception>
     public List<PlanRow> Read(PlanWarnings warnings)
     {
-        byte[] bytes = scenario.ReadBytes(path, file => InstanceFile.ReadContent(file, out Problem? error, MaxBytes)
-            ?? throw new InvalidDataException(error!.Found));
+        byte[] bytes = ReadBytes();
         if (TextBytes.Decode(bytes) is var text && text.AsSpan().TrimStart() is ['{', ..])
         {
             JsonPart root = JsonInstance.Read(path, text) with { Label = null };
-            JsonPart[] routes = root["routes"].List(MaxItems);
+            IsStartOfSearch = !root["routes"].Exists && root["vehicles"].Items.Any(van => van["steps"].Exists);
+            JsonPart[] routes = IsStartOfSearch ? VehiclesWithSteps(root) : root["routes"].List(MaxItems);
             if (routes is [{ IsList: true }, ..])
             {
                 return [.. OfNodes(routes, root["vehicles"])];
@@ -125,6 +133,36 @@ internal sealed class PlanRowReader(ScenarioReading<LogisticsSections> scenario,
         }
 
         return PlanSheetReader.Read(scenario, plan, path, bytes, warnings);
+    }
+
+    /// <summary>A file that also has the matrices is stored twice: as those, and as the rest of its text.</summary>
+    private byte[] ReadBytes()
+    {
+        if (path != scenario.Sections.Travel?.Usual.Matrix?.Value)
+        {
+            return scenario.ReadBytes(path, file => InstanceFile.ReadContent(file, out Problem? error, MaxBytes)
+                ?? throw new InvalidDataException(error!.Found));
+        }
+
+        return scenario.ReadBytes(path + " (steps)", _ => MatrixTextReader.Read(
+            scenario.Resolve(path), text => Encoding.UTF8.GetBytes(new JsonMatrixReader(text, path).Text)));
+    }
+
+    /// <summary>VROOM obeys forced times only where it drives the steps as they are.</summary>
+    private JsonPart[] VehiclesWithSteps(JsonPart problem)
+    {
+        JsonPart[] vehicles = [.. problem["vehicles"].List(MaxItems).Where(vehicle => vehicle["steps"].Exists)];
+        JsonPart[] forced =
+        [
+            .. from vehicle in vehicles
+               from step in vehicle["steps"].List(MaxItems)
+               from key in ForcedTimes
+               where step[key].Exists
+               select step[key],
+        ];
+        return scenario.Sections.FromPlan!.AsIs && forced is [var first, ..]
+            ? throw first.Error("no forced time in steps that are driven as is", "give the task a time window instead")
+            : vehicles;
     }
 
     /// <summary>Reads the node lists that <c>--plan</c> writes, in which node 0 is the depot.</summary>
@@ -185,8 +223,8 @@ internal sealed class PlanRowReader(ScenarioReading<LogisticsSections> scenario,
             : (_days.InstantOf(at), _days.InstantOf(at + Stays.Sum(stay => step[stay].Optional ?? 0)));
         foreach ((int tour, JsonPart route) in routes.Index())
         {
-            string vehicle =
-                route["shift"].Text ?? NameOf("vehicle " + route["vehicle"].Word(), route["description"].Text);
+            JsonPart id = route[IsStartOfSearch ? "id" : "vehicle"];
+            string vehicle = route["shift"].Text ?? NameOf("vehicle " + id.Word(), route["description"].Text);
             timers.TryAdd(vehicle, new StopTimingTracker());
             JsonPart? before = null;
             foreach (JsonPart step in route["steps"].List(MaxItems))

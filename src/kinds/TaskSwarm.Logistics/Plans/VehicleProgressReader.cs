@@ -2,6 +2,7 @@ using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Agents;
 using TaskSwarm.Logistics.Routing;
+using TaskSwarm.Logistics.Travel;
 
 namespace TaskSwarm.Logistics.Plans;
 
@@ -47,6 +48,16 @@ internal sealed partial class VehicleProgressReader(
     /// <summary>Whether the new plan takes away the vehicle's next stop. The distance already driven towards that stop
     /// is then recorded as past.</summary>
     public bool LosesGoal { get; init; }
+
+    /// <summary>Whether the scenario has orders that the sheet lacks, for which the vehicle may change course.
+    /// </summary>
+    public bool HasNewOrders { get; init; }
+
+    /// <inheritdoc cref="Queues.DepotStay.LongestWait"/>
+    public long LongestWait { get; init; }
+
+    /// <summary>The cancelled loads that are aboard on a tour, by the tour's number.</summary>
+    public required Func<int, LoadVector> CancelledLoadOf { get; init; }
 
     /// <summary>Looks up an order's index by name; null for an unknown name.</summary>
     public required Func<string, int?> OrderOf { get; init; }
@@ -96,6 +107,7 @@ internal sealed partial class VehicleProgressReader(
         Breaks.CountUnlisted();
         if (!isBack && Lasting is null)
         {
+            _past.Keep(CancelledLoadOf(tours[begun - 1].FirstRow.Tour));
             Breaks.WarnOfMissed(tours[begun - 1].FirstRow);
         }
 
@@ -179,7 +191,7 @@ internal sealed partial class VehicleProgressReader(
         }
 
         BreakDownInPlace(before: start);
-        _past.BeginTour(Math.Clamp(start, 0, now), [.. loaded.Select(stop => stop.Request)]);
+        _past.BeginTour(Math.Clamp(start, 0, now), [.. loaded.Select(stop => stop.Request)], LongestWait);
         _leaves = _past.State.Time;
         QueueHalts(tour);
         foreach ((int k, PlanStop stop) in done.Index())
@@ -415,10 +427,11 @@ internal sealed partial class VehicleProgressReader(
     }
 
     /// <summary>Records a delayed drive, since a route knows no delays. It is recorded whole if nothing interrupts it,
-    /// because a matrix has no times from places on the way.</summary>
+    /// because a matrix has no times from places on the way. Without a matrix, a new order may interrupt it.</summary>
     private void DriveThroughDelays(Vec3 goal, long left, bool isWhole)
     {
-        if (!isWhole)
+        bool mayTurn = HasNewOrders && (van.Roads is null || StreetPathFinder.Of(van.Roads) is not null);
+        if (!isWhole || mayTurn)
         {
             DrivePartOfWay(goal, left);
             return;

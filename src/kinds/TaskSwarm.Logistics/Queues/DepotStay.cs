@@ -8,10 +8,7 @@ namespace TaskSwarm.Logistics.Queues;
 /// before the next. The route starts when both are done. Times are microseconds.</summary>
 internal sealed class DepotStay(FleetPlan plan, VehicleSpec spec, OwnedRoute own, PlaceVisit visit, WakeTimer timer)
 {
-    /// <summary>The worst-case wait for a dock, when all other vehicles of the depot are loaded first.</summary>
-    private readonly long _longestWait = plan.Places.DepotAt(spec.Depot)?.Capacity is int docks
-        ? (plan.Fleet.Count(other => SharesDocks(spec, other)) - 1) / docks * spec.LoadingMicros
-        : 0;
+    private readonly long _longestWait = LongestWait(plan, spec);
 
     private bool _isLoaded;
 
@@ -20,6 +17,12 @@ internal sealed class DepotStay(FleetPlan plan, VehicleSpec spec, OwnedRoute own
         Route.Start.InDepot && !_isLoaded && visit.For != StayFor.Loading ? spec.LoadingMicros : 0;
 
     private Route Route => own.Route;
+
+    /// <summary>The worst-case wait for a dock, when all other vehicles of the depot are loaded first.</summary>
+    public static long LongestWait(FleetPlan plan, VehicleSpec spec) =>
+        plan.Places.DepotAt(spec.Depot)?.Capacity is int docks
+            ? (plan.Fleet.Count(other => SharesDocks(spec, other)) - 1) / docks * spec.LoadingMicros
+            : 0;
 
     /// <summary>On return to the depot, queues for a charging plug if the number of plugs is limited.</summary>
     /// <param name="context">The vehicle's context.</param>
@@ -58,7 +61,10 @@ internal sealed class DepotStay(FleetPlan plan, VehicleSpec spec, OwnedRoute own
     /// <returns>False if it is not time yet.</returns>
     public bool TryBeginLoading(AgentContext context, long departure)
     {
-        long from = Math.Max(Route.Start.Time, departure - _longestWait) - spec.LoadingMicros;
+        // A route starts no earlier than the time of replanning, but the sheet's vehicle may be queueing by then.
+        bool mayBeQueueing = context.Now.Micros < plan.Kept.Now && plan.Kept.Times is not null;
+        long ready = mayBeQueueing ? plan.Kept.PastOf(FleetAgentIds.IndexOf(context.Self))!.Ready : Route.Start.Time;
+        long from = Math.Max(ready, departure - _longestWait) - spec.LoadingMicros;
         if (timer.TrySetBy(context, from))
         {
             return false;

@@ -38,6 +38,10 @@ internal sealed class PlaceVisit(SharedPlaces places, AgentId queues)
     private long _joined;
     private long _stay;
 
+    /// <summary>Since when the vehicle has stood at the place. That time counts as queueing if it finds a queue.
+    /// </summary>
+    private long _since;
+
     /// <summary>The purpose of the current visit; null if the vehicle is not at a shared place.</summary>
     public StayFor? For { get; private set; }
 
@@ -47,13 +51,15 @@ internal sealed class PlaceVisit(SharedPlaces places, AgentId queues)
     public long? End => Begin + _stay;
 
     /// <summary>Joins a place's queue for a stay of length <paramref name="stay"/>. If the place has no capacity limit,
-    /// the stay begins at once.</summary>
-    public void Join(AgentContext context, SharedPlace place, StayFor purpose, long stay, long leaveBy)
+    /// the stay begins at once. <paramref name="since"/> is an earlier arrival that a route sheet gives.</summary>
+    public void Join(
+        AgentContext context, SharedPlace place, StayFor purpose, long stay, long leaveBy, long? since = null)
     {
         Leave(context, context.Now.Micros);
         _ticket++;
         _place = place.Number;
         _joined = context.Now.Micros;
+        _since = since ?? _joined;
         _stay = stay;
         For = purpose;
         if (place.Capacity is null)
@@ -62,8 +68,12 @@ internal sealed class PlaceVisit(SharedPlaces places, AgentId queues)
             return;
         }
 
-        context.Send(queues, new JoinQueue(place.Number, _ticket, _joined, stay, leaveBy));
+        context.Send(queues, new JoinQueue(place.Number, _ticket, _joined, _since, stay, leaveBy));
     }
+
+    /// <summary>Counts the time since the vehicle's earlier arrival as queueing, whether or not it finds a queue now.
+    /// </summary>
+    public void CountEarlierWait() => _joined = _since;
 
     /// <returns>False if the message belongs to an earlier visit, and is ignored.</returns>
     public bool Hear(AgentContext context, QueueTurn turn)
@@ -75,6 +85,7 @@ internal sealed class PlaceVisit(SharedPlaces places, AgentId queues)
 
         if (Begin is null && turn.Begin > _joined)
         {
+            CountEarlierWait();
             context.Emit(new QueueJoined(places.All[place].Name, For!.Value, new(_joined), new(turn.Begin)));
         }
 

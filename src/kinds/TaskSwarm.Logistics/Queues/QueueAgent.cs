@@ -11,10 +11,13 @@ namespace TaskSwarm.Logistics.Queues;
 /// <param name="Place">The number of the place.</param>
 /// <param name="Ticket">The vehicle's serial number for this visit.</param>
 /// <param name="At">The arrival time.</param>
+/// <param name="Since">Since when the vehicle stands there. Only a route sheet makes that earlier than its arrival.
+/// </param>
 /// <param name="Stay">How long the vehicle needs a dock or plug.</param>
 /// <param name="LeaveBy">Breaks ties between simultaneous arrivals: the vehicle that must leave first is served first.
 /// </param>
-internal sealed record JoinQueue(int Place, int Ticket, long At, long Stay, long LeaveBy) : IUnrecordedMessage;
+internal sealed record JoinQueue(int Place, int Ticket, long At, long Since, long Stay, long LeaveBy)
+    : IUnrecordedMessage;
 
 /// <summary>A vehicle has left a place, or its queue, before the end of its stay.</summary>
 internal sealed record LeaveQueue(int Place, int Ticket, long At) : IUnrecordedMessage;
@@ -74,7 +77,8 @@ internal sealed class QueueAgent(SharedPlaces places) : Agent
     public override void OnTimer(AgentContext context, IMessage tag)
     {
         foreach (IGrouping<int, (AgentId Vehicle, JoinQueue Join)> arrivals in _arrivals
-            .OrderBy(one => (one.Join.At, one.Join.LeaveBy, one.Vehicle.Index)).GroupBy(one => one.Join.Place))
+            .OrderBy(one => (one.Join.At, one.Join.Since, one.Join.LeaveBy, one.Vehicle.Index))
+            .GroupBy(one => one.Join.Place))
         {
             List<Stay> stays = StaysAt(arrivals.Key);
             stays.RemoveAll(stay => stay.End <= arrivals.First().Join.At);

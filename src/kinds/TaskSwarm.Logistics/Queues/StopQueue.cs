@@ -15,6 +15,19 @@ internal sealed class StopQueue(FleetPlan plan, VehicleSpec spec, Route route, P
     /// <summary>When the service at the next stop in <see cref="_queuedFor"/> begins.</summary>
     private long? _turn;
 
+    /// <summary>Where and when the past of a route sheet ends with an arrival; null once a stop has had its turn.
+    /// </summary>
+    public (Vec3 Place, long At)? EarlierArrival { get; set; }
+
+    /// <summary>When a vehicle that arrives at a stop joins its queue: not before the order's own window opens.
+    /// </summary>
+    public static long JoinsAt(FleetPlan plan, Stop stop, long arrival)
+    {
+        TransportRequest order = plan.Requests[stop.Request.Id];
+        ServiceSite? site = stop.Kind == StopKind.Pickup ? order.Pickup : order.Delivery;
+        return site?.WithSetupInService().BeginAt(arrival) ?? arrival;
+    }
+
     public void SetTurn(long begin) => _turn = begin;
 
     /// <summary>When the service at a stop begins; null if the vehicle has joined a queue and must wait for its turn.
@@ -30,6 +43,10 @@ internal sealed class StopQueue(FleetPlan plan, VehicleSpec spec, Route route, P
         }
 
         Leave(context);
+        long since = EarlierArrival is var (door, arrival) && door == stop.Place && stop.Kind != StopKind.Charge
+            ? Math.Min(now, JoinsAt(plan, stop, arrival))
+            : now;
+        EarlierArrival = null;
         if (stop.ServiceMicros == 0 || plan.Places.QueueFor(stop) is not { } place)
         {
             return now;
@@ -48,7 +65,7 @@ internal sealed class StopQueue(FleetPlan plan, VehicleSpec spec, Route route, P
             _queuedFor.Add((further.Request.Id, further.Kind));
         }
 
-        visit.Join(context, place, StayFor.Stops, end - now, leaveBy: stop.Window.Due);
+        visit.Join(context, place, StayFor.Stops, end - now, leaveBy: stop.Window.Due, since);
         return null;
     }
 

@@ -45,9 +45,9 @@ internal sealed class LotOrders(FleetPlan plan) : ILotTasks
         }
     }
 
-    /// <summary>A request's rank by priority. At equal priority, a request of the kept plan ranks above a new one, so
-    /// that a cheaper new request cannot displace it.</summary>
-    public int RankOf(int task) => (2 * _requests[task].Priority) + (plan.Terms.Kept.ContainsKey(task) ? 1 : 0);
+    public int RankOf(int task) => plan.Terms.RankOf(_requests[task]);
+
+    public int[] LossOf(IEnumerable<int> open) => plan.Terms.LossOf(open.Select(task => _requests[task]));
 
     public ReadOnlySpan<int> Around(int task, RandomStream random)
     {

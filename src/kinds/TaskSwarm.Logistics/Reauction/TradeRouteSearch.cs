@@ -37,7 +37,7 @@ internal static class TradeRouteSearch
         var pickups = new DepotPickupRewriter(problem);
         RoutingPlan deal = pickups.AreFree ? pickups.Restore(Search(pickups.Problem())) : Search(problem);
         RoutingPlan present = PresentPlanOf(problem);
-        int[] LeftOutBy(RoutingPlan one) => [.. one.Unplaced.Select(r => call.Requests[r].Priority).OrderDescending()];
+        int[] LeftOutBy(RoutingPlan one) => terms.LossOf(one.Unplaced.Select(r => call.Requests[r]));
         int order = LeftOutBy(deal).AsSpan().SequenceCompareTo(LeftOutBy(present));
         long PriceOf(RoutingPlan one) => one.Cost + group.Zip(one.Routes)
             .Select(own => new Route(own.First.Vehicle, own.First.Start, own.Second))

@@ -36,8 +36,12 @@ internal sealed partial class JsonMatrixReader
             }
         }
 
-        Root = JsonInstance.Read(file, rest.ToString());
+        Text = rest.ToString();
+        Root = JsonInstance.Read(file, Text);
     }
+
+    /// <summary>The text of <see cref="Root"/>.</summary>
+    public string Text { get; }
 
     /// <summary>The JSON document, with each matrix replaced by a placeholder <c>{"number":n}</c>.</summary>
     public JsonPart Root { get; }

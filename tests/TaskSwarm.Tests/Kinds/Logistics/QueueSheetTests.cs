@@ -33,6 +33,63 @@ public sealed class QueueSheetTests : DispatcherTest
             .Order().ShouldBe(["a 08:25", "b 08:55", "c 09:25"]);
     }
 
+    /// <summary>The vans wait 0, 15 and 30 minutes in the depot, and as long again at the site.</summary>
+    [Theory]
+    [InlineData("08:05")]
+    [InlineData("08:20")]
+    [InlineData("08:35")]
+    [InlineData("08:50")]
+    [InlineData("09:10")]
+    [InlineData("11:00")]
+    public void The_waits_before_now_count(string now)
+    {
+        Do("run", Save("day.yaml", StopDay.TextOf(Day)));
+
+        StopDay again = PlanAgain(Day, Export("routes.csv"), now);
+
+        again.Metric("place.hub.wait.mean.seconds").ShouldBe(15 * 60, tolerance: 2);
+        again.Metric("place.mall.wait.mean.seconds").ShouldBe(15 * 60, tolerance: 2);
+        again.Metric("queues.wait.seconds").ShouldBe(90 * 60, tolerance: 2);
+    }
+
+    [Fact]
+    public void Waits_count_also_if_a_sheet_has_only_arrivals_and_departures()
+    {
+        const string Done = """
+            vehicle,order,actual_arrival,actual_departure
+            van-1,a,08:25,08:55
+            van-2,b,08:40,09:25
+            van-3,c,08:55,09:55
+            """;
+
+        StopDay again = PlanAgain(Day, Done, "10:00");
+
+        again.Metric("place.mall.wait.max.seconds").ShouldBe(30 * 60, tolerance: 2);
+        again.Metric("queues.wait.seconds").ShouldBe(90 * 60, tolerance: 2);
+    }
+
+    /// <summary>Both vans are back at 08:20 with a fifth of their range used, which takes 12 minutes to charge.
+    /// </summary>
+    [Fact]
+    public void A_wait_for_the_plug_of_the_depot_before_now_counts()
+    {
+        const string Electric = """
+            places: { hub: { capacity: 1 } }
+            vehicles: [{ name: van, count: 2, depot: hub, speed: 60km/h, shift: 08:00-17:00, maxTasks: 1,
+                         range: 100km, chargeTime: 1h }]
+            requests: [{ name: a, delivery: { at: [10km, 0km] } }, { name: b, delivery: { at: [0km, 10km] } }]
+            """;
+
+        StopDay again = PlanAgain(
+            Electric, "vehicle,order,actual_arrival,actual_departure\nvan-1,a,08:10,08:10\nvan-2,b,08:10,08:10",
+            "10:00");
+
+        again.Metric("queues.wait.seconds").ShouldBe(12 * 60, tolerance: 2);
+    }
+
+    private StopDay PlanAgain(string day, string sheet, string now) =>
+        new($"{day}\nfromPlan: {{ file: '{Save("sheet.csv", sheet)}', now: '{now}' }}");
+
     [Fact]
     public void The_sheet_and_explain_call_a_ride_that_is_too_long_late()
     {

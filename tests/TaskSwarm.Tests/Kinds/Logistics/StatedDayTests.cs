@@ -46,6 +46,29 @@ public sealed class StatedDayTests : DispatcherTest
         Said.ShouldContain("sheet.csv:3:1: warning: b is not done; it stays aboard");
     }
 
+    /// <summary>The van takes 100 kg, and the cancelled sofa weighs 60.</summary>
+    [Theory]
+    [InlineData(40, "start,delivery a,pickup new,end")]
+    [InlineData(50, "start,delivery a,end,start,pickup new,end")]
+    public void A_cancelled_load_that_is_aboard_keeps_its_room(int kg, string stops)
+    {
+        string sheet = "vehicle,what,order,actual_arrival,actual_departure\nvan,,a,08:10,08:20\nvan,,sofa,,";
+
+        Run(
+            FormattableString.Invariant($$"""
+                depots: { hub: [0km, 0km] }
+                vehicles: [{ name: van, depot: hub, speed: 60km/h, capacity: { kg: 100 }, shift: 08:00-17:00 }]
+                requests:
+                  - { name: a, load: { kg: 1 }, delivery: { at: [10km, 0km], service: 10min } }
+                  - { name: sofa, load: { kg: 60 }, delivery: { at: [20km, 0km] } }
+                  - { name: new, load: { kg: {{kg}} }, pickup: { at: [11km, 0km] } }
+                cancelled: [sofa]
+                """),
+            "--from-plan", Save("sheet.csv", sheet), "--now", "08:15");
+
+        Sheet("what order").ShouldBe(stops.Split(','));
+    }
+
     [Fact]
     public void A_refused_delivery_that_is_cancelled_keeps_the_way_to_it() =>
         Again("van,,a,08:10,08:20,\nvan,,c,08:40,09:00,refused\nvan,,b,,,", "09:00", Day, "--set", "cancelled=[c]")

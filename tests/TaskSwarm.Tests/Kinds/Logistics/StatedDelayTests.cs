@@ -101,6 +101,39 @@ public sealed class StatedDelayTests : DispatcherTest
             """,
             "10:00").ShouldBe(["visit a 08:10", "visit b 10:40", "visit c 12:20", "end 15:40"]);
 
+    /// <summary>The jam is at 30 km. From there, b is 70 km ahead, and c 30 km further than the depot.</summary>
+    [Fact]
+    public void A_van_that_is_too_late_for_its_next_stop_drives_on_to_it_without_turning_round()
+    {
+        Again(
+            Titles + AtA + "van,delay,,08:30,\n" + Open, "09:30", "--set", "requests[2].delivery.at=[-30km,0km]",
+            "--set", "allocation.rule=central")
+            .ShouldBe(["visit a 08:10", "visit b 10:40", "visit c 12:50", "end 13:20"]);
+
+        Sheet("total_km")[^1].ShouldBe("260.0");
+    }
+
+    [Fact]
+    public void A_van_that_is_too_late_leaves_its_next_stop_to_one_that_is_in_time()
+    {
+        Run(
+            Day, "--from-plan", Save("sheet.csv", Titles + AtA + "van,delay,,08:30,\n" + Open), "--now", "09:30",
+            "--set", "depots.east=[110km,0km]", "--set", "vehicles[]={ name: cab, depot: east, speed: 60km/h }");
+
+        Sheet("vehicle order arrival").ShouldContain(row => row.StartsWith("cab b 09:4", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void A_van_can_turn_for_a_new_order_where_its_delay_ends()
+    {
+        Run(
+            Day, "--from-plan", Save("sheet.csv", Titles + AtA + "van,delay,,08:30,\n" + Open), "--now", "09:30",
+            "--set", "requests[1].delivery.window=08:00-12:00",
+            "--set", "requests[]={ name: new, delivery: { at: [20km, 0km], window: 08:00-10:00 } }");
+
+        Sheet("order arrival").ShouldContain("new 09:40");
+    }
+
     [Fact]
     public void A_delay_that_has_not_begun_gets_a_warning()
     {

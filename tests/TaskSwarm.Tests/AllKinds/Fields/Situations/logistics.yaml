@@ -109,6 +109,17 @@ situations:
     x-for: earlySetup
     requests: [{ name: fish, release: 1h, delivery: { at: [3km, 2km], window: [2h, 4h], setup: 10min } }]
   - <<: *base
+    name: overloaded
+    x-for: sumPriorities|defaultDepot
+    x-try: { defaultDepot: south }
+    traffic: []
+    reauction: { rounds: 20, dayRounds: 2 }
+    vehicles: [{ name: van, depot: north, speed: 30km/h, capacity: { kg: 100 }, shift: [30min, 6h], turnaround: 6h }]
+    requests:
+      - { name: sofa, load: { kg: 90 }, priority: 3, delivery: { at: [-5km, 3km] } }
+      - { name: desk, load: { kg: 50 }, priority: 2, delivery: { at: [-4km, 3km] } }
+      - { name: shelf, load: { kg: 50 }, priority: 2, delivery: { at: [-3km, 3km] } }
+  - <<: *base
     name: drone
     x-for: vehicles...mass
     traffic: []

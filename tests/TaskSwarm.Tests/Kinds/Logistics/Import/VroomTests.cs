@@ -62,6 +62,87 @@ public sealed class VroomTests : DispatcherTest
             'jobs': [{ 'id': 1, 'location_index': 1, 'priority': 2 }, { 'id': 2, 'location_index': 2, 'priority': 40 }]
             """), "id").ShouldBe(["start", "job 2", "end"]);
 
+    /// <summary>The vehicle has room for job 1, or for the three others.</summary>
+    [Theory]
+    [InlineData(5, Trades, "1")]
+    [InlineData(6, Trades, "1")]
+    [InlineData(7, Trades, "2 3 4")]
+    [InlineData(5, "allocation.rule=reauction", "1")]
+    [InlineData(7, "allocation.rule=reauction", "2 3 4")]
+    [InlineData(5, Central, "1")]
+    public void The_highest_sum_of_priorities_is_served_and_then_the_most_jobs(int first, string by, string left)
+    {
+        JsonNode plan = Solve(Round + ", 'capacity': [3]", Invariant($$"""
+            'jobs': [{ 'id': 1, 'location_index': 1, 'delivery': [3], 'priority': {{first}} },
+                     { 'id': 2, 'location_index': 1, 'delivery': [1], 'priority': 2 },
+                     { 'id': 3, 'location_index': 2, 'delivery': [1], 'priority': 2 },
+                     { 'id': 4, 'location_index': 3, 'delivery': [1], 'priority': 2 }]
+            """), "--set", by);
+
+        string.Join(' ', plan["unassigned"]!.AsArray().Select(job => (int)job!["id"]!).Order()).ShouldBe(left);
+    }
+
+    [Fact]
+    public void Twenty_small_jobs_outweigh_one_whose_priority_is_a_little_less_than_their_sum()
+    {
+        string small = string.Join(',', Enumerable.Range(2, 20).Select(
+            id => Invariant($"{{ 'id': {id}, 'location_index': {1 + (id % 3)}, 'delivery': [1], 'priority': 3 }}")));
+
+        JsonNode plan = Solve(
+            Round + ", 'capacity': [20]",
+            $"'jobs': [{{ 'id': 1, 'location_index': 1, 'delivery': [20], 'priority': 55 }}, {small}]",
+            "--set", Trades);
+
+        Fields(plan["summary"], "priority").ShouldBe("60");
+    }
+
+    [Theory]
+    [InlineData("job 1,job 2,job 3")]
+    [InlineData("job 3,job 1", "--as-is")]
+    public void Steps_are_improved_unless_they_are_driven_as_is(string jobs, params string[] options) => Steps(
+        Solve(Round + ", 'steps': [{ 'type': 'start' }, { 'type': 'job', 'id': 3 }, { 'type': 'job', 'id': 1 }]", """
+            'jobs': [{ 'id': 1, 'location_index': 1 }, { 'id': 2, 'location_index': 2 },
+                     { 'id': 3, 'location_index': 3 }]
+            """, options), "id")[1..^1].ShouldBe(jobs.Split(','));
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Of_two_equal_vehicles_the_one_with_the_steps_keeps_them(bool isSecond)
+    {
+        const string Own = ", 'steps': [{ 'type': 'pickup', 'id': 4 }, { 'type': 'delivery', 'id': 5 }]";
+
+        JsonNode plan = Solve($"{Round}{(isSecond ? "" : Own)} }}, {{ 'id': 2, {Round}{(isSecond ? Own : "")}", """
+            'shipments': [{ 'pickup': { 'id': 4, 'location_index': 1 }, 'delivery': { 'id': 5, 'location_index': 2 } }]
+            """);
+
+        Fields(plan["routes"]!.AsArray().Single(), "vehicle").ShouldBe(isSecond ? "2" : "1");
+        Said.ShouldNotContain("warning");
+    }
+
+    [Fact]
+    public void A_forced_time_is_refused_only_where_steps_are_driven_as_is()
+    {
+        string problem =
+            Save("problem.json", Problem(Round + ", 'steps': [{ 'type': 'job', 'id': 1, 'service_at': 500 }]", Job));
+
+        Do("run", problem);
+        Try("run", problem, "--as-is").ShouldBe(ExitCode.Usage);
+
+        Said.ShouldContain("vehicles[0].steps[0].service_at");
+    }
+
+    /// <summary>The vehicle is back at 1,100 s, and rests from 2,000 to 2,060 s.</summary>
+    [Fact]
+    public void The_day_ends_after_a_break_that_follows_the_tour()
+    {
+        const string Duty = ", 'time_window': [0, 3600], 'breaks': [{ 'service': 60, 'time_windows': [[2000, 2000]] }]";
+
+        Do("run", Save("problem.json", Problem(Round + Duty, Job)));
+
+        _out.ToString().ShouldMatch("ended +00:34:20");
+    }
+
     [Fact]
     public void The_longest_travel_time_is_named_as_the_reason() =>
         Solve(Round + ", 'max_travel_time': 980", Job)["unassigned"]![0]!["reason"]!.ToString()
@@ -275,10 +356,11 @@ public sealed class VroomTests : DispatcherTest
     private static string[] Steps(JsonNode plan, params string[] names) =>
         [.. plan["routes"]!.AsArray().Single()!["steps"]!.AsArray().Select(step => Fields(step, ["type", .. names]))];
 
-    private JsonNode Solve(string vehicle, string tasks)
+    private JsonNode Solve(string vehicle, string tasks, params string[] options)
     {
         Do("import", "vroom", Save("problem.json", Problem(vehicle, tasks)), "--out", PathOf("day.yaml"));
-        Do("run", PathOf("day.yaml"), "--host", "sequential", "--set", "reauction={ rounds: 20, dayRounds: 2 }");
+        const string Rounds = "reauction={ rounds: 20, dayRounds: 2 }";
+        Do(["run", PathOf("day.yaml"), "--host", "sequential", "--set", Rounds, .. options]);
         _out.ToString().ShouldNotContain("audit finding");
         return JsonNode.Parse(Export("plan.json"))!;
     }
