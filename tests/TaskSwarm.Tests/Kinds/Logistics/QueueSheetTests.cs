@@ -75,9 +75,10 @@ public sealed class QueueSheetTests : DispatcherTest
     {
         const string Electric = """
             places: { hub: { capacity: 1 } }
-            vehicles: [{ name: van, count: 2, depot: hub, speed: 60km/h, shift: 08:00-17:00, maxTasks: 1,
-                         range: 100km, chargeTime: 1h }]
-            requests: [{ name: a, delivery: { at: [10km, 0km] } }, { name: b, delivery: { at: [0km, 10km] } }]
+            vehicles: [{ name: van, count: 2, depot: hub, speed: 60km/h, shift: 08:00-17:00, range: 100km,
+                         chargeTime: 1h }]
+            requests: [{ name: a, delivery: { at: [10km, 0km] } }, { name: b, delivery: { at: [0km, 10km] } },
+                       { name: c, release: "12:00", delivery: { at: [1km, 0km] } }]
             """;
 
         StopDay again = PlanAgain(
