@@ -137,7 +137,7 @@ public sealed class ContractNetInitiator
 
     /// <summary>The agents that received the last call for a task; empty if the task is closed or unknown.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
-    public IReadOnlyList<AgentId> CalledFor(TaskId task) => _tasks.Find(task)?.Called ?? [];
+    public IReadOnlyList<AgentId> CalledFor(TaskId task) => _tasks.Find(task)?.LastCall.Called ?? [];
 
     /// <summary>The number of a task's latest award; 0 without one, or if the task is closed.</summary>
     public int AttemptOf(TaskId task) => _tasks.Find(task)?.Attempt ?? 0;
@@ -358,7 +358,7 @@ public sealed class ContractNetInitiator
     public bool CallAlso(TaskId task, IEnumerable<AgentId> agents)
     {
         AgentId[] added = [.. agents.Except(CalledFor(task))];
-        _tasks.Find(task)!.Called.AddRange(added);
+        _tasks.Find(task)!.LastCall.Called.AddRange(added);
         return added.Length > 0;
     }
 
@@ -406,7 +406,10 @@ public sealed class ContractNetInitiator
         _peers.ExcuseAll(context.Now);
         foreach (OpenTask open in _tasks.Open.ToArray())
         {
-            open.HeardAt = SimTime.Max(open.HeardAt, context.Now + _peers.CommonGrace);
+            if (open.IsAwarded)
+            {
+                open.Award.HeardAt = SimTime.Max(open.Award.HeardAt, context.Now + _peers.CommonGrace);
+            }
 
             // The holder may have finished in time during the outage, so delay the expiry until its report can arrive.
             bool awaitsReport = _returns is not null && open.IsAwarded;
@@ -431,8 +434,8 @@ public sealed class ContractNetInitiator
     {
         if (_tasks.Find(task) is OpenTask open)
         {
-            open.FailedBy.AddRange(agents);
-            open.LastFailure = reason;
+            open.Setbacks.FailedBy.AddRange(agents);
+            open.Setbacks.LastFailure = reason;
         }
     }
 
@@ -510,8 +513,8 @@ public sealed class ContractNetInitiator
     {
         _overdue.Mark(context, open);
         _window?.NoteOverdue(open);
-        _returns?.OnMissed(context, open.Overdue);
-        return open.ExpectsAnswers ? [] : _rounds.Decide(context, open);
+        _returns?.OnMissed(context, open.Call.Overdue);
+        return open.Call.ExpectsAnswers ? [] : _rounds.Decide(context, open);
     }
 
     private IEnumerable<Outcome> DecideAtDeadline(AgentContext context, OpenTask open)
@@ -521,7 +524,7 @@ public sealed class ContractNetInitiator
             return [];
         }
 
-        _returns?.OnMissed(context, open.Awaited);
+        _returns?.OnMissed(context, open.Call.Awaited);
         return _rounds.Decide(context, open);
     }
 

@@ -33,7 +33,8 @@ internal sealed class AwardAccounts(ContractNetOptions options, IInitiatorHost h
     {
         Account account = _accounts.GetOrAdd(open.Task.Id, static _ => new Account());
         Payload? earlier = account.Winners.GetValueOrDefault(winner.Bidder).Offer;
-        account.Winners[winner.Bidder] = (winner.Cost, open.Offers?.GetValueOrDefault(winner.Bidder) ?? earlier);
+        Payload? offer = open.HasCall ? open.Call.Offers?.GetValueOrDefault(winner.Bidder) : null;
+        account.Winners[winner.Bidder] = (winner.Cost, offer ?? earlier);
         account.Award = winner;
         account.IsConfirmed = false;
         _unconfirmed++;

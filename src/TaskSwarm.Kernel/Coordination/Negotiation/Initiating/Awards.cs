@@ -41,15 +41,16 @@ internal sealed class Awards(
     /// <summary>Awards a task and rejects the other bids.</summary>
     public Outcome Grant(AgentContext context, OpenTask open, Bid winner, IReadOnlyList<AgentId>? team = null)
     {
+        PendingCall? call = open.HasCall ? open.Call : null;
         HandTo(context, open, winner);
-        Send(context, open, open.HeardAt);
+        Send(context, open, open.Award.HeardAt);
         ScheduleAwardQuery(context, open);
         foreach (AgentId member in team?.Where(member => member != winner.Bidder) ?? [])
         {
             bidders?.NoteAward(context, member, open.Task, tasks.IsCalling);
         }
 
-        open.RejectBids(context, winner.Bidder, team);
+        call?.RejectBids(context, open.ConversationOf(context), open.Round, winner.Bidder, team);
         KeepWatching(context);
         return new Outcome.Awarded(open.Task, winner);
     }
@@ -62,7 +63,7 @@ internal sealed class Awards(
         EndCall(context, task);
         HandTo(context, task, winner);
         KeepWatching(context);
-        Send(context, task, task.HeardAt);
+        Send(context, task, task.Award.HeardAt);
         ScheduleAwardQuery(context, task);
         if (reason is Reason why && earlier != AgentId.None)
         {
@@ -72,17 +73,18 @@ internal sealed class Awards(
 
     /// <summary>Sends <c>accept-proposal</c> to the holder.</summary>
     public void Send(AgentContext context, OpenTask open) =>
-        Send(context, open, SimTime.Max(context.Now, open.HeardAt));
+        Send(context, open, SimTime.Max(context.Now, open.Award.HeardAt));
 
     /// <summary>Resends an award, without extending its lease, if a heartbeat that the holder sent after the award
     /// should have arrived does not list it.</summary>
     public void RepeatIfLost(AgentContext context, OpenTask open)
     {
         if (peers.HasSeenLoss && open is { IsAwarded: true, AskedBack: null }
-            && open.UnconfirmedSince < peers.LastSentBy(open.Holder) - options.ReplyWithinAt(context.LongestDelay))
+            && open.Award.UnconfirmedSince
+                < peers.LastSentBy(open.Holder) - options.ReplyWithinAt(context.LongestDelay))
         {
             open.Round = Direct;
-            Send(context, open, open.HeardAt);
+            Send(context, open, open.Award.HeardAt);
         }
     }
 
@@ -108,13 +110,13 @@ internal sealed class Awards(
 
         if (receipt.HasArrived)
         {
-            open.ReceivedAttempt = open.Attempt;
+            open.Award.HasReceipt = true;
             accounts?.Confirm(open);
             return [];
         }
 
         open.Round = Direct;
-        Send(context, open, open.HeardAt);
+        Send(context, open, open.Award.HeardAt);
         return [];
     }
 
@@ -124,9 +126,7 @@ internal sealed class Awards(
     {
         accounts?.End(open, reason);
         groups?.EndAward(open.Holder, context.Now);
-        open.LeaveSharedLease();
-        open.Holder = AgentId.None;
-        open.AskedBack = null;
+        open.EndAward();
     }
 
     public Outcome GiveUp(AgentContext context, OpenTask open, Reason reason)
@@ -184,7 +184,7 @@ internal sealed class Awards(
             return;
         }
 
-        SimDuration transfer = open.UnconfirmedSince - context.Now;
+        SimDuration transfer = open.Award.UnconfirmedSince - context.Now;
         SimDuration wait = transfer + context.TimeToSend([], 0) + times.TimeoutOf(context, open.Holder);
         var query = new AwardQuery(open.ConversationOf(context), open.Attempt);
         var timer = new ResendTimer(query, ResendPolicy.BeforeHeartbeat(wait, options.Heartbeat));
@@ -201,14 +201,15 @@ internal sealed class Awards(
 
     private OpenTask? FindUnconfirmed(AgentContext context, AwardQuery query) =>
         tasks.Find(query.Conversation.Task) is { IsAwarded: true, AskedBack: null } open
-        && open.Attempt == query.Attempt && open.ReceivedAttempt < open.Attempt && open.UnconfirmedSince <= context.Now
+        && open.Attempt == query.Attempt && !open.Award.HasReceipt
+        && open.Award.UnconfirmedSince <= context.Now
             ? open
             : null;
 
     private void Send(AgentContext context, OpenTask open, SimTime leasedFrom)
     {
-        open.LeaveSharedLease();
-        open.UnconfirmedSince = context.Now;
+        open.Award.LeaveSharedLease();
+        open.Award.UnconfirmedSince = context.Now;
         IMessage? terms = host.TermsOf(context, open.Task, open.Holder);
         if (InputBytes(context, open.Holder, terms) is int bytes)
         {
@@ -216,8 +217,8 @@ internal sealed class Awards(
             SimDuration queue = context.TimeToSend([], 0);
             InputsSentAt = SimTime.Max(InputsSentAt, context.Now + queue)
                 + (context.TimeToSend([open.Holder], bytes) - queue);
-            open.UnconfirmedSince = InputsSentAt;
-            open.HeardAt = leasedFrom = SimTime.Max(leasedFrom, open.UnconfirmedSince);
+            open.Award.UnconfirmedSince = InputsSentAt;
+            open.Award.HeardAt = leasedFrom = SimTime.Max(leasedFrom, open.Award.UnconfirmedSince);
         }
 
         bidders?.NoteAward(context, open.Holder, open.Task, tasks.IsCalling);
@@ -244,15 +245,13 @@ internal sealed class Awards(
         End(context, open, ReasonCode.Replanned);
         accounts?.Begin(context, open, winner);
         tasks.Move(open, InitiatorPhase.Awarded);
-        open.Holder = winner.Bidder;
-        open.RetryReason = null;
+        open.BeginAward(winner.Bidder);
         peers.AllowForLink(context, open.Holder);
-        open.HeardAt = LeaseStart(open, context.Now);
+        open.Award.HeardAt = LeaseStart(open, context.Now);
         groups?.BeginAward(open, context.Now);
 
         // The holder is not considered failed before its lease has expired.
-        peers.Excuse(open.Holder, open.HeardAt);
-        open.Attempt++;
+        peers.Excuse(open.Holder, open.Award.HeardAt);
         context.Emit(new TaskAwarded(open.Task.Id, open.Attempt, winner.Bidder, winner.Cost));
     }
 

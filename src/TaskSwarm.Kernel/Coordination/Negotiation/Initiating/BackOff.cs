@@ -20,7 +20,7 @@ internal sealed class BackOff(
 
     /// <summary>Whether a task has failed more often than the limit allows, so that only agents that have never failed
     /// it may win it.</summary>
-    public bool IsOverFailureLimit(OpenTask open) => open.FailedBy.Count > options.MaxReannouncements;
+    public bool IsOverFailureLimit(OpenTask open) => open.Setbacks.FailedBy.Count > options.MaxReannouncements;
 
     /// <summary>Records that an agent has failed a task. Crashes and breakdowns do not count, since the task is not
     /// their cause. A host with a planner judges failures itself: a team, for example, may still need the agent that
@@ -29,19 +29,19 @@ internal sealed class BackOff(
     {
         if (refused is not null && reason.Code is not (ReasonCode.HolderCrashed or ReasonCode.HolderBrokeDown))
         {
-            open.FailedBy.Add(by);
-            open.LastFailure = reason;
+            open.Setbacks.FailedBy.Add(by);
+            open.Setbacks.LastFailure = reason;
         }
 
         if (reason.IsOfPart)
         {
-            (open.GivenUpBy ??= []).Add(by);
+            (open.Setbacks.GivenUpBy ??= []).Add(by);
         }
     }
 
     /// <summary>Whether every agent that could be called for a task is excluded from it by earlier failures.</summary>
     public bool IsGivenUpByAll(AgentContext context, OpenTask open) =>
-        (IsOverFailureLimit(open) ? open.FailedBy : open.GivenUpBy) is { } excluded
+        (IsOverFailureLimit(open) ? open.Setbacks.FailedBy : open.Setbacks.GivenUpBy) is { } excluded
         && host.ParticipantsFor(context, open.Task).All(excluded.Contains);
 
     /// <summary>Whether to give up a task that has exceeded its announcement limit. A task that is kept open is given
@@ -49,12 +49,13 @@ internal sealed class BackOff(
     /// agent has not been asked yet, and a live agent's missing answer may be lost or late.</summary>
     public bool ShouldGiveUp(AgentContext context, OpenTask open, bool isRefused) =>
         open.Tries > options.MaxReannouncements && (!options.KeepsPossibleTasks
-            || (((isRefused && !open.Awaited.Any(IsHeard)) || context.Now > open.Task.WindowEnd)
+            || (((isRefused && !open.Unanswered.Any(IsHeard)) || context.Now > open.Task.WindowEnd)
                 && refused?.MayStillBeDone(context, open) != true && !host.MayStillBeDone(context, open.Task)));
 
     /// <summary>Postpones a task, and sets the timer for its next announcement.</summary>
     public Outcome PutOff(AgentContext context, OpenTask open, Reason reason)
     {
+        open.RejectBids(context);
         tasks.Move(open, InitiatorPhase.PutOff);
         open.RetryReason = reason;
         RetryAfter(context, open, RetryDelayOf(context, open));
@@ -127,7 +128,7 @@ internal sealed class BackOff(
         else
         {
             // If there was no agent to call, a retry sends no messages, so the delay need not grow.
-            int doublings = open.Called.Count == 0 ? 0 : open.CallsWhileKept++ / CallsPerDoubling;
+            int doublings = open.LastCall.Called.Count == 0 ? 0 : open.Setbacks.CallsWhileKept++ / CallsPerDoubling;
             pause *= 1L << Math.Min(doublings, MaxDoublings);
         }
 

@@ -32,31 +32,31 @@ internal sealed class CallGroups(ContractNetOptions options, IInitiatorHost host
     {
         long size = (long)options.Directory!.First << Math.Min(number, MaxDoublings);
         int count = (int)Math.Min(size, int.MaxValue);
-        bool IsWanted(AgentId agent) => !open.Asked.Contains(agent) && host.MayCall(context, open.Task, agent);
+        bool IsWanted(AgentId agent) => !open.Call.Asked.Contains(agent) && host.MayCall(context, open.Task, agent);
         bool IsNearAndWanted(AgentId agent) => IsNear(context, agent) && IsWanted(agent);
         DirectoryQuery query = host.QueryFor(context, open.Task);
         List<AgentId> group = host.Recommend(context, open.Task, count, IsWanted)?.ToList()
             ?? Find(context, open.Task, query, count, IsWanted);
-        open.Asked.UnionWith(group);
+        open.Call.Asked.UnionWith(group);
         if (window is not null)
         {
             group.AddRange(Find(context, open.Task, query, CountDistant(context, open.Task, group), IsNearAndWanted));
             group.AddRange(query.DoAllRegister ? [] : Unregistered(context, open, count));
-            open.Asked.UnionWith(group);
+            open.Call.Asked.UnionWith(group);
         }
 
         if (group.Count < count)
         {
             group.AddRange(host.ParticipantsFor(context, open.Task)
-                .Where(agent => !open.Asked.Contains(agent) && _directory.MayDo(agent, open.Task))
+                .Where(agent => !open.Call.Asked.Contains(agent) && _directory.MayDo(agent, open.Task))
                 .Take(count - group.Count));
-            open.Asked.UnionWith(group);
+            open.Call.Asked.UnionWith(group);
         }
 
         if (number == 0 && query.Favoured is not null)
         {
             group.AddRange(query.Favoured.Distinct().Where(a => IsWanted(a) && !peers.IsSuspected(a)).Take(count));
-            open.Asked.UnionWith(group);
+            open.Call.Asked.UnionWith(group);
         }
 
         return group;
@@ -77,10 +77,10 @@ internal sealed class CallGroups(ContractNetOptions options, IInitiatorHost host
     public void NoteProposal(OpenTask open, AgentId bidder, Propose propose)
     {
         _directory.Restore(bidder);
-        open.Ends.Remove(bidder.Index);
+        open.LastCall.Ends.Remove(bidder.Index);
         if (propose.Terms?.End is SimTime end)
         {
-            open.Ends.Add(bidder.Index, end);
+            open.LastCall.Ends.Add(bidder.Index, end);
         }
     }
 
@@ -94,7 +94,7 @@ internal sealed class CallGroups(ContractNetOptions options, IInitiatorHost host
 
     public void NoteSilent(OpenTask open, SimTime now)
     {
-        foreach (AgentId agent in open.Awaited)
+        foreach (AgentId agent in open.Call.Awaited)
         {
             _directory.Postpone(agent, now, options.RetryAfter);
         }
@@ -113,7 +113,7 @@ internal sealed class CallGroups(ContractNetOptions options, IInitiatorHost host
     /// monitored, since they rarely send heartbeats.</summary>
     public void BeginAward(OpenTask open, SimTime now)
     {
-        SimTime? end = open.Ends.TryGetValue(open.Holder.Index, out SimTime stated) ? stated : null;
+        SimTime? end = open.LastCall.Ends.TryGetValue(open.Holder.Index, out SimTime stated) ? stated : null;
         _directory.Award(open.Holder, open.Task, end, now);
         if (options.Heartbeat.Micros > 0)
         {
@@ -152,7 +152,7 @@ internal sealed class CallGroups(ContractNetOptions options, IInitiatorHost host
         {
             AgentId agent = all[_nextUnregistered % all.Count];
             _nextUnregistered = (_nextUnregistered + 1) % all.Count;
-            if (!_directory.IsRegistered(agent) && !open.Asked.Contains(agent))
+            if (!_directory.IsRegistered(agent) && !open.Call.Asked.Contains(agent))
             {
                 found.Add(agent);
             }

@@ -178,7 +178,7 @@ internal sealed class Holders(
         SimTime oldest = context.Now - options.Lease;
         foreach (OpenTask open in AwardsToCheck(context))
         {
-            if (!open.IsAwarded || open.HeardAt >= oldest || reconciliation.KeepsAward(context, open))
+            if (!open.IsAwarded || open.Award.HeardAt >= oldest || reconciliation.KeepsAward(context, open))
             {
                 continue;
             }
@@ -218,7 +218,7 @@ internal sealed class Holders(
         SimTime trusted = peers.Trust(holder, context.Now);
         foreach ((ConversationId conversation, int attempt) in heartbeat.Reporting)
         {
-            tasks.FindAward(conversation, holder, attempt)?.AwaitReport(trusted);
+            tasks.FindAward(conversation, holder, attempt)?.Award.AwaitReport(trusted);
         }
 
         if (_leases.TryGetValue(holder, out SharedLease? lease) && FindAdded(holder, heartbeat, lease) is { } added)
@@ -287,7 +287,7 @@ internal sealed class Holders(
 
     private void Confirm(OpenTask open, SharedLease lease)
     {
-        open.Confirm(lease);
+        open.Award.Confirm(lease);
         accounts?.Confirm(open);
     }
 

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -6,23 +5,14 @@ using static System.FormattableString;
 
 namespace TaskSwarm.Kernel.Negotiation;
 
-/// <summary>The initiator's record of one task.</summary>
+/// <summary>The initiator's record of one task. Its <see cref="Call"/> and its <see cref="Award"/> exist only in their
+/// phases, and reading one in another phase throws.</summary>
 internal sealed class OpenTask(TaskSpec task)
 {
-    private SimTime _heardAt;
-    private SharedLease? _shared;
+    private PendingCall? _pending;
+    private StandingAward? _award;
 
     public TaskSpec Task { get; set; } = task;
-
-    /// <summary>The task's phase; only <see cref="TaskBook.Move"/> may change it.</summary>
-    public InitiatorPhase Phase { get; set; } = InitiatorPhase.Waiting;
-
-    public bool IsCalling => Phase == InitiatorPhase.Calling;
-
-    public bool IsAwarded => Phase == InitiatorPhase.Awarded;
-
-    /// <summary>Whether the task is open and has no holder.</summary>
-    public bool IsUnawarded => Phase is not (InitiatorPhase.Awarded or InitiatorPhase.Closed);
 
     /// <summary>How many tasks the initiator announced before this one.</summary>
     public int Position { get; init; }
@@ -31,34 +21,6 @@ internal sealed class OpenTask(TaskSpec task)
 
     /// <summary>How many of the task's predecessors, from the start of their list, no longer block it.</summary>
     public int PredecessorsPassed { get; set; }
-
-    /// <summary>The holders that have declined or failed the task, with one entry per failure.</summary>
-    public List<AgentId> FailedBy { get; } = [];
-
-    /// <summary>The contractors that failed the task because one of its parts failed; null for none. The part has used
-    /// up its attempts, so these contractors do not get the task again.</summary>
-    public List<AgentId>? GivenUpBy { get; set; }
-
-    /// <summary>The bidder in this call that already holds or has done the same part for another contractor;
-    /// <see cref="AgentId.None"/> if none is known.</summary>
-    public AgentId Keeper { get; set; } = AgentId.None;
-
-    /// <summary>Whether the task is a repeated part whose <see cref="Keeper"/> is not known yet, so that missing
-    /// answers are worth waiting for.</summary>
-    public bool SeeksKeeper => Keeper == AgentId.None && Part is { IsRepeated: true };
-
-    /// <summary>The part terms sent with the task's last call; null unless the task is a subcontracted part.</summary>
-    public PartTerms? Part { get; set; }
-
-    public Reason LastFailure { get; set; }
-
-    /// <summary>The agents that have refused the task although they were free, after it had reached its announcement
-    /// limit.</summary>
-    public SortedSet<AgentId> Unable { get; } = [];
-
-    /// <summary>Whether a winner of this task has ever answered that another initiator's award had made its bid stale.
-    /// </summary>
-    public bool IsContested { get; set; }
 
     public int Announcement { get; set; }
 
@@ -71,138 +33,87 @@ internal sealed class OpenTask(TaskSpec task)
 
     public int Round { get; set; }
 
-    /// <summary>How many calls for the task were unsuccessful after it had reached
-    /// <see cref="ContractNetOptions.MaxReannouncements"/>.</summary>
-    public int CallsWhileKept { get; set; }
+    public int Attempt { get; set; }
+
+    public CallRecord LastCall { get; } = new();
+
+    public SetbackRecord Setbacks { get; } = new();
+
+    public InitiatorPhase Phase { get; private set; } = InitiatorPhase.Waiting;
+
+    public bool IsCalling => Phase == InitiatorPhase.Calling;
+
+    public bool IsAwarded => Phase == InitiatorPhase.Awarded;
+
+    /// <summary>Whether the task is open and has no holder.</summary>
+    public bool IsUnawarded => Phase is not (InitiatorPhase.Awarded or InitiatorPhase.Closed);
+
+    /// <summary>Whether a call has begun and is not decided. Between its rounds, the task is waiting.</summary>
+    public bool HasCall => _pending is not null;
+
+    public PendingCall Call => _pending ?? throw Lacks("call");
+
+    public StandingAward Award => _award ?? throw Lacks("award");
+
+    public AgentId Holder => _award?.Holder ?? AgentId.None;
+
+    /// <summary>The unanswered request to the holder to return the task.</summary>
+    public ReturnRequest? AskedBack => _award?.AskedBack;
 
     /// <summary>Why no agent took the task, while its retry timer is set; otherwise null. A host may call for the task
     /// before the timer fires.</summary>
     public Reason? RetryReason { get; set; }
 
-    /// <summary>The send time and deadline of the latest round.</summary>
-    public SentRound Sent { get; set; }
-
-    public SimTime ReplyBy => Sent.ReplyBy;
-
-    /// <summary>Whether <see cref="OverdueAnswers"/> is tracking the reply timeouts of this round.</summary>
-    public bool IsTimed { get; set; }
-
-    /// <summary>How many consecutive rounds have ended with missing answers and no bid.</summary>
-    public int RoundsInVain { get; set; }
-
-    /// <summary>The agents that received the last call; with a directory, only its last group.</summary>
-    public List<AgentId> Called { get; } = [];
-
-    /// <summary>How many agents the current round asks: all of <see cref="Called"/>, unless the round only renews stale
-    /// bids.</summary>
-    public int AskedInRound { get; set; }
-
-    /// <summary>The agents asked in the current round that have not answered yet.</summary>
-    public SortedSet<AgentId> Awaited { get; } = [];
-
-    /// <summary>The <see cref="Awaited"/> agents whose reply timeouts have passed, so that the round no longer waits
-    /// for them.</summary>
-    public SortedSet<AgentId> Overdue { get; } = [];
-
-    public bool ExpectsAnswers => Awaited.Count > Overdue.Count;
-
-    /// <summary>All agents called since the announcement, when a directory selects them group by group.</summary>
-    public SortedSet<AgentId> Asked { get; } = [];
-
-    /// <summary>How many groups have been called after the first.</summary>
-    public int Groups { get; set; }
-
-    /// <summary>The state of the task's last call; null before the first call, and if <see cref="ConcurrentCalls"/> is
-    /// not used.</summary>
-    public CallState? Call { get; set; }
+    /// <summary>Whether the task is a repeated part whose <see cref="PendingCall.Keeper"/> is not known yet, so that
+    /// missing answers are worth waiting for.</summary>
+    public bool SeeksKeeper => Call.Keeper == AgentId.None && LastCall.Part is { IsRepeated: true };
 
     /// <summary>The round number given to the award rule. It excludes rounds that only call further groups or renew
     /// stale bids.</summary>
-    public int Iteration => Round - Groups - (Call?.Renewals ?? 0);
+    public int Iteration => Round - Call.Groups - (LastCall.Concurrent?.Renewals ?? 0);
 
-    public SortedDictionary<int, double> Bids { get; } = [];
+    /// <summary>The agents that have not answered the latest round.</summary>
+    public IEnumerable<AgentId> Unanswered => _pending?.Awaited ?? LastCall.Unanswered ?? [];
 
-    /// <summary>The typed bids by bidder, whose scores are in <see cref="Bids"/>; null if there are none.</summary>
-    public Dictionary<AgentId, Payload>? Offers { get; set; }
-
-    /// <summary>The end time that each bid states, if any, by bidder; filled only when a directory is used.</summary>
-    public SortedDictionary<int, SimTime> Ends { get; } = [];
-
-    /// <summary>Reasons of refusals with their counts, in ordinal order.</summary>
-    public SortedDictionary<string, int> Refusals { get; } = new(StringComparer.Ordinal);
-
-    public int RefusalsOfRound { get; set; }
-
-    /// <summary>How many agents have not answered in time.</summary>
-    public int Silent { get; set; }
-
-    public double Ceiling { get; set; } = double.PositiveInfinity;
-
-    public int Attempt { get; set; }
-
-    public AgentId Holder { get; set; } = AgentId.None;
-
-    /// <summary>The beginning of the award's lease.</summary>
-    public SimTime HeardAt
+    /// <summary>Drops the data of the phase that ends. Only <see cref="TaskBook.Move"/> may call this.</summary>
+    public void Enter(InitiatorPhase next)
     {
-        get => _shared?.HeardAt ?? _heardAt;
-        set
+        Phase = next;
+        EndAward();
+        if (next is not (InitiatorPhase.Calling or InitiatorPhase.Waiting))
         {
-            LeaveSharedLease();
-            _heardAt = value;
+            EndCall();
         }
     }
 
-    public bool SharesLease => _shared is not null;
+    /// <summary>Begins a call, in place of one that is not decided.</summary>
+    public PendingCall BeginCall(AgentContext context)
+    {
+        RejectBids(context);
+        return _pending = new PendingCall();
+    }
 
-    /// <summary>When the award was last sent; <see cref="SimTime.Never"/> once a heartbeat has listed the award.
+    public void EndCall()
+    {
+        if (_pending is not null)
+        {
+            LastCall.Unanswered = _pending.Awaited.Count > 0 ? _pending.Awaited : null;
+            _pending = null;
+        }
+    }
+
+    /// <summary>Begins the next attempt, once the task has entered the phase <see cref="InitiatorPhase.Awarded"/>.
     /// </summary>
-    public SimTime UnconfirmedSince { get; set; } = SimTime.Never;
-
-    /// <summary>The number of the last award whose holder has confirmed it in answer to an <see cref="AwardQuery"/>.
-    /// </summary>
-    public int ReceivedAttempt { get; set; }
-
-    /// <summary>The unanswered request to the holder to return the task.</summary>
-    public ReturnRequest? AskedBack { get; set; }
-
-    /// <summary>Records that a heartbeat has listed the award, and adds the award to the shared lease. An award that is
-    /// being recalled is not added, since each lease check must repeat its recall.</summary>
-    public void Confirm(SharedLease lease)
+    public void BeginAward(AgentId holder)
     {
-        HeardAt = lease.HeardAt;
-        UnconfirmedSince = SimTime.Never;
-        if (AskedBack is null)
-        {
-            _shared = lease;
-            lease.Count++;
-            lease.Checksum += AwardList.HashOf(Task.Id, Attempt);
-        }
+        RetryReason = null;
+        _award = new StandingAward(holder, AwardList.HashOf(Task.Id, ++Attempt));
     }
 
-    /// <summary>Renews the lease of an award that has ended at its holder, whose report is still on its way.</summary>
-    public void AwaitReport(SimTime heardAt)
+    public void EndAward()
     {
-        HeardAt = heardAt;
-        UnconfirmedSince = SimTime.Never;
-    }
-
-    public void LeaveSharedLease()
-    {
-        if (_shared is not null)
-        {
-            _heardAt = _shared.HeardAt;
-            _shared.Count--;
-            _shared.Checksum -= AwardList.HashOf(Task.Id, Attempt);
-            _shared = null;
-        }
-    }
-
-    /// <summary>Resets the counts of refusals and missing answers.</summary>
-    public void ForgetAnswers()
-    {
-        Refusals.Clear();
-        Silent = 0;
+        _award?.LeaveSharedLease();
+        _award = null;
     }
 
     public ConversationId ConversationOf(AgentContext initiator) => new(initiator.Self, Task.Id, Announcement);
@@ -219,44 +130,30 @@ internal sealed class OpenTask(TaskSpec task)
     /// <summary>Rejects the bid that an agent has made in a round.</summary>
     public void RejectBid(AgentContext context, AgentId bidder, int round)
     {
-        Bids.Remove(bidder.Index);
+        Call.Bids.Remove(bidder.Index);
         context.Send(bidder, new RejectProposal(ConversationOf(context), round, RejectionReason.NotWanted));
     }
 
-    /// <summary>Rejects all bids as not wanted.</summary>
-    public void RejectBids(AgentContext context) => RejectBids(context, AgentId.None, null);
-
-    /// <summary>Rejects all bids except the winner's. Members of the winner's team get the reason
-    /// <see cref="RejectionReason.Joined"/>.</summary>
-    public void RejectBids(AgentContext context, AgentId winner, IReadOnlyList<AgentId>? team)
-    {
-        RejectionReason reason = winner == AgentId.None ? RejectionReason.NotWanted : RejectionReason.Outbid;
-        foreach (int bidder in Bids.Keys)
-        {
-            if (bidder != winner.Index)
-            {
-                bool joins = team is not null && team.Contains(new AgentId(bidder));
-                context.Send(new AgentId(bidder), new RejectProposal(
-                    ConversationOf(context), Round, joins ? RejectionReason.Joined : reason));
-            }
-        }
-
-        Bids.Clear();
-        Offers = null;
-    }
+    /// <summary>Rejects all bids as not wanted, if there is a call.</summary>
+    public void RejectBids(AgentContext context) =>
+        _pending?.RejectBids(context, ConversationOf(context), Round, AgentId.None, team: null);
 
     /// <summary>Why the last call brought no bid.</summary>
     public Reason NoBidReason()
     {
-        if (GivenUpBy is not null || (Refusals.Count == 0 && Silent == 0 && FailedBy.Count > 0 && Called.Count > 0))
+        CallRecord call = LastCall;
+        if (Setbacks.GivenUpBy is not null
+            || (call is { Refusals.Count: 0, Silent: 0, Called.Count: > 0 } && Setbacks.FailedBy.Count > 0))
         {
-            return LastFailure;
+            return Setbacks.LastFailure;
         }
 
-        IEnumerable<string> refused = Refusals.Select(r => Invariant($"{r.Value} refused: {r.Key}"));
-        IEnumerable<string> silent = Silent > 0 ? [Invariant($"{Silent} silent")] : [];
-        return Called.Count == 0
+        IEnumerable<string> refused = call.Refusals.Select(r => Invariant($"{r.Value} refused: {r.Key}"));
+        IEnumerable<string> silent = call.Silent > 0 ? [Invariant($"{call.Silent} silent")] : [];
+        return call.Called.Count == 0
             ? ReasonCode.NobodyToCall
             : new Reason(ReasonCode.NoBids, string.Join(", ", refused.Concat(silent)));
     }
+
+    private InvalidOperationException Lacks(string part) => new($"{Task.Name} has no {part} in the phase {Phase}.");
 }

@@ -28,8 +28,12 @@ internal sealed class Recalls(ContractNetOptions options, TaskBook tasks, Rounds
         open.CancelAward(context, reason);
         if (policy == RecallPolicy.UnlessBegun)
         {
-            open.LeaveSharedLease();
-            open.AskedBack = open.Holder == AgentId.None ? null : new ReturnRequest(reason, next, context.Now);
+            if (open.IsAwarded)
+            {
+                open.Award.LeaveSharedLease();
+                open.Award.AskedBack = new ReturnRequest(reason, next, context.Now);
+            }
+
             return null;
         }
 
@@ -52,7 +56,7 @@ internal sealed class Recalls(ContractNetOptions options, TaskBook tasks, Rounds
     {
         if (tasks.FindAward(answer.Conversation, sender, answer.Attempt) is { AskedBack: ReturnRequest asked } open)
         {
-            open.AskedBack = null;
+            open.Award.AskedBack = null;
             if (!answer.WasHeld && !asked.IsUnknown)
             {
                 // The holder does not know the award, but the recall may have overtaken the award message, so ask once
@@ -72,7 +76,7 @@ internal sealed class Recalls(ContractNetOptions options, TaskBook tasks, Rounds
 
     private static void Repeat(AgentContext context, OpenTask open, ReturnRequest asked)
     {
-        open.AskedBack = asked with { At = context.Now };
+        open.Award.AskedBack = asked with { At = context.Now };
         open.CancelAward(context, asked.Reason);
     }
 }

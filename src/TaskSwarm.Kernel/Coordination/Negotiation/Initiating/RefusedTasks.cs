@@ -35,7 +35,7 @@ internal sealed class RefusedTasks(TaskBook tasks)
 
     /// <summary>Whether a task may have been refused only because agents were busy with other tasks.</summary>
     public bool WaitsForBusy(OpenTask open) =>
-        open.Call is CallState call && (call.IsAnyBusyForAnother || WaitsForOwnAward(open, call));
+        open.LastCall.Concurrent is CallState call && (call.IsAnyBusyForAnother || WaitsForOwnAward(open, call));
 
     /// <summary>Whether some agent may still take a task: an agent that is busy, or silent and perhaps in repair. Only
     /// the supervisors know whether a silent agent is permanently lost, so they are asked, as in FIPA's agent
@@ -44,7 +44,7 @@ internal sealed class RefusedTasks(TaskBook tasks)
     /// </remarks>
     public bool MayStillBeDone(AgentContext context, OpenTask open)
     {
-        if (context.Now > open.Task.WindowEnd || open.Call is not CallState call)
+        if (context.Now > open.Task.WindowEnd || open.LastCall.Concurrent is not CallState call)
         {
             return false;
         }
@@ -54,8 +54,9 @@ internal sealed class RefusedTasks(TaskBook tasks)
             return true;
         }
 
-        open.Unable.UnionWith(open.Called.Except(call.Unavailable));
-        return call.Unavailable.Except(open.Unable).Except(open.FailedBy).Any(agent => !context.World.HasLeft(agent));
+        open.Setbacks.Unable.UnionWith(open.LastCall.Called.Except(call.Unavailable));
+        return call.Unavailable.Except(open.Setbacks.Unable).Except(open.Setbacks.FailedBy)
+            .Any(agent => !context.World.HasLeft(agent));
     }
 
     /// <summary>Adds a task that was postponed after a refusal.</summary>
@@ -65,7 +66,7 @@ internal sealed class RefusedTasks(TaskBook tasks)
         (Urgency, int) key = KeyOf(open);
         _refused.Add(key);
         _indexed?.Add(key);
-        if (_unused > 0 && _lastDoneAt >= open.Call!.Since)
+        if (_unused > 0 && _lastDoneAt >= open.LastCall.Concurrent!.Since)
         {
             _unused--;
             return Offer(open, refusals: 0);
@@ -80,7 +81,7 @@ internal sealed class RefusedTasks(TaskBook tasks)
             ? null
             : PutOffAmong(_refused.GetViewBetween(key, _refused.Max))
                 .FirstOrDefault(other => !other.Task.Skills.SequenceEqual(open.Task.Skills));
-        OpenTask? same = open.Silent > 0 && refusals < MaxRepeats ? open : null;
+        OpenTask? same = open.LastCall.Silent > 0 && refusals < MaxRepeats ? open : null;
         return Offer(unlike ?? FindLater(key, 1 << Math.Min(refusals, 30)) ?? same, refusals + 1);
     }
 
@@ -109,9 +110,10 @@ internal sealed class RefusedTasks(TaskBook tasks)
     /// call, or a called agent that has not failed this task holds an award. Awards of higher-level parts do not count,
     /// since they may be waiting for this part.</summary>
     private bool WaitsForOwnAward(OpenTask open, CallState call) =>
-        (_lastDoneAt >= call.Since && open.Refusals.Count > 0)
-        || tasks.Awarded.Any(other => open.Called.Contains(other.Holder) && !open.FailedBy.Contains(other.Holder)
-            && !(other.Part?.Depth < open.Part?.Depth));
+        (_lastDoneAt >= call.Since && open.LastCall.Refusals.Count > 0)
+        || tasks.Awarded.Any(other => open.LastCall.Called.Contains(other.Holder)
+            && !open.Setbacks.FailedBy.Contains(other.Holder)
+            && !(other.LastCall.Part?.Depth < open.LastCall.Part?.Depth));
 
     private static (Urgency, int) KeyOf(OpenTask open) => (Urgency.Of(open.Task), open.Task.Id.Number);
 

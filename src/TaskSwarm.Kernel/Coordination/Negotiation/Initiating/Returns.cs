@@ -109,19 +109,20 @@ internal sealed class Returns(ContractNetOptions options, TaskBook tasks, PeerWa
 
     private void Recall(AgentContext context)
     {
+        static SimTime DecidedAt(OpenTask open) => open.LastCall.Concurrent!.DecidedAt;
         ILookup<AgentId, OpenTask> queues = tasks.Open
-            .Where(static open => open is { IsAwarded: true, Call: not null })
-            .OrderBy(static open => open.Call!.DecidedAt).ToLookup(static open => open.Holder);
+            .Where(static open => open is { IsAwarded: true, LastCall.Concurrent: not null })
+            .OrderBy(DecidedAt).ToLookup(static open => open.Holder);
         int agents = queues.Select(static queue => queue.Key).Union(_returned).Count();
         int share = (queues.Sum(static queue => queue.Count()) + agents - 1) / Math.Max(1, agents);
         int wanted = Shares * _returned.Sum(agent => Math.Max(0, share - queues[agent].Count()));
 
         // Skip each holder's first task, since work on it has probably begun.
         OpenTask[] waiting =
-            [.. queues.SelectMany(static queue => queue.Skip(1)).OrderBy(static open => open.Call!.DecidedAt)];
+            [.. queues.SelectMany(static queue => queue.Skip(1)).OrderBy(DecidedAt)];
         foreach ((int place, OpenTask open) in waiting.Index())
         {
-            bool hasRivals = open.Called.Count > 1 || options.Directory is not null;
+            bool hasRivals = open.LastCall.Called.Count > 1 || options.Directory is not null;
             if (place >= waiting.Length - wanted || (hasRivals && _outdated.Contains(open.Holder)))
             {
                 recalls.Recall(context, open, ReasonCode.Replanned, RecallPolicy.UnlessBegun);

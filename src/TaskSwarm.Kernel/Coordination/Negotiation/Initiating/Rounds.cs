@@ -33,8 +33,8 @@ internal sealed class Rounds(
         open.Announcement++;
         open.Round = 0;
         open.RetryReason = null;
-        open.Ceiling = double.PositiveInfinity;
-        open.Bids.Clear();
+        open.LastCall.Ceiling = double.PositiveInfinity;
+        open.EndCall();
         return !waits && host.CallsAtOnce(context, open.Task) ? CallIfReady(context, open) : null;
     }
 
@@ -79,15 +79,15 @@ internal sealed class Rounds(
     {
         AgentId winner = open.Holder;
         double? newCost = renewed?.Offer is Payload offer ? Score(context, open, winner, offer) : renewed?.Cost;
-        open.IsContested = true;
-        if (newCost is not double cost || !IsLowestCost(context, open) || open.Call is not CallState call
+        open.Setbacks.IsContested = true;
+        if (newCost is not double cost || !IsLowestCost(context, open) || open.LastCall.Concurrent is not CallState call
             || call.Bids.Any(bid => bid.Key != winner.Index && bid.Value.Cost < cost))
         {
             return OfferAgain(context, open, Reason.StaleBid);
         }
 
         OfferAgain(context, open, Reason.StaleBid, waits: true);
-        open.Offers = renewed!.Offer is Payload kept ? new() { [winner] = kept } : null;
+        open.BeginCall(context).Offers = renewed!.Offer is Payload kept ? new() { [winner] = kept } : null;
         return awards.Grant(context, open, new Bid(winner, cost));
     }
 
@@ -113,11 +113,9 @@ internal sealed class Rounds(
 
     public Outcome? Call(AgentContext context, OpenTask open)
     {
-        open.ForgetAnswers();
-        open.Asked.Clear();
-        open.Ends.Clear();
-        open.Groups = 0;
-        open.Keeper = AgentId.None;
+        open.BeginCall(context);
+        open.LastCall.ForgetAnswers();
+        open.LastCall.Ends.Clear();
         window?.Begin(open, context.Now);
         IReadOnlyList<AgentId> first = groups?.Next(context, open, 0) ?? host.ParticipantsFor(context, open.Task);
         return CallGroup(context, open, first);
@@ -140,15 +138,15 @@ internal sealed class Rounds(
             return [];
         }
 
-        if (!double.IsFinite(propose.Cost) || !open.Awaited.Remove(bidder))
+        if (!double.IsFinite(propose.Cost) || !open.Call.Awaited.Remove(bidder))
         {
             context.Send(bidder, new NotUnderstood(
                 propose.Conversation, propose.Round, "a proposal needs a call, comes once and has a finite cost"));
             return [];
         }
 
-        open.Unable.Remove(bidder);
-        open.Bids[bidder.Index] = host is IBidJudge judge ? judge.Weigh(bidder, propose) : propose.Cost;
+        open.Setbacks.Unable.Remove(bidder);
+        open.Call.Bids[bidder.Index] = host is IBidJudge judge ? judge.Weigh(bidder, propose) : propose.Cost;
         window?.Record(open, bidder, propose.Terms?.End);
         groups?.NoteProposal(open, bidder, propose);
         return AfterAnswer(context, open, bidder);
@@ -169,14 +167,14 @@ internal sealed class Rounds(
             return Hear(context, bidder, propose with { Cost = cost ?? double.NaN });
         }
 
-        if (propose.Offer is not null && open.Awaited.Contains(bidder))
+        if (propose.Offer is not null && open.Call.Awaited.Contains(bidder))
         {
-            (open.Offers ??= [])[bidder] = propose.Offer;
+            (open.Call.Offers ??= [])[bidder] = propose.Offer;
         }
 
         if (propose.HasPart)
         {
-            open.Keeper = bidder;
+            open.Call.Keeper = bidder;
             cost ??= 0;
         }
 
@@ -190,38 +188,39 @@ internal sealed class Rounds(
     /// <returns>Whether the call was repeated.</returns>
     public bool AsksAgainForPart(AgentContext context, OpenTask open)
     {
-        if (!open.SeeksKeeper || open.Round > QuickRepeats || open.Call is not { Renewals: 0 }
-            || open.Awaited.All(window!.Bidders.IsSilent))
+        if (!open.SeeksKeeper || open.Round > QuickRepeats || open.LastCall.Concurrent is not { Renewals: 0 }
+            || open.Call.Awaited.All(window!.Bidders.IsSilent))
         {
             return false;
         }
 
         // Keep the counts, so that the RoundDecided event includes the answers from before the repeat.
-        (int asked, int refusals) = (open.AskedInRound, open.RefusalsOfRound);
-        Ask(context, open, [.. open.Awaited], double.PositiveInfinity);
-        open.AskedInRound = asked;
-        open.RefusalsOfRound = refusals;
+        (int asked, int refusals) = (open.Call.AskedInRound, open.Call.RefusalsOfRound);
+        Ask(context, open, [.. open.Call.Awaited], double.PositiveInfinity);
+        open.Call.AskedInRound = asked;
+        open.Call.RefusalsOfRound = refusals;
         return true;
     }
 
     public IEnumerable<Outcome> Hear(AgentContext context, AgentId bidder, Refuse refuse)
     {
         window?.HearRefusal(bidder);
-        if (tasks.FindPending(refuse.Conversation, refuse.Round) is not OpenTask open || !open.Awaited.Remove(bidder))
+        if (tasks.FindPending(refuse.Conversation, refuse.Round) is not OpenTask open
+            || !open.Call.Awaited.Remove(bidder))
         {
             overdue?.Times.HearLate(context, bidder, refuse);
             return [];
         }
 
         groups?.NoteRefusal(bidder, refuse, context.Now);
-        if (open.Call is CallState call && refuse.UnmetConstraint == UnmetConstraint.BusyForAnother)
+        if (open.LastCall.Concurrent is CallState call && refuse.UnmetConstraint == UnmetConstraint.BusyForAnother)
         {
             call.IsAnyBusyForAnother = true;
             call.Unavailable.Add(bidder);
         }
 
-        open.RefusalsOfRound++;
-        open.Refusals[refuse.Reason] = open.Refusals.GetValueOrDefault(refuse.Reason) + 1;
+        open.Call.RefusalsOfRound++;
+        open.LastCall.Refusals[refuse.Reason] = open.LastCall.Refusals.GetValueOrDefault(refuse.Reason) + 1;
         return AfterAnswer(context, open, bidder);
     }
 
@@ -248,31 +247,26 @@ internal sealed class Rounds(
     /// <summary>Begins the next round of a call: sends the call for proposals and sets its deadline.</summary>
     /// <param name="context">The initiator's context.</param>
     /// <param name="open">The task.</param>
-    /// <param name="agents">The agents to ask: all or some of <see cref="OpenTask.Called"/>.</param>
+    /// <param name="agents">The agents to ask: all or some of <see cref="CallRecord.Called"/>.</param>
     /// <param name="ceiling">See <see cref="CallForProposals.Ceiling"/>.</param>
     public Outcome? Ask(AgentContext context, OpenTask open, IReadOnlyList<AgentId> agents, double ceiling)
     {
         open.Round++;
         tasks.Move(open, InitiatorPhase.Calling);
-        open.Awaited.Clear();
-        open.Awaited.UnionWith(agents);
-        open.AskedInRound = agents.Count;
-        open.RefusalsOfRound = 0;
-        open.Overdue.Clear();
-        open.IsTimed = false;
+        open.Call.BeginRound(agents);
         ConversationId conversation = open.ConversationOf(context);
-        open.Sent = new SentRound(
+        open.Call.Sent = new SentRound(
             conversation, open.Round, context.Now, context.Now + options.ReplyWithinAt(context.LongestDelay));
         if (agents.Count == 0)
         {
             return DecideAlone(context, open);
         }
 
-        var call = new CallForProposals(conversation, open.Round, open.Task, open.ReplyBy, ceiling)
+        var call = new CallForProposals(conversation, open.Round, open.Task, open.Call.ReplyBy, ceiling)
         {
             Terms = host.TermsOf(context, open.Task, AgentId.None),
         };
-        open.Part = TaskTerms.PartOf(call.Terms);
+        open.LastCall.Part = TaskTerms.PartOf(call.Terms);
 
         // Extend the deadline by the time to send the call on a slow link. Otherwise late bids would cause further
         // calls, which would congest the link permanently.
@@ -284,15 +278,15 @@ internal sealed class Rounds(
             needed = SimTime.Max(left + roundTrip, left + overdue.Times.TimeoutOfLate(context, agents));
         }
 
-        open.Sent = open.Sent with { LeftAt = left, ReplyBy = SimTime.Max(open.ReplyBy, needed) };
-        if (open.ReplyBy > call.ReplyBy)
+        open.Call.Sent = open.Call.Sent with { LeftAt = left, ReplyBy = SimTime.Max(open.Call.ReplyBy, needed) };
+        if (open.Call.ReplyBy > call.ReplyBy)
         {
-            call = call with { ReplyBy = open.ReplyBy };
+            call = call with { ReplyBy = open.Call.ReplyBy };
         }
 
         window?.BeginRound(context, open, call.SizeBytes);
         context.Broadcast(agents, call);
-        context.Schedule(open.ReplyBy - context.Now, new ContractNetInitiator.ReplyByTag(conversation, open.Round));
+        context.Schedule(call.ReplyBy - context.Now, new ContractNetInitiator.ReplyByTag(conversation, open.Round));
         overdue?.Watch(context, open);
         return null;
     }
@@ -301,22 +295,24 @@ internal sealed class Rounds(
     /// count as silence of their agents or as message loss.</summary>
     public void CloseRound(AgentContext context, OpenTask open, bool isEarly = false)
     {
-        int answered = open.AskedInRound - open.Awaited.Count;
+        PendingCall call = open.Call;
+        int answered = call.AskedInRound - call.Awaited.Count;
         context.Emit(new RoundDecided(
-            open.Task.Id, open.Round, open.AskedInRound, answered - open.RefusalsOfRound, open.RefusalsOfRound));
-        if (open.Awaited.Count > 0)
+            open.Task.Id, open.Round, call.AskedInRound, answered - call.RefusalsOfRound, call.RefusalsOfRound));
+        if (call.Awaited.Count > 0)
         {
-            overdue?.Times.End(context, open.Sent, isEarly ? open.Overdue : open.Awaited);
+            overdue?.Times.End(context, call.Sent, isEarly ? call.Overdue : call.Awaited);
         }
 
-        open.RoundsInVain = open.Awaited.Count > 0 && open.Bids.Count == 0 ? open.RoundsInVain + 1 : 0;
+        open.LastCall.RoundsInVain =
+            call.Awaited.Count > 0 && call.Bids.Count == 0 ? open.LastCall.RoundsInVain + 1 : 0;
         if (isEarly)
         {
-            open.Awaited.Clear();
+            call.Awaited.Clear();
         }
 
-        open.Silent += open.Awaited.Count;
-        peers.CountAnswers(answered + open.Awaited.Count, open.Awaited.Count);
+        open.LastCall.Silent += call.Awaited.Count;
+        peers.CountAnswers(answered + call.Awaited.Count, call.Awaited.Count);
         groups?.NoteSilent(open, context.Now);
         window?.CloseRound(context, open);
     }
@@ -328,20 +324,21 @@ internal sealed class Rounds(
     {
         Bid[] valid =
         [
-            .. open.Bids.Select(static bid => new Bid(new AgentId(bid.Key), bid.Value))
-                .Where(bid => !peers.IsSuspected(bid.Bidder) && open.GivenUpBy?.Contains(bid.Bidder) != true),
+            .. open.Call.Bids.Select(static bid => new Bid(new AgentId(bid.Key), bid.Value))
+                .Where(bid => !peers.IsSuspected(bid.Bidder) && open.Setbacks.GivenUpBy?.Contains(bid.Bidder) != true),
         ];
-        if (open.Keeper != AgentId.None && Array.FindAll(valid, bid => bid.Bidder == open.Keeper) is [Bid kept])
+        if (open.Call.Keeper != AgentId.None
+            && Array.FindAll(valid, bid => bid.Bidder == open.Call.Keeper) is [Bid kept])
         {
             return [kept];
         }
 
-        if (open.FailedBy.Count == 0 || valid.Length == 0)
+        if (open.Setbacks.FailedBy.Count == 0 || valid.Length == 0)
         {
             return valid;
         }
 
-        int FailuresOf(Bid bid) => open.FailedBy.Count(agent => agent == bid.Bidder);
+        int FailuresOf(Bid bid) => open.Setbacks.FailedBy.Count(agent => agent == bid.Bidder);
         int fewest = backOff.IsOverFailureLimit(open) ? 0 : valid.Min(FailuresOf);
         return Array.FindAll(valid, bid => FailuresOf(bid) == fewest);
     }
@@ -350,10 +347,10 @@ internal sealed class Rounds(
     /// </summary>
     public AwardDecision Choose(AgentContext context, OpenTask open, Bid[] valid)
     {
-        bool drawsLots = open.IsContested && valid.Length > 1 && IsLowestCost(context, open);
+        bool drawsLots = open.Setbacks.IsContested && valid.Length > 1 && IsLowestCost(context, open);
         Bid[] bids = OutsideRules.Narrow(context, open.Task, drawsLots ? WithoutTies(context, valid) : valid);
         return host.Decide(context, open.Task, bids)
-            ?? rule?.Decide(open.Iteration, bids, open.Ceiling) ?? AwardDecision.Nobody;
+            ?? rule?.Decide(open.Iteration, bids, open.LastCall.Ceiling) ?? AwardDecision.Nobody;
     }
 
     /// <summary>Scores the winning typed bid again, since the host may have spent its budget meanwhile. If that score
@@ -361,24 +358,25 @@ internal sealed class Rounds(
     /// <returns>Whether the decision has to be made again.</returns>
     public bool Rescore(AgentContext context, OpenTask open, AwardDecision decision)
     {
-        if (decision.Winner is not { Bidder: AgentId winner } || winner == open.Keeper
-            || open.Offers?.GetValueOrDefault(winner) is not Payload best
-            || host.Score(context, open.Task.Id, best, winner) == open.Bids[winner.Index])
+        if (decision.Winner is not { Bidder: AgentId winner } || winner == open.Call.Keeper
+            || open.Call.Offers?.GetValueOrDefault(winner) is not Payload best
+            || host.Score(context, open.Task.Id, best, winner) == open.Call.Bids[winner.Index])
         {
             return false;
         }
 
-        foreach (AgentId bidder in open.Offers.Keys.Where(agent => open.Bids.ContainsKey(agent.Index)).Order())
+        foreach (AgentId bidder in open.Call.Offers.Keys.Where(a => open.Call.Bids.ContainsKey(a.Index)).Order())
         {
-            if (Score(context, open, bidder, open.Offers[bidder]) is double cost)
+            if (Score(context, open, bidder, open.Call.Offers[bidder]) is double cost)
             {
-                open.Bids[bidder.Index] = cost;
-                open.Call?.Bids[bidder.Index] = open.Call.Bids[bidder.Index] with { Cost = cost };
+                open.Call.Bids[bidder.Index] = cost;
+                CallState? call = open.LastCall.Concurrent;
+                call?.Bids[bidder.Index] = call.Bids[bidder.Index] with { Cost = cost };
             }
             else
             {
                 open.RejectBid(context, bidder, open.Round);
-                open.Refusals[Unacceptable] = open.Refusals.GetValueOrDefault(Unacceptable) + 1;
+                open.LastCall.Refusals[Unacceptable] = open.LastCall.Refusals.GetValueOrDefault(Unacceptable) + 1;
             }
         }
 
@@ -404,9 +402,9 @@ internal sealed class Rounds(
             LastCallAt = context.Now;
         }
 
-        open.Ceiling = ceiling;
-        open.ForgetAnswers();
-        return Ask(context, open, open.Called, ceiling);
+        open.LastCall.Ceiling = ceiling;
+        open.LastCall.ForgetAnswers();
+        return Ask(context, open, open.LastCall.Called, ceiling);
     }
 
     /// <summary>Breaks a tie for the lowest cost at random, by removing the other tied bids. Otherwise all initiators
@@ -429,15 +427,15 @@ internal sealed class Rounds(
 
     private IEnumerable<Outcome> AfterAnswer(AgentContext context, OpenTask open, AgentId bidder)
     {
-        overdue?.Times.Hear(context, bidder, open.Sent);
-        open.Overdue.Remove(bidder);
+        overdue?.Times.Hear(context, bidder, open.Call.Sent);
+        open.Call.Overdue.Remove(bidder);
         window?.NoteAnswer(open, bidder);
         if (peers.IsSuspected(bidder))
         {
             return HandleRecovery(context, open, bidder);
         }
 
-        return open.ExpectsAnswers ? [] : Decide(context, open);
+        return open.Call.ExpectsAnswers ? [] : Decide(context, open);
     }
 
     /// <summary>Handles an answer from an agent that was considered failed: reports its recovery, and decides the round
@@ -447,7 +445,7 @@ internal sealed class Rounds(
         peers.Hear(bidder, context.Now);
         yield return new Outcome.Back(bidder);
         backOff.OnAgentBack(context);
-        if (!open.ExpectsAnswers)
+        if (open.HasCall && !open.Call.ExpectsAnswers)
         {
             foreach (Outcome outcome in Decide(context, open))
             {
@@ -458,14 +456,14 @@ internal sealed class Rounds(
 
     private Outcome? CallGroup(AgentContext context, OpenTask open, IReadOnlyList<AgentId> group)
     {
-        open.Called.Clear();
-        open.Called.AddRange(group);
-        if (open.Called.Count > 0)
+        open.LastCall.Called.Clear();
+        open.LastCall.Called.AddRange(group);
+        if (open.LastCall.Called.Count > 0)
         {
             LastCallAt = context.Now;
         }
 
-        return Ask(context, open, open.Called, double.PositiveInfinity);
+        return Ask(context, open, open.LastCall.Called, double.PositiveInfinity);
     }
 
     private Outcome? DecideAlone(AgentContext context, OpenTask open)
@@ -486,21 +484,22 @@ internal sealed class Rounds(
 
     private Outcome? CallMoreOrRetry(AgentContext context, OpenTask open, bool hasBids)
     {
-        if (groups?.Next(context, open, open.Groups + 1) is { Count: > 0 } group)
+        if (groups?.Next(context, open, open.Call.Groups + 1) is { Count: > 0 } group)
         {
-            open.Groups++;
+            open.Call.Groups++;
             return CallGroup(context, open, group);
         }
 
         open.RejectBids(context);
-        IEnumerable<AgentId> missed = overdue is not null && context.IsNetworkLossy ? open.Awaited : open.Overdue;
+        IEnumerable<AgentId> missed =
+            overdue is not null && context.IsNetworkLossy ? open.Call.Awaited : open.Call.Overdue;
         bool mayBeLost = peers.IsLossHeavy || missed.Any(agent => !overdue!.Times.IsAbsent(agent));
-        if (mayBeLost && open.Awaited.Count > 0 && open.Iteration <= QuickRepeats)
+        if (mayBeLost && open.Call.Awaited.Count > 0 && open.Iteration <= QuickRepeats)
         {
             // Call again without back-off: waiting for the lost answers has already delayed the task.
-            open.ForgetAnswers();
+            open.LastCall.ForgetAnswers();
             return CallGroup(
-                context, open, groups is null ? host.ParticipantsFor(context, open.Task) : [.. open.Called]);
+                context, open, groups is null ? host.ParticipantsFor(context, open.Task) : [.. open.LastCall.Called]);
         }
 
         return Retry(context, open, hasBids ? ReasonCode.NoSufficientBid : open.NoBidReason());
@@ -520,8 +519,8 @@ internal sealed class Rounds(
     private IEnumerable<Outcome> DecideBatch(AgentContext context, IBatchRule together)
     {
         OpenTask[] calling = [.. tasks.Calling];
-        OpenTask[] ready = [.. calling.Where(o => !o.ExpectsAnswers || o.ReplyBy <= context.Now)];
-        if (ready.Length < calling.Length && !Array.Exists(calling, o => o.ReplyBy <= context.Now))
+        OpenTask[] ready = [.. calling.Where(o => !o.Call.ExpectsAnswers || o.Call.ReplyBy <= context.Now)];
+        if (ready.Length < calling.Length && !Array.Exists(calling, o => o.Call.ReplyBy <= context.Now))
         {
             yield break;
         }
@@ -559,7 +558,7 @@ internal sealed class Rounds(
 
     /// <summary>Whether a task of the batch still needs a decision. The host may have closed it or called for it again
     /// while reacting to another award.</summary>
-    private static bool IsUndecided(OpenTask open) => open is { IsUnawarded: true, IsCalling: false };
+    private static bool IsUndecided(OpenTask open) => open is { HasCall: true, IsCalling: false };
 
     private Outcome? CallAgain(AgentContext context, OpenTask open, bool hasBids, bool isAnotherAwarded)
     {
@@ -568,7 +567,6 @@ internal sealed class Rounds(
             return CallMoreOrRetry(context, open, hasBids: false);
         }
 
-        open.RejectBids(context);
         return Call(context, open);
     }
 }

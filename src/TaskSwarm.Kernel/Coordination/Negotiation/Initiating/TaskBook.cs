@@ -54,7 +54,7 @@ internal sealed class TaskBook
     /// <summary>The task that an answer with this conversation and round belongs to; null if the round is over.
     /// </summary>
     public OpenTask? FindPending(ConversationId conversation, int round) =>
-        Find(conversation.Task) is { IsCalling: true, Call: null or { IsClosed: false } } open
+        Find(conversation.Task) is { IsCalling: true, LastCall.Concurrent: null or { IsClosed: false } } open
         && open.Announcement == conversation.Announcement && open.Round == round ? open : null;
 
     /// <summary>The task of the award with this holder and attempt number; null if that award has ended.</summary>
@@ -72,14 +72,15 @@ internal sealed class TaskBook
     /// otherwise all awarded tasks. The cache avoids scanning the tasks that share a lease.</summary>
     public OpenTask[] FindUnshared(int count)
     {
-        _unshared?.RemoveWhere(task => _open.GetValueOrDefault(task) is not { IsAwarded: true, SharesLease: false });
+        _unshared?.RemoveWhere(
+            task => _open.GetValueOrDefault(task) is not { IsAwarded: true } open || open.Award.SharesLease);
         if (_unshared?.Count == count)
         {
             return [.. _unshared.Select(task => _open[task])];
         }
 
         OpenTask[] awarded = [.. Awarded];
-        _unshared = [.. awarded.Where(static open => !open.SharesLease).Select(static open => open.Task.Id.Number)];
+        _unshared = [.. awarded.Where(static o => !o.Award.SharesLease).Select(static o => o.Task.Id.Number)];
         return awarded;
     }
 
@@ -113,7 +114,7 @@ internal sealed class TaskBook
 
         int number = open.Task.Id.Number;
         AwardedCount -= open.IsAwarded ? 1 : 0;
-        open.Phase = next;
+        open.Enter(next);
         AwardedCount += open.IsAwarded ? 1 : 0;
         _ = open.IsCalling ? _calling.Add(number) : _calling.Remove(number);
         _ = open.IsUnawarded ? _unawarded?.Add(number) : _unawarded?.Remove(number);

@@ -127,13 +127,14 @@ internal sealed class BidHistory : IBidForecast
     public void LearnTime(AgentContext context, OpenTask open, AgentId by, SimTime end)
     {
         IsAnyDone = true;
-        if (open.Holder != by || open.Call?.Bids.ContainsKey(by.Index) != true)
+        if (open.Holder != by || open.LastCall.Concurrent?.Bids.ContainsKey(by.Index) != true)
         {
             return;
         }
 
         Record record = _records[by.Index];
-        SimTime arrival = open.Call.DecidedAt + new SimDuration(context.DelaysTo(by).RoundTrip.Micros / 2);
+        SimTime arrival =
+            open.LastCall.Concurrent.DecidedAt + new SimDuration(context.DelaysTo(by).RoundTrip.Micros / 2);
         double seconds = Math.Max(0, (end - SimTime.Max(arrival, record.DoneAt)).Seconds);
         record.DoneAt = SimTime.Max(record.DoneAt, end);
         _done = (_done.Seconds + seconds, _done.Cost + (record.Own * Bidders.SizeOf(open.Task)));
@@ -146,7 +147,8 @@ internal sealed class BidHistory : IBidForecast
         Record record = RecordOf(agent);
         if (record.Awaited is not { } earlier || earlier.ReplyBy < now)
         {
-            record.Awaited = new AwaitedCall(open.Task.Id, Bidders.SizeOf(open.Task), open.Call!.Stamp, open.ReplyBy);
+            record.Awaited = new AwaitedCall(
+                open.Task.Id, Bidders.SizeOf(open.Task), open.LastCall.Concurrent!.Stamp, open.Call.ReplyBy);
         }
     }
 

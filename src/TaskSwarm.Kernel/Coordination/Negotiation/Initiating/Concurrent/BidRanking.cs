@@ -26,7 +26,7 @@ internal sealed class BidRanking
         IBidForecast forecast)
     {
         TaskSpec task = open.Task;
-        Dictionary<int, ReceivedBid> received = open.Call!.Bids;
+        Dictionary<int, ReceivedBid> received = open.LastCall.Concurrent!.Bids;
         _bids = Array.ConvertAll(
             bids, bid => bid with { Cost = bid.Cost + forecast.PremiumOf(context, task, bid.Bidder) });
         bool areCoupled = forecast.AreBidsCoupled(task);

@@ -55,7 +55,7 @@ internal sealed class CallWindow(TaskBook tasks)
     /// if that is longer.</summary>
     public SimDuration CallTimeAt(SimTime now)
     {
-        SimDuration age = now - (_calls.Find(static open => open.IsCalling)?.Call!.Since ?? now);
+        SimDuration age = now - (_calls.Find(static open => open.IsCalling)?.LastCall.Concurrent!.Since ?? now);
         return age > _lastCallTime ? age : _lastCallTime;
     }
 
@@ -116,21 +116,21 @@ internal sealed class CallWindow(TaskBook tasks)
         _hasNews = true;
         foreach (OpenTask open in _calls)
         {
-            open.Call!.WaitsFor = AgentId.None;
+            open.LastCall.Concurrent!.WaitsFor = AgentId.None;
         }
     }
 
     public void Begin(OpenTask open, SimTime now)
     {
-        open.Call = new CallState(now);
+        open.LastCall.Concurrent = new CallState(now);
         _calls.Remove(open);
         _calls.Add(open);
     }
 
     public void End(OpenTask open, SimTime now)
     {
-        open.Call!.DecidedAt = now;
-        _lastCallTime = now - open.Call.Since;
+        open.LastCall.Concurrent!.DecidedAt = now;
+        _lastCallTime = now - open.LastCall.Concurrent.Since;
     }
 
     /// <summary>Records the start of a round, and which of its agents are slow: distant or silent.</summary>
@@ -139,7 +139,7 @@ internal sealed class CallWindow(TaskBook tasks)
     /// <param name="callBytes">The size of the call message, in bytes.</param>
     public void BeginRound(AgentContext context, OpenTask open, int callBytes)
     {
-        CallState call = open.Call!;
+        CallState call = open.LastCall.Concurrent!;
         call.Stamp = new CallStamp(open.Round, context.Now, Bidders.Awards);
         call.IsClosed = false;
         call.WaitsFor = AgentId.None;
@@ -150,11 +150,12 @@ internal sealed class CallWindow(TaskBook tasks)
         }
 
         call.Favourite = AgentId.None;
-        call.RoundTrip = open.Called.Min(agent => context.DelaysTo(agent).RoundTrip);
-        call.Slow.UnionWith(
-            open.Awaited.Where(agent => Bidders.IsSilent(agent) || context.DelaysTo(agent).RoundTrip > call.RoundTrip));
-        SimDuration airtime = context.TimeToSend(open.Called, callBytes + ReplyBytes) - context.TimeToSend([], 0);
-        _last = (open.Called.Count, call.RoundTrip, airtime);
+        call.RoundTrip = open.LastCall.Called.Min(agent => context.DelaysTo(agent).RoundTrip);
+        call.Slow.UnionWith(open.Call.Awaited.Where(
+            agent => Bidders.IsSilent(agent) || context.DelaysTo(agent).RoundTrip > call.RoundTrip));
+        SimDuration airtime =
+            context.TimeToSend(open.LastCall.Called, callBytes + ReplyBytes) - context.TimeToSend([], 0);
+        _last = (open.LastCall.Called.Count, call.RoundTrip, airtime);
     }
 
     /// <summary>Records that a bidder has sent a proposal, even a late one.</summary>
@@ -170,8 +171,8 @@ internal sealed class CallWindow(TaskBook tasks)
     /// <summary>Records a bid of the current round, and updates the bid forecast from it.</summary>
     public void Record(OpenTask open, AgentId bidder, SimTime? end)
     {
-        CallState call = open.Call!;
-        var bid = new ReceivedBid(bidder, open.Bids[bidder.Index], end, call.Stamp);
+        CallState call = open.LastCall.Concurrent!;
+        var bid = new ReceivedBid(bidder, open.Call.Bids[bidder.Index], end, call.Stamp);
         if (call.Bids.TryGetValue(bidder.Index, out ReceivedBid earlier))
         {
             History.Compare(earlier, bid);
@@ -185,22 +186,22 @@ internal sealed class CallWindow(TaskBook tasks)
     /// missing.</summary>
     public void NoteAnswer(OpenTask open, AgentId bidder)
     {
-        CallState call = open.Call!;
+        CallState call = open.LastCall.Concurrent!;
         call.Slow.Remove(bidder);
         if (call.WaitsFor == bidder)
         {
             call.WaitsFor = AgentId.None;
         }
 
-        _hasNews |= open.Awaited.Count == call.Slow.Count && call.WaitsFor == AgentId.None;
+        _hasNews |= open.Call.Awaited.Count == call.Slow.Count && call.WaitsFor == AgentId.None;
     }
 
     /// <summary>Lets a round end without the answers that are overdue.</summary>
     public void NoteOverdue(OpenTask open)
     {
-        CallState call = open.Call!;
-        call.Slow.UnionWith(open.Overdue);
-        if (open.Overdue.Contains(call.WaitsFor))
+        CallState call = open.LastCall.Concurrent!;
+        call.Slow.UnionWith(open.Call.Overdue);
+        if (open.Call.Overdue.Contains(call.WaitsFor))
         {
             call.WaitsFor = AgentId.None;
         }
@@ -212,11 +213,11 @@ internal sealed class CallWindow(TaskBook tasks)
     /// rejected.</summary>
     public void CloseRound(AgentContext context, OpenTask open)
     {
-        CallState call = open.Call!;
+        CallState call = open.LastCall.Concurrent!;
         call.IsClosed = true;
         call.WaitsFor = AgentId.None;
         _hasNews = true;
-        foreach (AgentId silent in open.Awaited)
+        foreach (AgentId silent in open.Call.Awaited)
         {
             Bidders.NoteSilence(silent);
             call.Unavailable.Add(silent);
@@ -234,7 +235,9 @@ internal sealed class CallWindow(TaskBook tasks)
     /// </summary>
     public Dictionary<AgentId, int> Reservations() => new(
         _calls.Where(static open => open.IsCalling).CountBy(
-            static open => open.Call!.Favourite == AgentId.None ? open.Called[0] : open.Call.Favourite));
+            static open => open.LastCall.Concurrent!.Favourite == AgentId.None
+                ? open.LastCall.Called[0]
+                : open.LastCall.Concurrent.Favourite));
 
     private bool HasRoomForBidders() => HasRoom(Math.Max(_last.Called, Bidders.Count));
 }

@@ -62,7 +62,7 @@ internal sealed class ConcurrentCalls(
 
     private bool IsReady(AgentContext context, OpenTask open, UndecidedCallSummary earlier)
     {
-        CallState call = open.Call!;
+        CallState call = open.LastCall.Concurrent!;
         if (!open.IsCalling || call.NotBefore > context.Now || earlier.AreDueBefore(call)
             || accounts is { HoldsBackAwards: true })
         {
@@ -71,7 +71,7 @@ internal sealed class ConcurrentCalls(
 
         return call.IsClosed
             ? IsNextFor(context, call.Favourite, earlier) || call.ReviewAt <= context.Now
-            : open.Awaited.Count == call.Slow.Count && call.WaitsFor == AgentId.None;
+            : open.Call.Awaited.Count == call.Slow.Count && call.WaitsFor == AgentId.None;
     }
 
     private bool IsNextFor(AgentContext context, AgentId agent, UndecidedCallSummary earlier)
@@ -91,7 +91,7 @@ internal sealed class ConcurrentCalls(
 
     private Outcome? Decide(AgentContext context, OpenTask open, UndecidedCallSummary earlier, bool isRescored = false)
     {
-        CallState call = open.Call!;
+        CallState call = open.LastCall.Concurrent!;
         AgentId favourite = call.Favourite;
         call.Favourite = AgentId.None;
         Bid[] valid = rounds.ValidBids(open);
@@ -102,7 +102,7 @@ internal sealed class ConcurrentCalls(
         }
 
         Bid[] competing = ranking.Bids;
-        if (call.Renewals >= MaxRenewals && open.Bids.ContainsKey(favourite.Index) && !ranking.IsStale(favourite))
+        if (call.Renewals >= MaxRenewals && open.Call.Bids.ContainsKey(favourite.Index) && !ranking.IsStale(favourite))
         {
             competing = Array.FindAll(competing, bid => !ranking.IsStale(bid.Bidder));
         }
@@ -134,7 +134,7 @@ internal sealed class ConcurrentCalls(
     /// different price.</summary>
     private static AwardDecision WithOriginalCost(AwardDecision decision, OpenTask open, Bid[] competing) =>
         decision.Winner is Bid winner && competing.Contains(winner)
-            ? AwardDecision.Award(winner with { Cost = open.Bids[winner.Bidder.Index] }, decision.Team!)
+            ? AwardDecision.Award(winner with { Cost = open.Call.Bids[winner.Bidder.Index] }, decision.Team!)
             : decision;
 
     /// <summary>The agents to ask for new bids: the expected winner and, if the forecast is rough, the other stale
@@ -152,7 +152,7 @@ internal sealed class ConcurrentCalls(
     private Outcome? Renew(
         AgentContext context, OpenTask open, AgentId favourite, AgentId[] asked, UndecidedCallSummary earlier)
     {
-        CallState call = open.Call!;
+        CallState call = open.LastCall.Concurrent!;
         call.Favourite = favourite;
         if (!IsNextFor(context, favourite, earlier))
         {
@@ -181,16 +181,16 @@ internal sealed class ConcurrentCalls(
             return false;
         }
 
-        CallState call = open.Call!;
+        CallState call = open.LastCall.Concurrent!;
         IBidForecast forecast = ForecastFor(context);
         AwaitedBid[] awaited =
         [
-            .. call.Slow.Where(agent => !open.Overdue.Contains(agent))
+            .. call.Slow.Where(agent => !open.Call.Overdue.Contains(agent))
                 .Select(agent => new AwaitedBid(agent, WaitFor(context, open, agent), ranking.Lowest)),
         ];
 
         // Under any rule but the lowest cost, every missing bid might win, so all bids are awaited.
-        bool needsAll = !rounds.IsLowestCost(context, open) || open.FailedBy.Contains(ranking.Bids[0].Bidder)
+        bool needsAll = !rounds.IsLowestCost(context, open) || open.Setbacks.FailedBy.Contains(ranking.Bids[0].Bidder)
             || forecast.CanWaitFreely(open.Task, ranking.Bids);
         double negligibleWait = Negligible * forecast.SecondsOf(open.Task, ranking.Lowest);
         bool MayHavePart(AgentId agent) => open.SeeksKeeper && !window.Bidders.IsSilent(agent);
@@ -202,7 +202,7 @@ internal sealed class ConcurrentCalls(
         }
 
         double lowest = ranking.Lowest;
-        foreach (AwaitedBid bid in awaited.Where(bid => context.Now + bid.Wait < open.ReplyBy))
+        foreach (AwaitedBid bid in awaited.Where(bid => context.Now + bid.Wait < open.Call.ReplyBy))
         {
             window.History.Await(bid.Bidder, open, context.Now);
             double cost = forecast.Predict(context, open.Task, bid, earlier.WaitingFor(bid.Bidder))
@@ -226,8 +226,8 @@ internal sealed class ConcurrentCalls(
     /// </summary>
     private SimDuration WaitFor(AgentContext context, OpenTask open, AgentId agent)
     {
-        SimTime arrival = open.Call!.Stamp.At + context.DelaysTo(agent).RoundTrip;
-        SimTime until = window.Bidders.IsSilent(agent) ? open.ReplyBy : SimTime.Min(arrival, open.ReplyBy);
+        SimTime arrival = open.LastCall.Concurrent!.Stamp.At + context.DelaysTo(agent).RoundTrip;
+        SimTime until = window.Bidders.IsSilent(agent) ? open.Call.ReplyBy : SimTime.Min(arrival, open.Call.ReplyBy);
         return SimTime.Max(until, context.Now) - context.Now;
     }
 

@@ -18,14 +18,14 @@ internal sealed class UndecidedCallSummary(bool ordersRenewals)
 
     public void Add(OpenTask open)
     {
-        CallState call = open.Call!;
+        CallState call = open.LastCall.Concurrent!;
         if (call.Favourite != AgentId.None)
         {
             _waiting.GetOrAdd(call.Favourite, static _ => []).Add(open.Task);
         }
 
         bool keepsItsTurn = call.Favourite == AgentId.None || (ordersRenewals && call.Renewing.Count > 0);
-        if (keepsItsTurn && !call.IsClosed && open.Awaited.Count > call.Slow.Count && !AreDueBefore(call))
+        if (keepsItsTurn && !call.IsClosed && open.Call.Awaited.Count > call.Slow.Count && !AreDueBefore(call))
         {
             _unanswered = (call.Stamp.At, call.RoundTrip);
         }
