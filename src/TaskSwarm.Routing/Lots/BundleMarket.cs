@@ -8,6 +8,7 @@ internal abstract class BundleMarket(ILotTasks tasks) : Market(tasks)
 {
     /// <summary>The ranks that have not been offered yet, ascending.</summary>
     private readonly List<int> _ranks = [];
+    private bool _isHurried;
 
     public int Rounds { get; private set; }
 
@@ -20,24 +21,31 @@ internal abstract class BundleMarket(ILotTasks tasks) : Market(tasks)
     /// <summary>About how many round trips it takes without losses, for so many tasks and agents.</summary>
     public abstract int StepsFor(int tasks, int agents);
 
-    /// <summary>Begins a round, unless it <see cref="IsOver"/>.</summary>
-    public void BeginRound(RandomStream random)
+    /// <summary>Begins the next round. Once the time is up, though not before the first round, it only awards what can
+    /// be awarded without one.</summary>
+    /// <returns>False if the market can only be closed.</returns>
+    public bool TryBeginStep(bool isTimeUp, RandomStream random)
     {
-        bool isFirst = Offered.Count == 0;
-        if (isFirst)
+        if (IsOver || HasLostAgent || _isHurried)
         {
-            Offered.AddRange(Allotment.Open.Where(task => Tasks.RankOf(task) == _ranks[^1]).Order());
-            _ranks.RemoveAt(_ranks.Count - 1);
+            return false;
         }
 
-        Rounds++;
-        BeginStep();
-        CallForRound(isFirst);
-        GoOn(random);
+        _isHurried = isTimeUp && Rounds > 0;
+        if (_isHurried)
+        {
+            Hurry(random);
+        }
+        else
+        {
+            BeginRound(random);
+        }
+
+        return true;
     }
 
-    /// <summary>Awards what can be awarded without a further round, since the time is up.</summary>
-    public virtual void Hurry(RandomStream random)
+    /// <summary>Awards what can be awarded without a further round.</summary>
+    protected virtual void Hurry(RandomStream random)
     {
     }
 
@@ -47,6 +55,7 @@ internal abstract class BundleMarket(ILotTasks tasks) : Market(tasks)
     protected override void OnOpened()
     {
         Rounds = 0;
+        _isHurried = false;
         Offered.Clear();
         _ranks.Clear();
         _ranks.AddRange(Allotment.Open.Select(Tasks.RankOf).Distinct().Order());
@@ -64,5 +73,20 @@ internal abstract class BundleMarket(ILotTasks tasks) : Market(tasks)
 
         Allotment.MarkAsBest(Tasks);
         Call(agent, new TakeBundle(Current, [.. won.Select(static one => one.Task).Order()]));
+    }
+
+    private void BeginRound(RandomStream random)
+    {
+        bool isFirst = Offered.Count == 0;
+        if (isFirst)
+        {
+            Offered.AddRange(Allotment.Open.Where(task => Tasks.RankOf(task) == _ranks[^1]).Order());
+            _ranks.RemoveAt(_ranks.Count - 1);
+        }
+
+        Rounds++;
+        BeginStep();
+        CallForRound(isFirst);
+        GoOn(random);
     }
 }

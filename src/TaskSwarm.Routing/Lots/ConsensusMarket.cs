@@ -20,14 +20,11 @@ internal sealed class ConsensusMarket(ILotTasks tasks, IReadOnlyList<(int From, 
     private int _lastRound;
     private bool _isAwarding;
 
-    /// <summary>The messages that agents have sent to each other since the opening.</summary>
-    public Volume BetweenAgents { get; private set; }
-
     /// <summary>Equal agents want the same tasks, so often only one keeps its bundle in a round.</summary>
     public override int StepsFor(int tasks, int agents) =>
         ((2 * Math.Min(tasks, agents)) + 2) * (links is null ? 1 : agents);
 
-    public override void Hurry(RandomStream random)
+    protected override void Hurry(RandomStream random)
     {
         if (Offered.Count > 0)
         {
@@ -39,7 +36,6 @@ internal sealed class ConsensusMarket(ILotTasks tasks, IReadOnlyList<(int From, 
     protected override void OnOpened()
     {
         base.OnOpened();
-        BetweenAgents = default;
         _diameter = CommunicationGraph.DiameterOf(links, Allotment.Agents);
     }
 

@@ -9,7 +9,7 @@ using TaskSwarm.Routing.Lots;
 namespace TaskSwarm.FormationFlight.Visits;
 
 /// <summary>Allocates the points without a holder by a bundle auction or by consensus. The awards are final.</summary>
-internal sealed class BundleVisits : VisitSession
+internal sealed class BundleVisits : VisitAgenda
 {
     /// <summary>
     /// An auction closes after this many round trips, so that its first winners can set out; the next auction sells the
@@ -21,7 +21,6 @@ internal sealed class BundleVisits : VisitSession
 
     private readonly BundleMarket _market;
     private SimTime _deadline;
-    private bool _isHurried;
 
     public BundleVisits(FlightPlan plan, Fleet fleet, ContractNetInitiator contracts, PointBook book)
         : base(plan, fleet, contracts, book) => _market = plan.Visits!.Bundles!.NewMarket(Points);
@@ -50,27 +49,9 @@ internal sealed class BundleVisits : VisitSession
         int steps = _market.StepsFor(Book.Open.Count(), Plan.DronesOf(Book.Leg).Count);
         bool isAuction = _market is BundleAuction;
         _deadline = context.Now + (isAuction ? roundTrip * StepsOfAuction : LongestConsensus);
-        _isHurried = false;
         return (SimTime.Min(_deadline, context.Now + (roundTrip * steps)), false);
     }
 
-    protected override bool TryStep(AgentContext context)
-    {
-        if (_market.IsOver || _isHurried)
-        {
-            return false;
-        }
-
-        _isHurried = context.Now >= _deadline && _market.Rounds > 0;
-        if (_isHurried)
-        {
-            _market.Hurry(context.Stream(StreamPurposes.Market));
-        }
-        else
-        {
-            _market.BeginRound(context.Stream(StreamPurposes.Market));
-        }
-
-        return true;
-    }
+    protected override bool TryBeginStep(AgentContext context) =>
+        _market.TryBeginStep(isTimeUp: context.Now >= _deadline, context.Stream(StreamPurposes.Market));
 }

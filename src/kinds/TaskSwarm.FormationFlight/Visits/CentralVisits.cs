@@ -11,7 +11,7 @@ namespace TaskSwarm.FormationFlight.Visits;
 
 /// <summary>The drones disclose their states, and the station plans whole routes for all, which takes no time.
 /// </summary>
-internal sealed class CentralVisits : VisitSession
+internal sealed class CentralVisits : VisitAgenda
 {
     /// <summary>
     /// The rounds of the station's own search: when points are unassigned, and when a drone has merely become free.
@@ -52,7 +52,7 @@ internal sealed class CentralVisits : VisitSession
         return (context.Now, Replans);
     }
 
-    protected override bool TryStep(AgentContext context)
+    protected override bool TryBeginStep(AgentContext context)
     {
         if (_isPlanned)
         {

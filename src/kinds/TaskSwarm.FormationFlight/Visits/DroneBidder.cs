@@ -162,7 +162,7 @@ internal sealed class DroneBidder : IStrategyPart
         bool isTaken = _route.Begun is not int begun || _adopted.Contains(begun);
         if (isTaken)
         {
-            _route.HoldBackAllBut(_adopted, context.Now + VisitSession.AwardsWithin);
+            _route.HoldBackAllBut(_adopted, context.Now + VisitAgenda.AwardsWithin);
         }
 
         return new PlanAdopted(call.At, isTaken);

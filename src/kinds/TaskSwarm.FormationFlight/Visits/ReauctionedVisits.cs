@@ -12,7 +12,7 @@ namespace TaskSwarm.FormationFlight.Visits;
 /// The contract net's re-auction: after calls for bids, and when a drone becomes free, the drones auction lots of the
 /// points that they hold. Under the rule <c>plain</c> there are no re-auctions.
 /// </summary>
-internal sealed class ReauctionedVisits : VisitSession
+internal sealed class ReauctionedVisits : VisitAgenda
 {
     /// <summary>Drones get new routes only if that saves this share of their price.</summary>
     private const double LeastGain = 0.002;
@@ -83,7 +83,7 @@ internal sealed class ReauctionedVisits : VisitSession
         return (_rounds.Until, true);
     }
 
-    protected override bool TryStep(AgentContext context)
+    protected override bool TryBeginStep(AgentContext context)
     {
         RandomStream random = context.Stream(StreamPurposes.Market);
         switch (_next)

@@ -3,14 +3,16 @@ using TaskSwarm.FormationFlight.Ground;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Piloting;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Routing.Lots;
 
 namespace TaskSwarm.FormationFlight.Visits;
 
 /// <summary>Runs a visit at the ground station: announces each point when it becomes known, has the strategy allocate
-/// it by <see cref="PointCalls"/> and a <see cref="VisitSession"/>, and gives up the points that no drone can do.
+/// it by <see cref="PointCalls"/> and a <see cref="MarketSession"/>, and gives up the points that no drone can do.
 /// </summary>
 internal sealed class VisitControl : ILegControl
 {
@@ -22,7 +24,10 @@ internal sealed class VisitControl : ILegControl
     private readonly ContractNetInitiator _contracts;
     private readonly PointBook _book;
     private readonly PointCalls _calls;
-    private readonly VisitSession _session;
+
+    [FormerName("_session")]
+    private readonly VisitAgenda _agenda;
+    private readonly MarketSession _market;
 
     /// <summary>The points that are announced.</summary>
     private readonly SortedSet<int> _known = [];
@@ -42,7 +47,8 @@ internal sealed class VisitControl : ILegControl
         _contracts = contracts;
         _book = new PointBook(plan, fleet);
         _calls = new PointCalls(plan, fleet, contracts, _book);
-        _session = VisitSession.For(plan, fleet, contracts, _book);
+        _agenda = VisitAgenda.For(plan, fleet, contracts, _book);
+        _market = _agenda.NewSession();
     }
 
     private VisitLeg Leg => _book.Leg;
@@ -93,7 +99,7 @@ internal sealed class VisitControl : ILegControl
     /// <summary>Starts the calls and the session that are due. Call this after each message and timer.</summary>
     public void Advance(AgentContext context)
     {
-        if (!_isRunning || !_hasChanged || _session.IsOpen)
+        if (!_isRunning || !_hasChanged || _market.IsOpen)
         {
             return;
         }
@@ -106,7 +112,7 @@ internal sealed class VisitControl : ILegControl
 
         if (!_calls.IsCalling)
         {
-            _session.BeginIfDue(context);
+            _market.OnChange(context, AllocationChange.Outdated);
         }
     }
 
@@ -138,7 +144,7 @@ internal sealed class VisitControl : ILegControl
     {
         _calls.End(Leg.IndexOf(task));
         _book.Assign(Leg.IndexOf(task), drone);
-        _session.OnAwarded();
+        _agenda.OnAwarded();
         _hasChanged = true;
     }
 
@@ -158,17 +164,21 @@ internal sealed class VisitControl : ILegControl
 
     public void Hear(AgentContext context, AgentId drone, SessionReply reply)
     {
-        _session.Hear(context, drone, reply);
-        _hasChanged |= !_session.IsOpen;
+        if (_market.IsOpen)
+        {
+            _market.OnMessage(context, drone, reply);
+        }
+
+        _hasChanged |= !_market.IsOpen;
     }
 
     public void OnTimer(AgentContext context, SessionTimer timer)
     {
-        _session.OnTimer(context, timer);
-        _hasChanged |= !_session.IsOpen;
+        _market.OnTimer(context, timer);
+        _hasChanged |= !_market.IsOpen;
     }
 
-    public void OnRestart() => _session.Abort();
+    public void OnRestart() => _market.Discard();
 
     /// <summary>
     /// Offers points again when a drone returns or runs out of points: it may take a postponed point or another
@@ -188,7 +198,7 @@ internal sealed class VisitControl : ILegControl
         if (isBack || isIdle)
         {
             _book.EnqueueAll([.. _book.PutOff]);
-            _session.OnDroneFree(context, isBack && isIdle);
+            _agenda.OnDroneFree(context, isBack && isIdle);
         }
     }
 

@@ -23,7 +23,7 @@ internal partial class FleetDispatcher
     /// longer valid.</summary>
     public void Revise(IEnumerable<(int Request, bool HasBegun)> requests, IEnumerable<int> vehicles)
     {
-        _session.OnRestart();
+        _market.OnRestart();
         _refitted.UnionWith(vehicles.Where(_plan.Commands));
         foreach ((int request, bool hasBegun) in requests)
         {
@@ -40,7 +40,7 @@ internal partial class FleetDispatcher
 
         if (_strategy != _plan.Strategy)
         {
-            _session.ResumeAfter(_fleet.LastRound);
+            _agenda.Negotiation.ResumeAfter(_fleet.LastRound);
             Note(AllocationChange.NewTasks);
             if (_plan.HasCalls)
             {

@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Routing;
@@ -7,13 +8,14 @@ using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Audits;
 using TaskSwarm.Logistics.Futures;
 using TaskSwarm.Logistics.Reauction;
+using TaskSwarm.Routing.Lots;
 
 namespace TaskSwarm.Logistics.Agents;
 
 /// <summary>
 /// Receives requests and allocates them by contract net, one call at a time, so that every bid is for the current
-/// route. Then <see cref="RouteSession"/>s improve the routes: a long one before the day, a short one after each change
-/// during the day. Only awards are binding: the result of a session takes effect when it has been awarded.
+/// route. Then <see cref="MarketSession"/>s improve the routes: a long one before the day, a short one after each
+/// change during the day. Only awards are binding: the result of a session takes effect when it has been awarded.
 /// </summary>
 /// <remarks>The <see cref="RequestBook"/> holds the state of each request. A session either improves routes by a trade
 /// or a re-auction, or replaces all calls for bids by an auction, a consensus or a central search. The base class runs
@@ -27,7 +29,10 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
 
     private readonly FleetPlan _plan;
     private readonly FleetState _fleet;
-    private readonly RouteSession _session;
+
+    [FormerName("session"), FormerName("_session")]
+    private readonly RouteAgenda _agenda;
+    private readonly MarketSession _market;
     private readonly RequestBook _requests = new();
 
     /// <summary>Whether several calls for bids may be open at once: true with a batch rule, or where sessions replace
@@ -44,7 +49,8 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
     {
         _plan = plan;
         _fleet = new FleetState(plan, ContractNet);
-        _session = RouteSession.For(plan, _fleet, _requests);
+        _agenda = RouteAgenda.For(plan, _fleet, _requests);
+        _market = _agenda.NewSession();
         _callsTogether = !plan.HasCalls;
         _knownRequests = plan.Requests.Count;
         _strategy = plan.Strategy;
@@ -57,7 +63,8 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
     {
         _plan = plan;
         _fleet = new FleetState(plan, ContractNet);
-        _session = RouteSession.For(plan, _fleet, _requests);
+        _agenda = RouteAgenda.For(plan, _fleet, _requests);
+        _market = _agenda.NewSession();
         _callsTogether = true;
         _knownRequests = plan.Requests.Count;
         _strategy = plan.Strategy;
@@ -67,21 +74,21 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
 
     protected FleetState Fleet => _fleet;
 
-    protected override IAllocationProtocol Protocol => _session;
+    protected override IAllocationProtocol Protocol => _market;
 
     /// <summary>Whether calls for bids are delayed until the open session ends, instead of reaching no vehicle and
     /// being retried. The delay matters where sessions are long, and where each call counts against a request's limit
     /// of announcements.</summary>
     private bool HoldsCallsBack => _plan.HasCalls && (_plan.Reauction.Bids || !Options.KeepsPossibleTasks);
 
-    private bool AwaitsSession => _session.IsOpen && HoldsCallsBack;
+    private bool AwaitsSession => _market.IsOpen && HoldsCallsBack;
 
     /// <summary>Whether a call for bids may be made for a queued request now. A re-auction changes the routes, so calls
     /// wait for its end. Under the other strategies a call only queues the request for the next session, and need not
     /// wait.</summary>
     private bool MayCallForQueued => _requests.HasQueued
         && (_callsTogether || !ContractNet.IsCalling)
-        && (!_session.IsOpen || !_plan.HasCalls);
+        && (!_market.IsOpen || !_plan.HasCalls);
 
     /// <summary>The number of upcoming calls for bids that a winning vehicle should wait for in its depot. The time for
     /// a trade is included, since a trade may reassign the vehicle's request.</summary>
@@ -163,9 +170,9 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
 
         CallForReturned(context);
         CallForQueued(context);
-        if (_session.IsUnfinished)
+        if (_agenda.IsUnfinished)
         {
-            _session.IsUnfinished = false;
+            _agenda.IsUnfinished = false;
             Note(AllocationChange.Back);
         }
 
@@ -178,8 +185,14 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
             return;
         }
 
-        _session.SendCalls(context, isAwaited: HasChanges && !_requests.HasQueued);
-        _fleet.LastRound = _session.LastRound;
+        _market.SendCalls(context);
+        if (HasChanges && !_requests.HasQueued && !_market.IsOpen && _fleet.IsCalling(context))
+        {
+            // A session is due, and can begin when the calls for bids end.
+            _market.WakeAfter(context, _fleet.CallsEndAt - context.Now);
+        }
+
+        _fleet.LastRound = _agenda.Negotiation.Current;
         if (OpenTasks == 0 && !_requests.HasQueued && !_fleet.IsAnyOnTour(context))
         {
             OnIdle(context);
@@ -232,7 +245,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
     /// if that vehicle carries the load or the request is pinned to it.</summary>
     protected override IReadOnlyList<AgentId> ParticipantsFor(AgentContext context, TaskSpec task)
     {
-        if (_session.IsOpen)
+        if (_market.IsOpen)
         {
             return []; // A session is changing the routes; the call is repeated after the retry time.
         }
@@ -248,7 +261,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
     }
 
     protected override bool MayCall(AgentContext context, TaskSpec task, AgentId agent) =>
-        !_session.IsOpen && !_fleet.IsMissing(task.Id.Number)
+        !_market.IsOpen && !_fleet.IsMissing(task.Id.Number)
         && (_fleet.OnlyVehicleFor(task.Id.Number) is not { } only || FleetAgentIds.Vehicle(only) == agent);
 
     /// <summary>The vehicles that a directory proposes for a call, nearest first.</summary>
@@ -265,7 +278,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
         }
 
         // If only the nearest vehicles were called and another might bid less, withhold the award to get a wider call.
-        return !_session.IsOpen && _fleet.MayBeUndercut(task.Id, bids) ? AwardDecision.Nobody : null;
+        return !_market.IsOpen && _fleet.MayBeUndercut(task.Id, bids) ? AwardDecision.Nobody : null;
     }
 
     /// <summary>The extra terms sent with a call for bids or an award. They say how a vehicle may make room for the
@@ -357,7 +370,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
 
     private void OnReadyToLeave(AgentContext context, int vehicle)
     {
-        if (_session is FuturesSession futures && futures.Hear(context, vehicle))
+        if (_agenda is FuturesAgenda futures && futures.Hear(context, vehicle))
         {
             Note(AllocationChange.Back);
         }
@@ -376,7 +389,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
         }
     }
 
-    protected bool IsNegotiating(AgentContext context) => _session.IsOpen || _fleet.IsCalling(context);
+    protected bool IsNegotiating(AgentContext context) => _market.IsOpen || _fleet.IsCalling(context);
 
     protected virtual void OnIdle(AgentContext context) => context.FinishRun(FleetAudit.AllAreBack);
 

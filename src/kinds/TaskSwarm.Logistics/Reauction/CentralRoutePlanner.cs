@@ -8,35 +8,18 @@ using TaskSwarm.Routing.Lots;
 namespace TaskSwarm.Logistics.Reauction;
 
 /// <summary>
-/// The dispatcher's side of central planning. A session collects all routes, runs a router, which takes simulated time,
-/// sends the changed routes to their vehicles, and settles atomically: all of them take effect or none, so that a lost
-/// message or a route changed meanwhile neither loses nor duplicates a load.
+/// The dispatcher's side of central planning. It collects all routes, runs a router, which takes simulated time, or
+/// calls for deals, and commits the routes that have changed.
 /// </summary>
-internal sealed class CentralRoutePlanner : RoundInitiator
+internal sealed class CentralRoutePlanner : PlanNegotiation
 {
     private readonly SortedDictionary<int, VehicleState> _reports = [];
     private readonly SortedDictionary<int, IReadOnlyList<Stop>> _routes = [];
-    private Phase _phase;
-    private bool _isRefused;
 
-    private enum Phase
-    {
-        Idle,
-        Polling,
-        Polled,
-        Thinking,
-        Following,
-        Settling,
-        Proposing,
-    }
+    /// <summary>Whether the routes are planned, and the simulated time that this takes is not over.</summary>
+    private bool _isThinking;
 
-    public override bool IsIdle => _phase == Phase.Idle;
-
-    /// <summary>Whether all routes have been reported, so that <see cref="Plan"/> is due.</summary>
-    public bool IsPolled => _phase == Phase.Polled;
-
-    /// <summary>Whether the last session's plan took effect.</summary>
-    public bool IsKept { get; private set; }
+    public override bool IsIdle => base.IsIdle && !_isThinking;
 
     public bool HasNewRoutes => _routes.Count > 0;
 
@@ -51,17 +34,16 @@ internal sealed class CentralRoutePlanner : RoundInitiator
     /// <summary>Numbers of the requests that fit into no route.</summary>
     public List<int> Unplaced { get; } = [];
 
+    protected override IEnumerable<int> Changed => _routes.Keys;
+
     public void Begin(IEnumerable<int> vehicles)
     {
-        NextRound();
-        _isRefused = false;
-        IsKept = false;
         ReportedCost = 0;
         _reports.Clear();
         _routes.Clear();
         Holders.Clear();
         Unplaced.Clear();
-        CallEach(Phase.Polling, vehicles, _ => new ReportRoute(Current));
+        BeginOpening(vehicles, _ => new ReportRoute(Current));
     }
 
     /// <summary>Whether a vehicle takes part and its route holds a request that can still be reassigned.</summary>
@@ -93,7 +75,7 @@ internal sealed class CentralRoutePlanner : RoundInitiator
         if ((open.Count == 0 && instead is null) || vehicles.Length == 0 || router.Objection(problem) is not null)
         {
             Unplaced.AddRange(open.Select(r => r.Id).Order());
-            _phase = Phase.Idle;
+            IsClosed = true;
             return null;
         }
 
@@ -108,17 +90,17 @@ internal sealed class CentralRoutePlanner : RoundInitiator
             : router.Plan(problem, random));
         Unplaced.AddRange(plan.Unplaced.Select(r => open[r].Id).Order());
         Adopt(plan, vehicles, open);
-        _phase = Phase.Thinking;
+        _isThinking = true;
         return plan;
     }
 
     /// <summary>The alternative to <see cref="Plan"/> for trades: asks one vehicle of each group to search for cheaper
     /// routes for its group. <paramref name="effort"/> is per request.</summary>
     public void CallForDeals(
-        List<TradeGroup> groups, double effort, Cooling cooling, long fromMicros = 0, bool isDisrupted = false)
+        List<TradeGroup> groups, double effort, Cooling cooling, RandomStream random, long fromMicros = 0,
+        bool isDisrupted = false)
     {
-        NextStep();
-        _phase = Phase.Proposing;
+        BeginStep();
         foreach ((List<int> vehicles, List<TransportRequest> requests) in groups)
         {
             int[] members = [.. vehicles.Order()];
@@ -128,7 +110,7 @@ internal sealed class CentralRoutePlanner : RoundInitiator
             Call(vehicles[0], call with { IsDisrupted = isDisrupted });
         }
 
-        Advance();
+        GoOn(random);
     }
 
     private static bool HasLoadsInDepot(RoutingProblem problem)
@@ -154,90 +136,41 @@ internal sealed class CentralRoutePlanner : RoundInitiator
         }
     }
 
-    /// <summary>Sends the new routes to the vehicles after the planning time.</summary>
+    /// <summary>Sends the new routes to the vehicles, and commits them if all agree.</summary>
     public void SendRoutes()
     {
-        if (_phase == Phase.Thinking)
-        {
-            CallEach(Phase.Following, _routes.Keys, v => new FollowRoute(Current, _reports[v].Stops, _routes[v]));
-        }
-    }
-
-    public void Receive(int vehicle, RoundReply answer)
-    {
-        RoundCall? asked = Awaited.GetValueOrDefault(vehicle);
-        if (!Take(vehicle, answer))
-        {
-            return;
-        }
-
-        if (answer is RouteReported { Report: { } report } reported)
-        {
-            _reports[vehicle] = report;
-            ReportedCost += reported.Cost;
-        }
-        else if ((asked, answer) is (CallForDeal call, DealProposed proposed))
-        {
-            Adopt(proposed.Deal, call.Vehicles, call.Requests);
-        }
-
-        _isRefused |= answer is PlanAdopted { Taken: false };
-        Advance();
+        _isThinking = false;
+        BeginCommit(vehicle => new FollowRoute(Current, _reports[vehicle].Stops, _routes[vehicle]));
     }
 
     public static bool IsSame(IReadOnlyList<Stop> route, IReadOnlyList<Stop> other) =>
         route.Select(s => (s.Request.Id, s.Kind)).SequenceEqual(other.Select(s => (s.Request.Id, s.Kind)));
 
-    private void Advance()
-    {
-        if (Awaited.Count > 0)
-        {
-            return;
-        }
-
-        switch (_phase)
-        {
-            case Phase.Polling:
-                _phase = Phase.Polled;
-                break;
-            case Phase.Proposing:
-                _phase = Phase.Thinking;
-                SendRoutes();
-                break;
-            case Phase.Following:
-                IsKept = !_isRefused;
-                CallEach(Phase.Settling, _routes.Keys, _ => new SettleRound(Current, IsKept));
-                break;
-            case Phase.Settling:
-                _phase = Phase.Idle;
-                break;
-        }
-    }
-
-    private void CallEach(Phase phase, IEnumerable<int> vehicles, Func<int, RoundCall> call)
-    {
-        NextStep();
-        _phase = phase;
-        foreach (int vehicle in vehicles)
-        {
-            Call(vehicle, call(vehicle));
-        }
-
-        Advance();
-    }
-
-    /// <summary>Continues without the vehicles that have not answered. If one of them may have missed its new route,
-    /// the whole plan is undone.</summary>
-    protected override void ContinueWithoutSilent()
-    {
-        _isRefused |= _phase == Phase.Following && Awaited.Count > 0;
-        Awaited.Clear();
-        Advance();
-    }
-
     public override void Abort()
     {
         base.Abort();
-        _phase = Phase.Idle;
+        _isThinking = false;
     }
+
+    protected override void Admit(int agent, RoundReply reply)
+    {
+        if (reply is RouteReported { Report: { } report } reported)
+        {
+            _reports[agent] = report;
+            ReportedCost += reported.Cost;
+        }
+    }
+
+    protected override void Hear(int agent, RoundCall call, RoundReply reply)
+    {
+        if ((call, reply) is (CallForDeal asked, DealProposed proposed))
+        {
+            Adopt(proposed.Deal, asked.Vehicles, asked.Requests);
+        }
+    }
+
+    protected override void OnAnswered(RandomStream random) => SendRoutes();
+
+    /// <summary>The groups are disjoint, so the deals that have arrived stand without the others.</summary>
+    protected override void OnUnanswered() => SendRoutes();
 }

@@ -95,7 +95,7 @@ internal sealed class DisclosureLog
 
         // Skip sessions of bids only. Older runs do not record this; they used bids if the scenario set
         // reauction.rounds.
-        if (_isByBids || plan.Reauction is { IsCentral: false, Rounds: not null } || !TradeSession.MayTrade(longest))
+        if (_isByBids || plan.Reauction is { IsCentral: false, Rounds: not null } || !TradeAgenda.MayTrade(longest))
         {
             return;
         }
@@ -114,7 +114,7 @@ internal sealed class DisclosureLog
         }
 
         int busy = _holders.Values.Distinct().Count();
-        return TradeGroupPartitioner.CountFor(busy, _holders.Count, TradeSession.LargestGroup(rounds, _holders.Count))
+        return TradeGroupPartitioner.CountFor(busy, _holders.Count, TradeAgenda.LargestGroup(rounds, _holders.Count))
             == 1;
     }
 }

@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
@@ -9,9 +10,9 @@ using TaskSwarm.Routing.Lots;
 
 namespace TaskSwarm.Logistics.Reauction;
 
-/// <summary>A session that allocates all unassigned requests by an auction or a consensus. Its awards are final.
-/// </summary>
-internal sealed class BundleSession : RouteSession
+/// <summary>Allocates all unassigned requests by an auction or a consensus. The awards are final.</summary>
+[FormerName("TaskSwarm.Logistics.Reauction.BundleSession")]
+internal sealed class BundleAgenda : RouteAgenda
 {
     /// <summary>The time limit of a session during the day, though one round is always held. The next session handles
     /// the remaining requests. Vehicles bid on their routes as these will be at the session's end.</summary>
@@ -25,26 +26,30 @@ internal sealed class BundleSession : RouteSession
     private readonly LotOrders _orders;
     private readonly BundleMarket _market;
     private long _deadline;
-    private Step _next;
 
-    public BundleSession(FleetPlan plan, FleetState fleet)
+    public BundleAgenda(FleetPlan plan, FleetState fleet)
         : base(plan, fleet)
     {
         _orders = new LotOrders(plan);
         _market = plan.Bundles!.NewMarket(_orders);
     }
 
-    /// <summary>The session's next step, taken once all vehicles have answered.</summary>
-    private enum Step
+    public override PlanNegotiation Negotiation => _market;
+
+    public override bool TryStep(AgentContext context, List<Decision> decisions)
     {
-        Round,
-        Close,
-        End,
+        if (_market.IsClosed)
+        {
+            return false;
+        }
+
+        if (!_market.TryBeginStep(isTimeUp: context.Now.Micros >= _deadline, context.Stream(StreamPurposes.Market)))
+        {
+            _market.Close(isWanted: !_market.HasLostAgent);
+        }
+
+        return true;
     }
-
-    protected override RoundInitiator Rounds => _market;
-
-    protected override Volume BetweenVehicles => (_market as ConsensusMarket)?.BetweenAgents ?? default;
 
     protected override bool TryBegin(AgentContext context, AllocationChange changes)
     {
@@ -65,7 +70,6 @@ internal sealed class BundleSession : RouteSession
         _deadline = isBeforeDay ? Plan.PlanningEndMicros : now + Math.Min(needed, MaxMicros);
         long until = isBeforeDay ? 0 : _deadline + (RepliesToClose * reply);
         TransportRequest[] revised = [.. open.Where(request => request != Plan.Requests[request.Id])];
-        _next = Step.Round;
         _orders.Reset(open);
         _market.Open(
             members, open.Select(static request => request.Id),
@@ -73,57 +77,14 @@ internal sealed class BundleSession : RouteSession
         return true;
     }
 
-    protected override void Receive(AgentContext context, int vehicle, RoundReply reply) =>
-        _market.Receive(vehicle, reply, context.Stream(StreamPurposes.Market));
-
-    protected override IReadOnlyList<Decision> Advance(AgentContext context)
+    /// <summary>A request without bids is announced again later. A request left over for lack of time, or whose award
+    /// failed, goes into the next session.</summary>
+    protected override void Conclude(AgentContext context, List<Decision> decisions)
     {
-        while (IsOpen && _market.IsIdle)
-        {
-            switch (_next)
-            {
-                case Step.Round:
-                    HoldRound(context.Now.Micros, context.Stream(StreamPurposes.Market));
-                    break;
-                case Step.Close:
-                    _next = Step.End;
-                    _market.Close(isWanted: !_market.HasLostAgent);
-                    break;
-                default:
-                    return EndSession(context);
-            }
-        }
-
-        return [];
-    }
-
-    private void HoldRound(long now, RandomStream random)
-    {
-        if (_market.IsOver || _market.HasLostAgent)
-        {
-            _next = Step.Close;
-        }
-        else if (now >= _deadline && _market.Rounds > 0)
-        {
-            _next = Step.Close;
-            _market.Hurry(random);
-        }
-        else
-        {
-            _market.BeginRound(random);
-        }
-    }
-
-    /// <summary>Ends the session and returns its awards. A request without bids is announced again later. A request
-    /// left over for lack of time, or whose award failed, goes into the next session.</summary>
-    private List<Decision> EndSession(AgentContext context)
-    {
-        End(context, isByBids: true);
         Allotment allotment = _market.Allotment;
         bool hasSold = allotment.Open.Count < allotment.Tasks.Count;
         IsUnfinished = hasSold && (!_market.IsAdopted || !_market.IsOver);
         Bidding bidding = Plan.Bundles!.Rule is null ? Bidding.Consensus : Bidding.Auction;
-        List<Decision> decisions = [];
         foreach (int id in allotment.Tasks.Where(id => Fleet.IsHeldBy(id, Allotment.Nobody)))
         {
             if (_market.IsAdopted && allotment.HolderOf(id) != Allotment.Nobody)
@@ -135,7 +96,5 @@ internal sealed class BundleSession : RouteSession
                 decisions.Add(new Decision.PutOff(new TaskId(id), NoRoom));
             }
         }
-
-        return decisions;
     }
 }

@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
@@ -11,13 +12,14 @@ using TaskSwarm.Routing.Lots;
 
 namespace TaskSwarm.Logistics.Reauction;
 
-/// <summary>A session in which vehicles trade requests. In each round, groups of neighbours disclose their routes to
+/// <summary>The vehicles trade requests. In each round, groups of neighbours disclose their routes to
 /// one member, which proposes cheaper routes for the group: a deal (a multi-agent contract; Sandholm, AAAI Spring
 /// Symposium 1998). The deals take effect only if every member accepts its new route. A deal takes four round trips
 /// however many requests it moves, and the groups search in parallel. During the day, a trade of the requests not yet
 /// aboard follows each change.</summary>
-internal sealed class TradeSession(FleetPlan plan, FleetState fleet, RequestBook requests)
-    : ReauctionSession(plan, fleet, requests)
+[FormerName("TaskSwarm.Logistics.Reauction.TradeSession")]
+internal sealed class TradeAgenda(FleetPlan plan, FleetState fleet, RequestBook requests)
+    : ReauctionAgenda(plan, fleet, requests)
 {
     /// <summary>The last stage is repeated while it saves this share of the cost, at most <see cref="MaxRepeats"/>
     /// times.</summary>
@@ -76,7 +78,7 @@ internal sealed class TradeSession(FleetPlan plan, FleetState fleet, RequestBook
     /// <summary>Whether the trades have ended, and no request or vehicle has come or gone since.</summary>
     private bool _isTraded;
 
-    protected override RoundInitiator Rounds => _isTrading ? _deals : base.Rounds;
+    public override PlanNegotiation Negotiation => _isTrading ? _deals : base.Negotiation;
 
     private int RoundsOfStage => RoundsOfStageFor(_owners.Count);
 
@@ -101,13 +103,13 @@ internal sealed class TradeSession(FleetPlan plan, FleetState fleet, RequestBook
         int longest = Fleet.Available.Select(vehicle => Fleet.Holdings.Of(vehicle).Length).DefaultIfEmpty().Max();
         bool trades = Plan.Reauction.Trades && MayTrade(longest);
         bool isRepeated = (changes & News) == AllocationChange.Again && Unassigned.SequenceEqual(_leftOut);
-        RoundStep last = LastRound;
+        RoundStep last = Negotiation.Current;
         IsPlanStanding &= (changes & (AllocationChange.NewTasks | AllocationChange.Lost)) == 0;
         _isTraded &= (changes & (AllocationChange.NewTasks | AllocationChange.Lost | AllocationChange.Back)) == 0;
         _isDaytime = context.Now.Micros >= Plan.PlanningEndMicros;
         _isTrading = trades && !_isTraded && (!_isDaytime || Plan.ImprovesByDay);
         _leftOut = Unassigned;
-        ResumeAfter(last);
+        Negotiation.ResumeAfter(last);
 
         // Skip a pointless short session: it would worsen balance and makespan, and cannot place requests that the last
         // session already left out.
@@ -138,33 +140,21 @@ internal sealed class TradeSession(FleetPlan plan, FleetState fleet, RequestBook
         return true;
     }
 
-    protected override void Receive(AgentContext context, int vehicle, RoundReply reply)
+    public override bool TryStep(AgentContext context, List<Decision> decisions)
     {
-        if (_isTrading)
+        if (!_isTrading)
         {
-            _deals.Receive(vehicle, reply);
-            return;
+            return base.TryStep(context, decisions);
         }
 
-        base.Receive(context, vehicle, reply);
-    }
-
-    protected override IReadOnlyList<Decision> Advance(AgentContext context)
-    {
-        while (_isTrading && (_deals.IsPolled || _deals.IsIdle))
+        if (!_deals.IsClosed)
         {
-            if (_deals.IsIdle)
-            {
-                Record();
-                _deals.Begin(_deals.Reports.Keys.ToArray());
-            }
-            else if (!(_isDaytime ? TryCallForDayDeals(context) : TryCallForDeals(context)))
-            {
-                return Close(context);
-            }
+            return _isDaytime ? TryCallForDayDeals(context) : TryCallForDeals(context);
         }
 
-        return _isTrading ? [] : base.Advance(context);
+        Record();
+        _deals.Begin(_deals.Reports.Keys.ToArray());
+        return true;
     }
 
     private bool TryCallForDeals(AgentContext context)
@@ -198,7 +188,7 @@ internal sealed class TradeSession(FleetPlan plan, FleetState fleet, RequestBook
         bool isTight = isAnyLeftOut || Plan.Requests.Any(static order => order.MaxRideMicros is not null);
         double fullEffortFrom = isTight ? FullEffortToFitFrom : FullEffortFrom;
         effort *= Plan.Reauction.Effort * Math.Min(1, _owners.Count / fullEffortFrom) / RoundsOfStage;
-        _deals.CallForDeals(TradeGroupPartitioner.Form(_deals.Reports, held, size, random), effort, cooling);
+        _deals.CallForDeals(TradeGroupPartitioner.Form(_deals.Reports, held, size, random), effort, cooling, random);
         return true;
     }
 
@@ -232,25 +222,29 @@ internal sealed class TradeSession(FleetPlan plan, FleetState fleet, RequestBook
         context.Emit(new RoutesDisclosed(IsCentral: groups[0].Vehicles.Count == _deals.Reports.Count
             && Plan is { Districts: null, ContractNet.Directory: null }));
         double effort = DayEffort * Plan.Reauction.Effort * burst * bound * bound;
-        _deals.CallForDeals(groups, effort, DayCooling, from, Fleet.IsDisrupted);
+        _deals.CallForDeals(groups, effort, DayCooling, random, from, Fleet.IsDisrupted);
         return true;
     }
 
     private void Record()
     {
-        int deals = _outcome.Improvements + (_deals.IsKept && _deals.HasNewRoutes ? 1 : 0);
+        int deals = _outcome.Improvements + (_deals.IsAdopted && _deals.HasNewRoutes ? 1 : 0);
         _outcome = _outcome with { Rounds = _outcome.Rounds + 1, Improvements = deals };
-        foreach ((int id, int vehicle) in _deals.Holders.Where(_ => _deals.IsKept))
+        foreach ((int id, int vehicle) in _deals.Holders.Where(_ => _deals.IsAdopted))
         {
             _owners[id] = (_owners[id].Awarded, vehicle);
         }
     }
 
-    /// <summary>Ends the trade: awards the reassigned requests, and announces the displaced requests again.</summary>
-    private List<Decision> Close(AgentContext context)
+    /// <summary>Awards the reassigned requests, and announces the displaced requests again.</summary>
+    protected override void Conclude(AgentContext context, List<Decision> decisions)
     {
-        End(context, isByBids: false);
-        _deals.Abort();
+        if (!_isTrading)
+        {
+            base.Conclude(context, decisions);
+            return;
+        }
+
         PlanningProgress.Report(1, 0, 0, () => []);
         context.Emit(_outcome);
         if (!_isDaytime && _outcome.Rounds < PlannedRounds && !IsCallDue)
@@ -258,15 +252,13 @@ internal sealed class TradeSession(FleetPlan plan, FleetState fleet, RequestBook
             context.Emit(new ReauctionCutShort(_outcome.Rounds, PlannedRounds));
         }
 
-        return
-        [
-            .. from owner in _owners
-               let awarded = owner.Value.Awarded
-               where owner.Value.Traded != awarded
-                   && (owner.Value.Traded != Allotment.Nobody || Fleet.IsHeldBy(owner.Key, awarded))
-               select owner.Value.Traded == Allotment.Nobody
-                   ? new Decision.Reannounce(new TaskId(owner.Key), ReasonCode.NotPlanned)
-                   : (Decision)Move(owner.Key, awarded, owner.Value.Traded),
-        ];
+        decisions.AddRange(
+            from owner in _owners
+            let awarded = owner.Value.Awarded
+            where owner.Value.Traded != awarded
+                && (owner.Value.Traded != Allotment.Nobody || Fleet.IsHeldBy(owner.Key, awarded))
+            select owner.Value.Traded == Allotment.Nobody
+                ? new Decision.Reannounce(new TaskId(owner.Key), ReasonCode.NotPlanned)
+                : (Decision)Move(owner.Key, awarded, owner.Value.Traded));
     }
 }

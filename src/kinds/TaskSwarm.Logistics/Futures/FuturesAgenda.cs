@@ -1,6 +1,8 @@
 using TaskSwarm.Futures;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Tasks;
@@ -33,8 +35,9 @@ internal sealed record OrderHeld(int Request, int Votes, int Futures) : DomainEv
 /// session plans routes for sampled futures, and advises each standing vehicle to leave or to stay. A held request
 /// always stays in some route, so its vehicle knows the latest departure, and leaves by then even without advice.
 /// </summary>
-internal sealed class FuturesSession(FleetPlan plan, FleetState fleet, Outlook outlook)
-    : CentralRouteSession(plan, fleet)
+[FormerName("TaskSwarm.Logistics.Futures.FuturesSession")]
+internal sealed class FuturesAgenda(FleetPlan plan, FleetState fleet, Outlook outlook)
+    : CentralRouteAgenda(plan, fleet)
 {
     /// <summary>The search effort of one decision, as a share of the scenario's effort; small, because a day has some
     /// hundred decisions. It grows in proportion to the known requests above <see cref="UsualRequests"/>.</summary>
@@ -71,8 +74,9 @@ internal sealed class FuturesSession(FleetPlan plan, FleetState fleet, Outlook o
         return _asking.Count == 0 ? null : problem => Decide(context, problem, vehicles);
     }
 
-    protected override void OnAgreed(AgentContext context)
+    protected override void Conclude(AgentContext context, List<Decision> decisions)
     {
+        base.Conclude(context, decisions);
         if (!_isDecided)
         {
             return;

@@ -10,10 +10,10 @@ using TaskSwarm.Routing.Lots;
 
 namespace TaskSwarm.Logistics.Reauction;
 
-/// <summary>A session in which vehicles bid without disclosing their routes: a <see cref="LotAuction"/> run to a
+/// <summary>The vehicles bid without disclosing their routes: a <see cref="LotAuction"/> is run to a
 /// <see cref="LotSchedule"/>. The session before the day is long, and resumes after interruptions. A short session
 /// follows each later change.</summary>
-internal abstract class ReauctionSession : RouteSession
+internal abstract class ReauctionAgenda : RouteAgenda
 {
     /// <summary>During the day, routes are replaced only if the new ones save at least this share of the price.
     /// </summary>
@@ -59,7 +59,7 @@ internal abstract class ReauctionSession : RouteSession
     private double[] _quotesByHours = [];
     private double[] _quotesByEnd = [];
 
-    protected ReauctionSession(FleetPlan plan, FleetState fleet, RequestBook requests)
+    protected ReauctionAgenda(FleetPlan plan, FleetState fleet, RequestBook requests)
         : base(plan, fleet)
     {
         _requests = requests;
@@ -77,10 +77,9 @@ internal abstract class ReauctionSession : RouteSession
         Improve,
         Round,
         Close,
-        End,
     }
 
-    protected override RoundInitiator Rounds => _auction;
+    public override PlanNegotiation Negotiation => _auction;
 
     protected bool IsCallDue => _requests.HasQueued;
 
@@ -144,34 +143,28 @@ internal abstract class ReauctionSession : RouteSession
         return true;
     }
 
-    protected override void Receive(AgentContext context, int vehicle, RoundReply reply)
+    public override void Note(int agent, RoundReply reply)
     {
-        if (reply is RoutePriced priced && _auction.Awaits(vehicle, reply))
+        if (reply is RoutePriced priced && _auction.Awaits(agent, reply))
         {
             _quotesByHours = Sum(_quotesByHours, priced.QuotesByHours);
             _quotesByEnd = Sum(_quotesByEnd, priced.QuotesByEnd);
         }
-
-        _auction.Receive(vehicle, reply, context.Stream(StreamPurposes.Market));
     }
 
-    protected override IReadOnlyList<Decision> Advance(AgentContext context)
+    public override bool TryStep(AgentContext context, List<Decision> decisions)
     {
-        while (IsOpen && _auction.IsIdle)
+        if (!_steps.TryDequeue(out Step step))
         {
-            Step step = _steps.Dequeue();
-            if (step == Step.End)
-            {
-                return EndSession(context);
-            }
-
-            if (!_auction.HasLostAgent || step is Step.Round or Step.Close)
-            {
-                Take(context, step);
-            }
+            return false;
         }
 
-        return [];
+        if (!_auction.HasLostAgent || step is Step.Round or Step.Close)
+        {
+            Take(context, step);
+        }
+
+        return true;
     }
 
     private static double[] Sum(double[] sums, IReadOnlyList<double> quotes) =>
@@ -262,10 +255,9 @@ internal abstract class ReauctionSession : RouteSession
     private void HoldRound(AgentContext context)
     {
         double progress = _schedule!.ProgressAt(RoundsHeld, context.Now.Micros);
-        bool isEmpty = Allotment.Tasks.Count == 0 || Allotment.Agents.Count == 0;
-        if (progress >= 1 || isEmpty || IsCallDue || _auction.HasLostAgent)
+        if (progress >= 1 || _auction.IsEmpty || IsCallDue || _auction.HasLostAgent)
         {
-            Enqueue(Step.Improve, Step.Close, Step.End);
+            Enqueue(Step.Improve, Step.Close);
             return;
         }
 
@@ -286,10 +278,9 @@ internal abstract class ReauctionSession : RouteSession
         Enqueue(Step.Round);
     }
 
-    /// <summary>Ends the session: awards the reassigned requests, and announces the displaced requests again.</summary>
-    private List<Decision> EndSession(AgentContext context)
+    /// <summary>Awards the reassigned requests, and announces the displaced requests again.</summary>
+    protected override void Conclude(AgentContext context, List<Decision> decisions)
     {
-        End(context, isByBids: true);
         SimDuration length = context.Now - new SimTime(_schedule!.From);
         _restsUntil = _schedule.IsBeforeDay ? context.Now : context.Now + (length * RestFactor);
         LotCounts counts = _auction.Counts;
@@ -302,10 +293,8 @@ internal abstract class ReauctionSession : RouteSession
             EndPlanning(context);
         }
 
-        List<Decision> decisions = [];
-        foreach ((int id, int held) in _holders.Where(one => _auction.IsAdopted && Allotment.Has(one.Key)))
+        foreach ((int id, int held, int winner) in _auction.Results)
         {
-            int winner = Allotment.HolderOf(id);
             if (winner != held && winner != Allotment.Nobody)
             {
                 decisions.Add(Sell(context, id, held, Allotment, Bidding.Lots));
@@ -315,8 +304,6 @@ internal abstract class ReauctionSession : RouteSession
                 decisions.Add(new Decision.Reannounce(new TaskId(id), ReasonCode.NotPlanned));
             }
         }
-
-        return decisions;
     }
 
     private static long Whole(double price) => (long)Math.Min(price, long.MaxValue / 2);
