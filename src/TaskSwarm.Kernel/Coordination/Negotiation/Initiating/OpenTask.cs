@@ -86,12 +86,7 @@ internal sealed class OpenTask(TaskSpec task)
         }
     }
 
-    /// <summary>Begins a call, in place of one that is not decided.</summary>
-    public PendingCall BeginCall(AgentContext context)
-    {
-        RejectBids(context);
-        return _pending = new PendingCall();
-    }
+    public PendingCall BeginCall() => _pending = new PendingCall();
 
     public void EndCall()
     {

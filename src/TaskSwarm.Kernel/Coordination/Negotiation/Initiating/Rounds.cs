@@ -87,7 +87,7 @@ internal sealed class Rounds(
         }
 
         OfferAgain(context, open, Reason.StaleBid, waits: true);
-        open.BeginCall(context).Offers = renewed!.Offer is Payload kept ? new() { [winner] = kept } : null;
+        open.BeginCall().Offers = renewed!.Offer is Payload kept ? new() { [winner] = kept } : null;
         return awards.Grant(context, open, new Bid(winner, cost));
     }
 
@@ -113,7 +113,8 @@ internal sealed class Rounds(
 
     public Outcome? Call(AgentContext context, OpenTask open)
     {
-        open.BeginCall(context);
+        open.RejectBids(context);
+        open.BeginCall();
         open.LastCall.ForgetAnswers();
         open.LastCall.Ends.Clear();
         window?.Begin(open, context.Now);
