@@ -78,7 +78,7 @@ internal sealed partial class CrewWork(CrewPeerTaskPlan plan, int index) : PeerW
 
     /// <summary>Leaves a team of which a member has failed. Members that may only be out of range are awaited for as
     /// long as <see cref="Teamwork"/> waits.</summary>
-    public override void GoOn(AgentContext context)
+    public override void Advance(AgentContext context)
     {
         while (plan.HasTeams && _worker.Jobs.FirstOrDefault(each => HasLostMember(context.Now, each)) is Job job)
         {

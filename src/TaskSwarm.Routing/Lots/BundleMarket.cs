@@ -87,6 +87,6 @@ internal abstract class BundleMarket(ILotTasks tasks) : Market(tasks)
         Rounds++;
         BeginStep();
         CallForRound(isFirst);
-        GoOn(random);
+        Advance(random);
     }
 }

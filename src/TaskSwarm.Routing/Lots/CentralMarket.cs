@@ -57,7 +57,7 @@ internal sealed class CentralMarket(ILotTasks tasks) : Market(tasks)
         }
 
         Allotment.MarkAsBest(Tasks);
-        GoOn(random);
+        Advance(random);
     }
 
     protected override void OnOpened()

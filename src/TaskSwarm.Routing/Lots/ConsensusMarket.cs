@@ -29,7 +29,7 @@ internal sealed class ConsensusMarket(ILotTasks tasks, IReadOnlyList<(int From, 
         if (Offered.Count > 0)
         {
             AwardClaims();
-            GoOn(random);
+            Advance(random);
         }
     }
 

@@ -329,7 +329,7 @@ internal sealed class LotAuction(ILotTasks tasks) : Market(tasks)
             Call(agent, call(agent));
         }
 
-        GoOn(random);
+        Advance(random);
     }
 
     private void NoteIfBest() =>

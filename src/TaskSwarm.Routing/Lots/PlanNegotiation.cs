@@ -46,7 +46,7 @@ internal abstract class PlanNegotiation : RoundInitiator
         if (_stage == Stage.Bidding)
         {
             Hear(agent, call!, reply);
-            GoOn(random);
+            Advance(random);
             return;
         }
 
@@ -99,7 +99,7 @@ internal abstract class PlanNegotiation : RoundInitiator
     }
 
     /// <summary>Goes on until the protocol waits for replies, or has nothing more to ask.</summary>
-    protected void GoOn(RandomStream random)
+    protected void Advance(RandomStream random)
     {
         while (_stage == Stage.Bidding && Awaited.Count == 0)
         {

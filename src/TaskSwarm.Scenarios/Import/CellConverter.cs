@@ -9,7 +9,7 @@ namespace TaskSwarm.Scenarios.Import;
 /// <summary>How the cells of a column are written. What is null or empty is not decided.</summary>
 /// <param name="Unit">The unit of bare numbers, folded.</param>
 /// <param name="Locale">The marks in numbers, and the order in dates.</param>
-internal sealed record CellNotation(string Unit, WritingHabits Locale)
+internal sealed record CellNotation(string Unit, TableLocale Locale)
 {
     public bool? HasLonFirst { get; init; }
 
@@ -76,7 +76,7 @@ internal sealed partial class CellConverter(TableColumn column, CellNotation not
         (0, 0) => null,
         ( > 1, _) => true,
         (_, > 1) => false,
-        _ => WritingHabits.DecimalCommaIn(number),
+        _ => TableLocale.DecimalCommaIn(number),
     };
 
     public CellValue Convert(string text) => column.Form switch
@@ -134,12 +134,12 @@ internal sealed partial class CellConverter(TableColumn column, CellNotation not
         (string digits, string unit) = ColumnReader.Split(text);
         bool isPlace = column.Form == CellForm.Metres;
         bool? comma = DecimalCommaIn(digits) ?? notation.Locale.HasDecimalComma;
-        if (!isPlace && comma is null && WritingHabits.IsNumberInTwoWays(digits))
+        if (!isPlace && comma is null && TableLocale.IsNumberInTwoWays(digits))
         {
             return new(null, "a number that can be read in one way only", Undecided.DecimalMark);
         }
 
-        double? number = isPlace ? ColumnReader.NumberOf(digits) : new WritingHabits(comma, null).Number(digits, false);
+        double? number = isPlace ? ColumnReader.NumberOf(digits) : new TableLocale(comma, null).Number(digits, false);
         if (number is not { } value || !(Math.Abs(value) <= MaxNumber) || (value < 0 && !isPlace))
         {
             return new(null, isPlace ? "metres, such as -12.5" : Invariant($"a number from 0 to {MaxNumber}"));
@@ -200,7 +200,7 @@ internal sealed partial class CellConverter(TableColumn column, CellNotation not
             return new(at.ToString(format, CultureInfo.InvariantCulture));
         }
 
-        return WritingHabits.IsDateInAnyOrder(text) && notation.Locale.HasDayFirst is null
+        return TableLocale.IsDateInAnyOrder(text) && notation.Locale.HasDayFirst is null
             ? new(null, "a date whose day and month cannot be confused, such as 2024-05-10", Undecided.DateOrder)
             : new(null, expected);
     }

@@ -146,10 +146,10 @@ public static partial class ClockCell
     public static SimTime? Counted(double number) => number switch
     {
         < 0 => null,
-        < WritingHabits.MaxSeconds => SimTime.FromSeconds(number),
-        < WritingHabits.MaxMillis => SimTime.FromSeconds(number / 1000),
-        < WritingHabits.MaxMillis * 1e3 => new SimTime((long)number),
-        < WritingHabits.MaxMillis * 1e6 => new SimTime((long)Math.Round(number / 1000)),
+        < TableLocale.MaxSeconds => SimTime.FromSeconds(number),
+        < TableLocale.MaxMillis => SimTime.FromSeconds(number / 1000),
+        < TableLocale.MaxMillis * 1e3 => new SimTime((long)number),
+        < TableLocale.MaxMillis * 1e6 => new SimTime((long)Math.Round(number / 1000)),
         _ => null,
     };
 

@@ -230,7 +230,7 @@ internal sealed class TableAccount(TableReading table, string file)
         }
 
         foreach (TableRow row in Resolved.Cells.RowsOfFile.Where(
-            row => WritingHabits.IsNumberInTwoWays(ColumnReader.Split(reader.TextIn(row)).Number)))
+            row => TableLocale.IsNumberInTwoWays(ColumnReader.Split(reader.TextIn(row)).Number)))
         {
             reader.Warn(
                 row, "is read as declared, although other cells have the other decimal mark", "adapt the mapping");

@@ -18,8 +18,8 @@ public sealed class TextTable
 
     private const int RowsShown = 5;
 
-    private static readonly WritingHabits NoHabits = new(null, null);
-    private static readonly WritingHabits DecimalComma = new(true, null);
+    private static readonly TableLocale NoLocale = new(null, null);
+    private static readonly TableLocale DecimalComma = new(true, null);
 
     private readonly string _file;
     private readonly Func<IEnumerable<RawRow>> _rows;
@@ -62,12 +62,12 @@ public sealed class TextTable
 
     internal TableMapper Mapper { get => field ??= new TableMapper("", _file); private init; }
 
-    internal WritingHabits Habits => field ??= WritingHabits.Of(AllCells);
+    internal TableLocale Locale => field ??= TableLocale.Of(AllCells);
 
-    /// <summary>How numbers are written. Stops at the first unambiguous number, whereas <see cref="Habits"/> may read
+    /// <summary>How numbers are written. Stops at the first unambiguous number, whereas <see cref="Locale"/> may read
     /// the whole table.</summary>
-    private WritingHabits NumberHabits => field ??= AllCells.Where(HasMarks).Select(cell => WritingHabits.Of([cell]))
-        .FirstOrDefault(habits => habits.HasDecimalComma is not null, NoHabits);
+    private TableLocale NumberLocale => field ??= AllCells.Where(HasMarks).Select(cell => TableLocale.Of([cell]))
+        .FirstOrDefault(locale => locale.HasDecimalComma is not null, NoLocale);
 
     private IEnumerable<string> AllCells => Records().SelectMany(row => ToRow(row).Cells);
 
@@ -174,21 +174,21 @@ public sealed class TextTable
             return null;
         }
 
-        return (HasMarks(cell) ? NumberHabits : NoHabits).Number(cell, isWhole);
+        return (HasMarks(cell) ? NumberLocale : NoLocale).Number(cell, isWhole);
     }
 
     /// <summary>The integer in a cell of a column of integers; null if it is invalid. If no cell shows the decimal
     /// separator, a value such as <c>2.396</c> means that the column has points as thousands separators.</summary>
     internal double? WholeIn(string cell, int column) =>
-        cell.Contains('.', StringComparison.Ordinal) && NumberHabits.HasDecimalComma is null
+        cell.Contains('.', StringComparison.Ordinal) && NumberLocale.HasDecimalComma is null
         && (_pointsInThousands[column] ??= CellsIn(column).Any(
-            other => NoHabits.Number(other, isWhole: true) is null && DecimalComma.Number(other, isWhole: true) > 0))
+            other => NoLocale.Number(other, isWhole: true) is null && DecimalComma.Number(other, isWhole: true) > 0))
             ? DecimalComma.Number(cell, isWhole: true)
             : NumberIn(cell, isWhole: true);
 
     /// <summary>The date in a cell; null if it is invalid or ambiguous.</summary>
     internal DateTimeOffset? DateIn(string cell) =>
-        (WritingHabits.IsDateInAnyOrder(cell) ? Habits : NoHabits).Date(cell);
+        (TableLocale.IsDateInAnyOrder(cell) ? Locale : NoLocale).Date(cell);
 
     /// <summary>Reports an error in a line, or else in the header.</summary>
     internal void Refuse(int? line, string column, string found, string expected, string? hint) =>
@@ -298,7 +298,7 @@ public readonly record struct TableRow(TextTable Table, int Line, IReadOnlyList<
             return new SimTime(at.UtcTicks / TimeSpan.TicksPerMicrosecond);
         }
 
-        Refuse(column, WritingHabits.IsDateInAnyOrder(text)
+        Refuse(column, TableLocale.IsDateInAnyOrder(text)
             ? "a date whose day and month cannot be confused, such as 2024-05-10"
             : "a date with time, or a number of seconds");
         return SimTime.Zero;
@@ -316,7 +316,7 @@ public readonly record struct TableRow(TextTable Table, int Line, IReadOnlyList<
             return value;
         }
 
-        Refuse(column, WritingHabits.IsNumberInTwoWays(Cells[column]) && Cells[column][^4] == ','
+        Refuse(column, TableLocale.IsNumberInTwoWays(Cells[column]) && Cells[column][^4] == ','
             ? $"{expected}, without a separator of thousands that could be a decimal comma"
             : expected);
         return 0;

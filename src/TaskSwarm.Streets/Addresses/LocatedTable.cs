@@ -155,5 +155,5 @@ internal sealed class LocatedTable
     }
 
     private string Degrees(double? value) => (value?.ToString("0.0000000", CultureInfo.InvariantCulture) ?? "")
-        .Replace('.', _table.Table.Habits.HasDecimalComma == true ? ',' : '.');
+        .Replace('.', _table.Table.Locale.HasDecimalComma == true ? ',' : '.');
 }

@@ -287,9 +287,9 @@ internal sealed class LabelledTable(string file, List<Problem> problems, Action<
             string cell = row.Cells[place];
             string digits = string.Concat(cell.Split('$', '£', '€', '¥', '%')).Trim();
             bool? comma = digits == cell ? null
-                : WritingHabits.DecimalCommaIn(digits) ?? (cell.AsSpan().ContainsAny("$£¥") ? false : null);
+                : TableLocale.DecimalCommaIn(digits) ?? (cell.AsSpan().ContainsAny("$£¥") ? false : null);
             double? number = comma is null ? row.Table.NumberIn(digits, isWhole: false)
-                : new WritingHabits(comma, null).Number(digits, isWhole: false);
+                : new TableLocale(comma, null).Number(digits, isWhole: false);
             return number is { } n && float.IsFinite((float)n) ? n : null;
         }
 

@@ -39,7 +39,7 @@ public sealed class LoadPlaces(SwarmPlan plan)
         }
     }
 
-    internal LoadsSeen Reach(SimTime now, AgentId vehicle, Deed.Reaches reaches, Predicate<AgentId> isUp)
+    internal LoadsSeen Reach(SimTime now, AgentId vehicle, PeerReport.Reaches reaches, Predicate<AgentId> isUp)
     {
         List<TaskId> gone = [];
         List<TaskId> contested = [];
@@ -68,7 +68,7 @@ public sealed class LoadPlaces(SwarmPlan plan)
         };
     }
 
-    internal LoadsSeen Carry(AgentId vehicle, Deed.Carries carries, Predicate<AgentId> isUp)
+    internal LoadsSeen Carry(AgentId vehicle, PeerReport.Carries carries, Predicate<AgentId> isUp)
     {
         List<TaskId> gone = [];
         foreach (TaskId load in carries.Loads)

@@ -19,7 +19,7 @@ public sealed class PeerAgent(PeerWork work) : Agent, IStopsAtCrash
 {
     private readonly ProtocolHost _host = new(work);
 
-    private Deed.Changed _reported = new(IsBusy: false, IsBroken: false);
+    private PeerReport.Changed _reported = new(IsBusy: false, IsBroken: false);
     private bool _expectsWork;
 
     /// <summary>The <see cref="PeerBoard.Changes"/> for which <see cref="_expectsWork"/> holds.</summary>
@@ -62,7 +62,7 @@ public sealed class PeerAgent(PeerWork work) : Agent, IStopsAtCrash
     public override void OnRestart(AgentContext context, bool restored)
     {
         work.Worker.OnRestart(context, restored);
-        work.Deeds.Add(new Deed.Restarted());
+        work.Reports.Add(new PeerReport.Restarted());
         Begin(context);
     }
 
@@ -74,7 +74,7 @@ public sealed class PeerAgent(PeerWork work) : Agent, IStopsAtCrash
             moving.OnCrash(context, isLost);
             work.Listen(context);
             work.OnCrash(context);
-            SendDeeds(context);
+            SendReports(context);
         }
     }
 
@@ -206,7 +206,7 @@ public sealed class PeerAgent(PeerWork work) : Agent, IStopsAtCrash
         if (!work.IsBroken)
         {
             work.SettleDisputes(context);
-            work.GoOn(context);
+            work.Advance(context);
             SimTime next = _host.RunDueCallbacks(context);
             work.AfterAllocating(context);
             next = SimTime.Min(next, work.NextStep);
@@ -228,21 +228,21 @@ public sealed class PeerAgent(PeerWork work) : Agent, IStopsAtCrash
         bool isBusy = work.IsUnderWay || _expectsWork;
         if (_reported.IsBusy != isBusy || _reported.IsBroken != work.IsBroken)
         {
-            _reported = new Deed.Changed(isBusy, work.IsBroken);
-            work.Deeds.Insert(0, _reported);
+            _reported = new PeerReport.Changed(isBusy, work.IsBroken);
+            work.Reports.Insert(0, _reported);
         }
 
-        SendDeeds(context);
+        SendReports(context);
     }
 
-    private void SendDeeds(AgentContext context)
+    private void SendReports(AgentContext context)
     {
-        foreach (Deed deed in work.Deeds)
+        foreach (PeerReport report in work.Reports)
         {
-            context.Send(Plan.Settings.World, deed);
+            context.Send(Plan.Settings.World, report);
         }
 
-        work.Deeds.Clear();
+        work.Reports.Clear();
     }
 
     private sealed record BeatTag : IMessage;

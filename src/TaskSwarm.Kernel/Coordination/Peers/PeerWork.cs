@@ -39,7 +39,7 @@ public abstract partial class PeerWork
 
     /// <summary>The reports that are sent to the <see cref="PeerWorld"/> at the end of the reaction.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
-    public List<Deed> Deeds { get; } = [];
+    public List<PeerReport> Reports { get; } = [];
 
     /// <summary>The tasks that the worker has begun and of which the protocol has not been told yet.</summary>
     internal Queue<TaskId> Arrivals { get; } = new();
@@ -80,7 +80,7 @@ public abstract partial class PeerWork
     {
         if (Board.Plan.Settings.SenseWithin is not null && Board.Plan.HasPlaces)
         {
-            Deeds.Add(new Deed.Looks(PlaceAt(context.Now)));
+            Reports.Add(new PeerReport.Looks(PlaceAt(context.Now)));
         }
     }
 
@@ -138,7 +138,7 @@ public abstract partial class PeerWork
             if (known.Refusal is null && Quote(context, Board.SpecOf(vacancy.Task)).Refusal is string reason)
             {
                 known.Refusal = reason;
-                Deeds.Add(new Deed.Refused(vacancy.Task, reason));
+                Reports.Add(new PeerReport.Refused(vacancy.Task, reason));
                 Contacts.Revise(Contacts.Own with { Refused = Contacts.Own.Refused.Add(vacancy.Task) });
             }
         }
@@ -168,7 +168,7 @@ public abstract partial class PeerWork
 
         if (ready.Count + blocked.Count > 0)
         {
-            Deeds.Add(new Deed.Knows(ready, blocked));
+            Reports.Add(new PeerReport.Knows(ready, blocked));
         }
     }
 
@@ -314,7 +314,7 @@ public abstract partial class PeerWork
     }
 
     /// <summary>Called once in each reaction of a peer that is not broken, before it allocates.</summary>
-    public virtual void GoOn(AgentContext context)
+    public virtual void Advance(AgentContext context)
     {
     }
 
@@ -361,7 +361,7 @@ public abstract partial class PeerWork
     {
         if (Board.Find(task) is null && Board.ClosingOf(task) is null)
         {
-            Deeds.Add(new Deed.Found(task));
+            Reports.Add(new PeerReport.Found(task));
             Learn(context.Now, task);
         }
     }
@@ -411,7 +411,7 @@ public abstract partial class PeerWork
         Board.Close(context.Now, completion);
         Drop(context, completion.Task);
         Contacts.Revise(Contacts.Own with { Done = Contacts.Own.Done.Add(completion) });
-        Deeds.Add(new Deed.Did(completion));
+        Reports.Add(new PeerReport.Did(completion));
     }
 
     private void GiveUp(AgentContext context, TaskId task, Reason reason)
@@ -421,7 +421,7 @@ public abstract partial class PeerWork
             var spoilt = new Completion(task, 0, AgentId.None, context.Now);
             Board.Close(context.Now, spoilt);
             Contacts.Revise(Contacts.Own with { Done = Contacts.Own.Done.Add(spoilt) });
-            Deeds.Add(new Deed.Spoilt(task, reason));
+            Reports.Add(new PeerReport.Spoilt(task, reason));
         }
 
         if (Drop(context, task) is Vacancy vacancy)

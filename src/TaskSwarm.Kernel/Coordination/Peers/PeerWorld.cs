@@ -87,36 +87,36 @@ public class PeerWorld(SwarmPlan plan) : Agent
     {
         switch (message)
         {
-            case Deed.Found found when IsUnknown(found.Task):
+            case PeerReport.Found found when IsUnknown(found.Task):
                 Announce(context, found.Task).Tell(sender);
                 break;
-            case Deed.Looks looks:
+            case PeerReport.Looks looks:
                 ShowSurroundings(context, sender, looks.Place);
                 break;
-            case Deed.Reaches reaches:
+            case PeerReport.Reaches reaches:
                 Show(context, sender, _loads.Reach(context.Now, sender, reaches, peer => IsUp(context, peer)));
                 break;
-            case Deed.Carries carries:
+            case PeerReport.Carries carries:
                 Show(context, sender, _loads.Carry(sender, carries, peer => IsUp(context, peer)));
                 break;
-            case Deed.Did did:
+            case PeerReport.Did did:
                 Record(context, did.Completion);
                 break;
-            case Deed.Refused refused when _open.TryGetValue(refused.Task, out WorldTask? task):
+            case PeerReport.Refused refused when _open.TryGetValue(refused.Task, out WorldTask? task):
                 task.Refusals[sender] = refused.Reason;
                 CloseImpossible(context, [refused.Task]);
                 break;
-            case Deed.Knows knows:
+            case PeerReport.Knows knows:
                 Note(sender, knows);
                 break;
-            case Deed.Spoilt spoilt:
+            case PeerReport.Spoilt spoilt:
                 CloseUndone(context, new TaskFailed(spoilt.Task, spoilt.Reason));
                 break;
-            case Deed.Changed changed:
+            case PeerReport.Changed changed:
                 Include(_busy, sender, changed.IsBusy);
                 Include(_broken, sender, changed.IsBroken);
                 break;
-            case Deed.Restarted:
+            case PeerReport.Restarted:
                 TaskId[] given = [.. _open.Keys.Where(task => _open[task].Told.Contains(sender))];
                 context.Send(sender, new TaskNews(given, [.. _cancelled]));
                 break;
@@ -275,7 +275,7 @@ public class PeerWorld(SwarmPlan plan) : Agent
         });
     }
 
-    private void Note(AgentId peer, Deed.Knows knows)
+    private void Note(AgentId peer, PeerReport.Knows knows)
     {
         foreach (TaskId task in knows.Ready.Where(_open.ContainsKey))
         {

@@ -28,37 +28,37 @@ public sealed record LoadsSeen(Vec3 Place) : IMessage
 /// A peer's report to the <see cref="PeerWorld"/> of an action or a change of state. Other peers do not receive it.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public abstract record Deed : IMessage
+public abstract record PeerReport : IUnrecordedMessage
 {
     /// <summary>The peer has discovered a task.</summary>
-    internal sealed record Found(TaskId Task) : Deed;
+    internal sealed record Found(TaskId Task) : PeerReport;
 
     /// <summary>The peer asks what it can sense at a position.</summary>
-    internal sealed record Looks(Vec3 Place) : Deed;
+    internal sealed record Looks(Vec3 Place) : PeerReport;
 
     /// <summary>The peer is about to take loads at a position.</summary>
-    public sealed record Reaches(IReadOnlyList<TaskId> Loads, Vec3 Place) : Deed;
+    public sealed record Reaches(IReadOnlyList<TaskId> Loads, Vec3 Place) : PeerReport;
 
     /// <summary>The peer has loads aboard at a position.</summary>
-    public sealed record Carries(IReadOnlyList<TaskId> Loads, Vec3 Place) : Deed;
+    public sealed record Carries(IReadOnlyList<TaskId> Loads, Vec3 Place) : PeerReport;
 
-    internal sealed record Did(Completion Completion) : Deed;
+    internal sealed record Did(Completion Completion) : PeerReport;
 
     /// <summary>The peer will never take a task, since it cannot do the task even when idle.</summary>
-    internal sealed record Refused(TaskId Task, string Reason) : Deed;
+    internal sealed record Refused(TaskId Task, string Reason) : PeerReport;
 
     /// <summary>
     /// The tasks that the peer knows: those that it believes ready, and those that lack an input or their load. The
     /// world uses this only to explain why a task is not done.
     /// </summary>
-    internal sealed record Knows(IReadOnlyList<TaskId> Ready, IReadOnlyList<TaskId> Blocked) : Deed;
+    internal sealed record Knows(IReadOnlyList<TaskId> Ready, IReadOnlyList<TaskId> Blocked) : PeerReport;
 
     /// <summary>The peer has made a task fail for good, for example by scrapping its part.</summary>
-    internal sealed record Spoilt(TaskId Task, Reason Reason) : Deed;
+    internal sealed record Spoilt(TaskId Task, Reason Reason) : PeerReport;
 
     /// <summary>The peer has become busy or idle, or has broken down or been repaired.</summary>
-    internal sealed record Changed(bool IsBusy, bool IsBroken) : Deed;
+    internal sealed record Changed(bool IsBusy, bool IsBroken) : PeerReport;
 
     /// <summary>The peer has restarted, and may have missed tasks that it was given.</summary>
-    internal sealed record Restarted : Deed;
+    internal sealed record Restarted : PeerReport;
 }

@@ -32,7 +32,7 @@ internal sealed class DroneWork(PeerSearchPlan plan, int number) : PeerWork(plan
     public override Func<TaskSpec, double?> CostsAfter(AgentContext context, IEnumerable<TaskSpec> taken) =>
         taken.Any() ? static _ => null : task => Quote(context, task) is { Refusal: null } bid ? bid.Cost : null;
 
-    public override void GoOn(AgentContext context)
+    public override void Advance(AgentContext context)
     {
         // Targets found on the way home get no visits.
         for (; _found < _drone.Found.Length && !_isLanding; _found++)

@@ -151,7 +151,7 @@ internal sealed class MissionWork : PeerWork
         if (_drone.HasWithdrawn && !_hasWithdrawn)
         {
             _hasWithdrawn = true;
-            Deeds.Add(new PeerWithdrew(report.Withdrawal.Text()));
+            Reports.Add(new PeerWithdrew(report.Withdrawal.Text()));
         }
 
         if (_leg < 0 || (_drone.Route.Absence is null && IsLegOver(context, report)))
@@ -217,7 +217,7 @@ internal sealed class MissionWork : PeerWork
         _formation.Begin(leg, context.Now);
         if (Leg is not FormationLeg || _drone.Route.Absence is not null)
         {
-            Deeds.Add(new LegReached(leg, Slots: 0));
+            Reports.Add(new LegReached(leg, Slots: 0));
         }
 
         if (Leg is LandingLeg landing)
@@ -259,7 +259,7 @@ internal sealed class MissionWork : PeerWork
     {
         if (_drone.Route.Absence is null && _formation.CountSlots())
         {
-            Deeds.Add(new LegReached(_leg, _formation.Slots));
+            Reports.Add(new LegReached(_leg, _formation.Slots));
             for (int slot = 0; slot < leg.Slots; slot++)
             {
                 if (slot < _formation.Slots)
@@ -280,7 +280,7 @@ internal sealed class MissionWork : PeerWork
 
         if (_formation.Slots > 0 && _formation.TryDepart(context.Now) is bool isComplete)
         {
-            Deeds.Add(new DepartureSet(_leg, _formation.Departure, isComplete));
+            Reports.Add(new DepartureSet(_leg, _formation.Departure, isComplete));
         }
     }
 

@@ -10,13 +10,13 @@ using TaskSwarm.Kernel.Time;
 namespace TaskSwarm.FormationFlight.Peers;
 
 /// <summary>A peer has reached a leg, or has changed its count of that leg's slots.</summary>
-internal sealed record LegReached(int Leg, int Slots) : Deed;
+internal sealed record LegReached(int Leg, int Slots) : PeerReport;
 
 /// <summary>A peer has decided when a formation sets off, and whether all were in their slots.</summary>
-internal sealed record DepartureSet(int Leg, SimTime Departure, bool IsComplete) : Deed;
+internal sealed record DepartureSet(int Leg, SimTime Departure, bool IsComplete) : PeerReport;
 
 /// <summary>A peer has left the mission for good.</summary>
-internal sealed record PeerWithdrew(string Reason) : Deed;
+internal sealed record PeerWithdrew(string Reason) : PeerReport;
 
 /// <summary>Records the legs of a mission among peers, following the peer that is furthest ahead.</summary>
 internal sealed class MissionWorld(PeerMissionPlan plan) : PeerWorld(plan)

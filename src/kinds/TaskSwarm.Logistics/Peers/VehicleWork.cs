@@ -56,7 +56,7 @@ internal sealed class VehicleWork(PeerFleetPlan plan, int index) : PeerWork(plan
         if (_vehicle.Loads is { Count: > 0 } loads)
         {
             Vec3 place = PlaceAt(context.Now);
-            Deeds.Add(new Deed.Carries([.. loads.Select(static load => new TaskId(load.Request))], place));
+            Reports.Add(new PeerReport.Carries([.. loads.Select(static load => new TaskId(load.Request))], place));
             Contacts.MoveTo(context.Now, place);
         }
 
@@ -116,7 +116,7 @@ internal sealed class VehicleWork(PeerFleetPlan plan, int index) : PeerWork(plan
             : null;
     }
 
-    public override void GoOn(AgentContext context)
+    public override void Advance(AgentContext context)
     {
         // Repeat until each load is dropped: the driver first finishes a stop that it has begun.
         foreach (int phantom in _phantoms.ToArray())
@@ -146,7 +146,7 @@ internal sealed class VehicleWork(PeerFleetPlan plan, int index) : PeerWork(plan
         TaskId[] sought = [.. Contacts.Own.Claims.Select(static c => c.Task).Where(load => IsSoughtAt(load, place))];
         if (sought.Length > 0)
         {
-            Deeds.Add(new Deed.Reaches(sought, place));
+            Reports.Add(new PeerReport.Reaches(sought, place));
         }
     }
 

@@ -110,7 +110,7 @@ internal sealed class CentralRoutePlanner : PlanNegotiation
             Call(vehicles[0], call with { IsDisrupted = isDisrupted });
         }
 
-        GoOn(random);
+        Advance(random);
     }
 
     private static bool HasLoadsInDepot(RoutingProblem problem)

@@ -148,9 +148,9 @@ internal static partial class CsvMatrixReader
     /// separator. They are accepted if another cell clearly has decimals, or four digits without a separator.</summary>
     private static void RefuseThousands(List<string> cells, double? unit)
     {
-        if (unit is not > 1 && cells.Find(WritingHabits.IsNumberInTwoWays) is { } found
+        if (unit is not > 1 && cells.Find(TableLocale.IsNumberInTwoWays) is { } found
             && cells.Exists(cell => cell.Length == 3 && cell.All(char.IsDigit))
-            && cells.TrueForAll(cell => WritingHabits.IsNumberInTwoWays(cell) || !Decisive().IsMatch(cell)))
+            && cells.TrueForAll(cell => TableLocale.IsNumberInTwoWays(cell) || !Decisive().IsMatch(cell)))
         {
             throw new InvalidDataException($"'{found}': thousands or decimals; write no separators of thousands");
         }

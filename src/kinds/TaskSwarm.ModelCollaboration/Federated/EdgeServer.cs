@@ -92,7 +92,7 @@ internal sealed class EdgeServer : Agent
         }
         else if (tag is EvaluationTimer averaged && averaged.Round == _aggregator.Round)
         {
-            GoOn(context);
+            Advance(context);
         }
 
         _heartbeats.OnTimer(context, tag, _plan.Server);
@@ -152,7 +152,7 @@ internal sealed class EdgeServer : Agent
         _lost = null;
     }
 
-    private void GoOn(AgentContext context)
+    private void Advance(AgentContext context)
     {
         if (_done < Rounds)
         {

@@ -77,7 +77,7 @@ internal sealed class FederatedServer : Agent
         {
             if (evaluated.Round == _aggregator.Round && !_stopping.Finishes(context, evaluated.Round, _accuracy))
             {
-                GoOn(context);
+                Advance(context);
             }
         }
         else if (_members.OnTimer(context, tag))
@@ -160,7 +160,7 @@ internal sealed class FederatedServer : Agent
 
     /// <summary>Begins the next round, with adjusted terms if accuracy stagnates; ends the run when the adjustments are
     /// used up.</summary>
-    private void GoOn(AgentContext context)
+    private void Advance(AgentContext context)
     {
         int round = _aggregator.Round;
         if (_plan.Options.Adjust is { } rule && _stopping.Stalled(round) >= rule.After)

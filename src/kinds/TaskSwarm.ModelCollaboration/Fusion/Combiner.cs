@@ -62,7 +62,7 @@ internal sealed class Combiner(ModelPlan plan, FusionSection options, SimDuratio
         else if (tag is EvaluationTimer evaluated && evaluated.Round == _round
             && !_stopping.Finishes(context, _round, _accuracy))
         {
-            GoOn(context);
+            Advance(context);
         }
     }
 
@@ -133,7 +133,7 @@ internal sealed class Combiner(ModelPlan plan, FusionSection options, SimDuratio
         return fused.Operations;
     }
 
-    private void GoOn(AgentContext context)
+    private void Advance(AgentContext context)
     {
         if (_stopping.Stalled(_round) >= options.Patience)
         {

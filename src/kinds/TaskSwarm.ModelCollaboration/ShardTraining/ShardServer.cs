@@ -56,7 +56,7 @@ internal sealed class ShardServer : Agent, IInitiatorHost
         context.Schedule(_plan.TalkTime, new NextCallTimer());
         if (_open == 0)
         {
-            GoOn(context);
+            Advance(context);
         }
     }
 
@@ -84,7 +84,7 @@ internal sealed class ShardServer : Agent, IInitiatorHost
                 CallNext(context);
                 break;
             case EvaluationTimer evaluated when evaluated.Round == _round:
-                GoOn(context);
+                Advance(context);
                 break;
             default:
                 _contracts.OnTimer(context, tag);
@@ -214,7 +214,7 @@ internal sealed class ShardServer : Agent, IInitiatorHost
         _accuracy = _plan.EvaluateRound(context, _round, updates.Length, _model, _plan.Options.ServerSpeed);
     }
 
-    private void GoOn(AgentContext context)
+    private void Advance(AgentContext context)
     {
         if (!_stopping.Finishes(context, _round, _accuracy))
         {

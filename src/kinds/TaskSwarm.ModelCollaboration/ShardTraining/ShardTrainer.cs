@@ -74,7 +74,7 @@ internal sealed class ShardTrainer : Agent, IParticipantHost
                 break;
         }
 
-        GoOn(context);
+        Advance(context);
     }
 
     public override void OnTimer(AgentContext context, IMessage tag)
@@ -99,7 +99,7 @@ internal sealed class ShardTrainer : Agent, IParticipantHost
                 break;
         }
 
-        GoOn(context);
+        Advance(context);
     }
 
     public BidDecision Evaluate(AgentContext context, CallForProposals call)
@@ -191,7 +191,7 @@ internal sealed class ShardTrainer : Agent, IParticipantHost
     }
 
     /// <summary>Trains on the first queued shard whose data is complete.</summary>
-    private void GoOn(AgentContext context)
+    private void Advance(AgentContext context)
     {
         int at = _running is null ? _queue.FindIndex(IsReady) : -1;
         if (at < 0)

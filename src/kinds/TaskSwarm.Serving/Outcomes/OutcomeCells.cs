@@ -150,7 +150,7 @@ internal sealed class OutcomeCells
             return amount;
         }
 
-        bool isAmbiguous = WritingHabits.IsNumberInTwoWays(text);
+        bool isAmbiguous = TableLocale.IsNumberInTwoWays(text);
         row.Refuse(column, isAmbiguous ? "a number with a decimal point, and no separator of thousands" : expected);
         return double.NaN;
     }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
@@ -23,7 +24,9 @@ internal sealed class TeamRouter : Agent, IInitiatorHost
 
     private readonly TeamPlan _plan;
     private readonly ContractNetInitiator _net;
-    private readonly Purse _purse;
+
+    [FormerName("_purse")]
+    private readonly BudgetPacer _pacer;
     private readonly SortedDictionary<int, Tries> _open = [];
 
     /// <summary>The tasks that no model is left for; they are closed at the end of the reaction.</summary>
@@ -37,7 +40,7 @@ internal sealed class TeamRouter : Agent, IInitiatorHost
     {
         _plan = plan;
         _net = new ContractNetInitiator(plan.ContractNet, rule, this);
-        _purse = new Purse(plan);
+        _pacer = new BudgetPacer(plan);
         _nextArrival = plan.Start;
     }
 
@@ -64,7 +67,7 @@ internal sealed class TeamRouter : Agent, IInitiatorHost
     {
         if (message is Bill bill)
         {
-            _purse.Take(sender, bill);
+            _pacer.Take(sender, bill);
             return;
         }
 
@@ -108,7 +111,7 @@ internal sealed class TeamRouter : Agent, IInitiatorHost
     IMessage? IInitiatorHost.TermsOf(AgentContext context, TaskSpec task, AgentId winner)
     {
         Tries tries = _open[task.Id.Number];
-        double allowance = _purse.AllowanceFor(isFirstTry: tries.Failed.Count + tries.Ballots.Count == 0);
+        double allowance = _pacer.AllowanceFor(isFirstTry: tries.Failed.Count + tries.Ballots.Count == 0);
         return new TeamTerms([.. tries.Failed], [.. tries.Answers], tries.Worth, allowance, tries.PriceFactor);
     }
 
@@ -133,7 +136,7 @@ internal sealed class TeamRouter : Agent, IInitiatorHost
         if (!tries.HasBegun)
         {
             tries.HasBegun = true;
-            _purse.Begin(tries.ExpectedUsd);
+            _pacer.Begin(tries.ExpectedUsd);
         }
     }
 
@@ -163,11 +166,11 @@ internal sealed class TeamRouter : Agent, IInitiatorHost
         _open.Remove(task.Id.Number, out Tries? tries);
         if (tries!.HasBegun)
         {
-            _purse.End(tries.ExpectedUsd);
+            _pacer.End(tries.ExpectedUsd);
         }
         else
         {
-            _purse.Begin(0);
+            _pacer.Begin(0);
         }
     }
 
@@ -238,7 +241,7 @@ internal sealed class TeamRouter : Agent, IInitiatorHost
         while (_next < _plan.Tasks.Length && _nextArrival <= context.Now && _open.Count < MaxOpen)
         {
             var task = new TaskId(_next++);
-            (double worth, double usd) = _purse.Plan();
+            (double worth, double usd) = _pacer.Plan();
             _open[task.Number] = new Tries { Worth = worth, ExpectedUsd = usd, Bids = new double[_plan.Members.Count] };
             _net.Announce(context, new TaskSpec(task, _plan.NameOf(task))
             {

@@ -14,7 +14,7 @@ internal sealed class LocaleInference(ResolvedTable table, ResolvedColumn own)
         from hasComma in new[] { number[^4] == '.', number[^4] != '.' }
         select (MarkOf(hasComma), ValueOf(number, hasComma));
 
-    public WritingHabits Infer() => new(
+    public TableLocale Infer() => new(
         own.Says(NotationWords.DecimalComma, NotationWords.DecimalPoint) ?? HasDecimalComma(),
         own.Says(NotationWords.DayFirst, NotationWords.MonthFirst) ?? HasDayFirst());
 
@@ -34,7 +34,7 @@ internal sealed class LocaleInference(ResolvedTable table, ResolvedColumn own)
     private static string OrderOf(bool hasDayFirst) => hasDayFirst ? NotationWords.DayFirst : NotationWords.MonthFirst;
 
     private static string ValueOf(string number, bool hasComma) =>
-        Invariant($"{new WritingHabits(hasComma, null).Number(number, isWhole: false)}");
+        Invariant($"{new TableLocale(hasComma, null).Number(number, isWhole: false)}");
 
     private static bool HasAmounts(ResolvedColumn column) =>
         column.Field is { Form: CellForm.Number or CellForm.Time or CellForm.Any, Notation: null };
@@ -48,11 +48,11 @@ internal sealed class LocaleInference(ResolvedTable table, ResolvedColumn own)
             return null;
         }
 
-        string? open = NumbersIn(own).FirstOrDefault(WritingHabits.IsNumberInTwoWays);
+        string? open = NumbersIn(own).FirstOrDefault(TableLocale.IsNumberInTwoWays);
         bool? proven = ProvenMark();
         bool? hasComma = own.Field.Form switch
         {
-            CellForm.Any => proven ?? table.Cells.Table.Habits.HasDecimalComma,
+            CellForm.Any => proven ?? table.Cells.Table.Locale.HasDecimalComma,
             _ when open is null || MarksIn(own) is not [] => proven,
             _ => Likeliest(open, proven),
         };
@@ -79,7 +79,7 @@ internal sealed class LocaleInference(ResolvedTable table, ResolvedColumn own)
         bool[] ofAmounts = [.. table.Columns.Where(HasAmounts).SelectMany(MarksIn)];
         IEnumerable<bool> ofDegrees = table.Columns.Where(other => other.Field.Form == CellForm.Degrees)
             .SelectMany(degrees => degrees.Cells.Take(TextTable.TitleRows))
-            .Select(WritingHabits.DecimalCommaIn).OfType<bool>();
+            .Select(TableLocale.DecimalCommaIn).OfType<bool>();
         bool countsPoints = table.Cells.Table.Separator == ",";
         return Only(ofAmounts is [] ? ofDegrees.Where(isComma => isComma || countsPoints) : ofAmounts);
     }
@@ -100,7 +100,7 @@ internal sealed class LocaleInference(ResolvedTable table, ResolvedColumn own)
         // Nor is one weighed to the milligram.
         if (kilograms == 0.001 && table.Cells.Table.Separator != "," && open[^4] == '.')
         {
-            return (proven ?? table.Cells.Table.Habits.HasDecimalComma) == true ? true : null;
+            return (proven ?? table.Cells.Table.Locale.HasDecimalComma) == true ? true : null;
         }
 
         // No vehicle carries 900.000 kg.
@@ -111,26 +111,26 @@ internal sealed class LocaleInference(ResolvedTable table, ResolvedColumn own)
 
     private bool? HasDayFirst()
     {
-        if (!HasDates(own) || Array.FindAll(own.Texts, WritingHabits.IsDateInAnyOrder) is not [_, ..] dates)
+        if (!HasDates(own) || Array.FindAll(own.Texts, TableLocale.IsDateInAnyOrder) is not [_, ..] dates)
         {
             return null;
         }
 
         IEnumerable<string> used = dates.Concat(table.Columns.Where(HasDates).SelectMany(other => other.Texts));
-        if (used.Select(WritingHabits.DayFirstIn).FirstOrDefault(order => order is not null) is { } proven)
+        if (used.Select(TableLocale.DayFirstIn).FirstOrDefault(order => order is not null) is { } proven)
         {
             Decisions.Add(Choice.Proven(OrderOf(proven)));
             return proven;
         }
 
         static string DayOf(string date, bool hasDayFirst) =>
-            Invariant($"{new WritingHabits(null, hasDayFirst).Date(date):d MMMM yyyy}");
+            Invariant($"{new TableLocale(null, hasDayFirst).Date(date):d MMMM yyyy}");
         if (Array.Find(dates, date => DayOf(date, true) != DayOf(date, false)) is not { } open)
         {
             return true;
         }
 
-        if (table.Cells.Table.Habits.HasDayFirst is not { } guess)
+        if (table.Cells.Table.Locale.HasDayFirst is not { } guess)
         {
             return null;
         }

@@ -19,7 +19,7 @@ internal sealed partial class NotationInference
     private readonly ResolvedColumn _column;
     private readonly TableColumn _field;
     private readonly List<Choice> _decisions = [];
-    private readonly WritingHabits _locale;
+    private readonly TableLocale _locale;
     private double? _median;
 
     public NotationInference(ResolvedTable table, ResolvedColumn column)

@@ -10,7 +10,7 @@ internal static class NumberMarks
     /// <param name="numbers">All numbers of the column. At least one can be read in two ways.</param>
     public static bool? HasDecimalComma(ResolvedTable table, bool isOftenThousands, string[] numbers)
     {
-        bool? others = table.Cells.Table.Habits.HasDecimalComma;
+        bool? others = table.Cells.Table.Locale.HasDecimalComma;
         if (others == true)
         {
             return true;
@@ -20,7 +20,7 @@ internal static class NumberMarks
         bool hasCommasBetweenCells = table.Cells.Table.Separator == ",";
         IEnumerable<string> cells = table.Profile.Earlier.Append(table)
             .SelectMany(other => other.Rows).SelectMany(row => row.Cells);
-        string[] open = Array.FindAll(numbers, WritingHabits.IsNumberInTwoWays);
+        string[] open = Array.FindAll(numbers, TableLocale.IsNumberInTwoWays);
         bool isOpenByComma = open[0].Contains(',', StringComparison.Ordinal);
         string[] places = [.. table.Places.SelectMany(column => column.Cells).Where(IsPlace)];
         bool hasPoints = others == false || places.Any(place => place.Contains('.', StringComparison.Ordinal));
@@ -60,10 +60,10 @@ internal static class NumberMarks
     }
 
     private static bool ShowsDecimalComma(string cell) =>
-        WritingHabits.DecimalCommaIn(ColumnReader.Split(cell).Number) == true;
+        TableLocale.DecimalCommaIn(ColumnReader.Split(cell).Number) == true;
 
     private static bool ShowsDecimalPoint(string cell) =>
-        WritingHabits.DecimalCommaIn(ColumnReader.Split(cell).Number) == false;
+        TableLocale.DecimalCommaIn(ColumnReader.Split(cell).Number) == false;
 
     private static bool IsPlace(string cell) => PlaceCell.Degrees(cell) is not null || PlaceCell.Read(cell) is not null;
 }

@@ -21,7 +21,7 @@ internal sealed partial class OtherRows(ResolvedTable table, ResolvedColumn[] co
     private const double Exact = 1e-6;
     private const double Rounded = 1e-3;
 
-    private static readonly WritingHabits[] Locales = [new(true, null), new(false, null)];
+    private static readonly TableLocale[] Locales = [new(true, null), new(false, null)];
 
     private readonly ResolvedColumn[] _choosers = Array.FindAll(columns, column => column.Words is not []);
     private readonly ResolvedColumn[] _places =
@@ -159,7 +159,7 @@ internal sealed partial class OtherRows(ResolvedTable table, ResolvedColumn[] co
     /// and notations may be unknown.</summary>
     private bool HasMostlySums(TableRow total)
     {
-        static double? NumberIn(string cell, WritingHabits locale) =>
+        static double? NumberIn(string cell, TableLocale locale) =>
             locale.Number(ColumnReader.Split(ForeignCell.Rewrite(cell)).Number, isWhole: false);
         int[] filled = [.. Enumerable.Range(0, total.Cells.Count).Where(place => total.Written[place] != "")];
         int sums = filled.Count(

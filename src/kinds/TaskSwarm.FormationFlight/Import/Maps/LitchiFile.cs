@@ -31,7 +31,7 @@ internal static class LitchiFile
         foreach ((int i, (int line, JsonObject row)) in file.Table(Layout).Index())
         {
             double? Code(string key) => (string?)row[key] is not { } text ? null
-                : (WritingHabits.IsNumberInTwoWays(text) ? null : ColumnReader.NumberOf(text))
+                : (TableLocale.IsNumberInTwoWays(text) ? null : ColumnReader.NumberOf(text))
                     ?? throw file.Error(line, key, InstanceText.Quoted(text), "a plain number such as 1500");
             var waypoint = MissionItem.Waypoint(
                 i + 1, Code("altitudemode") == 1 ? MissionItem.AboveTerrain : MissionItem.Relative,

@@ -1,9 +1,11 @@
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
 
 namespace TaskSwarm.Serving.Teams;
 
 /// <summary>A router's account of the budget. It spreads what is left over the tasks that are still to begin.</summary>
-internal sealed class Purse(TeamPlan plan)
+[FormerName("TaskSwarm.Serving.Teams.Purse")]
+internal sealed class BudgetPacer(TeamPlan plan)
 {
     /// <summary>Prices are known only afterwards, so the money of so many tasks is kept back, for an unlucky end.
     /// </summary>

@@ -8,7 +8,7 @@ namespace TaskSwarm.Scenarios.Import;
 /// <param name="HasDecimalComma">Whether the decimal separator is a comma; null if no cell shows it.</param>
 /// <param name="HasDayFirst">Whether dates begin with the day, not the month; null if no cell shows it.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed partial record WritingHabits(bool? HasDecimalComma, bool? HasDayFirst)
+public sealed partial record TableLocale(bool? HasDecimalComma, bool? HasDayFirst)
 {
     /// <summary>Numbers below this are seconds, and larger ones milliseconds since 1970.</summary>
     internal const double MaxSeconds = 1e11;
@@ -19,12 +19,12 @@ public sealed partial record WritingHabits(bool? HasDecimalComma, bool? HasDayFi
     private static readonly string[] DayFirst = Formats("d/M");
     private static readonly string[] MonthFirst = Formats("M/d");
 
-    internal static WritingHabits Of(IEnumerable<string> cells)
+    internal static TableLocale Of(IEnumerable<string> cells)
     {
-        var habits = new WritingHabits(null, null);
+        var locale = new TableLocale(null, null);
         foreach (string cell in cells)
         {
-            if (habits is { HasDecimalComma: not null, HasDayFirst: not null })
+            if (locale is { HasDecimalComma: not null, HasDayFirst: not null })
             {
                 break;
             }
@@ -34,11 +34,11 @@ public sealed partial record WritingHabits(bool? HasDecimalComma, bool? HasDayFi
                 continue;
             }
 
-            habits = new WritingHabits(
-                habits.HasDecimalComma ?? DecimalCommaIn(cell), habits.HasDayFirst ?? DayFirstIn(cell));
+            locale = new TableLocale(
+                locale.HasDecimalComma ?? DecimalCommaIn(cell), locale.HasDayFirst ?? DayFirstIn(cell));
         }
 
-        return habits;
+        return locale;
     }
 
     /// <summary>Whether a mark may separate thousands or decimals: <c>1,374</c>, <c>1.200</c>.</summary>
