@@ -37,6 +37,8 @@ internal closed record ServingReason : ReasonData
 
     public sealed record NonePassed(Reason? Obstacle) : ServingReason;
 
+    public sealed record CutOff : ServingReason;
+
     public sealed record FailedCheck : ServingReason;
 
     /// <summary>A live model's server has given no answer.</summary>
@@ -65,6 +67,7 @@ internal closed record ServingReason : ReasonData
         NonePassed c => c.Obstacle is null
             ? "no model's answer passed the check"
             : $"no answer passed the check, and {c.Obstacle}",
+        CutOff => "no usable answer: the budget ran out",
         FailedCheck => "its answer failed the check",
         NoAnswer c => $"no usable answer: {c.Cause}",
         Ballot c => c.Answer,

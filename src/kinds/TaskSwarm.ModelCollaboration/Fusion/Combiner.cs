@@ -60,7 +60,7 @@ internal sealed class Combiner(ModelPlan plan, FusionSection options, SimDuratio
         }
         else if (tag is EvaluationTimer evaluated && evaluated.Round == _round && !_stopping.Finishes(context, _round))
         {
-            GoOn(context);
+            Advance(context);
         }
     }
 
@@ -130,7 +130,7 @@ internal sealed class Combiner(ModelPlan plan, FusionSection options, SimDuratio
         return fused.Operations;
     }
 
-    private void GoOn(AgentContext context)
+    private void Advance(AgentContext context)
     {
         if (_stopping.Stalled(_round) >= options.Patience)
         {

@@ -336,7 +336,7 @@ internal sealed class TeamModel : Agent, IParticipantHost
         }
         else if (!job.IsCancelled)
         {
-            _participant.Fail(context, job.Task, TeamReasons.NoAnswer + "the budget ran out");
+            _participant.Fail(context, job.Task, new ServingReason.CutOff());
         }
     }
 

@@ -151,7 +151,7 @@ internal sealed class TeamRouter : Agent, IInitiatorHost
         {
             tries.Failed.Add(lastHolder.Index);
         }
-        else if (reason.Data is ServingReason.NoAnswer)
+        else if (reason.Data is ServingReason.NoAnswer or ServingReason.CutOff)
         {
             tries.Obstacle = reason;
         }
