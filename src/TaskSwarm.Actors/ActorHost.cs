@@ -139,4 +139,4 @@ internal sealed record ActorHostOptions
 }
 
 /// <summary>The actor runtime failed or was terminated; the run was aborted and has no valid result.</summary>
-internal sealed class ActorRuntimeException(string message, Exception? cause = null) : Exception(message, cause);
+public sealed class ActorRuntimeException(string message, Exception? cause = null) : Exception(message, cause);

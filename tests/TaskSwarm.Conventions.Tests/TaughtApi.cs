@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.Reflection;
 using System.Text.RegularExpressions;
+using TaskSwarm.Actors;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Negotiation;
@@ -24,6 +25,7 @@ internal static partial class TaughtApi
         typeof(AgentSpawned), typeof(AgentStopped), typeof(FailureDetected), typeof(FailureRecovered),
         typeof(SectionAttribute), typeof(InlineAttribute), typeof(VariantsAttribute), typeof(ICheckedSection),
         typeof(LowestCost), typeof(HeartbeatSender), typeof(Heartbeat),
+        typeof(RoundDecided), typeof(InputReceived), typeof(ActorRuntimeException),
     ];
 
     /// <summary>Bases that are of no use without the types that derive from them.</summary>

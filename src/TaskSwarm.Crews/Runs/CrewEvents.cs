@@ -32,7 +32,8 @@ internal sealed record WorkCommitted(
 }
 
 /// <summary>Work on a task or part, under the award numbered <c>Attempt</c>, was aborted.</summary>
-internal sealed record WorkStopped(TaskId Task, int Attempt, SimTime Start, Reason Reason) : DomainEvent, IExplainedEvent
+internal sealed record WorkStopped(TaskId Task, int Attempt, SimTime Start, Reason Reason)
+    : DomainEvent, IExplainedEvent
 {
     /// <inheritdoc/>
     public EventExplanation Explain() => new(ExplanationKind.Work, Task, $"gives the work up: {Reason}");

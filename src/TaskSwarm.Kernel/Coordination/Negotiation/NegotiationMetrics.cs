@@ -13,7 +13,7 @@ namespace TaskSwarm.Kernel.Negotiation;
 /// <param name="Called">Number of agents called.</param>
 /// <param name="Proposals">Number of proposals in time.</param>
 /// <param name="Refusals">Number of refusals.</param>
-internal sealed record RoundDecided(TaskId Task, int Round, int Called, int Proposals, int Refusals) : DomainEvent;
+public sealed record RoundDecided(TaskId Task, int Round, int Called, int Proposals, int Refusals) : DomainEvent;
 
 /// <summary>A proposal arrived after its round had been decided, and was rejected.</summary>
 internal sealed record BidCameLate(TaskId Task, AgentId Bidder) : DomainEvent;

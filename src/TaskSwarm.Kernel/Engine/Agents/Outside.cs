@@ -7,7 +7,7 @@ namespace TaskSwarm.Kernel.Agents;
 /// </summary>
 /// <param name="Number">The input's number in the run, from 0; for an answer, that of its agent's question.</param>
 /// <param name="Message">The message, which the agent handles next.</param>
-internal sealed record InputReceived(long Number, IMessage Message) : DomainEvent
+public sealed record InputReceived(long Number, IMessage Message) : DomainEvent
 {
     /// <summary>Whether an event is an input other than an answer. A replay need not deliver answers: the agents ask
     /// their questions again.</summary>
