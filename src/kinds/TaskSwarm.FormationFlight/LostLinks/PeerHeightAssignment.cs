@@ -14,8 +14,11 @@ namespace TaskSwarm.FormationFlight.LostLinks;
 [Immutable]
 internal sealed class PeerHeightAssignment(FlightPlan plan)
 {
-    /// <summary>More heights would cost the highest drone too much of its battery.</summary>
-    private const int MaxHeights = 12;
+    /// <summary>The share of a battery that the climb to the highest height and the descent from it may take.</summary>
+    private const double BatteryShare = 1.0 / 3;
+
+    /// <summary>This many heights are assigned however small the battery is.</summary>
+    private const int LeastHeights = 12;
 
     /// <summary>The time to brake and to gather speed, s.</summary>
     private const double Slack = 4;
@@ -25,11 +28,13 @@ internal sealed class PeerHeightAssignment(FlightPlan plan)
     private const double PadShare = 0.4;
 
     private readonly Lazy<double> _top = new(() => new FlightPhaseHeights(plan).Highest);
+    private readonly Lazy<int> _affordable = new(() => AffordableIn(plan));
     private readonly Lazy<double> _padSpacing =
         new(() => ProximityPairs.SmallestDistance([.. plan.Pads.Select(VectorMath.Horizontal)]));
 
     /// <summary>The number of separate heights.</summary>
-    public int Count => (int)Math.Clamp(Room / plan.Guard!.Separation, 0, Math.Min(plan.Drones.Count, MaxHeights));
+    public int Count =>
+        (int)Math.Clamp(Room / plan.Guard!.Separation, 0, Math.Min(plan.Drones.Count, _affordable.Value));
 
     private double Room => plan.Airspace.Ceiling - _top.Value;
 
@@ -49,5 +54,13 @@ internal sealed class PeerHeightAssignment(FlightPlan plan)
         Vec3 pad = plan.Pads[drone.Index];
         double radius = Math.Min(plan.Guard!.FromParked, PadShare * _padSpacing.Value);
         return ReservedBlock.Below(pad with { Z = Of(drone) + plan.Guard.Downwash }, radius);
+    }
+
+    private static int AffordableIn(FlightPlan plan)
+    {
+        double secondsPerMetre =
+            (1 / Math.Min(Lander.ClimbSpeed, plan.Model.MaxClimb)) + (1 / plan.Model.LandingSpeed);
+        double joulesPerHeight = EnergyBudget.ForHover(plan, secondsPerMetre * plan.Guard!.Downwash);
+        return Math.Max(LeastHeights, (int)(BatteryShare * plan.Model.Battery / joulesPerHeight));
     }
 }

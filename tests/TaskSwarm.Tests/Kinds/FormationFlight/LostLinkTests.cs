@@ -84,6 +84,23 @@ public sealed class LostLinkTests
         run.Metrics.Values["collisions"].ShouldBe(0);
     }
 
+    /// <summary>The heights are 4.9 m apart, above the search at 30 m.</summary>
+    [Fact]
+    [Trait("Category", "Long")]
+    public void Thirty_peers_that_have_lost_each_other_have_a_height_each()
+    {
+        var flown = FlownMission.Of("""
+            allocation: { initiator: peers }
+            drones: { count: 30 }
+            control: { tick: 200ms }
+            search: { area: [[40, 0], [340, 0], [340, 200], [40, 200]], swath: 10m }
+            faults: [{ at: 25s, silence: "*" }]
+            """, "duration=5min", "seed=3");
+
+        flown.Metric("collisions").ShouldBe(0);
+        flown.Metric("height.highest.m").ShouldBe(30 + (30 * 4.9), 2);
+    }
+
     [Fact]
     public void A_short_dropout_sends_nobody_for_a_fresh_battery() => TextRuns.Run(Flight(
         "line", "pads: [{ swap: 60s }]\nfaults: [{ at: 15s, cut: { between: drone-02 }, for: 5s }]",
