@@ -38,7 +38,10 @@ public sealed class FullDiskTests : IDisposable
     {
         Skip.IfNot(_mounted, "a small disk cannot be mounted here");
         string ballast = Path.Combine(_folder.Root, "ballast");
-        await File.WriteAllBytesAsync(ballast, new byte[3 << 20]);
+
+        // The run needs its room twice: in the log, and in the reserve for moving that into the file.
+        Mounts.Run("mount", "-o", "remount,size=8m", _folder.Root).ShouldBeTrue();
+        await File.WriteAllBytesAsync(ballast, new byte[15 << 19]);
         var troubled = new Trouble();
         await using RunStore store = await RunStore.OpenAsync(_folder.Address, troubled.Options());
         await using RunWriter writer = await store.CreateAsync(Some.Draft("room"));

@@ -48,9 +48,11 @@ public sealed class NetworkShareTests
     [Fact]
     public void A_stored_scenario_looks_for_a_table_of_a_share_in_the_working_folder()
     {
-        var stored = new ScenarioSegment(
-            0, """{ "taskswarm": 1, "kind": "logistics", "name": "a", "requests": "\\\\stranger.invalid\\s\\a.csv" }""",
-            new Dictionary<string, string>(), []);
+        const string Document = """
+            { "taskswarm": 1, "kind": "logistics", "name": "a", "duration": "1h",
+              "requests": { "table": "\\\\stranger.invalid\\share\\a.csv" } }
+            """;
+        var stored = new ScenarioSegment(0, Document, new Dictionary<string, string>(), []);
 
         ScenarioResult loaded = Shipped.Catalog.Loader.LoadText(
             "day.yaml", stored.Document, ScenarioOverrides.Stored, stored.StoredFiles());
