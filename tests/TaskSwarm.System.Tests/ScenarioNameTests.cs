@@ -15,15 +15,16 @@ public sealed class ScenarioNameTests : IDisposable
         RunElsewhere("run", "help-desk", "--duration", "5s", "--format", "json").Digest.ShouldBe(InProcess.Run(
             "run", "scenarios/serving/help-desk.yaml", "--duration", "5s", "--format", "json").Digest);
 
-    [SkippableFact]
-    public void A_file_in_the_working_directory_is_not_passed_over_for_a_data_set_without_a_warning()
+    [Fact]
+    public void A_file_in_the_working_directory_is_not_passed_over_for_a_data_set()
     {
-        Needs.DataSet("lc101");
         string instances = Directory.CreateDirectory(Path.Combine(_folder, "instances")).FullName;
         File.WriteAllText(Path.Combine(instances, "lc101.txt"), "mine");
 
-        RunElsewhere("validate", "lc101", "--set", "instance=instances/lc101.txt")
-            .Error.ShouldContain("instances/lc101.txt is the data set lc101");
+        using var process = TaskSwarmProcess.StartProgram(
+            Repository.Program, _folder, ["validate", "lc101", "--set", "instance=instances/lc101.txt"]);
+
+        process.End().Error.ShouldContain("expected a path from the scenario's folder");
     }
 
     [Fact]

@@ -68,9 +68,11 @@ internal static class PublicDataSets
     /// <summary>The data set of a name; null if there is none.</summary>
     public static PublicData? Named(string name) => All.FirstOrDefault(set => set.Name == name);
 
-    /// <summary>The data set that a path stands for if there is no such file; null for none.</summary>
-    public static PublicData? AtPath(string path) =>
-        All.FirstOrDefault(set => set.Reference == path || set.Former?.Path == path);
+    /// <summary>The data set that a scenario names in place of a file; null if it names a file.</summary>
+    public static PublicData? InPlaceOf(string path) => All.FirstOrDefault(set => set.Reference == path);
+
+    /// <summary>The data set that a released scenario named by a path; null for none.</summary>
+    public static PublicData? FormerlyAt(string path) => All.FirstOrDefault(set => set.Former?.Path == path);
 
     /// <summary>The data sets that the text of a shipped scenario names, without loading it.</summary>
     public static IEnumerable<PublicData> NamedIn(string scenario) => All.Where(set =>

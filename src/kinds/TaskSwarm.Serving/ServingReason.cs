@@ -15,6 +15,10 @@ internal closed record ServingReason : ReasonData
 
     public sealed record ContextTooSmall : ServingReason;
 
+    public sealed record OtherModel : ServingReason;
+
+    public sealed record LacksModel : ServingReason;
+
     public sealed record BelowQuality : ServingReason;
 
     public sealed record LacksQuality : ServingReason;
@@ -53,6 +57,8 @@ internal closed record ServingReason : ReasonData
         ModelLoaded => "an instance has loaded its model",
         TooLong => "longer than its context",
         ContextTooSmall => "cannot hold its context",
+        OtherModel => "asks for another model",
+        LacksModel => "lacks the model that it asks for",
         BelowQuality => "below the required quality",
         LacksQuality => "lacks the required quality",
         BeyondBudget => "beyond the budget",

@@ -139,6 +139,7 @@ public sealed class DataSetTests : CommandLineTest
     }
 
     [Theory]
+    [InlineData("mine.yaml", "instances/lc101.txt", "or dataset:lc101 for the public data set")]
     [InlineData("lc101.yaml", "changed/instances/lc101.txt", "no such file")]
     public void A_missing_file_is_not_replaced_by_the_data_set_of_its_name(string file, string path, string message) =>
         Shipped.Loader.LoadText(

@@ -212,7 +212,7 @@ internal sealed class ModelInstance : Agent, IParticipantHost, IMeteredAgent
         if (!_self.CanServe(request))
         {
             return BidDecision.Refuse(
-                "asks for another model", new UnmetConstraint(Obstacle.Other, "lacks the model that it asks for"));
+                new ServingReason.OtherModel(), new UnmetConstraint(Obstacle.Other, new ServingReason.LacksModel()));
         }
 
         if (!_plan.IsGoodEnough(_self.Model, request, terms.ExpectedOutput))
