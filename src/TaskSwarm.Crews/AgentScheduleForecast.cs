@@ -2,7 +2,6 @@ using TaskSwarm.Crews.Recovery;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
-using static System.FormattableString;
 
 namespace TaskSwarm.Crews;
 

@@ -3,7 +3,6 @@ using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
-using static System.FormattableString;
 
 namespace TaskSwarm.Crews;
 

@@ -1,6 +1,5 @@
 using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using static TaskSwarm.Crews.CrewAgents;

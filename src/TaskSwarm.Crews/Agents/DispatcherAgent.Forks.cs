@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
 

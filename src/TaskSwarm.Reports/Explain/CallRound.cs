@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;

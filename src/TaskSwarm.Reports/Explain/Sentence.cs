@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Runtime.CompilerServices;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Hosting.Stories;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 

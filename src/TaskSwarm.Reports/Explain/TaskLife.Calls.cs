@@ -1,4 +1,3 @@
-using TaskSwarm.Hosting.Stories;
 using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;

@@ -101,7 +101,7 @@ internal sealed class MarketSession(ISessionAgenda agenda, ISessionLink link) : 
 
     /// <summary>The watchdog is set just after the calls if they leave at once, so that its delay includes their
     /// airtime. Otherwise it is set first, for the step that is pending.</summary>
-    private IReadOnlyList<Decision> AdvanceAndWatch(AgentContext context)
+    private List<Decision> AdvanceAndWatch(AgentContext context)
     {
         if (!link.SendsAtOnce)
         {
@@ -115,7 +115,7 @@ internal sealed class MarketSession(ISessionAgenda agenda, ISessionLink link) : 
     }
 
     /// <summary>Takes steps until the negotiation waits, or the session is over.</summary>
-    private IReadOnlyList<Decision> Advance(AgentContext context)
+    private List<Decision> Advance(AgentContext context)
     {
         List<Decision>? decisions = null;
         while (IsOpen && Negotiation.IsIdle)

@@ -4,7 +4,6 @@ using TaskSwarm.Kernel.Time;
 using TaskSwarm.ModelCollaboration.Audits;
 using TaskSwarm.ModelCollaboration.Consensus;
 using TaskSwarm.ModelCollaboration.DataSharing;
-using TaskSwarm.ModelCollaboration.Federated;
 using TaskSwarm.ModelCollaboration.Gossip;
 
 namespace TaskSwarm.ModelCollaboration;

@@ -5,7 +5,6 @@ using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Elections;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
-using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Monitors;
 using TaskSwarm.Kernel.Negotiation;

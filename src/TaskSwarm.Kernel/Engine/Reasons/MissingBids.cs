@@ -15,5 +15,5 @@ internal sealed record MissingBids(IReadOnlyList<(Reason Why, int Count)> Refusa
     public bool Equals(MissingBids? other) => other is not null && Silent == other.Silent
         && Refusals.Count == other.Refusals.Count && Refusals.All(other.Refusals.Contains);
 
-    public override int GetHashCode() => Refusals.Aggregate(Silent, static (hash, one) => hash ^ one.GetHashCode());
+    public override int GetHashCode() => Silent + Refusals.Sum(static refusal => refusal.Count);
 }

@@ -1,4 +1,3 @@
-using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;

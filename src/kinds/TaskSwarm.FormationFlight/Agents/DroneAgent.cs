@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using TaskSwarm.FormationFlight.Ground;
 using TaskSwarm.FormationFlight.LostLinks;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;

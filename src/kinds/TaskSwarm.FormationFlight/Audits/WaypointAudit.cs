@@ -1,5 +1,4 @@
 using TaskSwarm.FormationFlight.Agents;
-using TaskSwarm.FormationFlight.Ground;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Audits;

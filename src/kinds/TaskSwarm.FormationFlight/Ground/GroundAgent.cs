@@ -3,7 +3,6 @@ using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.Agents;
-using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;

@@ -5,7 +5,6 @@ using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.World;
-using TaskSwarm.Logistics.Audits;
 using TaskSwarm.Logistics.Futures;
 using TaskSwarm.Logistics.Reauction;
 using TaskSwarm.Routing.Lots;

@@ -8,7 +8,6 @@ using TaskSwarm.Kernel.Time;
 using TaskSwarm.Serving.Engine;
 using TaskSwarm.Serving.Fleet;
 using TaskSwarm.Serving.Requests;
-using TaskSwarm.Serving.Routing;
 
 namespace TaskSwarm.Serving.Agents;
 

@@ -1,13 +1,11 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
-using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Serving.Requests;
 using TaskSwarm.Serving.Routing;
-using static System.FormattableString;
 
 namespace TaskSwarm.Serving.Agents;
 
