@@ -13,6 +13,9 @@ namespace TaskSwarm.Routing.Lots;
 /// <param name="link">How the agents are reached.</param>
 internal sealed class MarketSession(ISessionAgenda agenda, ISessionLink link) : IAllocationProtocol
 {
+    /// <summary>Shared and never changed, since most replies decide nothing.</summary>
+    private static readonly List<Decision> NoDecisions = [];
+
     private SimTime _began;
 
     /// <summary>The number and size of the calls and replies since the last session ended.</summary>
@@ -109,7 +112,7 @@ internal sealed class MarketSession(ISessionAgenda agenda, ISessionLink link) : 
             return Advance(context);
         }
 
-        IReadOnlyList<Decision> decisions = Advance(context);
+        List<Decision> decisions = Advance(context);
         link.SetWatchdog(context, ResendPolicyOf(context).Timeout);
         return decisions;
     }
@@ -135,7 +138,7 @@ internal sealed class MarketSession(ISessionAgenda agenda, ISessionLink link) : 
             SendCalls(context);
         }
 
-        return (IReadOnlyList<Decision>?)decisions ?? [];
+        return decisions ?? NoDecisions;
     }
 
     /// <summary>The timeouts include the airtime. On a slow radio, earlier resends would congest the channel until all
