@@ -14,7 +14,7 @@ namespace TaskSwarm;
 /// <remarks>An epoch is read as an array of <see cref="EventRecord"/>. A <see cref="RunState"/> marks that the run is
 /// resumed or has ended. A fork has no rows for the epochs that it shares with its ancestors, so the array of its first
 /// own epoch begins with their events.</remarks>
-internal sealed class RunSerializer : SerializerWithStringManifest
+public sealed class RunSerializer : SerializerWithStringManifest
 {
     private readonly ConcurrentDictionary<string, PersistedRun> _runOfWriter = [];
     private readonly RunArchive _archive;

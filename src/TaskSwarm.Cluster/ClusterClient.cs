@@ -200,21 +200,6 @@ internal sealed class ClusterClient : IAsyncDisposable
     /// <summary>Whether this client is disposed, or the cluster that it has started has ended.</summary>
     public bool HasEnded => _system.WhenTerminated.IsCompleted;
 
-    /// <summary>Executes a run on a single node, and waits for that node's answer.</summary>
-    /// <param name="node">The node, a key of <see cref="Nodes"/>.</param>
-    /// <param name="run">The run.</param>
-    /// <param name="stop">Stops waiting; the node then stops the run.</param>
-    /// <returns>The answer; null if the node was lost, or the run was stopped.</returns>
-    public async Task<SingleRunAnswer?> MakeAsync(string node, SingleRun run, CancellationToken stop)
-    {
-        var order = new MakeRun(RunOrder.UniqueNumber(), run);
-        RunMade? made = null;
-        await AskAsync(
-            self => NodeActor.Send(_system, node, order, self), answer => (made ??= answer as RunMade) is not null,
-            _ => stop.IsCancellationRequested || !Nodes().ContainsKey(node));
-        return made?.Answer;
-    }
-
     /// <summary>The cluster's status. Waits until a coordinator answers.</summary>
     /// <exception cref="ClusterSetupException">The cluster is too old to answer a client outside it.</exception>
     public async Task<ClusterStatus> StatusAsync()

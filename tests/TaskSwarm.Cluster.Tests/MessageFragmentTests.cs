@@ -130,10 +130,6 @@ public sealed class MessageFragmentTests
         new ReportsMissing(9, 1, 5), new PartLost(9, "a"), new LeaveCluster(), new AskStatus(), new Depart("a"),
         new AskReady("a"), new NodeReady("b"), new LinkOffer(9, 0, 4711), new AskNode(),
         new SeedReport("a:1", ["a:1", "b:2"], true),
-        new MakeRun(7, new SingleRun(
-            "vee.yaml", "taskswarm: 1", new Dictionary<string, string> { ["a"] = "text" }, ["network.loss=1%"], "5",
-            "1h", null, true, "drill", "0.1.0")),
-        new RunMade(7, new SingleRunAnswer("{}", null)),
         new SubmitJob(new byte[] { 1 }), new CancelJob("k7"), new AskJobs("k7", 3, true),
         new RetryJob("k7", 1, 90), new SubmitRun(Order with { Submission = Submission.Now() }),
         new JobNews(

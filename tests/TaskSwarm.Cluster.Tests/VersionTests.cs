@@ -66,31 +66,10 @@ public sealed class VersionTests
     [Fact]
     public void The_trials_of_a_job_do_not_go_on_under_another_release_of_dotnet()
     {
-        string own = SingleRun.VersionOf(Shipped.Loader, "workflow");
+        string own = TrialVersion.Of(Shipped.Loader, "workflow");
         string former = own.Replace($".NET {Environment.Version.Major}.0", ".NET 10.0", StringComparison.Ordinal);
 
-        (SingleRun.Suits(own, own), SingleRun.Suits(own, former)).ShouldBe((true, false));
-    }
-
-    [Fact]
-    [Trait("Category", "Long")]
-    public async Task A_node_makes_the_single_run_of_a_client_only_if_their_versions_agree()
-    {
-        await using var node = ClusterNode.Start(new ClusterSettings(), Shipped.Loader, Serilog.Core.Logger.None);
-        await using var client = ClusterClient.Start(new ClusterSettings { SeedNodes = [node.Seed] });
-        await client.StatusAsync().WaitAsync(WaitLimit);
-        string text = File.ReadAllText(WorkingCopy.PathOf("scenarios", "workflow", "three-tasks.yaml"));
-        var run = new SingleRun(
-            "a.yaml", text, new Dictionary<string, string>(), [], "1", null, null, false, "workflow",
-            SingleRun.VersionOf(Shipped.Loader, "workflow"));
-
-        SingleRunAnswer? made = await client.MakeAsync(node.Address, run, default).WaitAsync(WaitLimit);
-        SingleRunAnswer? refused =
-            await client.MakeAsync(node.Address, run with { Version = "0.1.0" }, default).WaitAsync(WaitLimit);
-
-        ScenarioResult loaded = Shipped.Loader.LoadText("a.yaml", text, new ScenarioOverrides { Seed = "1" });
-        made!.Result.ShouldNotBeNull().ShouldContain(SequentialHost.Run(loaded.Simulation!).Digest);
-        refused!.Objection.ShouldEndWith("this is 0.1.0");
+        (TrialVersion.Suits(own, own), TrialVersion.Suits(own, former)).ShouldBe((true, false));
     }
 
     [Fact]

@@ -125,9 +125,11 @@ internal static class Sample
     /// <summary>A message or a reason for a field that may hold several sorts; null for any other type.</summary>
     private static Type? StandInFor(Type type)
     {
-        if (type == typeof(ReasonData))
+        if (type.IsAbstract && type.IsAssignableTo(typeof(ReasonData)))
         {
-            return typeof(CommonEnding.OutOfTime);
+            return type.Assembly.GetTypes().First(
+                other => !other.IsAbstract && other.IsAssignableTo(type) && Constructor(other).GetParameters()
+                    is [{ ParameterType: var only }] && only == typeof(string));
         }
 
         if (!type.IsAbstract || !type.IsAssignableTo(typeof(IMessage)))

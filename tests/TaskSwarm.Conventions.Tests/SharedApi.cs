@@ -5,13 +5,15 @@ using Mono.Cecil;
 namespace TaskSwarm.Conventions.Tests;
 
 /// <summary>The types that must be public: the <see cref="TaughtApi"/>, those that a project uses without seeing the
-/// internals of theirs, those that the manual and samples of a release used, and all in their signatures.</summary>
+/// internals of theirs, those that the manual and samples of a release used, those of the shipped protocols, which
+/// users must be able to write, and all in their signatures.</summary>
 internal static class SharedApi
 {
     public static HashSet<Type> Types()
     {
-        HashSet<string> released = IdentifiersIn(Source.Files("tests/Released"));
-        HashSet<Type> needed = [.. TaughtApi.Types(), .. TaughtApi.Public.Where(type => IsIn(released, type))];
+        IEnumerable<SourceFile> protocols = Source.Files("src/TaskSwarm.Kernel/Coordination/Peers/Protocols");
+        HashSet<string> shown = IdentifiersIn(Source.Files("tests/Released").Concat(protocols));
+        HashSet<Type> needed = [.. TaughtApi.Types(), .. TaughtApi.Public.Where(type => IsIn(shown, type))];
         foreach (Assembly user in Source.Packaged)
         {
             needed.UnionWith(UsedBy(user));

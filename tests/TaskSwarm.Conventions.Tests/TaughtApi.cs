@@ -19,13 +19,14 @@ internal static partial class TaughtApi
     private const BindingFlags Declared = BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance
         | BindingFlags.Static | BindingFlags.DeclaredOnly;
 
-    /// <summary>Types that users name, although no signature has them and the manual gives no example.</summary>
+    /// <summary>Types that users name, although no signature and no block of C# in the manual has them.</summary>
     private static readonly Type[] Implied =
     [
         typeof(AgentSpawned), typeof(AgentStopped), typeof(FailureDetected), typeof(FailureRecovered),
         typeof(SectionAttribute), typeof(InlineAttribute), typeof(VariantsAttribute), typeof(ICheckedSection),
         typeof(LowestCost), typeof(HeartbeatSender), typeof(Heartbeat),
-        typeof(RoundDecided), typeof(InputReceived), typeof(ActorRuntimeException),
+        typeof(RoundDecided), typeof(InputReceived), typeof(ActorRuntimeException), typeof(RunSerializer),
+        typeof(Serving.TeamRule),
     ];
 
     /// <summary>Bases that are of no use without the types that derive from them.</summary>

@@ -8,11 +8,13 @@ namespace TaskSwarm.Conventions.Tests;
 public sealed partial class TidyTests
 {
     /// <summary>What tests cannot learn in another way: the plans that they audit runs against, the descriptions that
-    /// they compare with the manual, a port that the system has chosen, and the end of a commit.</summary>
+    /// they compare with the manual, a port that the system has chosen, the end of a commit, and what was read or
+    /// fitted.</summary>
     private static readonly string[] ForTests =
     [
         "FleetFacts.get_Plan", "ServingFacts.get_Plan", "TrafficFacts.get_Plan", "TableSchema.get_Description",
-        "HealthEndpoint.get_Address", "RunWriter.FlushAsync",
+        "HealthEndpoint.get_Address", "RunWriter.FlushAsync", "ConfusionTable.get_Rates", "Stacking.get_Loss",
+        "LabelledImages.get_Pixels",
     ];
 
     /// <summary>C# wants these beside the opposite operators, which are used.</summary>

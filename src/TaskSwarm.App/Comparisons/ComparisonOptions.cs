@@ -145,7 +145,7 @@ internal sealed class ComparisonOptions
             Submission = Submission.Now(),
             TrialSeconds = parsed.GetValue(TrialTimeout)?.TotalSeconds,
         },
-        [], new JobOrder(plan, null, SingleRun.VersionOf(loader, plan.Kind), parsed.GetValue(Workers)));
+        [], new JobOrder(plan, null, TrialVersion.Of(loader, plan.Kind), parsed.GetValue(Workers)));
 
     /// <summary>The nodes that make the runs; null if this process makes them.</summary>
     /// <exception cref="UsageException">The options are incompatible, or a file cannot be read.</exception>

@@ -12,7 +12,7 @@ namespace TaskSwarm.Cluster.Jobs;
 /// </summary>
 /// <param name="Plan">The trials.</param>
 /// <param name="Run">The run, without the store's address, which may have a password.</param>
-/// <param name="Version">The <see cref="SingleRun.Version"/> of the trials.</param>
+/// <param name="Version">The <see cref="TrialVersion.Of"/> of the trials.</param>
 /// <param name="Workers">Maximum number of concurrent trials; null for no limit.</param>
 internal sealed record JobOrder(ComparisonPlan? Plan, RunOrder? Run, string Version = "", int? Workers = null)
 {

@@ -14,7 +14,7 @@ internal static class JobVersionCheck
         string program = order.Version.Split(',')[0];
         if (program == cluster.WithoutCommit)
         {
-            return cluster.SuitsProgram(SingleRun.ProgramIn(order.Version))
+            return cluster.SuitsProgram(TrialVersion.ProgramIn(order.Version))
                 ? null
                 : $"The job was submitted by another build of the program than the nodes run. {RemedyFor(row)}";
         }

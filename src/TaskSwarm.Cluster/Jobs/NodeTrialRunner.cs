@@ -16,9 +16,6 @@ namespace TaskSwarm.Cluster.Jobs;
 /// <param name="owner">The node's actor, which is told when work on another thread has ended.</param>
 internal sealed class NodeTrialRunner(ScenarioLoader loader, ClusterSettings settings, ILogger log, IActorRef owner)
 {
-    // A client's run is dropped if the client has not asked for so long. Clients ask twice a second.
-    private static readonly TimeSpan AbandonAfter = TimeSpan.FromSeconds(10);
-
     /// <summary>A trial that has waited so long for a core is dropped, so that the queue can give it to another node.
     /// </summary>
     private static readonly TimeSpan LongestWait = TimeSpan.FromSeconds(5);
@@ -55,7 +52,7 @@ internal sealed class NodeTrialRunner(ScenarioLoader loader, ClusterSettings set
 
     public IReadOnlyList<HeldTrial> OfQueue =>
     [
-        .. _held.Values.Where(static held => held.ToClient is null).Select(static held => new HeldTrial(
+        .. _held.Values.Select(static held => new HeldTrial(
             held.Order.Number, held.Order.Job, held.Order.Trial.Number, held.Age.Elapsed.TotalSeconds)),
     ];
 
@@ -68,32 +65,6 @@ internal sealed class NodeTrialRunner(ScenarioLoader loader, ClusterSettings set
         {
             StartWaiting();
         }
-    }
-
-    /// <summary>Executes a client's run, or resends its result. The client repeats the request for as long as it waits.
-    /// </summary>
-    public void Make(MakeRun order, Action<RunMade> answer)
-    {
-        if (!_held.TryGetValue(order.Number, out LocalTrial? held))
-        {
-            SingleRun run = order.Run;
-            var scenario = new TrialScenario(run.File, run.Text, run.Companions);
-            var input = new JobInput($"{order.Number}", [scenario], run.Kind, run.Version);
-            var overrides = new ScenarioOverrides
-            {
-                Set = run.Set,
-                Seed = run.Seed,
-                Duration = run.Duration,
-                Strategy = run.Strategy,
-            };
-            var trial = new PlannedTrial(0, "", overrides, run.HasAwards, HasFacts: false);
-            _held[order.Number] = held = new LocalTrial(input, new MakeTrial(order.Number, input.Job, trial));
-        }
-
-        held.ToClient = answer;
-        held.Asked.Restart();
-        Report(held);
-        StartWaiting();
     }
 
     /// <summary>Drops the queue's trials that <paramref name="keep"/> does not list, and resends the results of the
@@ -111,23 +82,21 @@ internal sealed class NodeTrialRunner(ScenarioLoader loader, ClusterSettings set
         }
 
         LeftOut = keep.LeftOut;
-        Drop(held => held.ToClient is null
-            && (!keep.Numbers.Contains(held.Order.Number) || (held.Stop is null && held.Age.Elapsed > LongestWait)));
+        Drop(held =>
+            !keep.Numbers.Contains(held.Order.Number) || (held.Stop is null && held.Age.Elapsed > LongestWait));
         foreach (string job in _inputs.Keys.Except(keep.Jobs).ToArray())
         {
             _inputs.Remove(job);
         }
 
         _workers?.KeepInputs(keep.Jobs);
-        foreach (LocalTrial held in _held.Values.Where(static held => held.ToClient is null))
+        foreach (LocalTrial held in _held.Values)
         {
             Report(held);
         }
 
         return [.. keep.Numbers.Except(_held.Keys)];
     }
-
-    public void DropAbandoned() => Drop(static held => held.ToClient is not null && held.Asked.Elapsed > AbandonAfter);
 
     public void DropAll()
     {
@@ -192,42 +161,21 @@ internal sealed class NodeTrialRunner(ScenarioLoader loader, ClusterSettings set
             next.Age.Restart();
             CancellationToken stop = next.Stop.Token;
             _busy.Add(stop);
-            bool isOfClient = next.ToClient is not null;
-            ComparisonService.Start(() =>
-            {
-                TrialEnded ended = Attempt(next.Input, next.Order, stop);
-                if (isOfClient && (ended.Trouble is not null || ended.IsNodeSick) && !stop.IsCancellationRequested)
-                {
-                    ended = Attempt(next.Input, next.Order with { StarvedAt = ended.Trouble?.StarvedAt ?? 0 }, stop);
-                }
-
-                owner.Tell(new AttemptEnded(ended, stop));
-            });
+            ComparisonService.Start(() => owner.Tell(new AttemptEnded(Attempt(next.Input, next.Order, stop), stop)));
         }
     }
 
     private void Report(LocalTrial held)
     {
-        if (held.End is not TrialEnded ended)
-        {
-            return;
-        }
-
-        if (held.ToClient is null)
+        if (held.End is TrialEnded ended)
         {
             ToQueue(ended);
-            return;
         }
-
-        string? result = ended.Trouble is TrialTrouble trouble
-            ? held.Order.Trial.Failure($"{trouble.Reason} in two attempts{trouble.Remedy}").ToJson()
-            : ended.Result;
-        held.ToClient(new RunMade(ended.Number, new SingleRunAnswer(result, ended.Objection)));
     }
 
     private TrialEnded Attempt(JobInput input, MakeTrial order, CancellationToken stop)
     {
-        if (SingleRun.VersionOf(loader, input.Kind) is var version && !SingleRun.Suits(version, input.Version))
+        if (TrialVersion.Of(loader, input.Kind) is var version && !TrialVersion.Suits(version, input.Version))
         {
             return new TrialEnded(order.Number, null, Objection: $"it runs version {version}; this is {input.Version}");
         }
@@ -261,12 +209,6 @@ internal sealed class NodeTrialRunner(ScenarioLoader loader, ClusterSettings set
 
         /// <summary>Time since the trial was assigned, or since it started once it has a core.</summary>
         public Stopwatch Age { get; } = Stopwatch.StartNew();
-
-        /// <summary>Time since the client last asked for the run.</summary>
-        public Stopwatch Asked { get; } = new();
-
-        /// <summary>Sends the result to the client; null for a trial of the queue.</summary>
-        public Action<RunMade>? ToClient { get; set; }
 
         /// <summary>Cancels the trial; null while the trial waits for a core.</summary>
         public CancellationTokenSource? Stop { get; set; }

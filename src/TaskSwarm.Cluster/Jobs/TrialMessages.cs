@@ -8,7 +8,7 @@ namespace TaskSwarm.Cluster.Jobs;
 /// <param name="Job">The job.</param>
 /// <param name="Scenarios">Its scenarios with their files.</param>
 /// <param name="Kind">Their kind.</param>
-/// <param name="Version">The <see cref="SingleRun.Version"/> of the command that has submitted it.</param>
+/// <param name="Version">The <see cref="TrialVersion.Of"/> of the command that has submitted it.</param>
 internal sealed record JobInput(string Job, IReadOnlyList<TrialScenario> Scenarios, string Kind, string Version)
     : ClusterMessage;
 

@@ -115,9 +115,6 @@ internal sealed class NodeActor : ClusterActor
                 // The coordinator knows the run, and will give this node no other part.
                 DropBrokenPart();
                 break;
-            case MakeRun order when !_departing:
-                _trials.Make(order, ReplyTo(Sender));
-                break;
             case MakeTrial order when !_departing:
                 _trials.Make(order);
                 break;
@@ -322,7 +319,6 @@ internal sealed class NodeActor : ClusterActor
 
     private void Remind()
     {
-        _trials.DropAbandoned();
         _trials.ProbeIfDue();
         if (Unfinished is RunOrder order)
         {

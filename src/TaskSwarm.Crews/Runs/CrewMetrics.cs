@@ -130,10 +130,6 @@ internal static class CrewMetrics
     internal static readonly MetricDefinition ReauctionSilent =
         new("reauction.silent", "missing replies in re-auctions");
 
-    /// <summary>Which direction is better for each metric, the most informative first.</summary>
-    public static IReadOnlyList<MetricGoal> Goals => field ??=
-        [.. Vocabulary.Goals().Select(goal => goal with { IsSummarised = goal.Pattern == CommonMetrics.DistanceKm })];
-
     /// <summary>The mean response time, shown in a summary only if the objective's text (which stored runs keep) names
     /// it. Omitted for runs with jobs, which show the jobs' time instead.</summary>
     internal static MetricDefinition ResponseIfObjective => CommonMetrics.TasksResponseSeconds.Mean with

@@ -8,7 +8,7 @@ namespace TaskSwarm.Serving;
 
 /// <summary>What a team of models has learnt, as <c>taskswarm export RUN --format rule</c> writes it. It says whom to
 /// ask for a task, without a simulation. Immutable.</summary>
-internal sealed class TeamRule
+public sealed class TeamRule
 {
     /// <summary>A task's name gives it a draw from 0 to below this, by which like tasks are shared out.</summary>
     internal const int Draws = 1000;

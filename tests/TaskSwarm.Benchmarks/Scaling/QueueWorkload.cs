@@ -102,7 +102,7 @@ internal sealed class QueueWorkload(int port, Func<string> newStore)
         };
         return new JobChange(
             new JobRow(RunStore.NewId(), "sweep", plan.Scenario, Trials: plan.Runs) { Submission = Submission.Now() },
-            [], new JobOrder(plan, null, SingleRun.VersionOf(Shipped.Loader, plan.Kind)));
+            [], new JobOrder(plan, null, TrialVersion.Of(Shipped.Loader, plan.Kind)));
     }
 
     private static double Median(List<double> values) => values.Order().ElementAt(values.Count / 2);

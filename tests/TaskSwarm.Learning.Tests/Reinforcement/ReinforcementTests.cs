@@ -79,17 +79,22 @@ public sealed class ReinforcementTests
         var shape = new PerceptronShape(8, 16, 3);
         var settings = new PpoSettings { Discount = Corridor.Discount, Batch = 100, Rate = 3e-3 };
         RandomStream random = Stream("updates");
-        var learner = new PpoLearner(settings, shape, PpoPolicy.Draw(shape, random), random);
+        var policy = new PpoPolicy(settings, shape, PpoPolicy.Draw(shape, random));
+        var critic = new PpoCritic(settings, shape, random);
+        var batch = new PpoBatch(shape.Inputs);
         for (int update = 0; update < 40; update++)
         {
-            learner.Update([Walk(corridor, learner.Policy, shape, random)], update / 40.0, random);
+            batch.Fill([Walk(corridor, policy.Parameters, shape, random)]);
+            critic.Judge(batch);
+            policy.Improve(batch, update / 40.0, random);
+            critic.Improve(batch, update / 40.0, random);
         }
 
         var model = new Perceptron(shape, 1);
         float[] logs = new float[3];
         for (int cell = 0; cell < corridor.Cells; cell++)
         {
-            Span<float> scores = model.Compute(learner.Policy, corridor.At(cell), 1);
+            Span<float> scores = model.Compute(policy.Parameters, corridor.At(cell), 1);
             ActionChoice.Softmax(scores, logs, Allowed);
             scores[1].ShouldBeGreaterThan(0.9f, $"cell {cell}");
             scores[2].ShouldBe(0);

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Time;
@@ -8,7 +9,8 @@ namespace TaskSwarm.Kernel.Peers;
 /// An adaptive reply timeout for a <see cref="PeerProtocol"/> that makes one call at a time: about as long as answers
 /// have been taking, unless the scenario sets <c>replyWithin</c>.
 /// </summary>
-internal sealed class CallTimeout
+[EditorBrowsable(EditorBrowsableState.Never)]
+public sealed class CallTimeout
 {
     private readonly ReplyTimes _times = new();
     private SentRound _sent;

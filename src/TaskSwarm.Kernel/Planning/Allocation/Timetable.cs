@@ -48,9 +48,6 @@ internal sealed class Timetable
     /// <summary>Whether a task has been placed.</summary>
     public bool IsPlaced(int task) => _agents[task].Length > 0;
 
-    /// <summary>Start of a placed task in microseconds.</summary>
-    public long StartOf(int task) => _start[task];
-
     /// <summary>End of a placed task in microseconds.</summary>
     public long EndOf(int task) => _end[task];
 

@@ -6,50 +6,9 @@ using TaskSwarm.Learning.Models;
 
 namespace TaskSwarm.Learning.Reinforcement;
 
-/// <summary>
-/// Proximal policy optimisation (Schulman et al. 2017) with generalised advantage estimation (Schulman et al. 2016): a
-/// policy network and a value network, trained on the decisions that agents made by the policy.
-/// </summary>
-/// <remarks>All sums run in a fixed order: the same trajectories in the same order give the same bits. The two networks
-/// can also be trained at two places at once, by <see cref="PpoPolicy"/> and <see cref="PpoCritic"/>.</remarks>
-internal sealed class PpoLearner
-{
-    private readonly PpoPolicy _policy;
-    private readonly PpoCritic _critic;
-
-    [Transient]
-    private readonly PpoBatch _batch;
-
-    /// <summary>Creates a learner.</summary>
-    /// <param name="settings">The hyperparameters.</param>
-    /// <param name="shape">The layers of the policy: observation, hidden units, actions.</param>
-    /// <param name="policy">Its initial parameters; see <see cref="PpoPolicy.Draw"/>. Not changed.</param>
-    /// <param name="random">Draws the initial parameters of the value network.</param>
-    public PpoLearner(PpoSettings settings, PerceptronShape shape, ReadOnlySpan<float> policy, RandomStream random)
-    {
-        _policy = new PpoPolicy(settings, shape, policy);
-        _critic = new PpoCritic(settings, shape, random);
-        _batch = new PpoBatch(shape.Inputs);
-    }
-
-    /// <summary>The parameters of the policy network.</summary>
-    public ReadOnlySpan<float> Policy => _policy.Parameters;
-
-    /// <summary>Trains both networks on new trajectories.</summary>
-    /// <param name="trajectories">Decisions by the present policy, or by one that is hardly older.</param>
-    /// <param name="progress">How much of the training is over, 0 to 1: learning rate and entropy fall with it.</param>
-    /// <param name="random">Shuffles the decisions.</param>
-    public PpoReport Update(IReadOnlyList<Trajectory> trajectories, double progress, RandomStream random)
-    {
-        _batch.Fill(trajectories);
-        double loss = _critic.Judge(_batch);
-        double entropy = _policy.Improve(_batch, progress, random);
-        _critic.Improve(_batch, progress, random);
-        return new PpoReport(loss, entropy);
-    }
-}
-
-/// <summary>The policy network of proximal policy optimisation.</summary>
+/// <summary>The policy network of proximal policy optimisation (Schulman et al. 2017) with generalised advantage
+/// estimation (Schulman et al. 2016). It is trained with a <see cref="PpoCritic"/>, which may run elsewhere.</summary>
+/// <remarks>All sums run in a fixed order: the same trajectories in the same order give the same bits.</remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class PpoPolicy
 {
@@ -311,7 +270,7 @@ public sealed class PpoBatch(int inputs)
     }
 }
 
-/// <summary>Hyperparameters of <see cref="PpoLearner"/>.</summary>
+/// <summary>Hyperparameters of proximal policy optimisation.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record PpoSettings
 {
@@ -355,8 +314,3 @@ public sealed record PpoSettings
     public double EntropyAt(double progress) =>
         Entropy + ((FinalEntropy - Entropy) * Math.Min(1, progress / EntropyUntil));
 }
-
-/// <summary>The result of an update.</summary>
-/// <param name="ValueLoss">Mean squared error of the value network before the update.</param>
-/// <param name="Entropy">Mean entropy of the policy in the last pass, nats.</param>
-internal readonly record struct PpoReport(double ValueLoss, double Entropy);
