@@ -73,10 +73,16 @@ internal sealed class CellComparer
         _distinctive.Append(Description.Customer).Any(c => Conflict(listed, current, c));
 
     /// <summary>Whether the two rows clearly describe different orders: their places differ, so do their loads or
-    /// names, and no name or distinctive cell agrees.</summary>
-    public bool AreUnrelated(Description listed, Description current) =>
-        Conflict(listed, current, Description.Place) && !_distinctive.Concat(_names).Any(c => Agree(listed, current, c))
-        && _names.Append(Description.Load).Any(c => Conflict(listed, current, c));
+    /// names, and no name or distinctive cell agrees. Nobody corrects both the load and the window of what is served.
+    /// </summary>
+    public bool AreUnrelated(Description listed, Description current)
+    {
+        bool Conflicts(int column) => Conflict(listed, current, column);
+        bool isOtherCustomer = Conflicts(Description.Place) && _names.Append(Description.Load).Any(Conflicts)
+            && !_distinctive.Concat(_names).Any(c => Agree(listed, current, c));
+        return isOtherCustomer
+            || (listed.StopsDone > 0 && Conflicts(Description.Load) && Conflicts(Description.Window));
+    }
 
     /// <summary>Whether the two rows are at the same place, and agree in every compared cell that is known for both.
     /// </summary>

@@ -37,8 +37,9 @@ internal sealed partial class PlanRowRenamer(
             () => described.Value);
         if (IsUnderWay)
         {
-            bool IsId(Description one) => !orders.ContainsKey(one.Name) && !RowNumberDetector.HasForm(Order, one.Name);
-            foreach ((string listed, string? current) in new ServedOrderMatcher(described.Value).Match(IsId, mapper))
+            bool IsId(Description one) => !orders.ContainsKey(one.Name) && !RowNumberDetector.HasForm(Order, one.Name)
+                && !RoundedIdRestorer.IsRounded(one.Name);
+            foreach ((string listed, string? current) in new OrderIdMatcher(described.Value).Match(IsId, mapper))
             {
                 orders[listed] = current ?? listed + Gone;
             }

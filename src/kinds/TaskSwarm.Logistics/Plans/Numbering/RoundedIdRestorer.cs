@@ -15,12 +15,15 @@ internal sealed partial class RoundedIdRestorer(FleetPlan plan, Lazy<TableMapper
 {
     private const string Remedy = "export the sheet again, and open its column of orders as text";
 
+    /// <summary>Whether a name may stand for several ids, whose last digits are lost.</summary>
+    public static bool IsRounded(string name) => Rounded().IsMatch(name);
+
     /// <summary>Replaces a rounded id with the id of the order that has a stop at the row's place, if only one order
     /// and one such row are at that place.</summary>
     public List<SheetRow> Restore(List<SheetRow> rows)
     {
         HashSet<string> names = [.. plan.Requests.Select(order => order.Name)];
-        List<SheetRow> rounded = rows.FindAll(row => !names.Contains(row.Order) && Rounded().IsMatch(row.Order));
+        List<SheetRow> rounded = rows.FindAll(row => !names.Contains(row.Order) && IsRounded(row.Order));
         if (rounded is [])
         {
             return rows;

@@ -91,6 +91,7 @@ public sealed class NumberedOrderTests : DispatcherTest
     [Trait("Category", "Long")]
     [InlineData("5102", "5102,Mill,51.31,12.37,20,12:00-16:00", "5102 (Bakery) does not count for", "")]
     [InlineData("2", "2,Mill,51.31,12.37,20,12:00-16:00", "2 (Bakery) does not count for", "")]
+    [InlineData("5102", "5102,Bakery,51.36,12.34,55,13:00-15:00", "5102 (Bakery) does not count for", "")]
     [InlineData("A100", "A-100,Bakery,51.36,12.34,50,08:00-09:00", "A100 (Bakery) counts for", "A-100")]
     [InlineData("7", "7,Mill,51.31,12.37,20,12:00-16:00|8,Bakery,51.36,12.34,50,08:00-09:00", "counts for", "8")]
     [InlineData("5102", "5102,Bakery,51.37,12.33,55,08:00-09:00", null, "5102")]
@@ -106,6 +107,17 @@ public sealed class NumberedOrderTests : DispatcherTest
         Said.ShouldContain(said ?? "1 is done by now");
         Served("order").ShouldBe(served, Said);
         Sheet().Count(stop => stop["what"] == "delivery").ShouldBe(1 + row.Split('|').Length);
+    }
+
+    [Fact]
+    public void The_load_aboard_for_one_customer_does_not_go_to_another_who_gets_its_id()
+    {
+        const string Served = "id,Customer,lat,lon,kg,window|1,Bakery,51.36,12.34,50,08:00-09:00|";
+        PlanMorning(Served + "2,Florist,51.40,12.30,40,14:00-15:00");
+
+        PlanAgain(Served + "2,Mill,51.31,12.37,20,12:00-16:00", Strict).ShouldBe(ExitCode.Usage, Said);
+
+        Said.ShouldContain("2 (Florist) does not count for");
     }
 
     [Fact]
