@@ -291,6 +291,12 @@ internal sealed class ComparisonSession(
         }
 
         OutputFile.Require(file, mayReplace: true, "--results");
+        if (new[] { options.Out, options.Plot }.FirstOrDefault(output => parsed.GetValue(output) is string path
+            && Path.GetFullPath(path) == Path.GetFullPath(file)) is { } rival)
+        {
+            throw new UsageException($"--results {file}: {rival.Name} would overwrite it; name another file");
+        }
+
         IScenarioKind kind = catalog.Kinds.Single(k => k.Name == plan.Kind);
         bool isShipped = plan.Text == kind.Template || ShippedScenarios.Has(plan.File, plan.Text);
         ResultsFile results =

@@ -131,7 +131,8 @@ internal sealed class RunsCommand(Terminal terminal, ScenarioCatalog catalog)
         DateTimeOffset now = DateTimeOffset.UtcNow;
         if (TimeText.Parse(text) is not { } ago)
         {
-            if (DateTimeOffset.TryParse(
+            // Only the year first is read alike in all countries, and a wrong date would delete other runs.
+            if (text is [_, _, _, _, '-', ..] && DateTimeOffset.TryParse(
                 text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeLocal, out DateTimeOffset moment))
             {
                 return moment;

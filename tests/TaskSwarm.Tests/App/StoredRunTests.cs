@@ -176,7 +176,9 @@ public sealed class StoredRunTests : CommandLineTest
     [Theory]
     [InlineData("runs", "list", "--since", "99999999d")]
     [InlineData("runs", "list", "--until", "106751991d")]
-    public void A_time_before_all_runs_is_a_usage_error(params string[] args)
+    [InlineData("runs", "delete", "--older-than", "02/01/2027")]
+    [InlineData("runs", "delete", "--older-than", "2.1.2027")]
+    public void A_time_before_all_runs_or_an_ambiguous_date_is_a_usage_error(params string[] args)
     {
         Run(args).ShouldBe(ExitCode.Usage);
 
