@@ -95,12 +95,14 @@ public sealed class WordsTests(WatchedStore store) : PageTest(store)
         // The recorded events say which tasks were taken from bike-2.
         string[] taken = await page.EvaluateAsync<string[]>("""
             async () => (await taskswarm.session.backend.events(taskswarm.session.wanted[0], 22800, 60))
-              .map(({ text }) => /^TaskReannounced +task (\S+), reason holder unheard/.exec(text)?.[1]).filter(Boolean)
+              .map(({ text }) => /^TaskReannounced +task (\S+), reason the agent stopped answering/.exec(text)?.[1])
+              .filter(Boolean)
             """);
         taken.Length.ShouldBeGreaterThan(2);
         await Expect(events).ToContainTextAsync($"{taken[0]} is taken back: bike-2 stopped answering");
         await PressAsync(page, "Raw");
-        await Expect(events).ToContainTextAsync($"TaskReannounced  task {taken[0]}, reason holder unheard");
+        await Expect(events)
+            .ToContainTextAsync($"TaskReannounced  task {taken[0]}, reason the agent stopped answering");
 
         await OpenTabAsync(page, "Story");
         ILocator troubles = page.GetByRole(AriaRole.List, new() { Name = "What went wrong" });

@@ -2,7 +2,6 @@ using Shouldly;
 using TaskSwarm.Cluster.Jobs;
 using TaskSwarm.Cluster.Members;
 using TaskSwarm.Cluster.Messages;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Tests;
 using Xunit;

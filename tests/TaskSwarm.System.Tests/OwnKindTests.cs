@@ -8,7 +8,7 @@ namespace TaskSwarm.System.Tests;
 public sealed class OwnKindTests : IDisposable
 {
     private const string Depot = "samples/Warehouse/depot.yaml";
-    private const string Digest = "d769164c2ec2f5c18ef51ebbd9acb050";
+    private const string Digest = "5b8d1ef4eb73076211b8a15a5f407256";
 
     private readonly string _folder = Directory.CreateTempSubdirectory("taskswarm-own-").FullName;
 

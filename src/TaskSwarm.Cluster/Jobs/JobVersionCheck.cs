@@ -1,5 +1,4 @@
 using TaskSwarm.Cluster.Members;
-using TaskSwarm.Cluster.Messages;
 
 namespace TaskSwarm.Cluster.Jobs;
 

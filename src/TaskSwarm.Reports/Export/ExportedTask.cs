@@ -19,8 +19,10 @@ internal sealed class ExportedTask
     private readonly List<AwardRecord> _awards;
     private readonly AwardRecord? _described;
 
-    /// <summary>Takes the task's life from its events; null if those were not stored.</summary>
-    public ExportedTask(TaskRecord task, TaskLife? life)
+    /// <param name="task">The task's entry in the ledger.</param>
+    /// <param name="life">Its life from the events; null if those were not stored.</param>
+    /// <param name="auditedCause">Why the audit finds it undone, as the summary says; null if it does not.</param>
+    public ExportedTask(TaskRecord task, TaskLife? life, string? auditedCause)
     {
         Task = task;
         string? dropCause = ((life?.End as TaskCancelled)?.Reason.Data as TaskReason.Dropped)?.Why;
@@ -33,7 +35,7 @@ internal sealed class ExportedTask
         }
 
         EndedAt = dropCause is null ? task.EndedAt : life!.EndedAt;
-        Why = dropCause ?? task.Reason;
+        Why = dropCause ?? (task.State == TaskState.Done ? null : auditedCause) ?? task.Reason;
 
         // An award that was answered with a new bid is no attempt.
         _awards = life?.Awards.FindAll(static award => award.Reason?.Data is not TaskReason.StaleBid) ?? [];

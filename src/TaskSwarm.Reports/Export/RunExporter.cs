@@ -90,7 +90,7 @@ internal sealed class RunExporter(RunArchive archive, PersistedRun run)
             ExportedTask[] tasks =
             [
                 .. result.Ledger.Tasks.Where(static t => t.AnnouncedAt < SimTime.Never)
-                    .Select(task => new ExportedTask(task, account?.Find(task.Id))),
+                    .Select(task => new ExportedTask(task, account?.Find(task.Id), result.Audit?.CauseOf(task.Id))),
             ];
             await folder.WriteAsync(ExportTables.Tasks, tasks.Select(Row));
             if (account is not null)

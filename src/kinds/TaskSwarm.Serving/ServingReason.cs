@@ -48,7 +48,7 @@ internal closed record ServingReason : ReasonData
     /// <summary>A live model's server has given no answer.</summary>
     public sealed record NoAnswer(string Cause) : ServingReason;
 
-    /// <summary>In a vote, the details of <see cref="ReasonCode.Doubtful"/>.</summary>
+    /// <summary>A model's answer has not yet decided a vote.</summary>
     public sealed record Ballot(string Answer) : ServingReason;
 
     public override string Text => this switch
@@ -76,6 +76,8 @@ internal closed record ServingReason : ReasonData
         CutOff => "no usable answer: the budget ran out",
         FailedCheck => "its answer failed the check",
         NoAnswer c => $"no usable answer: {c.Cause}",
-        Ballot c => c.Answer,
+        Ballot => "has voted, and another vote is wanted",
     };
+
+    public override bool IsOfHolder => this is Ballot;
 }

@@ -434,9 +434,7 @@ internal sealed class TeamModel : Agent, IParticipantHost
             context.Send(_plan.Router, new PriceHint(job.Task, _record.PriceFactorAfter(row, job.Terms, came.Usd)));
         }
 
-        Reason reason = passes
-            ? new Reason(ReasonCode.Doubtful) { Data = new ServingReason.Ballot(ballot) }
-            : new ServingReason.FailedCheck();
+        ServingReason reason = passes ? new ServingReason.Ballot(ballot) : new ServingReason.FailedCheck();
         _participant.Fail(context, job.Task, reason);
     }
 

@@ -155,7 +155,7 @@ internal sealed class TeamRouter : Agent, IInitiatorHost
         {
             tries.Obstacle = reason;
         }
-        else if (reason.Code != ReasonCode.Doubtful)
+        else if (reason.Data is not ServingReason.Ballot)
         {
             return task;
         }
