@@ -30,6 +30,8 @@ internal sealed class CellComparer
     /// id, as the parcels of one invoice do.</summary>
     private const double LeastDistinctShare = 0.6;
 
+    private static readonly int[] Terms = [Description.Place, Description.Pickup, Description.Window, Description.Load];
+
     /// <summary>The note columns whose cells mostly differ from row to row, such as phone numbers.</summary>
     private readonly int[] _distinctive;
 
@@ -72,16 +74,16 @@ internal sealed class CellComparer
     public bool AreSetApart(Description listed, Description current) =>
         _distinctive.Append(Description.Customer).Any(c => Conflict(listed, current, c));
 
-    /// <summary>Whether the two rows clearly describe different orders: their places differ, so do their loads or
-    /// names, and no name or distinctive cell agrees. Nobody corrects both the load and the window of what is served.
-    /// </summary>
+    /// <summary>Whether the two rows describe different orders: they differ in two of place, pickup, customer, window
+    /// and load. An order that is not served is often corrected, so it must also have changed hands.</summary>
     public bool AreUnrelated(Description listed, Description current)
     {
         bool Conflicts(int column) => Conflict(listed, current, column);
-        bool isOtherCustomer = Conflicts(Description.Place) && _names.Append(Description.Load).Any(Conflicts)
-            && !_distinctive.Concat(_names).Any(c => Agree(listed, current, c));
-        return isOtherCustomer
-            || (listed.StopsDone > 0 && Conflicts(Description.Load) && Conflicts(Description.Window));
+        bool sharesName = _distinctive.Concat(_names).Any(c => Agree(listed, current, c));
+        bool hasOtherName = !sharesName && _names.Any(Conflicts);
+        int differences = Terms.Count(Conflicts) + (hasOtherName ? 1 : 0);
+        bool hasChangedHands = hasOtherName || (!sharesName && Conflicts(Description.Place));
+        return differences >= 2 && (listed.StopsDone > 0 || hasChangedHands);
     }
 
     /// <summary>Whether the two rows are at the same place, and agree in every compared cell that is known for both.

@@ -26,8 +26,8 @@ internal sealed class OrderIdMatcher(RowDescriptionsToMatch orders)
                 continue;
             }
 
-            Description? equal = byPlace[planned.Cells[Description.Place]].FirstOrDefault(other =>
-                planned.StopsDone > 0 && !taken.Contains(IdOf(other)) && _comparer.AreEqual(planned, other));
+            Description? equal = byPlace[planned.Cells[Description.Place]]
+                .FirstOrDefault(other => !taken.Contains(IdOf(other)) && _comparer.AreEqual(planned, other));
             if (equal is not null)
             {
                 taken.Add(IdOf(equal));
@@ -46,7 +46,7 @@ internal sealed class OrderIdMatcher(RowDescriptionsToMatch orders)
         Assume(
             matches.Where(match => match.Current is not null),
             "counts for the order that has the same cells and a new id",
-            "if that is a further order, keep the served one in the table");
+            "if that is a further order, keep the former one in the table");
         return matches.ConvertAll(match => (match.Listed.Name, match.Current));
 
         void Assume(IEnumerable<(Description Listed, string? Current)> some, string reading, string remedy)

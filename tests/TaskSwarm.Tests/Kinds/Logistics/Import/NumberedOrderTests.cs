@@ -94,7 +94,10 @@ public sealed class NumberedOrderTests : DispatcherTest
     [InlineData("5102", "5102,Bakery,51.36,12.34,55,13:00-15:00", "5102 (Bakery) does not count for", "")]
     [InlineData("A100", "A-100,Bakery,51.36,12.34,50,08:00-09:00", "A100 (Bakery) counts for", "A-100")]
     [InlineData("7", "7,Mill,51.31,12.37,20,12:00-16:00|8,Bakery,51.36,12.34,50,08:00-09:00", "counts for", "8")]
-    [InlineData("5102", "5102,Bakery,51.37,12.33,55,08:00-09:00", null, "5102")]
+    [InlineData("5102", "5102,Mill,51.36,12.34,5,08:00-09:00", "5102 (Bakery) does not count for", "")]
+    [InlineData("5102", "5102,Bakery,51.37,12.33,55,08:00-09:00", "5102 (Bakery) does not count for", "")]
+    [InlineData("5102", "5102,Bakery,51.37,12.33,50,08:00-09:00", null, "5102")]
+    [InlineData("5102", "5102,Bakery,51.36,12.34,55,08:00-09:00", null, "5102")]
     [InlineData("512", "00512,Bakery,51.36,12.34,50,08:00-09:00", null, "00512")]
     public void The_cells_say_who_is_served_if_they_contradict_an_id(string id, string row, string? said, string served)
     {
@@ -109,15 +112,17 @@ public sealed class NumberedOrderTests : DispatcherTest
         Sheet().Count(stop => stop["what"] == "delivery").ShouldBe(1 + row.Split('|').Length);
     }
 
-    [Fact]
-    public void The_load_aboard_for_one_customer_does_not_go_to_another_who_gets_its_id()
+    [Theory]
+    [InlineData("2,Mill,51.31,12.37,20,12:00-16:00", "2 (Florist) does not count for")]
+    [InlineData("B2,Florist,51.40,12.30,40,14:00-15:00", "2 (Florist) counts for")]
+    public void A_load_aboard_stays_with_its_customer_if_an_id_is_reused_or_corrected(string row, string said)
     {
         const string Served = "id,Customer,lat,lon,kg,window|1,Bakery,51.36,12.34,50,08:00-09:00|";
         PlanMorning(Served + "2,Florist,51.40,12.30,40,14:00-15:00");
 
-        PlanAgain(Served + "2,Mill,51.31,12.37,20,12:00-16:00", Strict).ShouldBe(ExitCode.Usage, Said);
+        PlanAgain(Served + row, Strict).ShouldBe(ExitCode.Usage, Said);
 
-        Said.ShouldContain("2 (Florist) does not count for");
+        Said.ShouldContain(said);
     }
 
     [Fact]
