@@ -103,7 +103,7 @@ public sealed class RefusalTests : CommandLineTest
     [InlineData("requires --plot FILE", "sweep", "FILE", "--vary", "size=1..9", "--over", "size")]
     [InlineData("expected --vary for a range", "sweep", "FILE", "--set", "size=1..9")]
     [InlineData("--results", "sweep", "FILE", "--vary", "network.loss=1%..9%", "--results", "/nowhere/results")]
-    [InlineData("--out would overwrite", "sweep", "FILE", "--set", "size=1,2", "--results", "runs", "--out", "./runs")]
+    [InlineData("would overwrite", "sweep", "FILE", "--set", "network.loss=1%,2%", "--results", "a", "--out", "./a")]
     [InlineData("TASK", "explain", "k7f2")]
     [InlineData("cvrplib", "import", "cvrplib", "instance.txt", "--out", "scenario.yaml")]
     [InlineData("10,079,600,010 parameters", "model", "train", "/tmp/large.onnx", "--hidden", "100000,100000")]

@@ -166,6 +166,12 @@ internal sealed class RequestReader(
             scenario.Note($"{section.File}: timestamp is read as seconds since 1970, not as milliseconds");
         }
 
+        if (part.Unanswered > 0)
+        {
+            scenario.Note(Invariant(
+                $"{section.File}: skipped failed requests, which have no output tokens: {part.Unanswered}"));
+        }
+
         if (part.LastLineRead is int line)
         {
             scenario.Note(Invariant(

@@ -17,6 +17,9 @@ internal sealed class TracePart(SimDuration from, SimDuration? length, int most,
     /// <summary>The line at which reading stopped early; null if all were read.</summary>
     public int? LastLineRead { get; private set; }
 
+    /// <summary>How many requests in the time of the part have no output.</summary>
+    public int Unanswered { get; private set; }
+
     /// <summary>The requests of the part in order of arrival, with times from its start.</summary>
     /// <param name="read">Reads the trace: twice if its first request is not the earliest.</param>
     /// <param name="isReadable">Whether the first reading found no errors, which a second would repeat.</param>
@@ -109,6 +112,7 @@ internal sealed class TracePart(SimDuration from, SimDuration? length, int most,
         long end = length?.Micros ?? long.MaxValue;
         bool isInOrder = true;
         int beyond = 0;
+        Unanswered = 0;
         foreach (TracedRequest request in requests)
         {
             origin ??= request.Micros;
@@ -124,7 +128,11 @@ internal sealed class TracePart(SimDuration from, SimDuration? length, int most,
                     break;
                 }
             }
-            else if (at >= 0 && request.Output > 0)
+            else if (at >= 0 && request.Output == 0)
+            {
+                Unanswered++;
+            }
+            else if (at >= 0)
             {
                 taken.Add(request with { Micros = at });
                 if (taken.Count >= 2 * most)

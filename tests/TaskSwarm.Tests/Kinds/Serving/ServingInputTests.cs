@@ -174,6 +174,11 @@ public sealed class ServingInputTests
         Read(TwoRequests(first, second + ", 'timestamp': 9"), "").Count.ShouldBe(2);
 
     [Fact]
+    public void Requests_without_an_output_are_counted_in_a_note() =>
+        Load("timestamp,prompt_tokens,completion_tokens\n1,7,1\n2,9,0\n3,9,0", "").Notes
+            .ShouldContain(note => note.EndsWith("which have no output tokens: 2"));
+
+    [Fact]
     public void Ids_of_blocks_may_have_all_64_bits() =>
         Read(Mooncake.Replace("[0, 1]", "[18446744073709551615, 18446744073709551614]", StringComparison.Ordinal), "")
             .SelectMany(request => request.Prefix).DistinctBy(segment => segment.Id).Count().ShouldBe(5);
