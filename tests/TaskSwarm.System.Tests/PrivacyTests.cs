@@ -25,7 +25,8 @@ public sealed partial class PrivacyTests : IDisposable
             "--plot", "run.png");
 
         run.Code.ShouldBe(0, run.Error);
-        _machine.FilesIn("home").ShouldBe([".local/share/taskswarm/runs.db"]);
+        _machine.FilesIn("home")
+            .ShouldBe([".local/share/taskswarm/runs.db", ".local/share/taskswarm/runs.db-reserve"]);
         listed.ShouldContain(".local/share/taskswarm/");
         _machine.FilesIn("work").ShouldBe([.. given, "run.png"]);
         _machine.FilesIn("tmp").ShouldBeEmpty();

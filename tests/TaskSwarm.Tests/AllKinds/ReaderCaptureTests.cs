@@ -10,6 +10,7 @@ using TaskSwarm.Maps;
 using TaskSwarm.Policies;
 using TaskSwarm.Reports;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Serving.Teams.Rules;
 using TaskSwarm.Tests.AllKinds.Protocols;
 using TaskSwarm.Tests.Kernel.Runs;
 using Xunit;
@@ -100,9 +101,9 @@ public sealed class ReaderCaptureTests
 
         Needs.Scenarios(PublicFiles.Scenarios);
 
-        // The run of a storm is never stored.
+        // The run of a storm, or of a team's rival, is never stored.
         bytes.Keys.ShouldBe(
-            Readers().Except([.. Parts, typeof(StormLog)]), ignoreOrder: true,
+            Readers().Except([.. Parts, typeof(StormLog), typeof(RivalRun.Results)]), ignoreOrder: true,
             "each reader needs a scenario here in which it reads");
         bytes.Where(b => b.Value == 0).Select(b => b.Key).ShouldBe(
             GatherNothing, ignoreOrder: true, "all others need a scenario here in which they have gathered something");

@@ -66,7 +66,7 @@ internal sealed class RivalRun(TeamPlan plan, Simulation setting)
         return new ShareAndPrice(results.Tasks);
     }
 
-    private sealed class Results(int tasks) : IRunReader
+    internal sealed class Results(int tasks) : IRunReader
     {
         private readonly HashSet<(int Task, AgentId Model)> _right = [];
 
