@@ -64,8 +64,7 @@ internal static class ComparisonJson
     }
 
     /// <summary>The version that made a run; null if it was not made.</summary>
-    public static string? VersionOf(ComparedRun run) =>
-        run.Outcome == "not run" ? null : run.Version ?? RunReport.Version;
+    public static string? VersionOf(ComparedRun run) => run.IsStarted ? run.Version ?? RunReport.Version : null;
 
     /// <summary>The version that made all runs of the figures; this program's if they differ, as each run names its
     /// own.</summary>

@@ -330,18 +330,26 @@ internal static class ComparisonReport
 
         SweepDesign? design = result.Plan.Design;
         IReadOnlyList<string> names = result.MetricNames;
-        bool hasDates = result.Plan.Sample is { Dates.Count: > 0 };
-        bool hasVersions = result.All.Any(static run => run.IsOfOtherBuild);
+        List<(string Title, Func<ComparedRun, string?> CellOf)> optional = [];
+        if (result.Plan.Sample is { Dates.Count: > 0 } sample)
+        {
+            optional.Add(("date", run => sample.DateOf(run.Seed)));
+        }
+
+        if (result.All.Any(static run => run.IsOfOtherBuild))
+        {
+            optional.Add(("version", ComparisonJson.VersionOf));
+        }
+
         string header = CsvWriter.Line(
         [
             result.Plan.ColumnWord, .. design?.Parameters.Select(p => p.Path) ?? [], "seed", "outcome", "reason",
-            "digest", .. hasDates ? (string[])["date"] : [], .. hasVersions ? (string[])["version"] : [], .. names,
+            "digest", .. optional.Select(column => column.Title), .. names,
         ]);
         return header + string.Concat(result.All.Select(run => CsvWriter.Line(
         [
             result.Columns[run.Column].Name, .. design?.Points[run.Column] ?? [], result.Seeds[run.Seed], run.Outcome,
-            run.Reason, run.Digest, .. hasDates ? new[] { result.Plan.Sample!.DateOf(run.Seed) } : [],
-            .. hasVersions ? new[] { ComparisonJson.VersionOf(run) } : [],
+            run.Reason, run.Digest, .. optional.Select(column => column.CellOf(run)),
             .. names.Select(n => Finite(run.Metrics.GetValueOrDefault(n, double.NaN))),
         ])));
     }

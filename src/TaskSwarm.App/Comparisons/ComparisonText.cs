@@ -39,10 +39,10 @@ internal static class ComparisonText
             WriteMeans(console, figures, all, isOneTable: !all && result.Plan.Metrics.Count == 0);
         }
 
-        int missing = result.All.Count(r => r.Outcome == "not run");
+        int missing = result.All.Count(r => !r.IsStarted);
         WriteList(console, "Excluded runs",
         [
-            .. result.All.Where(r => !r.Counts && !r.IsOfOtherBuild && r.Outcome != "not run").Select(
+            .. result.All.Where(r => !r.Counts && !r.IsOfOtherBuild && r.IsStarted).Select(
                 r => $"{result.Columns[r.Column].Name}, seed {result.Seeds[r.Seed]}: {r.Outcome}"
                     + (r.Reason.Length == 0 || r.Reason == r.Outcome ? "" : $", {r.Reason}")),
             .. missing > 0 ? (string[])[$"{Readable.Of(missing, "run")} not started"] : [],

@@ -193,8 +193,10 @@ internal sealed record MetricComparison(
 /// <summary>One run of a comparison, by the indices of its column and its seed.</summary>
 internal sealed record ComparedRun(int Column, int Seed)
 {
+    private const string NotRun = "not run";
+
     /// <summary><c>completed</c>, <c>failed</c>, <c>interrupted</c>, or <c>not run</c>.</summary>
-    public string Outcome { get; init; } = "not run";
+    public string Outcome { get; init; } = NotRun;
 
     /// <summary>Why it did not complete, for display; empty if it completed.</summary>
     public string Reason { get; init; } = "";
@@ -254,6 +256,8 @@ internal sealed record ComparedRun(int Column, int Seed)
     }
 
     public bool IsComplete => Outcome == "completed";
+
+    public bool IsStarted => Outcome != NotRun;
 
     /// <summary>Whether its metrics are compared. Those of a failed mission are: a mean of collisions without the runs
     /// that collided would be zero.</summary>

@@ -14,6 +14,9 @@ internal closed record ServingEnding : Ending
 
     public override string Text => Describe("", isAllDone: false);
 
-    public override string Describe(string task, bool isAllDone) =>
-        $"all {(this is RequestsClosed ? "requests" : "tasks")} are answered{(isAllDone ? "" : " or given up")}";
+    public override string Describe(string task, bool isAllDone)
+    {
+        string work = this is RequestsClosed ? "requests" : "tasks";
+        return isAllDone ? $"all {work} are answered" : $"all {work} are answered or given up";
+    }
 }

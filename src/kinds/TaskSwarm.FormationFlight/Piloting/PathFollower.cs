@@ -30,8 +30,15 @@ internal sealed class PathFollower(FlightPlan plan, TimedPath path) : IModePilot
     public int LightAt(double seconds) => path.LightAt(seconds);
 
     /// <summary>How the path has ended; null while it goes on.</summary>
-    public TaskOutcome? Outcome(SimTime now) =>
-        now.Seconds < path.End ? null : new TaskOutcome(_hasLeft ? new FlightReason.LeftPath() : null);
+    public TaskOutcome? Outcome(SimTime now)
+    {
+        if (now.Seconds < path.End)
+        {
+            return null;
+        }
+
+        return new TaskOutcome(_hasLeft ? new FlightReason.LeftPath() : null);
+    }
 
     public Setpoint? Steer(AgentContext context, DroneBody body, Navigator navigator)
     {

@@ -21,8 +21,6 @@ internal sealed class BundleAgenda : RouteAgenda
     /// <summary>The time allowed for the last round and the adoption of the routes, in reply timeouts.</summary>
     private const int RepliesToClose = 4;
 
-    private static readonly Reason NoRoom = new(ReasonCode.NoBids) { Data = new FleetReason.FitsNoRoute() };
-
     private readonly LotOrders _orders;
     private readonly BundleMarket _market;
     private long _deadline;

@@ -31,8 +31,6 @@ internal class CentralRouteAgenda(FleetPlan plan, FleetState fleet) : RouteAgend
     /// session might never end.</summary>
     private const int MaxRefusals = 2;
 
-    private static readonly Reason NoRoom = new(ReasonCode.NoBids) { Data = new FleetReason.FitsNoRoute() };
-
     private readonly CentralRoutePlanner _planner = new();
     private readonly SortedDictionary<int, int> _refusals = [];
     private readonly SortedDictionary<int, int> _holders = [];

@@ -21,6 +21,8 @@ internal abstract class RouteAgenda(FleetPlan plan, FleetState fleet) : ISession
     protected const AllocationChange News = AllocationChange.NewTasks | AllocationChange.Awarded
         | AllocationChange.Lost | AllocationChange.Again | AllocationChange.Back;
 
+    protected static readonly Reason NoRoom = new(ReasonCode.NoBids) { Data = new FleetReason.FitsNoRoute() };
+
     public abstract PlanNegotiation Negotiation { get; }
 
     /// <summary>Whether the last session ended early, so that another session must continue its work.</summary>
@@ -77,11 +79,13 @@ internal abstract class RouteAgenda(FleetPlan plan, FleetState fleet) : ISession
         int winner = allotment.HolderOf(request);
         WinningBid bid = allotment.BidOn(request);
         bool hasRival = bid.RunnerUp != Allotment.Nobody;
+        string? rival = hasRival ? plan.Fleet[bid.RunnerUp].Name : null;
+        double rivalPrice = hasRival ? bid.NextPrice / PlanTerms.Unit : 0;
+        double price = bid.Price / PlanTerms.Unit;
         context.Emit(new OrderAuctioned(
-            request, bidding, bid.Round, bid.Together, plan.Fleet[winner].Name, bid.Price / PlanTerms.Unit,
-            hasRival ? plan.Fleet[bid.RunnerUp].Name : null, hasRival ? bid.NextPrice / PlanTerms.Unit : 0,
+            request, bidding, bid.Round, bid.Together, plan.Fleet[winner].Name, price, rival, rivalPrice,
             -bid.Change / PlanTerms.Unit));
-        return Move(request, from, winner, bid.Price / PlanTerms.Unit);
+        return Move(request, from, winner, price);
     }
 
     protected static Decision.Transfer Move(int request, int from, int to, double bid = 0) => new(
