@@ -24,7 +24,7 @@ public sealed class JournalTests(PostgresFixture postgres) : IClassFixture<Postg
         }
 
         (await (await store.Database.StartAsync()).EventsAsync("run", 1, 99))
-            .Where(item => item.Event is RunState).Select(item => $"{item.SequenceNr} {item.Event}")
+            .Where(item => item.Payload is RunState).Select(item => $"{item.SequenceNr} {item.Payload}")
             .ShouldBe(["1 Running", "4 Running", "5 Running", "15 Completed"]);
         for (int from = 1; from <= 12; from++)
         {

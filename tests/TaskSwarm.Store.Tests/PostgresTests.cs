@@ -220,9 +220,8 @@ public sealed class PostgresTests(PostgresFixture postgres) : IClassFixture<Post
 
         (await Some.CountAsync(store, run)).ShouldBe(70);
 
-        // None for each of the nine pages, but the read journal starts with two queries of its own, and a slow
-        // start is probed.
-        postgres.Server.Connections.ShouldBeInRange(before, before + 3);
+        // None for each of the nine pages, but a slow start is probed.
+        postgres.Server.Connections.ShouldBeInRange(before, before + 1);
     }
 
     [SkippableFact]

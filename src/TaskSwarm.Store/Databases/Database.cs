@@ -89,7 +89,9 @@ internal abstract partial class Database(StoreAddress address, StoreOptions opti
         // cheap SQL statement is watched instead.
         Statement probe = new Session(this, during, null, stop)
             .Sql("SELECT 1 FROM taskswarm_runs, taskswarm_journal, taskswarm_snapshots LIMIT 0");
-        using var timer = new Timer(_ => _ = probe.NumberAsync(), null, ProbeTime, Timeout.InfiniteTimeSpan);
+
+        // Disposal waits for a probe of SQLite, whose connection would otherwise outlive the store.
+        await using var timer = new Timer(_ => _ = probe.NumberAsync(), null, ProbeTime, Timeout.InfiniteTimeSpan);
         return await (await StartAsync()).UseAsync(this, request).WaitAsync(stop);
     }
 

@@ -3,13 +3,10 @@ using System.Data.Common;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Persistence;
-using Akka.Persistence.Query;
 using Akka.Persistence.Sql;
 using Akka.Persistence.Sql.Config;
 using Akka.Persistence.Sql.Journal.Types;
-using Akka.Persistence.Sql.Query;
 using Akka.Persistence.Sql.Snapshot;
-using Akka.Streams.Dsl;
 using LinqToDB;
 using LinqToDB.Interceptors;
 using TaskSwarm.Store.Tables;
@@ -24,7 +21,6 @@ internal sealed class PersistenceSystem : IEntityServiceInterceptor
     private static readonly ConcurrentDictionary<(string Provider, string? Schema), ConcurrentStack<PersistenceSystem>>
         Idle = [];
 
-    private readonly Lazy<SqlReadJournal> _queries;
     private volatile Database? _database;
     private int _unanswered;
 
@@ -33,8 +29,7 @@ internal sealed class PersistenceSystem : IEntityServiceInterceptor
         Config plugin = Plugin(provider, schema);
         Config config = Settings()
             .WithFallback(At(SqlPersistence.JournalConfigPath, plugin))
-            .WithFallback(At(SqlPersistence.SnapshotStoreConfigPath, plugin))
-            .WithFallback(At(SqlPersistence.QueryConfigPath, plugin));
+            .WithFallback(At(SqlPersistence.SnapshotStoreConfigPath, plugin));
         DataOptions options = new DataOptions().UseProvider(provider).UseInterceptor(this)
             .UseInterceptor(new LimitsInterceptor(this))
             .UseDataProvider(LinqToDB.Data.DataConnection.GetDataProvider(provider, "")!)
@@ -43,7 +38,6 @@ internal sealed class PersistenceSystem : IEntityServiceInterceptor
         Actors = ActorSystem.Create("taskswarm-store", BootstrapSetup.Create()
             .WithConfig(config.WithFallback(SqlPersistence.DefaultConfiguration)).And(new DataOptionsSetup(options)));
         Journal = Persistence.Instance.Apply(Actors).JournalFor(SqlPersistence.JournalConfigPath);
-        _queries = new(() => Actors.ReadJournalFor<SqlReadJournal>(SqlReadJournal.Identifier));
     }
 
     public ActorSystem Actors { get; }
@@ -89,20 +83,22 @@ internal sealed class PersistenceSystem : IEntityServiceInterceptor
         return answer;
     }
 
-    public async Task<IReadOnlyList<EventEnvelope>> EventsAsync(string run, long from, long to)
+    /// <summary>Replays the events with these sequence numbers, as for a persistent actor that recovers.</summary>
+    /// <remarks>The read journal would begin with queries of its own, which can outlive the store.</remarks>
+    public Task<List<IPersistentRepresentation>> EventsAsync(string run, long from, long to)
     {
-        // The read journal gives the journal five seconds to start, too few on a busy machine.
-        await Journal.Ask(new Identify(run));
-        return await _queries.Value.CurrentEventsByPersistenceId(run, from, to)
-            .RunWith(Sink.Seq<EventEnvelope>(), Actors);
+        var replayed = new TaskCompletionSource<List<IPersistentRepresentation>>(
+            TaskCreationOptions.RunContinuationsAsynchronously);
+        Journal.Tell(new ReplayMessages(from, to, long.MaxValue, run, Actors.ActorOf(Props.Create<Replay>(replayed))));
+        return replayed.Task;
     }
 
-    /// <summary>Verifies a loaded row's serializer id. For a snapshot it also verifies the constant
-    /// <c>Database.Created</c>, and replaces it by 0, since it is too large for a date.</summary>
+    /// <summary>Verifies a loaded row's serializer id, and that an event has no tags. For a snapshot it also verifies
+    /// the constant <c>Database.Created</c>, and replaces it by 0, since it is too large for a date.</summary>
     public object EntityCreated(EntityCreatedEventData eventData, object entity)
     {
         // Akka's own serializer would create any type that a row names, so a store could run code.
-        if (entity is JournalRow { Identifier: not StoreSerializer.Id }
+        if (entity is JournalRow { Identifier: not StoreSerializer.Id } or JournalRow { Tags.Length: > 0 }
             or LongSnapshotRow { SerializerId: not StoreSerializer.Id })
         {
             throw new InvalidDataException(Columns.Differ);
@@ -133,6 +129,38 @@ internal sealed class PersistenceSystem : IEntityServiceInterceptor
 
     private static string Quote(string text) =>
         $"\"{string.Concat(text.Select(c => c is '"' or '\\' ? $"\\{c}" : $"{c}"))}\"";
+
+    /// <summary>A temporary actor that collects the events of one replay.</summary>
+    private sealed class Replay(TaskCompletionSource<List<IPersistentRepresentation>> outcome) : UntypedActor
+    {
+        private readonly List<IPersistentRepresentation> _events = [];
+
+        protected override void OnReceive(object message)
+        {
+            switch (message)
+            {
+                case ReplayedMessage replayed:
+                    _events.Add(replayed.Persistent);
+                    return;
+                case RecoverySuccess:
+                    outcome.SetResult(_events);
+                    break;
+                case ReplayMessagesFailure failure:
+                    outcome.SetException(failure.Cause);
+                    break;
+            }
+
+            Context.Stop(Self);
+        }
+
+        protected override void PostStop()
+        {
+            if (!outcome.Task.IsCompleted)
+            {
+                outcome.SetException(new IOException("the journal stopped"));
+            }
+        }
+    }
 
     /// <summary>Prepends the <see cref="ConnectionTimeouts"/> commands to the plugin's statements, all of which run in
     /// transactions.</summary>

@@ -32,8 +32,7 @@ internal sealed partial class PostgresDatabase : Database
     private const string IdleInTransactionTimeout = "25P03";
 
     /// <summary>After a server restart, each request that still holds an old connection fails once and marks the host
-    /// as down again. Besides the read itself, these can be the read journal's first two queries and the probe for a
-    /// hang.</summary>
+    /// as down again. Besides the read itself, these can be other readers and the probe for a hang.</summary>
     private const int MaxReadAttempts = 5;
 
     private const string OurRelations = """

@@ -1,5 +1,5 @@
 using System.Buffers;
-using Akka.Persistence.Query;
+using Akka.Persistence;
 using TaskSwarm.Store.Databases;
 
 namespace TaskSwarm.Store.Tables;
@@ -72,7 +72,7 @@ internal static class EpochChainVerifier
         (RunRow row, long last) = range;
         long next = Math.Max(from, row.ForkEpoch + 1);
         ChecksumChainState head = await LinkAsync(session, row, next - 1);
-        var page = new Queue<EventEnvelope>();
+        var page = new Queue<IPersistentRepresentation>();
         for (long sequence = head.Sequence + 1; next <= last; sequence++)
         {
             if (page.Count == 0)
@@ -82,14 +82,14 @@ internal static class EpochChainVerifier
                     () => session.QueryAsync(system => system.EventsAsync(row.Id, sequence, to))));
             }
 
-            bool isThere = page.TryDequeue(out EventEnvelope? item) && item.SequenceNr == sequence;
-            if (!isThere || item is not { Tags: [], Event: EpochRecord or RunState }
+            bool isThere = page.TryDequeue(out IPersistentRepresentation? item) && item.SequenceNr == sequence;
+            if (!isThere || item is not { Payload: EpochRecord or RunState }
                 || (item.Timestamp != Database.Created && !session.Database.HasUncountedEpochs))
             {
                 throw session.Damaged(row.Id, isThere ? Columns.Differ : "the row is missing", $" at row {sequence}");
             }
 
-            if (item.Event is EpochRecord record)
+            if (item.Payload is EpochRecord record)
             {
                 yield return await OpenAsync(session, row, record, next++, head);
                 head = record.Link;
