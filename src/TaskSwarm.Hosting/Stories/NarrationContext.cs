@@ -78,6 +78,9 @@ internal sealed class NarrationContext
             case RoundDecided round when _open.TryGetValue(round.Task, out OpenTaskContext? task):
                 task.Call = round;
                 return known;
+            case TaskTransferred move when _open.TryGetValue(move.Task, out OpenTaskContext? task):
+                task.Cause = move.Cause;
+                return known;
             case BidScored scored when _open.GetValueOrDefault(scored.Task)?.Bids is { } bids:
                 Score(bids, scored);
                 return known;
@@ -110,6 +113,7 @@ internal sealed class NarrationContext
                 return known with
                 {
                     FollowsFailure = task.Holder is AgentId former && (task.HasFailed || IsDown(former)),
+                    Cause = task.Cause,
                     Call = call,
                     Bid = task.Bids?.GetValueOrDefault(award.Winner) as ProposeOffer,
                     Rival = call is null ? null : RivalOf(award.Winner, task, call.Proposals),
@@ -168,6 +172,9 @@ internal sealed class NarrationContext
         public AgentId[] Members { get; set; } = [];
 
         public bool HasFailed { get; set; }
+
+        /// <summary>Why the award that comes next takes the task from its holder.</summary>
+        public Reason? Cause { get; set; }
 
         /// <summary>The latest bid of each agent.</summary>
         public SortedDictionary<AgentId, Propose>? Bids { get; set; }

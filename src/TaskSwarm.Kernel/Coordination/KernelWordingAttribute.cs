@@ -21,6 +21,7 @@ internal sealed class KernelWordingAttribute : EventWordingAttribute
         RoundDecided e => $"closes the bidding for {e.Task}: {e.Proposals} of {e.Called} bid, {e.Refusals} refused",
         BidCameLate e => $"gets the bid of {e.Bidder} for {e.Task} too late",
         WorkWasRedundant e => $"learns that {e.By} has done {e.Task} too, so it was done twice",
+        TaskTransferred e => $"takes {e.Task} from {e.From}: {e.Cause}",
         PartAnnounced e => $"subcontracts {e.Task}, a part of {e.Parent}",
         PartAdopted { IsDone: true } e => $"has done {e.Task} before, and sends the result again",
         PartAdopted e when e.Task == e.Earlier => $"goes on with {e.Task}",
@@ -56,8 +57,8 @@ internal sealed class KernelWordingAttribute : EventWordingAttribute
         RoundDecided { Proposals: > 0 } => EventImportance.Routine,
         TaskAwarded or TaskReannounced or TaskCancelled or RoundDecided or BidCameLate or PartAnnounced =>
             EventImportance.Negotiation,
-        TaskEvent or SupervisorDecided or AgentStopped or FailureRecovered or ResultReceived or BidScored =>
-            EventImportance.Routine,
+        TaskEvent or TaskTransferred or SupervisorDecided or AgentStopped or FailureRecovered or ResultReceived
+            or BidScored => EventImportance.Routine,
         InputReceived when !InputReceived.IsUnasked(domainEvent) => EventImportance.Routine,
         _ => base.ImportanceOf(domainEvent),
     };
@@ -79,7 +80,7 @@ internal sealed class KernelWordingAttribute : EventWordingAttribute
         return record.Event switch
         {
             TaskAnnounced e => $"{e.Task} is announced{Release(e, record.Time)}{Due(e)}",
-            TaskAwarded e => $"{Award(e, agent, known)}{Bids(e, known)}",
+            TaskAwarded e => $"{Award(e, agent, known)}{Bids(e, known)}{Cause(known.Cause)}",
             TaskStarted when known.IsOwnTask => $"{agent} begins its task",
             TaskStarted e => $"{agent} begins {e.Task}",
             TaskReannounced e when known.IsDueToHolder || e.Reason.IsFinal => $"{e.Task} is taken back: {e.Reason}",
@@ -158,6 +159,8 @@ internal sealed class KernelWordingAttribute : EventWordingAttribute
         _ => (FormattableString)$"",
     };
 
+    private static FormattableString Cause(Reason? cause) => If(cause is not null, $": {cause}");
+
     private static FormattableString Release(TaskAnnounced e, SimTime now) =>
         If(e.Release != now, $", released at {e.Release}");
 
@@ -179,6 +182,9 @@ internal readonly record struct EventWordingContext
 {
     /// <summary>Who had the task last, or who holds the role of a leader that restarts.</summary>
     public AgentId? Holder { get; init; }
+
+    /// <summary>Why an award takes its task from the holder; see <see cref="TaskTransferred"/>.</summary>
+    public Reason? Cause { get; init; }
 
     /// <summary>Whether the task's holder, or the agent that leaves the run, has failed before.</summary>
     public bool FollowsFailure { get; init; }

@@ -173,6 +173,11 @@ internal sealed class InterimLeader(SimDuration lease)
         int attempt = known.Attempt + 1;
         var conversation = new ConversationId(Leader, known.Task.Id, Announcement: -Term);
         var award = new AcceptProposal(conversation, Awards.Direct, known.Task, attempt) { Terms = known.Terms };
+        if (known.Holder != AgentId.None && known.Holder != winner.Bidder)
+        {
+            context.Emit(new TaskTransferred(known.Task.Id, known.Holder, ReasonCode.HolderUnheard));
+        }
+
         context.Emit(new TaskAwarded(known.Task.Id, attempt, winner.Bidder, winner.Cost));
         context.SendControl([winner.Bidder], new InterimAward(Leader, award));
         return known with { Attempt = attempt, Holder = winner.Bidder };

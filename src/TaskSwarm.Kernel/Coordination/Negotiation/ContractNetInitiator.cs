@@ -244,15 +244,15 @@ public sealed class ContractNetInitiator
     }
 
     /// <summary>Transfers an open task to another holder, as agreed by a re-auction or a swap, and rejects pending bids
-    /// for it. The earlier holder gets a cancellation with <paramref name="reason"/>; pass null if that holder has
-    /// already returned the task.</summary>
+    /// for it. The earlier holder gets a cancellation with <paramref name="reason"/>, unless it has already
+    /// returned the task.</summary>
     /// <exception cref="InvalidOperationException">The task is not open.</exception>
     [EditorBrowsable(EditorBrowsableState.Never)]
-    public void Transfer(AgentContext context, TaskId task, Bid winner, Reason? reason)
+    public void Transfer(AgentContext context, TaskId task, Bid winner, Reason reason, bool isReturned = false)
     {
         OpenTask open = _tasks.Find(task)
             ?? throw new InvalidOperationException($"{context.Name} transfers {task}, which is not open.");
-        _awards.Transfer(context, open, winner, reason);
+        _awards.Transfer(context, open, winner, reason, isReturned);
         ReportAccounts(context);
     }
 

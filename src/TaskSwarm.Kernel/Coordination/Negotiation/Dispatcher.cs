@@ -78,7 +78,7 @@ public abstract class Dispatcher : Initiator, IInitiatorHost
                 ContractNet.Award(context, award.Task, award.Winner);
                 break;
             case Decision.Transfer transfer when ContractNet.HolderOf(transfer.Task) == transfer.Holder:
-                ContractNet.Transfer(context, transfer.Task, transfer.Winner, transfer.Reason);
+                ContractNet.Transfer(context, transfer.Task, transfer.Winner, transfer.Reason, transfer.IsReturned);
                 break;
             case Decision.PutOff putOff:
                 ContractNet.PutOff(context, putOff.Task, putOff.Reason);
@@ -226,7 +226,11 @@ public abstract record Decision(TaskId Task) : IMessage
 
     /// <summary>Transfers a task from <c>Holder</c> to the winner, as both have agreed. Ignored if the task has changed
     /// holders in the meantime.</summary>
-    public sealed record Transfer(TaskId Task, AgentId Holder, Bid Winner, Reason? Reason) : Decision(Task);
+    public sealed record Transfer(TaskId Task, AgentId Holder, Bid Winner, Reason Reason) : Decision(Task)
+    {
+        /// <summary>Whether the holder has returned the task already, and needs no cancellation.</summary>
+        public bool IsReturned { get; init; }
+    }
 
     /// <summary>Postpones a task that no agent can take now.</summary>
     public sealed record PutOff(TaskId Task, Reason Reason) : Decision(Task);

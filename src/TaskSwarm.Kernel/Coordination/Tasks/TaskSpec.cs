@@ -104,6 +104,10 @@ public sealed record TaskAnnounced(TaskId Task, string TaskName, SimTime Release
 /// <param name="Cost">The winning bid.</param>
 public sealed record TaskAwarded(TaskId Task, int Attempt, AgentId Winner, double Cost) : TaskEvent(Task);
 
+/// <summary>A task is taken from its holder for another agent, without being announced again. Its
+/// <see cref="TaskAwarded"/> follows at once.</summary>
+internal sealed record TaskTransferred(TaskId Task, AgentId From, Reason Cause) : DomainEvent;
+
 /// <summary>The holder started a task.</summary>
 /// <param name="Task">The task.</param>
 /// <param name="Attempt">The number of the award.</param>

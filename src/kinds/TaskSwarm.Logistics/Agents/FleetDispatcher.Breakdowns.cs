@@ -173,7 +173,7 @@ internal partial class FleetDispatcher
         var award = new Bid(carrier, 0);
         if (holder == AgentId.None)
         {
-            ContractNet.Transfer(context, task, award, reason: null);
+            ContractNet.Transfer(context, task, award, new FleetReason.VehicleBack());
             _fleet.Track(task);
         }
         else if (holder == carrier)
@@ -182,8 +182,8 @@ internal partial class FleetDispatcher
         }
         else
         {
-            ContractNet.AskBack(
-                context, task, new FleetReason.VehicleBack(), new Decision.Transfer(task, holder, award, Reason: null));
+            var back = new Decision.Transfer(task, holder, award, new FleetReason.VehicleBack()) { IsReturned = true };
+            ContractNet.AskBack(context, task, back.Reason, back);
         }
 
         return holder == AgentId.None || holder == carrier;

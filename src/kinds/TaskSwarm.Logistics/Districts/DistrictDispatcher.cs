@@ -203,7 +203,10 @@ internal sealed class DistrictDispatcher : FleetDispatcher, IInitiatorHost, IDel
 
         Fleet.RecordLoads(vehicle, [load]);
         AgentId holder = ContractNet.HolderOf(task);
-        var back = new Decision.Transfer(task, holder, new Bid(carrier, 0), Reason: null);
+        var back = new Decision.Transfer(task, holder, new Bid(carrier, 0), new FleetReason.VehicleBack())
+        {
+            IsReturned = true,
+        };
         if (!Fleet.IsAboard(carrier, load.Request))
         {
             context.Send(carrier, new LoadIsGone(load.Request));
@@ -214,7 +217,7 @@ internal sealed class DistrictDispatcher : FleetDispatcher, IInitiatorHost, IDel
         }
         else
         {
-            ContractNet.AskBack(context, task, new FleetReason.VehicleBack(), back);
+            ContractNet.AskBack(context, task, back.Reason, back);
         }
     }
 

@@ -42,7 +42,7 @@ internal sealed class Awards(
     public Outcome Grant(AgentContext context, OpenTask open, Bid winner, IReadOnlyList<AgentId>? team = null)
     {
         PendingCall? call = open.HasCall ? open.Call : null;
-        HandTo(context, open, winner);
+        HandTo(context, open, winner, ReasonCode.Replanned);
         Send(context, open, open.Award.HeardAt);
         ScheduleAwardQuery(context, open);
         foreach (AgentId member in team?.Where(member => member != winner.Bidder) ?? [])
@@ -56,18 +56,18 @@ internal sealed class Awards(
     }
 
     /// <inheritdoc cref="ContractNetInitiator.Transfer"/>
-    public void Transfer(AgentContext context, OpenTask task, Bid winner, Reason? reason)
+    public void Transfer(AgentContext context, OpenTask task, Bid winner, Reason reason, bool isReturned)
     {
         AgentId earlier = task.Holder;
         int attempt = task.Attempt;
         EndCall(context, task);
-        HandTo(context, task, winner);
+        HandTo(context, task, winner, reason);
         KeepWatching(context);
         Send(context, task, task.Award.HeardAt);
         ScheduleAwardQuery(context, task);
-        if (reason is Reason why && earlier != AgentId.None)
+        if (!isReturned && earlier != AgentId.None)
         {
-            context.Send(earlier, new Cancel(task.ConversationOf(context), task.Round, attempt, why));
+            context.Send(earlier, new Cancel(task.ConversationOf(context), task.Round, attempt, reason));
         }
     }
 
@@ -240,8 +240,13 @@ internal sealed class Awards(
         _ => null,
     };
 
-    private void HandTo(AgentContext context, OpenTask open, Bid winner)
+    private void HandTo(AgentContext context, OpenTask open, Bid winner, Reason cause)
     {
+        if (open.Holder != AgentId.None && open.Holder != winner.Bidder)
+        {
+            context.Emit(new TaskTransferred(open.Task.Id, open.Holder, cause));
+        }
+
         End(context, open, ReasonCode.Replanned);
         accounts?.Begin(context, open, winner);
         tasks.Move(open, InitiatorPhase.Awarded);
