@@ -13,17 +13,26 @@ namespace TaskSwarm.Serving.Teams.Rules;
 /// <param name="Share">Its share of the tasks, from 0 to 1.</param>
 /// <param name="Substitutes">The models that give a first answer if none of the cascade can, the best first.</param>
 [Immutable]
-internal sealed record FixedRouting(Cascade Cheap, Cascade Dear, double Share, int[] Substitutes)
+internal sealed record FixedRouting(Cascade Cheap, Cascade Dear, double Share, Substitute[] Substitutes)
 {
+    /// <summary>Its multiples fill the range from 0 to 1 most evenly, if whole numbers are dropped.</summary>
+    private const double GoldenRatio = 1.618033988749895;
+
     /// <summary>The models that may be asked for a task, in order.</summary>
-    public int[] ModelsFor(TaskId task) => [.. CascadeOf(task).Models.Union(Substitutes)];
+    public int[] ModelsFor(TaskId task) =>
+        [.. CascadeOf(task).Models.Union(Substitutes.Where(one => IsIn(one.Share, task)).Select(one => one.Model))];
 
     public bool IsSubstitute(int model, TaskId task) => !CascadeOf(task).Models.Contains(model);
 
-    /// <summary>The tasks are in random order, so evenly spaced ones are a random share.</summary>
-    private Cascade CascadeOf(TaskId task) =>
-        Math.Floor((task.Number + 1) * Share) > Math.Floor(task.Number * Share) ? Dear : Cheap;
+    /// <summary>The tasks are in random order, so evenly spaced ones are a random share. A larger share contains each
+    /// smaller one, so that the prices of two do not add up.</summary>
+    private static bool IsIn(double share, TaskId task) => (task.Number + 1) * GoldenRatio % 1 < share;
+
+    private Cascade CascadeOf(TaskId task) => IsIn(Share, task) ? Dear : Cheap;
 }
+
+/// <summary>A model, and the share of the tasks for which the budget can pay it, from 0 to 1.</summary>
+internal readonly record struct Substitute(int Model, double Share);
 
 /// <summary>Simulates rivals with the faults, rate limits and deadlines that the team has.</summary>
 /// <param name="plan">The team.</param>

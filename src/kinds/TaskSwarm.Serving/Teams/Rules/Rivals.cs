@@ -27,7 +27,11 @@ internal sealed class Rivals(TeamPlan plan, RivalRun run)
         }
 
         Option[] affordable = [.. Affordable(singles).OrderByDescending(option => RankOf(option.Mean))];
-        int[] substitutes = Array.ConvertAll(affordable, option => option.Cascade.Models[0]);
+        Substitute[] substitutes =
+        [
+            .. affordable.Select(option => new Substitute(option.Cascade.Models[0], Share: 1)),
+            .. DearSubstitutes([.. singles.Except(affordable)]),
+        ];
         yield return RivalOf("single", "one model", new Mix(affordable[0], affordable[0], 0), substitutes);
         yield return RivalOf("mix", "mix of two", BestMix(singles), substitutes);
         if (plan.Options.IsChecked)
@@ -47,6 +51,14 @@ internal sealed class Rivals(TeamPlan plan, RivalRun run)
     /// <summary>Those within the budget, or else the cheapest.</summary>
     private IEnumerable<Option> Affordable(Option[] options) =>
         options.Where(option => option.Mean.Usd <= Budget).DefaultIfEmpty(options.MinBy(option => option.Mean.Usd)!);
+
+    /// <summary>The model beyond the budget with most right answers for a dollar, then the dearer ones.</summary>
+    private IEnumerable<Substitute> DearSubstitutes(Option[] dear)
+    {
+        double least = dear.MaxBy(option => option.Mean.Chance / option.Mean.Usd)?.Mean.Usd ?? 0;
+        return dear.Where(option => option.Mean.Usd >= least).OrderBy(option => option.Mean.Usd)
+            .Select(option => new Substitute(option.Cascade.Models[0], ShareOf(0, option.Mean.Usd)));
+    }
 
     private Mix BestMix(Option[] options) => Affordable(options)
         .SelectMany(cheap => options.Where(dear => cheap.Mean.Usd <= Budget && dear.Mean.Usd > Budget)
@@ -93,7 +105,7 @@ internal sealed class Rivals(TeamPlan plan, RivalRun run)
         return [.. order];
     }
 
-    private Rival RivalOf(string key, string title, Mix mix, int[] substitutes)
+    private Rival RivalOf(string key, string title, Mix mix, Substitute[] substitutes)
     {
         (Cascade cheap, Cascade dear) = (mix.Cheap.Cascade, mix.Dear.Cascade);
         string Names(IEnumerable<int> models) => string.Join(", ", models.Select(plan.TitleOf));

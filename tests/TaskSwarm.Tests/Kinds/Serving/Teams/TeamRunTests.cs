@@ -209,6 +209,23 @@ public sealed class TeamRunTests : TeamTest
         }
     }
 
+    /// <summary>The dear model is always right and costs 1 USD, so the budget buys it for a quarter of the tasks.
+    /// </summary>
+    [Fact]
+    [Trait("Category", "Long")]
+    public void Without_their_cheap_model_the_alternatives_spend_the_budget_on_the_dear_one()
+    {
+        JsonNode run = Run(
+            Write("ladder.csv", Ladder(isDescribed: false)),
+            Set("outcomes.budget=0.25", "faults=[{ at: 0s, crash: cheap, permanent: true }]"));
+
+        foreach (string rival in new[] { "single", "mix" })
+        {
+            Metric(run, $"outcomes.{rival}.correct.share").ShouldBe(0.25, tolerance: 0.01);
+            Metric(run, $"outcomes.{rival}.cost.per.task.usd").ShouldBe(0.25, tolerance: 0.01);
+        }
+    }
+
     /// <summary>The budget buys the dear model for a fifth of the tasks.</summary>
     [Fact]
     [Trait("Category", "Long")]
