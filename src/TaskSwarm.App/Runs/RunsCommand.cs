@@ -124,7 +124,7 @@ internal sealed class RunsCommand(Terminal terminal, ScenarioCatalog catalog)
 
     internal static Option<DateTimeOffset?> Moment(string name, string description) => Options.Of(
         name, "WHEN", description, ReadMoment,
-        "a date from 1970 on, such as 2026-03-31 or 2026-03-31T18:00, or a time ago, such as 2h or 3d");
+        "a date from 1970 on, such as 2026-03-31 or 2026-03-31T18:00, or a time ago, such as 30min, 2h or 90d");
 
     private static DateTimeOffset? ReadMoment(string text)
     {
@@ -141,7 +141,9 @@ internal sealed class RunsCommand(Terminal terminal, ScenarioCatalog catalog)
             return null;
         }
 
-        if (ago.Micros <= (now - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond)
+        // Some mean months by "3m", and would delete all but the last minutes.
+        if (text.TrimEnd() is not [.., 'm' or 'M']
+            && ago.Micros <= (now - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond)
         {
             return now - TimeSpan.FromMicroseconds(ago.Micros);
         }

@@ -178,6 +178,7 @@ public sealed class StoredRunTests : CommandLineTest
     [InlineData("runs", "list", "--until", "106751991d")]
     [InlineData("runs", "delete", "--older-than", "02/01/2027")]
     [InlineData("runs", "delete", "--older-than", "2.1.2027")]
+    [InlineData("runs", "delete", "--older-than", "3m")]
     public void A_time_before_all_runs_or_an_ambiguous_date_is_a_usage_error(params string[] args)
     {
         Run(args).ShouldBe(ExitCode.Usage);
