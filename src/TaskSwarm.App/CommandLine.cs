@@ -266,7 +266,7 @@ internal sealed class DocumentedCommand(string name, string description, params 
     }
 }
 
-/// <summary>Groups the commands, appends the examples to each command's help, and leaves out old names of options.
+/// <summary>Groups the commands, appends the examples to each command's help, and leaves out other forms of options.
 /// </summary>
 internal sealed class HelpWithExamples(HelpAction help, Terminal terminal, ScenarioCatalog catalog)
     : SynchronousCommandLineAction
@@ -281,10 +281,7 @@ internal sealed class HelpWithExamples(HelpAction help, Terminal terminal, Scena
     {
         foreach (Option option in parseResult.CommandResult.Command.Options)
         {
-            foreach (string old in option.Aliases.Where(IsOldName).ToArray())
-            {
-                option.Aliases.Remove(old);
-            }
+            option.Aliases.Remove(SingularAndPlural.OtherOf(option.Name) ?? "");
         }
 
         // The library shows the executable's name, which is not the command that users type.
@@ -315,9 +312,6 @@ internal sealed class HelpWithExamples(HelpAction help, Terminal terminal, Scena
 
         return code;
     }
-
-    /// <summary>Whether an alias is a former name of its option: other aliases are short, such as <c>-v</c>.</summary>
-    public static bool IsOldName(string alias) => alias.StartsWith("--", StringComparison.Ordinal);
 
     /// <summary>The library's list of commands is the last paragraph of its help, and cannot be changed.</summary>
     private string WithGroups(string usual, RootCommand root)

@@ -78,8 +78,8 @@ internal static class InterfaceCommand
         .Split('\n').Where(line => line.Length > 0 && line[0] != '#');
 }
 
-/// <summary>Commands with their arguments and options as lines. Old names are aliases, and hidden options are for the
-/// program itself.</summary>
+/// <summary>Commands with their arguments and options as lines. Hidden options are for the program itself.
+/// </summary>
 internal static class CommandLines
 {
     /// <summary>The lines of a command and those below it. Each command in <paramref name="above"/> ends in a
@@ -105,11 +105,8 @@ internal static class CommandLines
     {
         string[] words = Words(option.HelpName);
         string value = words.Length > 0 || option.HelpName is null ? "" : " VALUE";
-        // An option that has a new name demands no more than it did by its oldest.
-        string oldest = option.Aliases.Where(alias => alias != SingularAndPlural.OtherOf(option.Name))
-            .LastOrDefault(HelpWithExamples.IsOldName, option.Name);
         return option.Aliases.Prepend(option.Name).Select(name => $"{command} {name}{value}")
-            .Concat(Lines($"{command} {oldest}", option.Arity, option.Required, words));
+            .Concat(Lines($"{command} {option.Name}", option.Arity, option.Required, words));
     }
 
     private static IEnumerable<string> Lines(string line, ArgumentArity arity, bool isRequired, string[] words) =>

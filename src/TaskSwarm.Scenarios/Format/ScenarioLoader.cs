@@ -117,7 +117,8 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
     }
 
     /// <summary>Older versions read most durations such as <c>8:30</c> as clock times. A scenario that is valid only
-    /// in that way still loads, with a warning, if it is a stored run's or may have been meant so.</summary>
+    /// in that way still loads, with a warning, if it is a stored run's, or a fork's and may have been meant so.
+    /// </summary>
     private ScenarioResult Load(
         SourceText source, ScenarioOverrides overrides, IReadOnlyDictionary<string, string> companions)
     {
@@ -125,8 +126,8 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
         ScenarioResult loaded = Load(source, overrides, companions, problems);
         ClockDurations durations = problems.Durations;
         bool isRefused = loaded is { Simulation: null, ForReading: null, Problems.Count: > 0 };
-        bool isStoredRun = overrides is { IsStored: true, IsFork: false };
-        if (!isRefused || !durations.DependOnDeclarations || !(isStoredRun || durations.CouldBeClockTimes))
+        bool mayBeFormer = overrides.IsStored && (!overrides.IsFork || durations.CouldBeClockTimes);
+        if (!isRefused || !durations.DependOnDeclarations || !mayBeFormer)
         {
             return loaded;
         }

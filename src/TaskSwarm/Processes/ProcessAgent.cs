@@ -12,7 +12,7 @@ namespace TaskSwarm.Processes;
 /// wait for, and continues when each has happened. After a crash it continues where it was.</summary>
 /// <remarks>Snapshots save the iterator's position and its local variables. A variable that cannot be saved is reported
 /// by name at the first snapshot.</remarks>
-public abstract partial class ProcessAgent : Agent, IInitiatorHost, IRestorable, IStopsAtCrash
+public abstract partial class ProcessAgent : Agent, IInitiatorHost, IRestorable
 {
     /// <summary>More steps than this without any wait count as an endless loop.</summary>
     private const int MaxStepsAtOnce = 1_000_000;
@@ -114,11 +114,6 @@ public abstract partial class ProcessAgent : Agent, IInitiatorHost, IRestorable,
         {
             context.Send(stock, new StockWithdrawal());
         }
-    }
-
-    /// <summary>A process keeps its places while it is down. The interface is released API.</summary>
-    void IStopsAtCrash.OnCrash(AgentContext context, bool isLost)
-    {
     }
 
     void IRestorable.OnSaving() => _saved = IteratorCodec.Write(this, _stories);

@@ -77,10 +77,12 @@ public sealed class ClockDurationTests : CommandLineTest
         Load(Haul, "start=null", "x-pause={ takes: 0:45 }").Simulation!.Midnight.ShouldBeNull();
 
     [Fact]
-    public void A_file_that_is_valid_only_with_clock_times_still_runs_with_a_warning()
+    public void A_scenario_that_is_valid_only_with_clock_times_is_refused_unless_it_is_stored()
     {
-        ScenarioResult loaded = Load(Batch, "jobs.phases[0].arrivals[0].at=[23:30, 00:15]");
+        var clock = new ScenarioOverrides { Set = ["jobs.phases[0].arrivals[0].at=[23:30, 00:15]"] };
+        ScenarioResult loaded = Shipped.Loader.LoadText("batch.yaml", Batch, clock with { IsStored = true });
 
+        Shipped.Loader.LoadText("batch.yaml", Batch, clock).Problems.ShouldNotBeEmpty();
         loaded.Notes[0].ShouldContain("warning: 23:30 and 1 more are read as clock times");
         SequentialHost.Run(loaded.Simulation!).Digest.ShouldBe(
             SequentialHost.Run(Load(Batch).Simulation!).Digest);

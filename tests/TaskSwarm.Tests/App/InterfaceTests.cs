@@ -26,9 +26,6 @@ namespace TaskSwarm.Tests.App;
 /// nothing more is required. Additions are free.
 /// </summary>
 /// <remarks>
-/// <para>To rename an option, give it the new name and the old one as an alias: <c>new("--new", "--old")</c>. Aliases
-/// that begin with two dashes work, but help does not show them. A command keeps its old name in <c>Aliases</c>. To
-/// rename a field of JSON output, a column or a metric, print it under both names.</para>
 /// <para>Most lines follow from definitions. Those of <c>declared.txt</c> are compared with runs and sources here; new
 /// ones are added by hand. <c>ScenarioTests</c> compares the metrics with the runs of all shipped scenarios.</para>
 /// <para>A release adds its list with the environment variable TASKSWARM_RELEASE, such as <c>TASKSWARM_RELEASE=0.3.0
@@ -82,19 +79,6 @@ public sealed partial class InterfaceTests : CommandLineTest
     [InlineData("required command run --seed|command run --seed VALUE", "command run --seed VALUE", null)]
     public void Only_a_line_that_is_gone_or_demands_more_is_found(string released, string now, string? problem) =>
         Breaks(released.Split('|'), now.Split('|')).ShouldBe(problem is null ? [] : [problem]);
-
-    [Fact]
-    public void An_option_is_understood_by_its_old_name_which_help_does_not_show()
-    {
-        RootCommand root = CommandLine.Root(Terminal, Drill);
-        var option = new Option<string>("--new", "-n", "--old");
-        root.Subcommands.Single(c => c.Name == "kinds").Add(option);
-
-        root.Parse("kinds --old word").GetValue(option).ShouldBe("word");
-        root.Parse("kinds --help").Invoke(new InvocationConfiguration { Output = _out });
-        _out.ToString().ShouldContain("-n, --new");
-        _out.ToString().ShouldNotContain("--old");
-    }
 
     [Fact]
     [Trait("Category", "Long")]

@@ -55,7 +55,7 @@ internal static class CommandReference
     private static Entry EntryOf(Option option)
     {
         string usage = option.HelpName is null ? option.Name : $"{option.Name}={option.HelpName}";
-        string names = Entries.Code(option.Aliases.Where(alias => !HelpWithExamples.IsOldName(alias)).Append(usage));
+        string names = Entries.Code(option.Aliases.Except([SingularAndPlural.OtherOf(option.Name)!]).Append(usage));
         return new Entry(
             Entries.Code(option.Name, option.Required),
             $"{(option.Required ? $"**{names}**" : names)}: {option.Description}");
