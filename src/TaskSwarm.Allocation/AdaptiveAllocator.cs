@@ -13,7 +13,6 @@ namespace TaskSwarm.Allocation;
 internal sealed class AdaptiveAllocator : ILearningAllocator
 {
     private const double Exploration = 0.05;
-    private const string Joint = ", ";
     private static readonly string[] Usual = ["static", "load-balancing", "longest-path", "heft"];
 
     [Transient]
@@ -35,14 +34,14 @@ internal sealed class AdaptiveAllocator : ILearningAllocator
                 ?.Allocator(plain)),
         ];
         _window = options.Window > 0 ? options.Window : 40;
-        _seen = [.. LoadContext.Names.Select(_ => new List<(int Arm, double Cost)>())];
-        _open = new int[LoadContext.Names.Length * _names.Length];
-        Choice = _names[0];
+        _seen = [.. Enumerable.Range(0, LoadContext.Count).Select(_ => new List<(int Arm, double Cost)>())];
+        _open = new int[LoadContext.Count * _names.Length];
+        Choice = new StrategyChoice(_names[0]);
     }
 
     public string Name => "adaptive";
 
-    public string Choice { get; private set; }
+    public StrategyChoice Choice { get; private set; }
 
     public string? Objection(AllocationProblem problem)
     {
@@ -68,7 +67,8 @@ internal sealed class AdaptiveAllocator : ILearningAllocator
 
     public Assignment Allocate(AllocationProblem problem, RandomStream random)
     {
-        int context = LoadContext.Of(problem);
+        LoadContext load = LoadClassifier.ContextOf(problem);
+        int context = load.Index;
         int best = -1;
         double highest = double.NegativeInfinity;
         for (int arm = 0; arm < _arms.Length; arm++)
@@ -81,17 +81,15 @@ internal sealed class AdaptiveAllocator : ILearningAllocator
             }
         }
 
-        Choice = _names[best] + Joint + LoadContext.Names[context];
+        Choice = new StrategyChoice(_names[best], load);
         _open[(context * _names.Length) + best]++;
         return _arms[best]!.CallAllocate(problem, random);
     }
 
-    public void Learn(string choice, double cost)
+    public void Learn(StrategyChoice choice, double cost)
     {
-        string[] parts = choice.Split(Joint);
-        int arm = Array.IndexOf(_names, parts[0]);
-        int context = Array.IndexOf(LoadContext.Names, parts[^1]);
-        if (arm < 0 || context < 0)
+        int arm = Array.IndexOf(_names, choice.Strategy);
+        if (arm < 0 || choice.Load is not { Index: int context })
         {
             return;
         }
@@ -140,36 +138,22 @@ internal sealed class AdaptiveAllocator : ILearningAllocator
     }
 }
 
-/// <summary>
-/// Coarse features of an allocation problem, the context of the bandit; few values each, so that every context is soon
-/// explored: tasks per agent slot (at most one, at most four, more), whether tasks have predecessors, and whether input
-/// transfers take at least half as long as the work.
-/// </summary>
-internal static class LoadContext
+internal static class LoadClassifier
 {
     // A sample of agents is representative enough, and cheap next to the fastest strategy.
     private const int MaxAgentsSeen = 16;
 
-    /// <summary>Context names by number, such as <c>crowded graph heavy</c>.</summary>
-    public static readonly string[] Names =
-    [
-        .. from crowding in new[] { "idle", "busy", "crowded" }
-           from graph in new[] { "", " graph" }
-           from heavy in new[] { "", " heavy" }
-           select crowding + graph + heavy,
-    ];
-
-    public static int Of(AllocationProblem problem)
+    public static LoadContext ContextOf(AllocationProblem problem)
     {
         long slots = Math.Max(1, problem.Agents.Sum(a => (long)a.Slots));
         double perSlot = (double)problem.Tasks.Count / slots;
-        int crowding = perSlot switch
+        Crowding crowding = perSlot switch
         {
-            <= 1 => 0,
-            <= 4 => 1,
-            _ => 2,
+            <= 1 => Crowding.Idle,
+            <= 4 => Crowding.Busy,
+            _ => Crowding.Crowded,
         };
-        return (crowding * 4) + (problem.HasPrecedence ? 2 : 0) + (IsHeavyLoad(problem) ? 1 : 0);
+        return new LoadContext(crowding, problem.HasPrecedence, IsHeavyLoad(problem));
     }
 
     private static bool IsHeavyLoad(AllocationProblem problem)

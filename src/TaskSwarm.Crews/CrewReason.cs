@@ -1,7 +1,6 @@
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
-using static System.FormattableString;
 
 namespace TaskSwarm.Crews;
 
@@ -60,31 +59,31 @@ internal closed record CrewReason : ReasonData
     [FormerSentence("it failed its check")]
     public sealed record FailedCheck : CrewReason;
 
-    public override string Text => this switch
+    public override FormattableString Words => this switch
     {
-        Retired => "retired",
-        NoTerms => "no terms",
-        Unable => "cannot do it",
-        Full => "no capacity left",
-        TooLate => "too late",
+        Retired => $"retired",
+        NoTerms => $"no terms",
+        Unable => $"cannot do it",
+        Full => $"no capacity left",
+        TooLate => $"too late",
         LacksSkills c => $"lacks the {(c.AreSeveral ? "skills" : "skill")} {c.Names}",
-        NotEligible => "is not among those that can do it",
-        TooLittleMemory => "has too little memory",
-        TooFewSlots c => Invariant($"has room for {c.Has} at once, but the task needs {c.Needs}"),
-        BudgetTooSmall c => Invariant($"has a budget of {c.Has}, but the task needs {c.Needs}"),
-        BudgetSpent c => Invariant($"has {c.Left:0.###} of its budget left, but the task needs {c.Needs:0.###}"),
-        TaskLimit c => Invariant($"has reached its task limit of {c.Tasks}"),
-        OutsideWindow c => Invariant($"could do it from {c.Start} to {c.End} only"),
-        TeamNotTogether => "the team did not come together",
-        MemberElsewhere => "a member of the team was busy elsewhere",
-        PartMissing => "a member of the team did not do its part",
-        ProducerBack => "its producer is back, and sends the output",
-        ProducerSilent => "the agent that has the input does not answer",
-        InputLate => "its input does not arrive",
-        AwardUnknown => "never got the assignment",
-        PartElsewhere => "its part is in another machine",
-        LaterCheckpoint => "the store has a later checkpoint",
-        FailedCheck => "the work failed its check",
+        NotEligible => $"is not among those that can do it",
+        TooLittleMemory => $"has too little memory",
+        TooFewSlots c => $"has room for {c.Has} at once, but the task needs {c.Needs}",
+        BudgetTooSmall c => $"has a budget of {c.Has}, but the task needs {c.Needs}",
+        BudgetSpent c => $"has {c.Left:0.###} of its budget left, but the task needs {c.Needs:0.###}",
+        TaskLimit c => $"has reached its task limit of {c.Tasks}",
+        OutsideWindow c => $"could do it from {c.Start} to {c.End} only",
+        TeamNotTogether => $"the team did not come together",
+        MemberElsewhere => $"a member of the team was busy elsewhere",
+        PartMissing => $"a member of the team did not do its part",
+        ProducerBack => $"its producer is back, and sends the output",
+        ProducerSilent => $"the agent that has the input does not answer",
+        InputLate => $"its input does not arrive",
+        AwardUnknown => $"never got the assignment",
+        PartElsewhere => $"its part is in another machine",
+        LaterCheckpoint => $"the store has a later checkpoint",
+        FailedCheck => $"the work failed its check",
     };
 
     public override bool IsOfHolder => this is AwardUnknown;

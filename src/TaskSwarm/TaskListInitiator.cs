@@ -72,7 +72,7 @@ internal sealed class TaskListInitiator(
 [FormerSentence("all tasks are closed")]
 internal sealed record TaskListClosed : Ending
 {
-    public override string Text => Describe("task", isAllDone: false);
+    public override FormattableString Words => $"{Describe("task", isAllDone: false)}";
 
     public override string Describe(string task, bool isAllDone) =>
         $"all {task}s are {(isAllDone ? "done" : "closed")}";

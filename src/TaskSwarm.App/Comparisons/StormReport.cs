@@ -112,7 +112,7 @@ internal sealed class StormReport(ComparisonPlan plan, CalmRun run, StormTrials 
     [
         "",
         $"{WordFor(group)}, in {Readable.Of(group.Count, "storm")}: "
-            + RecordedTextRewriter.Times(group.Example.Finding.Text, run.Clock),
+            + group.Example.Finding.Text,
         .. group.Example.Faults.DefaultIfEmpty("this happens without any storm").Select(static fault => "  " + fault),
         .. group.Example.IsWithoutDeadlines ? ["  deadlines are removed, so they are not the cause"] : (string[])[],
         "  " + CommandOf(group.Example.Settings, group.Example.Duration),

@@ -36,7 +36,7 @@ internal sealed class StressReport(ComparisonPlan plan, CalmRun run, StressResul
         string name = plan.Scenario;
         if (result.Calm.Failure is string failure)
         {
-            yield return $"{name} fails without any further fault: {RecordedTextRewriter.Times(failure, run.Clock)}";
+            yield return $"{name} fails without any further fault: {failure}";
         }
 
         int harmful = result.Tried.Count(static trial => trial.Harm != default);
@@ -124,7 +124,7 @@ internal sealed class StressReport(ComparisonPlan plan, CalmRun run, StressResul
         Harm harm = trial.Harm;
         return new[]
         {
-            harm.Fails ? $"the run fails: {RecordedTextRewriter.Times(trial.Achievement.Failure!, run.Clock)}" : null,
+            harm.Fails ? $"the run fails: {trial.Achievement.Failure}" : null,
             harm.Undone > 0 ? $"{Readable.Of(harm.Undone, "more " + Noun)} not done" : null,
             harm.Late > 0 ? $"{Readable.Of(harm.Late, "more " + LateThing)} late" : null,
             harm.Delay > 0 ? $"the last {Noun} ends {Readable.Digits(Math.Round(100 * harm.Delay))} % later" : null,

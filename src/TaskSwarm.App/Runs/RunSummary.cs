@@ -102,7 +102,7 @@ internal static class RunSummary
         string reason = simulation.Vocabulary.Describe(report.Result.Ending, ledger.IsAllDone);
         string late = SummaryFacts.Late(report.Result);
         var clock = SimTimeFormatter.Of(simulation);
-        string lack = shortfall.IsNone ? "" : RecordedTextRewriter.Times(shortfall.TextWith(task), clock);
+        string lack = shortfall.IsNone ? "" : shortfall.TextWith(task);
         bool hasFailed = Shortfall.IsFailure(report.Result);
         bool isShort = hasFailed || (outcome == "completed" && lack.Length > 0);
         string verdict = VerdictOf(outcome, hasFailed, lack, reason, late);
@@ -198,7 +198,7 @@ internal static class RunSummary
 
     private static string LineOf(UndoneTasks undone, string task, RunResult result, SimTimeFormatter clock)
     {
-        string reason = ReasonByEnd(undone.Why, result) ?? RecordedTextRewriter.Spans(undone.Why.Text, clock);
+        string reason = ReasonByEnd(undone.Why, result) ?? clock.TextOf(undone.Why.Words);
         string names = Some([.. undone.Tasks.Select(t => t.Name)]);
         return undone.Tasks.Count == 1
             ? $"{names}: {reason}"

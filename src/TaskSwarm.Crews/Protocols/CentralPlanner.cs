@@ -76,10 +76,11 @@ internal sealed class CentralPlanner : AllocationInitiator
         }
 
         Assignment answer = Allocate(snapshot.Problem, context.Stream(StreamPurposes.Allocation));
-        string choice = (_allocator as ILearningAllocator)?.Choice ?? _allocator.Name;
+        StrategyChoice choice = (_allocator as ILearningAllocator)?.Choice ?? new StrategyChoice(_allocator.Name);
         PlannedAward[] awards = [.. snapshot.AwardsOf(answer, Crew.Tasks)];
         SimDuration thinking = Plan.ThinkingStep * answer.Effort;
-        context.Emit(new PlanMade(choice, snapshot.Tasks.Count, answer.Placed, answer.Effort, thinking));
+        context.Emit(
+            new PlanMade(choice.Strategy, snapshot.Tasks.Count, answer.Placed, answer.Effort, thinking, choice.Load));
         if (double.IsFinite(answer.Bound))
         {
             context.Emit(new PlanBounded(
@@ -185,7 +186,7 @@ internal sealed class PlanFeedback(CrewState crew, ILearningAllocator learning)
     private readonly SortedDictionary<int, OpenPlan> _plans = [];
     private readonly SortedDictionary<int, int> _planOf = [];
 
-    public void Begin(int plan, string choice, SimTime asked) => _plans[plan] = new OpenPlan(choice, asked);
+    public void Begin(int plan, StrategyChoice choice, SimTime asked) => _plans[plan] = new OpenPlan(choice, asked);
 
     /// <summary>Attributes a task to the plan that placed it last.</summary>
     public void Place(int plan, int task)
@@ -233,13 +234,13 @@ internal sealed class PlanFeedback(CrewState crew, ILearningAllocator learning)
         }
     }
 
-    private sealed class OpenPlan(string choice, SimTime asked)
+    private sealed class OpenPlan(StrategyChoice choice, SimTime asked)
     {
         private SimTime _last = SimTime.Zero;
         private double _sum;
         private double _work;
 
-        public string Choice { get; } = choice;
+        public StrategyChoice Choice { get; } = choice;
 
         public int Waiting { get; set; }
 

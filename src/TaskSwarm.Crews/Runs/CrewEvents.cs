@@ -1,5 +1,6 @@
 using TaskSwarm.Crews.Protocols;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
@@ -36,7 +37,8 @@ internal sealed record WorkStopped(TaskId Task, int Attempt, SimTime Start, Reas
     : DomainEvent, IExplainedEvent
 {
     /// <inheritdoc/>
-    public EventExplanation Explain() => new(ExplanationKind.Work, Task, $"gives the work up: {Reason}");
+    public EventExplanation Explain() =>
+        EventExplanation.Of(ExplanationKind.Work, Task, $"gives the work up: {Reason}");
 
     /// <inheritdoc/>
     public WorkInterval? Work() => new(Start, Task: Task);
@@ -47,7 +49,9 @@ internal sealed record WorkStopped(TaskId Task, int Attempt, SimTime Start, Reas
 /// <param name="IsScrap">Whether the task has failed for good; else it is awarded again.</param>
 internal sealed record CheckFailed(TaskId Task, bool IsScrap) : DomainEvent, INotableEvent
 {
-    EventNote? INotableEvent.Note => new(IsScrap ? "spoils it" : "has to do it again", IsFault: true, Task: Task);
+    EventNote? INotableEvent.Note => IsScrap
+        ? EventNote.Of($"spoils {Task}", isFault: true, Task)
+        : EventNote.Of($"has to do {Task} again", isFault: true, Task);
 }
 
 /// <summary>An agent is due for maintenance or inspection, because it has worked for a long time or is in bad
@@ -97,11 +101,14 @@ internal sealed record InputMoved(int Item, int From, double Bytes, SimTime Sinc
 
 /// <summary>A central strategy, or the strategy that an adaptive one chose, has made a plan. It tried <c>Effort</c>
 /// placements in the simulated time <c>Thinking</c>.</summary>
-internal sealed record PlanMade(string Choice, int Tasks, int Placed, long Effort, SimDuration Thinking)
+internal sealed record PlanMade(
+    string Choice, int Tasks, int Placed, long Effort, SimDuration Thinking, LoadContext? Load = null)
     : DomainEvent, IExplainedEvent
 {
-    public EventExplanation Explain() => new(ExplanationKind.Plan, null,
-        Invariant($"plans with {Choice}: {Placed} of {TaskCountText.Of(Tasks)} placed ({Thinking} of thinking)"));
+    public EventExplanation Explain() => EventExplanation.Of(ExplanationKind.Plan, null,
+        $"plans with {Chosen}: {Placed} of {TaskCountText.Of(Tasks)} placed ({Thinking} of thinking)");
+
+    private string Chosen => Load is null ? Choice : $"{Choice}, {Load}";
 }
 
 /// <summary>A strategy has proved a lower bound on the objective. For an optimal plan, the bound equals the plan's
@@ -123,8 +130,8 @@ internal sealed record StragglerTakenBack(TaskId Task, int Agent) : DomainEvent,
 {
     EventNote? INotableEvent.Note => new("takes a straggler back", Other: CrewAgents.AgentOf(Agent), Task: Task);
 
-    public EventExplanation Explain() => new(
-        ExplanationKind.Work, Task, "takes it back, since it takes too long and another is idle");
+    public EventExplanation Explain() => EventExplanation.Of(
+        ExplanationKind.Work, Task, $"takes {Task} back, since it takes too long and another is idle");
 }
 
 /// <summary>A divisible task was split.</summary>
@@ -135,11 +142,15 @@ internal sealed record StragglerTakenBack(TaskId Task, int Agent) : DomainEvent,
 internal sealed record TaskSplit(TaskId Task, int Parts, int Idle, double Grain) : DomainEvent, IExplainedEvent
 {
     /// <inheritdoc/>
-    public EventExplanation Explain() => new(
-        ExplanationKind.Split, Task, Parts == 1 ? "leaves it in one part" : Invariant($"splits it into {Parts} parts"))
+    public EventExplanation Explain()
     {
-        Parts = Parts,
-    };
+        FormattableString words = Parts switch
+        {
+            1 => $"leaves {Task} in one part",
+            _ => $"splits {Task} into {Parts} parts",
+        };
+        return EventExplanation.Of(ExplanationKind.Split, Task, words) with { Parts = Parts };
+    }
 }
 
 /// <summary>All parts of a task are done, and the split has been evaluated.</summary>

@@ -29,7 +29,7 @@ internal sealed class LivenessCheck(StormRun calm, StormRun run, SimTime due)
         from undone in Shortfall.Of(run.Ended).Undone
         from task in undone.Tasks
         where IsDemanded(task) && InputsOf(task.Id).All(static input => input.State == TaskState.Done)
-        select Judge(task, RecordedTextRewriter.Spans(undone.Why.Text, SimTimeFormatter.Of(run.Simulation)));
+        select Judge(task, SimTimeFormatter.Of(run.Simulation).TextOf(undone.Why.Words));
 
     /// <summary>The tasks that are undone only because of the storm, whatever the verdict on them.</summary>
     public TaskId[] Undone() =>

@@ -1,5 +1,6 @@
 using System.Globalization;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using static System.FormattableString;
 
@@ -54,6 +55,17 @@ internal sealed record SimTimeFormatter(RunCalendar? Calendar, SimTime? Midnight
             _ => Invariant($"{text} {-day} days before"),
         };
     }
+
+    /// <summary>Writes words with their instants on this clock, and their durations with units.</summary>
+    public string TextOf(FormattableString words) => Wording.TextOf(words, value => value switch
+    {
+        SimTime time when HasLabel(time) => LabelOf(time),
+        SimDuration span => Readable.Span(span.Seconds),
+        _ => null,
+    });
+
+    /// <summary>Why an agent crashed or left; empty for a scripted crash without a stated cause.</summary>
+    public string CauseOf(Reason cause) => CrashCause.IsUnstated(cause) ? "" : TextOf($"{cause}");
 
     /// <summary>The day of an instant by the clock: <c>2026-03-03</c>, or <c>day 2</c>.</summary>
     public string DayOf(SimTime time) =>

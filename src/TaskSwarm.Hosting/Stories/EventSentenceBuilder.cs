@@ -116,33 +116,23 @@ internal sealed class EventSentenceBuilder(SentenceValueFormatter writer)
 
         if ((e as IExplainedEvent)?.Explain() is EventExplanation told)
         {
-            return About(agent, told.Text, told.Task);
+            return About(agent, told.Words, told.Task);
         }
 
         return (e as INotableEvent)?.Note switch
         {
-            { Other: AgentId other } note => $"{About(agent, note.Text, note.Task)} ({other})",
-            { } note => About(agent, note.Text, note.Task),
+            { Other: AgentId other } note => $"{About(agent, note.Words, note.Task)} ({other})",
+            { } note => About(agent, note.Words, note.Task),
             null => Report(e),
         };
     }
 
-    /// <summary>Inserts the task's name into an explanation or note. These texts are written for the task's own
-    /// history, and so refer to the task as "it".</summary>
-    private FormattableString About(AgentId agent, string text, TaskId? about)
-    {
-        if (about is not TaskId task || IsOwn(task, agent))
-        {
-            return $"{text}";
-        }
+    /// <summary>Adds the task's name to an explanation or note that does not name it.</summary>
+    private FormattableString About(AgentId agent, FormattableString words, TaskId? about) =>
+        about is not TaskId task || IsOwn(task, agent) || Names(words, task) ? words : $"{words} ({task})";
 
-        return RecordedTextRewriter.SplitAtIt(text) switch
-        {
-            [string before, ""] => $"{before}{task}",
-            [string before, string after] => $"{before}{task}{after}",
-            _ => (FormattableString)$"{text} ({task})",
-        };
-    }
+    private static bool Names(FormattableString words, TaskId task) =>
+        words.GetArguments().Any(value => value is FormattableString clause ? Names(clause, task) : task.Equals(value));
 
     /// <summary>The generic wording for an event without a declared one, from its name and fields:
     /// <c>reports “door opened”: floor 3</c>.</summary>

@@ -47,7 +47,7 @@ internal sealed partial class SentenceValueFormatter(
     /// <summary>The parts of a sentence, whose arguments may be clauses with arguments of their own.</summary>
     /// <param name="sentence">The sentence.</param>
     /// <param name="why">Formats a reason; null if reasons refer to the sentence's subject.</param>
-    public List<SentencePart> PartsOf(FormattableString sentence, Func<Reason, string>? why = null)
+    public List<SentencePart> PartsOf(FormattableString sentence, Func<Reason, FormattableString>? why = null)
     {
         List<SentencePart> parts = [];
         foreach (Match token in Token().Matches(sentence.Format))
@@ -62,9 +62,11 @@ internal sealed partial class SentenceValueFormatter(
             parts.AddRange(value switch
             {
                 FormattableString clause => PartsOf(clause, why),
-                Reason reason when why is not null => [new SentencePart(WithTimes(why(reason)), reason)],
+                Reason reason when why is not null => [new SentencePart(TextOf(why(reason)), reason)],
                 TaskSpec task => [new SentencePart(task.Name, task.Id)],
                 SentencePart written => [written],
+                IFormattable number when token.Groups[2].Success =>
+                    [new SentencePart(number.ToString(token.Groups[2].Value, CultureInfo.InvariantCulture), number)],
                 _ => [new SentencePart(Word(value), value)],
             });
         }
@@ -75,8 +77,8 @@ internal sealed partial class SentenceValueFormatter(
     private string Word(object? value) => value switch
     {
         null => "none",
-        string text => WithTimes(text),
-        Reason reason => WithTimes(reason.Clause("it")),
+        string text => text,
+        Reason reason => TextOf(reason.Clause("it")),
         AgentId agent => NameOf(agent),
         TaskId task => NameOf(task),
         TaskSpec task => task.Name,
@@ -92,9 +94,11 @@ internal sealed partial class SentenceValueFormatter(
         _ => Convert.ToString(value, CultureInfo.InvariantCulture) ?? "",
     };
 
-    private string WithTimes(string text) => KeepsSeconds ? text : RecordedTextRewriter.Rounded(text, _clock);
+    private string TextOf(FormattableString reason) =>
+        Wording.TextOf(reason, value => value is SimTime or SimDuration ? Word(value) : null);
 
-    /// <summary>In a composite format: an escaped brace, an argument with its index, or fixed words.</summary>
-    [GeneratedRegex(@"\{\{|\}\}|\{([0-9]+)[^}]*\}|[^{}]+")]
+    /// <summary>In a composite format: an escaped brace, an argument with its index and format, or fixed words.
+    /// </summary>
+    [GeneratedRegex(@"\{\{|\}\}|\{([0-9]+)(?::([^}]*))?[^}]*\}|[^{}]+")]
     private static partial Regex Token();
 }

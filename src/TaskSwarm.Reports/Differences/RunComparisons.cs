@@ -5,6 +5,7 @@ using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
+using TaskSwarm.Reports.Explain;
 
 namespace TaskSwarm.Reports.Differences;
 
@@ -87,9 +88,17 @@ internal sealed class EventComparison(RunMetadata first, RunMetadata second)
             .Where(f => f.First != f.Second);
     }
 
-    private static CommittedEvent Describe(RunMetadata facts, EventRecord record) => new(
-        facts.NameOf(record.Agent), new EventText(facts).Exactly(record.Event),
-        new EventSentenceBuilder(facts).Of(record));
+    private static CommittedEvent Describe(RunMetadata facts, EventRecord record)
+    {
+        var builder = new EventSentenceBuilder(facts);
+        Sentence sentence = $"";
+        foreach (SentencePart part in builder.PartsOf(record, builder.CircumstancesOf(record)))
+        {
+            sentence.AppendFormatted(part.Value is SimTime ? part.Value : part.Text);
+        }
+
+        return new(facts.NameOf(record.Agent), new EventText(facts).Exactly(record.Event), sentence);
+    }
 
     private static bool AreEqual(in EventRecord a, in EventRecord b) =>
         a.Time == b.Time && a.Agent == b.Agent && a.Ordinal == b.Ordinal

@@ -134,10 +134,9 @@ internal sealed record RunDifference(
         return
         [
             $"first different event at {Event.At}, agent {(Event.First ?? Event.Second)!.Agent}",
-            $"  {First.Name}: {new Quote(Event.First?.Sentence ?? "nothing")}",
-            $"  {Second.Name}: {new Quote(Event.Second?.Sentence ?? "nothing")}",
-            .. fields.Select(
-                Sentence (f) => $"  {Readable.Words(f.Name)}: {new Quote(f.First)} and {new Quote(f.Second)}"),
+            $"  {First.Name}: {Event.First?.Words ?? (object)"nothing"}",
+            $"  {Second.Name}: {Event.Second?.Words ?? (object)"nothing"}",
+            .. fields.Select(Sentence (f) => $"  {Readable.Words(f.Name)}: {f.First} and {f.Second}"),
         ];
     }
 
@@ -158,7 +157,10 @@ internal sealed record EventDifference(
     SimTime At, AgentId Agent, CommittedEvent? First, CommittedEvent? Second, IReadOnlyList<FieldDifference> Fields);
 
 /// <summary>An event with all its fields and as a sentence.</summary>
-internal sealed record CommittedEvent(string Agent, string Text, string Sentence);
+internal sealed record CommittedEvent(string Agent, string Text, Sentence Words)
+{
+    public string Sentence => Words.ToText();
+}
 
 internal sealed record FieldDifference(string Name, string First, string Second);
 

@@ -182,7 +182,7 @@ internal sealed class Explainer
                 break;
             case IExplainedEvent explained when explained.Explain() is EventExplanation told:
                 var entry = new HistoryEntry(
-                    record.Time, AgentHistory.EntryOf(told.Kind), record.Agent, $"{new Quote(told.Text)}");
+                    record.Time, AgentHistory.EntryOf(told.Kind), record.Agent, $"{new Quote(told.Words)}");
                 if (told.Task is not TaskId task)
                 {
                     _plan = told.Kind == ExplanationKind.Plan ? entry : _plan;
@@ -195,7 +195,7 @@ internal sealed class Explainer
                 break;
             case INotableEvent { Note: { Task: null, IsFault: false } note }:
                 _decision = new HistoryEntry(
-                    record.Time, AgentHistory.EntryOf(ExplanationKind.Plan), record.Agent, $"{new Quote(note.Text)}");
+                    record.Time, AgentHistory.EntryOf(ExplanationKind.Plan), record.Agent, $"{new Quote(note.Words)}");
                 break;
         }
     }

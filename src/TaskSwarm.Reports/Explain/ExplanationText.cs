@@ -55,8 +55,8 @@ internal static class ExplanationText
         $"{at}{If(at >= facts.SimulatedTime && !facts.IsRunning, $", after the run's end")}";
 
     /// <summary>Why the run has ended, for a task that is not done.</summary>
-    public static Quote EndOf(RunMetadata facts) =>
-        new(facts.Simulation.Vocabulary.Describe(facts.Ending, isAllDone: false));
+    public static string EndOf(RunMetadata facts) =>
+        facts.Simulation.Vocabulary.Describe(facts.Ending, isAllDone: false);
 
     public static Sentence TooLate(Exchange bid) => bid.WasNotAwaited
         ? (Sentence)$"comes too late: it was not expected to be worth the wait"
@@ -83,7 +83,7 @@ internal static class ExplanationText
 
     /// <summary>The reason for a refusal, with details if available.</summary>
     public static Quote Refusal(Reply answer) =>
-        new(answer.UnmetConstraint is { } unmet ? $"{answer.Refusal}: {unmet.Detail}" : $"{answer.Refusal}");
+        answer.UnmetConstraint is { } unmet ? new($"{answer.Refusal}: {unmet.Detail}") : new($"{answer.Refusal}");
 
     /// <summary>The due time as the user wrote it: the recorded one includes a stop's service, or the planning.
     /// </summary>

@@ -12,10 +12,10 @@ internal closed record ImpliedRefusal : ReasonData
 
     public sealed record Unacceptable(Payload Offer) : ImpliedRefusal;
 
-    public override string Text => this switch
+    public override FormattableString Words => this switch
     {
-        NoClaim => "does not claim it",
-        NoBid => "does not bid for it",
+        NoClaim => $"does not claim it",
+        NoBid => $"does not bid for it",
         Unacceptable c => $"it offers only {c.Offer.Shortened()}, which is not acceptable",
     };
 }

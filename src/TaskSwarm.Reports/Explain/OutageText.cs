@@ -33,7 +33,7 @@ internal static class OutageText
             AgentCrashed => "crashes",
             _ => "leaves the run",
         };
-        string cause = RecordedTextRewriter.Cause(outage.Cause, SimTimeFormatter.Of(facts.Simulation));
+        string cause = SimTimeFormatter.Of(facts.Simulation).CauseOf(outage.Cause);
         return $"{what}{(cause == "" ? "" : $" ({cause})")} and {Outcome(outage, facts)}";
     }
 

@@ -29,7 +29,8 @@ internal sealed record Sentence(int LiteralLength, int FormattedCount)
         {
             Sentence clause => clause.ToText(timeOf, isPlain),
             SimTime time when timeOf is not null && SimTimeFormatter.HasLabel(time) => timeOf(time),
-            Reason or Quote => RecordedTextRewriter.WithInstants($"{part}", timeOf),
+            Reason reason => Write(reason.Clause(holder: null), timeOf),
+            Quote quote => Write(quote.Words, timeOf),
             Term term => isPlain ? term.Plain : term.Technical,
             _ => Convert.ToString(part, CultureInfo.InvariantCulture),
         }));
@@ -39,11 +40,8 @@ internal sealed record Sentence(int LiteralLength, int FormattedCount)
         part => part switch
         {
             Sentence clause => clause.ToRoundedText(clock),
-            SimTime time when SimTimeFormatter.HasLabel(time) => clock.LabelOf(time),
-            SimDuration span => Readable.RoundedTime(span.Seconds),
-            Reason or Quote => RecordedTextRewriter.Rounded($"{part}", clock),
             Term term => term.Plain,
-            _ => Convert.ToString(part, CultureInfo.InvariantCulture),
+            _ => Wording.TextOf((part as Quote)?.Words ?? $"{part}", value => Round(value, clock)),
         }));
 
     /// <summary>The values of a type, such as the instants, also those in its clauses.</summary>
@@ -67,13 +65,26 @@ internal sealed record Sentence(int LiteralLength, int FormattedCount)
         });
 
     public override int GetHashCode() => _parts.Count;
+
+    private static string Write(FormattableString words, Func<SimTime, string>? timeOf) => Wording.TextOf(
+        words, value => value is SimTime time && SimTimeFormatter.HasLabel(time) ? timeOf?.Invoke(time) : null);
+
+    private static string? Round(object value, SimTimeFormatter clock) => value switch
+    {
+        SimTime time when SimTimeFormatter.HasLabel(time) => clock.LabelOf(time),
+        SimDuration span => Readable.RoundedTime(span.Seconds),
+        _ => null,
+    };
 }
 
-/// <summary>A part of a sentence that comes as text, and may have instants; see <see cref="RecordedTextRewriter"/>.
-/// </summary>
-internal sealed record Quote(string Text)
+/// <summary>A part of a sentence that a reason or an event has worded. Quotes that read alike are equal.</summary>
+internal sealed record Quote(FormattableString Words)
 {
-    public override string ToString() => Text;
+    public bool Equals(Quote? other) => ToString() == other?.ToString();
+
+    public override int GetHashCode() => ToString().GetHashCode(StringComparison.Ordinal);
+
+    public override string ToString() => Wording.TextOf(Words);
 }
 
 /// <summary>Words of the protocol, which route sheets export, and those that the page has instead.</summary>

@@ -42,7 +42,7 @@ internal sealed class TaskDiagnosis(RunMetadata facts, RunTimes times)
         Diagnosis[] causes = _delays.OfLateness(task, time);
         bool isPickupLate = times.HasStops && task.EndedAt <= task.Due && task.LateStopAt < task.EndedAt;
         Sentence how = task.Missed is { } missed
-            ? (Sentence)$"but {new Quote(missed.Text)}"
+            ? (Sentence)$"but {missed.Text}"
             : $"{(isPickupLate ? "but picked up " : "")}{task.Late} late";
         return new Conclusion(
             ExplanationOutcome.Late, causes[0].Cause, $"{by}, {how}, {Because(causes)}{Paused(task, time)}")
@@ -65,7 +65,7 @@ internal sealed class TaskDiagnosis(RunMetadata facts, RunTimes times)
         // Only the audit sees a ride that is too long over two vehicles.
         if (times.HasStops && facts.Audit?.CauseOf(task.Id) is string missed)
         {
-            text = $"{text}, but {new Quote(missed)}";
+            text = $"{text}, but {missed}";
         }
 
         List<Diagnosis> causes = [];
@@ -115,7 +115,7 @@ internal sealed class TaskDiagnosis(RunMetadata facts, RunTimes times)
             _ => $"was not done when the run ended at {facts.SimulatedTime}",
         };
         Diagnosis[] audited = facts.Audit?.CauseOf(task.Id) is string cause
-            ? [new(Cause.Audit, $"{new Quote(cause)}")]
+            ? [new(Cause.Audit, $"{cause}")]
             : [];
         Sentence why = audited is [var found] ? (Sentence)$"; {found.Clause}" : $" because {diagnosis.Clause}";
         return new Conclusion(ExplanationOutcome.NotDone, diagnosis.Cause, $"Why not done: {task.Name} {how}{why}.")

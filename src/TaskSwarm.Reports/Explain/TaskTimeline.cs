@@ -67,8 +67,8 @@ internal sealed class TaskTimeline(RunMetadata facts, TaskLife task, RunAccount 
 
     private string? NameOf(AgentId? agent) => agent is AgentId known ? facts.NameOf(known) : null;
 
-    private void Note(HistoryEntry note) => _timeline.Add(
-        note.At, note.Kind, note.Agent, $"{new Quote($"{NameOf(note.Agent)} {note.Sentence}")}");
+    private void Note(HistoryEntry note) =>
+        _timeline.Add(note.At, note.Kind, note.Agent, $"{NameOf(note.Agent)} {note.Sentence}");
 
     private void AddCalls(CallRound round)
     {

@@ -53,12 +53,12 @@ internal sealed class MomentLog(RunAccount account, SimTimeFormatter clock)
         TimelineMark? mark = record.Event switch
         {
             TaskAwarded awarded => new(at, "award", awarded.Winner.Index, awarded.Task, ""),
-            AgentCrashed crashed => new(at, "crash", agent, null, RecordedTextRewriter.Cause(crashed.Cause, clock)),
+            AgentCrashed crashed => new(at, "crash", agent, null, clock.CauseOf(crashed.Cause)),
             AgentRestarted => new(at, "recovery", agent, null, ""),
             RoleTakenOver taken => new(at, "lead", taken.Holder.Index, null, "takes over the lead"),
             InterimBegan => new(at, "lead", agent, null, "cannot reach the leader's journal, and leads its side"),
             WorkWasRedundant again => new(at, "repetition", again.By.Index, again.Task, ""),
-            AgentStopped stopped => new(at, "stop", agent, null, RecordedTextRewriter.Cause(stopped.Reason, clock)),
+            AgentStopped stopped => new(at, "stop", agent, null, clock.CauseOf(stopped.Reason)),
             FailureDetected detected => Detection(at, record.Agent, detected.Failed),
             TaskReannounced again when account.Find(again.Task)?.LostBy(at, again.Reason) is AgentId holder =>
                 Setback(at, "return", again.Task, again.Reason, holder),
@@ -70,9 +70,7 @@ internal sealed class MomentLog(RunAccount account, SimTimeFormatter clock)
                 && late.End == completed =>
                 new(late.ShownChanges()[^1].At, "late", -1, late.Id, Readable.Span(late.Late.Seconds)),
             INotableEvent { Note: EventNote note } =>
-                new(
-                    at, note.IsFault ? "fault" : "note", agent, note.Task,
-                    RecordedTextRewriter.Spans(note.Text, clock)),
+                new(at, note.IsFault ? "fault" : "note", agent, note.Task, clock.TextOf(note.Words)),
             _ => null,
         };
         if (mark is not null)
@@ -93,6 +91,6 @@ internal sealed class MomentLog(RunAccount account, SimTimeFormatter clock)
         return new(at, isFalseAlarm ? "suspicion" : "detection", failed.Index, null, "");
     }
 
-    private static TimelineMark Setback(SimTime at, string kind, TaskId task, Reason reason, AgentId? holder) =>
-        new(at, kind, holder?.Index ?? -1, task, reason.Phrase(holder is null ? null : AgentsName));
+    private TimelineMark Setback(SimTime at, string kind, TaskId task, Reason reason, AgentId? holder) =>
+        new(at, kind, holder?.Index ?? -1, task, clock.TextOf(reason.Phrase(holder is null ? null : AgentsName)));
 }

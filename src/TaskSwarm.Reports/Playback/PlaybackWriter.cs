@@ -93,11 +93,10 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunMetadata facts, Pla
         simulation.Vocabulary.Describe(state.Ending, IsAllDone(state)), state.Reproduce,
         facts.Fork is RunFork fork ? new PlaybackFork(fork.Parent, fork.At.Seconds, fork.Changes) : null,
         simulation.Description,
-        RecordedTextRewriter.Spans(state.Shortfall?.TextWith(simulation.Vocabulary.TaskNoun) ?? "", clock),
-        [.. (state.Shortfall?.Findings ?? []).Take(MaxFindings)
-            .Select(text => RecordedTextRewriter.Spans(text, clock))],
+        state.Shortfall?.TextWith(simulation.Vocabulary.TaskNoun) ?? "",
+        [.. (state.Shortfall?.Findings ?? []).Take(MaxFindings)],
         [.. (state.Shortfall?.Undone ?? []).Select(
-            undone => new PlaybackUndone(RecordedTextRewriter.Spans(undone.Why.Cause, clock), undone.Tasks.Count))])
+            undone => new PlaybackUndone(clock.TextOf(undone.Why.Cause), undone.Tasks.Count))])
     {
         Noun = simulation.Vocabulary.TaskNoun,
     };

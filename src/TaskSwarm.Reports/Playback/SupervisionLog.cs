@@ -73,7 +73,7 @@ internal sealed class SupervisionLog(Simulation simulation)
 
     private PlaybackCrash CrashOf(AgentId agent, Outage outage) => new(
         agent.Index, outage.From.Seconds, EndOf(outage.Until), ((AgentCrashed)outage.Start).Directive.Word(),
-        RecordedTextRewriter.Cause(outage.Cause, SimTimeFormatter.Of(simulation)), outage.Successor?.Index);
+        SimTimeFormatter.Of(simulation).CauseOf(outage.Cause), outage.Successor?.Index);
 
     private static double? EndOf(SimTime until) => until == SimTime.Never ? null : until.Seconds;
 

@@ -66,7 +66,7 @@ internal sealed class SupervisorDecisions(Simulation simulation, RunAccount acco
         }
 
         // The first decision names the limit of restarts already.
-        string cause = RecordedTextRewriter.Cause(CrashCause.Origin(outage.Cause), SimTimeFormatter.Of(simulation));
+        string cause = SimTimeFormatter.Of(simulation).CauseOf(CrashCause.Origin(outage.Cause));
         return new PlaybackFailure(
             agent.Index, at.Seconds, outage.Until == SimTime.Never ? null : outage.Until.Seconds, cause,
             [.. decisions.Select(decision => Shown(decision.Made))], [.. StruckBy(decisions[^1])]);

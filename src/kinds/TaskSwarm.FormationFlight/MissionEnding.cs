@@ -15,11 +15,11 @@ internal closed record MissionEnding : Ending
 
     public sealed record StationLost : MissionEnding;
 
-    public override string Text => this switch
+    public override FormattableString Words => this switch
     {
-        Flown => "the mission is flown",
-        Over => "the mission is over",
-        GivenUp => "the mission is given up",
-        StationLost => "the station is lost for good, so more time would not help",
+        Flown => $"the mission is flown",
+        Over => $"the mission is over",
+        GivenUp => $"the mission is given up",
+        StationLost => $"the station is lost for good, so more time would not help",
     };
 }

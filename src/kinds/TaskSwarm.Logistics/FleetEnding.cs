@@ -12,7 +12,7 @@ internal closed record FleetEnding : Ending
     /// <summary>The dispatcher takes all vehicles to be back, but the audit has found some that are not.</summary>
     public sealed record NotAllBack(string Finding) : FleetEnding;
 
-    public override string Text => Describe("request", isAllDone: false);
+    public override FormattableString Words => $"{Describe("request", isAllDone: false)}";
 
     public override string Describe(string task, bool isAllDone) =>
         $"every {task} is {(isAllDone ? "done" : "closed")}"

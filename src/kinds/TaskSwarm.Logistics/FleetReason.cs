@@ -1,7 +1,6 @@
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
-using static System.FormattableString;
 
 namespace TaskSwarm.Logistics;
 
@@ -89,49 +88,49 @@ internal closed record FleetReason : ReasonData
     /// <summary>A kept plan has lost the vehicle.</summary>
     public sealed record VehicleDropped : FleetReason;
 
-    public override string Text => this switch
+    public override FormattableString Words => this switch
     {
-        Retired => "retired",
-        Busy => "busy",
-        Pinned => "pinned",
-        TooSmall => "too small",
-        Full => "no capacity left",
-        Unskilled => "lacks a skill",
-        NoRoad => "no road",
-        NoTimeOrRange => "no time or range left",
-        WithoutDispatcher => "without dispatcher",
-        FoundNoLoad => "found no load there",
-        DispatcherUnheard => "does not hear its dispatcher",
-        Unavailable => "is broken down, about to leave, or in a re-auction",
-        SearchedInVain => "has looked for the load there in vain",
-        KeepsRoute => "keeps the route of the plan",
+        Retired => $"retired",
+        Busy => $"busy",
+        Pinned => $"pinned",
+        TooSmall => $"too small",
+        Full => $"no capacity left",
+        Unskilled => $"lacks a skill",
+        NoRoad => $"no road",
+        NoTimeOrRange => $"no time or range left",
+        WithoutDispatcher => $"without dispatcher",
+        FoundNoLoad => $"found no load there",
+        DispatcherUnheard => $"does not hear its dispatcher",
+        Unavailable => $"is broken down, about to leave, or in a re-auction",
+        SearchedInVain => $"has looked for the load there in vain",
+        KeepsRoute => $"keeps the route of the plan",
         LacksSkills c => $"lacks {c.Names}",
-        LoadTooLarge => "cannot carry so much",
-        OnTour => "is on tour, and is loaded only between two tours",
-        NoRoundTrip => "has no road there and back",
+        LoadTooLarge => $"cannot carry so much",
+        OnTour => $"is on tour, and is loaded only between two tours",
+        NoRoundTrip => $"has no road there and back",
         RideTooLong c => $"cannot keep the ride within {c.Limit.InWords()}",
-        TourTooLong c => Invariant($"has a range of {c.RangeKm:0.#} km")
-            + (c.DependsOnLoad ? " empty, and less with a load" : "")
-            + Invariant($", but the tour would be {c.TourKm:0.#} km"),
-        NoRoomBesideLoads => "has no room left beside its other loads",
-        StopLimit c => Invariant($"has reached its stop limit of {c.Stops} for the shift"),
-        DutyTooLong => "would be on duty for too long",
-        DriveTooLong => "would drive for too long",
-        NoTimeForBreak => "would have no time for its break",
-        NeitherRangeNorRoom => "has neither the range nor the room",
-        TooLate => "cannot be there in time",
-        TooLateBesideStops => "cannot be there in time beside its other stops",
-        FitsNoRoute => "no route has room",
-        Displaced => "more important work comes first",
-        NotInPlan => "it is not in the plan",
-        LoadElsewhere => "its load was reported elsewhere",
-        LoadTaken => "another vehicle has the load",
-        LoadBeingTaken => "another vehicle is taking its load",
-        Traded => "passed on in a re-auction",
-        BreakdownReported => "reported",
+        TourTooLong { DependsOnLoad: true } c =>
+            $"has a range of {c.RangeKm:0.#} km empty, and less with a load, but the tour would be {c.TourKm:0.#} km",
+        TourTooLong c => $"has a range of {c.RangeKm:0.#} km, but the tour would be {c.TourKm:0.#} km",
+        NoRoomBesideLoads => $"has no room left beside its other loads",
+        StopLimit c => $"has reached its stop limit of {c.Stops} for the shift",
+        DutyTooLong => $"would be on duty for too long",
+        DriveTooLong => $"would drive for too long",
+        NoTimeForBreak => $"would have no time for its break",
+        NeitherRangeNorRoom => $"has neither the range nor the room",
+        TooLate => $"cannot be there in time",
+        TooLateBesideStops => $"cannot be there in time beside its other stops",
+        FitsNoRoute => $"no route has room",
+        Displaced => $"more important work comes first",
+        NotInPlan => $"it is not in the plan",
+        LoadElsewhere => $"its load was reported elsewhere",
+        LoadTaken => $"another vehicle has the load",
+        LoadBeingTaken => $"another vehicle is taking its load",
+        Traded => $"passed on in a re-auction",
+        BreakdownReported => $"reported",
         PassedOn c =>
             $"passed on to {c.District}, whose {c.Vehicle} {(c.HasLoad ? "is back with the load" : "wins")}",
-        VehicleBack => "its vehicle is back",
-        VehicleDropped => "dropped",
+        VehicleBack => $"its vehicle is back",
+        VehicleDropped => $"dropped",
     };
 }

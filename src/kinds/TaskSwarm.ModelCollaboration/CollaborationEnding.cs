@@ -17,12 +17,12 @@ internal closed record CollaborationEnding : Ending
 
     public sealed record AllDecided : CollaborationEnding;
 
-    public override string Text => this switch
+    public override FormattableString Words => this switch
     {
-        TargetMet => "the model is as accurate as it has to be",
-        RoundsOver => "all rounds are over",
-        EnsembleStalled => "the models get no better, whatever the rule",
-        ModelStalled => "the model gets no better, whatever the terms",
-        AllDecided => "all cases are decided",
+        TargetMet => $"the model is as accurate as it has to be",
+        RoundsOver => $"all rounds are over",
+        EnsembleStalled => $"the models get no better, whatever the rule",
+        ModelStalled => $"the model gets no better, whatever the terms",
+        AllDecided => $"all cases are decided",
     };
 }

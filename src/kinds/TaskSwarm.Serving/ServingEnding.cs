@@ -12,7 +12,7 @@ internal closed record ServingEnding : Ending
     [FormerSentence("all tasks are answered or given up")]
     public sealed record TasksClosed : ServingEnding;
 
-    public override string Text => Describe("", isAllDone: false);
+    public override FormattableString Words => $"{Describe("", isAllDone: false)}";
 
     public override string Describe(string task, bool isAllDone)
     {

@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel.Tasks;
-using static System.FormattableString;
 
 namespace TaskSwarm.Serving;
 
@@ -51,32 +50,30 @@ internal closed record ServingReason : ReasonData
     /// <summary>A model's answer has not yet decided a vote.</summary>
     public sealed record Ballot(string Answer) : ServingReason;
 
-    public override string Text => this switch
+    public override FormattableString Words => this switch
     {
-        NoModel => "no model loaded",
-        ModelLoaded => "an instance has loaded its model",
-        TooLong => "longer than its context",
-        ContextTooSmall => "cannot hold its context",
-        OtherModel => "asks for another model",
-        LacksModel => "lacks the model that it asks for",
-        BelowQuality => "below the required quality",
-        LacksQuality => "lacks the required quality",
-        BeyondBudget => "beyond the budget",
-        TooDear => "is too dear",
-        BidChanged => "its bid function differs from the forecast",
-        NoStatedChance => "a model states no usable chance",
-        AfterDeadline => "an answer would come after the deadline",
-        NotWorthRetry => "another try is not worth its price",
-        BudgetSpent => "the budget has too little left",
-        BeyondEveryContext c =>
-            Invariant($"{c.Prompt} + {c.Output} tokens are more than the longest context, {c.Longest}"),
-        NonePassed c => c.Obstacle is null
-            ? "no model's answer passed the check"
-            : $"no answer passed the check, and {c.Obstacle}",
-        CutOff => "no usable answer: the budget ran out",
-        FailedCheck => "its answer failed the check",
+        NoModel => $"no model loaded",
+        ModelLoaded => $"an instance has loaded its model",
+        TooLong => $"longer than its context",
+        ContextTooSmall => $"cannot hold its context",
+        OtherModel => $"asks for another model",
+        LacksModel => $"lacks the model that it asks for",
+        BelowQuality => $"below the required quality",
+        LacksQuality => $"lacks the required quality",
+        BeyondBudget => $"beyond the budget",
+        TooDear => $"is too dear",
+        BidChanged => $"its bid function differs from the forecast",
+        NoStatedChance => $"a model states no usable chance",
+        AfterDeadline => $"an answer would come after the deadline",
+        NotWorthRetry => $"another try is not worth its price",
+        BudgetSpent => $"the budget has too little left",
+        BeyondEveryContext c => $"{c.Prompt} + {c.Output} tokens are more than the longest context, {c.Longest}",
+        NonePassed { Obstacle: null } => $"no model's answer passed the check",
+        NonePassed c => $"no answer passed the check, and {c.Obstacle}",
+        CutOff => $"no usable answer: the budget ran out",
+        FailedCheck => $"its answer failed the check",
         NoAnswer c => $"no usable answer: {c.Cause}",
-        Ballot => "has voted, and another vote is wanted",
+        Ballot => $"has voted, and another vote is wanted",
     };
 
     public override bool IsOfHolder => this is Ballot;

@@ -158,5 +158,5 @@ internal sealed class TrafficFacts(TrafficPlan plan) : IScenarioFacts
 /// <summary>A trip belongs to one vehicle, so no other can make it.</summary>
 internal sealed record AnotherVehicle : ReasonData
 {
-    public override string Text => "is another vehicle";
+    public override FormattableString Words => $"is another vehicle";
 }

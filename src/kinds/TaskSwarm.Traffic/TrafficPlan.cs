@@ -7,7 +7,6 @@ using TaskSwarm.Policies;
 using TaskSwarm.Traffic.Driving;
 using TaskSwarm.Traffic.Roads;
 using TaskSwarm.Traffic.Signals;
-using static System.FormattableString;
 
 namespace TaskSwarm.Traffic;
 
@@ -118,26 +117,25 @@ internal sealed class AgentNumbers(int crossings, int vehicles)
 /// <param name="Until">The first second after it.</param>
 internal abstract record Incident(int Crossing, int From, int Until)
 {
-    /// <summary>Text that continues the name of the crossing.</summary>
-    public abstract string Text { get; }
+    public abstract Disturbance What { get; }
 
     public bool IsOn(int second) => second >= From && second < Until;
 
     internal sealed record ClosedLane(int Crossing, int From, int Until, Road Road, int Lane)
         : Incident(Crossing, From, Until)
     {
-        public override string Text => $"has lane {Lane + 1} of {Road.Name} closed";
+        public override Disturbance What => new Disturbance.LaneClosed(Road.Name, Lane);
     }
 
     /// <summary>A signal without light: everybody gives way as the rules say.</summary>
     internal sealed record DarkSignal(int Crossing, int From, int Until) : Incident(Crossing, From, Until)
     {
-        public override string Text => "is dark";
+        public override Disturbance What => new Disturbance.SignalDark();
     }
 
     internal sealed record LyingDetector(int Crossing, int From, int Until, double Factor)
         : Incident(Crossing, From, Until)
     {
-        public override string Text => Invariant($"counts {Factor} times the vehicles");
+        public override Disturbance What => new Disturbance.Miscount(Factor);
     }
 }

@@ -98,7 +98,7 @@ public sealed class OwnVocabularyTests : CommandLineTest
 
     private sealed record FireOut : Ending
     {
-        public override string Text => "cold";
+        public override FormattableString Words => $"cold";
 
         public override string Describe(string task, bool isAllDone) => "the fire is out at last";
     }

@@ -6,6 +6,7 @@ using TaskSwarm.App.Runs;
 using TaskSwarm.Cluster;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Time;
 using Xunit;
 
 namespace TaskSwarm.Tests.App;
@@ -112,9 +113,9 @@ public sealed class SummaryTests : CommandLineTest
         Invocation.Launcher(parent.Split(' '), ["run", "a.yaml"]).ShouldBe(words?.Split(' '));
 
     [Fact]
-    public void Times_in_sentences_are_written_as_all_others() =>
-        RecordedTextRewriter.Times("van-10s stood from 0.5s until 11400s", SimTimeFormatter.Elapsed)
-            .ShouldBe("van-10s stood from 500 ms until 3 h 10 min");
+    public void Times_in_sentences_are_written_as_all_others_and_a_text_stays_as_it_is() => SimTimeFormatter.Elapsed
+        .TextOf($"{"van at 10s"} stood from {SimTime.FromSeconds(0.5)} until {SimTime.FromSeconds(11400)}")
+        .ShouldBe("van at 10s stood from 500 ms until 3 h 10 min");
 
     [Theory]
     [InlineData("van-2", 12)]

@@ -7,15 +7,18 @@ namespace TaskSwarm.Kernel.Tasks;
 internal readonly record struct UndoneReason(TaskState? State, Reason? Why, bool IsHolderBusy = false)
 {
     /// <summary>As <see cref="Cause"/>, and says so if the task has failed.</summary>
-    public string Text => State == TaskState.Failed ? $"failed, {Cause}" : Cause;
+    public FormattableString Words => State == TaskState.Failed ? $"failed, {Cause}" : Cause;
 
-    public string Cause => State switch
+    public string Text => Wording.TextOf(Words);
+
+    public FormattableString Cause => State switch
     {
-        TaskState.Announced => Why is null ? "still waiting for an agent" : $"still waiting: {Why}",
-        TaskState.Awarded when IsHolderBusy => "assigned, but its agent had not reported an earlier task done",
-        TaskState.Awarded => "assigned, but not begun when the run ended",
-        TaskState.Started => "begun, but not reported done when the run ended",
-        _ => Why?.Text ?? "no reason given",
+        TaskState.Announced when Why is null => $"still waiting for an agent",
+        TaskState.Announced => $"still waiting: {Why}",
+        TaskState.Awarded when IsHolderBusy => $"assigned, but its agent had not reported an earlier task done",
+        TaskState.Awarded => $"assigned, but not begun when the run ended",
+        TaskState.Started => $"begun, but not reported done when the run ended",
+        _ => Why?.Clause(holder: null) ?? $"no reason given",
     };
 
     /// <summary>The words for a task that an agent held when its leader was lost for good; null for other tasks.

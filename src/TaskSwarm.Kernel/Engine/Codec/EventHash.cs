@@ -3,6 +3,7 @@ using System.Linq.Expressions;
 using System.Reflection;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 
@@ -49,9 +50,14 @@ internal static class EventHash
             hash, any).Compile();
     }
 
-    private static Expression Parts(Expression hash, Expression value) => FieldTypeClassifier.IsTuple(value.Type)
-        ? value.Type.GetFields().Aggregate(hash, (h, f) => FoldOf(h, Expression.Field(value, f)))
-        : RecordLayout.Of(value.Type).All.Aggregate(hash, (h, p) => FoldOf(h, Expression.Property(value, p)));
+    private static Expression Parts(Expression hash, Expression value) => value.Type switch
+    {
+        // The message of an exception is a sentence, which a release of this program or of .NET may reword.
+        Type type when type == typeof(CrashCause.Bug) => hash,
+        Type type when FieldTypeClassifier.IsTuple(type) =>
+            type.GetFields().Aggregate(hash, (h, f) => FoldOf(h, Expression.Field(value, f))),
+        Type type => RecordLayout.Of(type).All.Aggregate(hash, (h, p) => FoldOf(h, Expression.Property(value, p))),
+    };
 
     private static Expression FoldOf(Expression hash, Expression value) => FieldTypeClassifier.KindOf(value.Type) switch
     {

@@ -35,6 +35,8 @@ internal static class FieldCodec<T>
 
 internal static class FieldCodecBuilder
 {
+    private static readonly Func<StateWriter, Reason, Reason> Measured = WithoutTextIfMeasured;
+
     /// <summary>The codec of a type with other values inside; null if the type is written by its fields, or by one call
     /// of the writer.</summary>
     public static object? CompositeOf(Type type) => FieldTypeClassifier.KindOf(type) switch
@@ -65,10 +67,11 @@ internal static class FieldCodecBuilder
         _ = Create(type, Expression.Parameter(typeof(StateReader)));
         ParameterExpression writer = Expression.Parameter(typeof(StateWriter));
         ParameterExpression value = Expression.Parameter(type);
+        Expression written = type == typeof(Reason) ? Expression.Call(Measured.Method, writer, value) : value;
         Expression[] writes = PrimitiveCodecTable.Contains(type)
             ? [PrimitiveCodecTable.WriteCall(type, writer, value)]
             : [.. MembersOf(type).Select(
-                m => FieldTypeClassifier.WriteOf(TypeOf(m), writer, Expression.MakeMemberAccess(value, m)))];
+                m => FieldTypeClassifier.WriteOf(TypeOf(m), writer, Expression.MakeMemberAccess(written, m)))];
         return Expression.Lambda(function, Expression.Block(typeof(void), writes), writer, value).Compile();
     }
 
@@ -97,6 +100,10 @@ internal static class FieldCodecBuilder
             .Prepend(Expression.Assign(value, Expression.Convert(any, type)));
         return Expression.Lambda<Action<TStream, T>>(Expression.Block([value], body), stream, any).Compile();
     });
+
+    /// <summary>The size of a state decides how long it travels, which a user's choice of words must not.</summary>
+    private static Reason WithoutTextIfMeasured(StateWriter writer, Reason reason) =>
+        writer.RepeatsValues ? reason with { Detail = null } : reason;
 
     private static Expression Create(Type type, Expression reader)
     {

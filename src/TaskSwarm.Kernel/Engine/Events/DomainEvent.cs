@@ -109,12 +109,20 @@ public interface INotableEvent
 /// <param name="IsFault">Whether something went wrong.</param>
 /// <param name="Other">A second agent concerned; null for none.</param>
 /// <param name="Task">The task concerned; null for none.</param>
-public sealed record EventNote(string Text, bool IsFault = false, AgentId? Other = null, TaskId? Task = null);
+public sealed record EventNote(string Text, bool IsFault = false, AgentId? Other = null, TaskId? Task = null)
+{
+    internal FormattableString Words { get => field ?? $"{Text}"; private init; }
+
+    /// <summary>A mark whose times are shown on the run's clock, and whose task is shown by name or as <c>it</c>.
+    /// </summary>
+    public static EventNote Of(FormattableString words, bool isFault = false, TaskId? task = null) =>
+        new(Wording.TextOf(words), isFault, Task: task) { Words = words };
+}
 
 /// <summary>An event's entry in the history of a task.</summary>
 /// <param name="Kind">Category.</param>
 /// <param name="Task">The task; null for a plan, which appears with every task that it decides.</param>
-/// <param name="Text">Text that continues the name of the emitting agent: <c>has delivered it</c>.</param>
+/// <param name="Text">Text that continues the name of the emitting agent: <c>has delivered the load</c>.</param>
 public sealed record EventExplanation(ExplanationKind Kind, TaskId? Task, string Text)
 {
     /// <summary>Delay beyond a time window; zero if it was met.</summary>
@@ -122,6 +130,13 @@ public sealed record EventExplanation(ExplanationKind Kind, TaskId? Task, string
 
     /// <summary>Number of parts into which the task was split; 0 if it was not.</summary>
     public int Parts { get; init; }
+
+    internal FormattableString Words { get => field ?? $"{Text}"; private init; }
+
+    /// <summary>An entry whose times are shown on the run's clock, and whose task is shown by name or as <c>it</c>:
+    /// <c>$"has delivered {task}"</c>.</summary>
+    public static EventExplanation Of(ExplanationKind kind, TaskId? task, FormattableString words) =>
+        new(kind, task, Wording.TextOf(words)) { Words = words };
 }
 
 /// <summary>Category of an entry in the history of a task.</summary>

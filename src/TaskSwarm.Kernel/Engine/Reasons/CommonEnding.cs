@@ -40,15 +40,15 @@ public closed record CommonEnding : Ending
     public sealed record Failed : CommonEnding;
 
     /// <inheritdoc/>
-    public override string Text => this switch
+    public override FormattableString Words => this switch
     {
-        AllClosed => "every task is closed",
-        Hopeless => "what is left to do needs agents that are lost for good",
-        OutOfTime c => "end of the simulated time" + Aside(c.Leaderless),
-        NoEventsLeft c => "no events left" + Aside(c.Leaderless),
-        Interrupted => "interrupted",
-        CutOff => "cut off",
-        Failed => "an error has stopped the run",
+        AllClosed => $"every task is closed",
+        Hopeless => $"what is left to do needs agents that are lost for good",
+        OutOfTime c => $"end of the simulated time{Aside(c.Leaderless)}",
+        NoEventsLeft c => $"no events left{Aside(c.Leaderless)}",
+        Interrupted => $"interrupted",
+        CutOff => $"cut off",
+        Failed => $"an error has stopped the run",
     };
 
     /// <inheritdoc/>

@@ -37,23 +37,24 @@ internal closed record CommonRefusal : ReasonData
     /// <summary>The user's bid rule or function has declined.</summary>
     public sealed record Declined(Reason? Why) : CommonRefusal;
 
-    public override string Text => this switch
+    public override FormattableString Words => this switch
     {
-        Busy => "busy",
-        BusyForAnother => "refuses while it is at work for another initiator",
-        AboveCeiling => "not below the ceiling",
-        NotUnderstood => "not understood",
-        Unacceptable => "its bid is not acceptable",
-        NoOffer => "no offer",
-        NoSupplierOffers => "its suppliers have made no offer",
-        NoSupplierAnswers => "its suppliers have not answered in time",
-        Unskilled => "lacks a skill",
+        Busy => $"busy",
+        BusyForAnother => $"refuses while it is at work for another initiator",
+        AboveCeiling => $"not below the ceiling",
+        NotUnderstood => $"not understood",
+        Unacceptable => $"its bid is not acceptable",
+        NoOffer => $"no offer",
+        NoSupplierOffers => $"its suppliers have made no offer",
+        NoSupplierAnswers => $"its suppliers have not answered in time",
+        Unskilled => $"lacks a skill",
         LacksSkill c => $"lacks the skill {c.Skill}",
-        TooSmall => "too small",
-        LacksCapacity => "has too little capacity",
-        TooLate => "too late",
-        MissesWindow => "cannot begin within its window",
-        AwaitsInputs => "awaits its inputs",
-        Declined c => "its bid function declines" + (c.Why is Reason why ? $": {why}" : ""),
+        TooSmall => $"too small",
+        LacksCapacity => $"has too little capacity",
+        TooLate => $"too late",
+        MissesWindow => $"cannot begin within its window",
+        AwaitsInputs => $"awaits its inputs",
+        Declined { Why: Reason why } => $"its bid function declines: {why}",
+        Declined => $"its bid function declines",
     };
 }

@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel.Time;
-using static System.FormattableString;
 
 namespace TaskSwarm.Kernel.Tasks;
 
@@ -32,19 +31,19 @@ internal closed record CrashCause : ReasonData
 
     public sealed record NoSuccessor : CrashCause;
 
-    public override string Text => this switch
+    public override FormattableString Words => this switch
     {
-        Scripted => "crash in the scenario",
-        RandomFailure => "random failure",
-        Breakdown => "breakdown",
+        Scripted => $"crash in the scenario",
+        RandomFailure => $"random failure",
+        Breakdown => $"breakdown",
         Bug c => $"error: {c.Message}",
         AtRestartLimit c => IsUnstated(c.Cause) ? LimitOf(c) : $"{c.Cause}; {LimitOf(c)}",
         SquadRestart c => $"squad {c.Squad} restarts",
         SquadStop c => $"squad {c.Squad} is stopped",
         HolderDown c => $"{c.Holder}, which held the role, is down",
-        InMinority => "cut off from most agents",
-        CutOffFromJournal => "cut off from its journal",
-        NoSuccessor => "no agent is left to take over as leader",
+        InMinority => $"cut off from most agents",
+        CutOffFromJournal => $"cut off from its journal",
+        NoSuccessor => $"no agent is left to take over as leader",
     };
 
     /// <summary>What has brought the agent down, whatever its supervisor made of that.</summary>
@@ -53,6 +52,6 @@ internal closed record CrashCause : ReasonData
     /// <summary>Whether a cause would tell a reader nothing.</summary>
     public static bool IsUnstated(Reason cause) => cause is { Data: Scripted } or { Data: null, Detail: "" };
 
-    private static string LimitOf(AtRestartLimit crash) => Invariant(
-        $"reached the limit of {crash.Restarts} restart{(crash.Restarts == 1 ? "" : "s")} within {crash.Within}");
+    private static FormattableString LimitOf(AtRestartLimit crash) =>
+        $"reached the limit of {crash.Restarts} restart{(crash.Restarts == 1 ? "" : "s")} within {crash.Within}";
 }

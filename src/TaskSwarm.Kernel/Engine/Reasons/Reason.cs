@@ -105,7 +105,7 @@ public readonly record struct Reason(ReasonCode Code, string? Detail = null) : I
     public ReasonData? Data { get; init; }
 
     /// <summary>The reason in words, for display. They are not stored, and may change in any version.</summary>
-    public string Text => Clause(holder: null);
+    public string Text => Wording.TextOf(Clause(holder: null));
 
     /// <summary>Whether a task that its holder returns for this reason has failed permanently.</summary>
     internal bool IsFinal => Code == ReasonCode.Scrapped || Data is TaskReason.NoRetriesLeft;
@@ -127,21 +127,21 @@ public readonly record struct Reason(ReasonCode Code, string? Detail = null) : I
 
     /// <summary>The words that follow <c>because</c>, with the name of the task's holder if that is known:
     /// <c>van-2 stopped answering</c>.</summary>
-    internal string Clause(string? holder)
+    internal FormattableString Clause(string? holder)
     {
-        string? details = Data?.Text ?? Detail;
-        string words = Code switch
+        object? details = Data?.Words ?? (object?)Detail;
+        FormattableString words = Code switch
         {
-            ReasonCode.Other => details ?? "",
+            ReasonCode.Other => $"{details ?? ""}",
             ReasonCode.InputNotDone => $"{details} was not done",
-            _ when details is null => WordingOf(Code).Text,
+            _ when details is null => $"{WordingOf(Code).Text}",
             _ => $"{WordingOf(Code).Text} ({details})",
         };
         return IsOfHolder ? $"{holder ?? "the agent"} {words}" : words;
     }
 
     /// <summary>As <see cref="Clause"/>, but fit to follow a task's name and a colon.</summary>
-    internal string Phrase(string? holder) =>
+    internal FormattableString Phrase(string? holder) =>
         Code == ReasonCode.InputNotDone ? $"waited for {Detail}, which was not done" : Clause(holder);
 
     // No wording calls the task "it", since one reason is often shown for several tasks.
@@ -179,10 +179,13 @@ public readonly record struct Reason(ReasonCode Code, string? Detail = null) : I
 /// and fields are stored and count in the digest; its words do not.</summary>
 public abstract record ReasonData
 {
-    /// <summary>The words, for display.</summary>
-    public abstract string Text { get; }
+    /// <summary>The words, for display. Times among their values are shown on the run's clock.</summary>
+    public abstract FormattableString Words { get; }
 
-    /// <summary>Whether <see cref="Text"/> continues the name of the task's holder: <c>did not find the load</c>.
+    /// <summary>The words, with times in seconds.</summary>
+    public string Text => Wording.TextOf(Words);
+
+    /// <summary>Whether the words continue the name of the task's holder: <c>did not find the load</c>.
     /// </summary>
     public virtual bool IsOfHolder => false;
 

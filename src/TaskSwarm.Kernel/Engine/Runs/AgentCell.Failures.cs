@@ -134,8 +134,7 @@ public sealed partial class AgentCell
         return null;
     }
 
-    /// <summary>Handles an exception in agent code, which is a bug, by the scenario's error policy. Its message becomes
-    /// part of an event, so rewording any exception that a turn can throw changes digests.</summary>
+    /// <summary>Handles an exception in agent code, which is a bug, by the scenario's error policy.</summary>
     private AgentCrash? Fail(RegionCore region, SimTime now, string reactedTo, Exception error)
     {
         region.Abandon();

@@ -29,13 +29,13 @@ public interface IAllocator : IStrategyPart
 /// <summary>A strategy that learns from the cost of its earlier plans.</summary>
 internal interface ILearningAllocator : IAllocator
 {
-    /// <summary>Display name of the strategy that this adaptive allocator chose for its last plan.</summary>
-    string Choice { get; }
+    /// <summary>What this adaptive allocator chose for its last plan.</summary>
+    StrategyChoice Choice { get; }
 
     /// <summary>Reports the cost of a plan. Called once for each plan.</summary>
     /// <param name="choice">The <see cref="Choice"/> for that plan.</param>
     /// <param name="cost">The cost; lower is better. Negative: nothing of the plan was carried out.</param>
-    void Learn(string choice, double cost);
+    void Learn(StrategyChoice choice, double cost);
 }
 
 /// <summary>The plan of an allocation strategy.</summary>

@@ -177,5 +177,5 @@ internal sealed class FieldAgent(ForagingPlan plan, int number) : Agent
 
 internal sealed record EpisodesOver : Ending
 {
-    public override string Text => "all episodes are over";
+    public override FormattableString Words => $"all episodes are over";
 }

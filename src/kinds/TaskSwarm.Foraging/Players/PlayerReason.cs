@@ -9,9 +9,9 @@ internal closed record PlayerReason : ReasonData
 
     public sealed record EpisodeOver : PlayerReason;
 
-    public override string Text => this switch
+    public override FormattableString Words => this switch
     {
-        CarriesLoad => "carries another load",
-        EpisodeOver => "the episode is over",
+        CarriesLoad => $"carries another load",
+        EpisodeOver => $"the episode is over",
     };
 }

@@ -25,10 +25,14 @@ internal sealed record DepartureAdvice(bool Stays, long Until) : IMessage;
 /// which the request leaves later.</summary>
 internal sealed record OrderHeld(int Request, int Votes, int Futures) : DomainEvent, IExplainedEvent
 {
-    public EventExplanation Explain() => new(
-        ExplanationKind.Plan, new TaskId(Request), 2 * Votes > Futures
-            ? Invariant($"holds it back for orders to come: that is cheaper in {Votes} of {Futures} futures")
-            : "holds it back with the other orders of its tour, which can still wait");
+    public EventExplanation Explain()
+    {
+        var order = new TaskId(Request);
+        string why = 2 * Votes > Futures
+            ? Invariant($"for orders to come: that is cheaper in {Votes} of {Futures} futures")
+            : "with the other orders of its tour, which can still wait";
+        return EventExplanation.Of(ExplanationKind.Plan, order, $"holds {order} back {why}");
+    }
 }
 
 /// <summary>Central planning for a dispatcher with an <see cref="Outlook"/>. When a vehicle is ready to leave, the

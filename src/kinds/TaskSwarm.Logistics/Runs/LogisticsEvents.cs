@@ -34,17 +34,15 @@ internal sealed record StopServed(
     public EventExplanation Explain()
     {
         var late = new SimDuration(LateMicros);
-        string what = Kind switch
+        var order = new TaskId(Request);
+        FormattableString what = Kind switch
         {
-            StopKind.Pickup => "has the load aboard",
-            StopKind.Collection => "has been there",
-            _ => "has delivered it",
+            StopKind.Pickup => $"has the load aboard",
+            StopKind.Collection => $"has been there",
+            _ => $"has delivered {order}",
         };
-        return new EventExplanation(
-            ExplanationKind.Work, new TaskId(Request), LateMicros > 0 ? $"{what}, {late} after the window" : what)
-        {
-            Late = late,
-        };
+        FormattableString words = LateMicros > 0 ? $"{what}, {late} after the window" : what;
+        return EventExplanation.Of(ExplanationKind.Work, order, words) with { Late = late };
     }
 }
 
@@ -82,11 +80,12 @@ internal sealed record RideTooLong(int Request, long Micros, long LimitMicros, S
         $"its ride took {new SimDuration(Micros).InWords()}, with a limit of {new SimDuration(LimitMicros).InWords()}",
         Ended);
 
-    public EventExplanation Explain() =>
-        new(ExplanationKind.Work, new TaskId(Request), $"has had it aboard for {Missed.Late.InWords()} too long")
-        {
-            Late = Missed.Late,
-        };
+    public EventExplanation Explain()
+    {
+        var order = new TaskId(Request);
+        FormattableString words = $"has had {order} aboard for {Missed.Late.InWords()} too long";
+        return EventExplanation.Of(ExplanationKind.Work, order, words) with { Late = Missed.Late };
+    }
 }
 
 /// <summary>An imported route sheet reports a failed attempt at a stop; the event's time is the vehicle's departure.
@@ -178,16 +177,16 @@ internal sealed record OrderAuctioned(
     public EventExplanation Explain()
     {
         string change = Invariant($"{(Saving < 0 ? "costs" : "saves")} {Math.Abs(Saving):#,0.###}");
-        string how = Bidding switch
+        var order = new TaskId(Request);
+        FormattableString how = Bidding switch
         {
-            Bidding.Lots => Invariant($"auctions it again in round {Round}, in a lot of {Together} that {change}"),
-            Bidding.Auction when Together > 1 => Invariant($"auctions it in round {Round}, in a bundle of {Together}"),
-            Bidding.Auction => Invariant($"auctions it in round {Round}"),
-            _ => Invariant($"gets the claims to it after round {Round}"),
+            Bidding.Lots => $"auctions {order} again in round {Round}, in a lot of {Together} that {change}",
+            Bidding.Auction when Together > 1 => $"auctions {order} in round {Round}, in a bundle of {Together}",
+            Bidding.Auction => $"auctions {order} in round {Round}",
+            _ => $"gets the claims to {order} after round {Round}",
         };
         string rival = RunnerUp is null ? "" : Invariant($", {RunnerUp} bids {NextBid:#,0.###}");
-        return new(
-            ExplanationKind.Plan, new TaskId(Request), Invariant($"{how}: {Winner} wins with {Bid:#,0.###}{rival}"));
+        return EventExplanation.Of(ExplanationKind.Plan, order, $"{how}: {Winner} wins with {Bid:#,0.###}{rival}");
     }
 }
 

@@ -24,15 +24,15 @@ internal closed record InferenceReason : ReasonData
 
     public sealed record NobodyLeft : InferenceReason;
 
-    public override string Text => this switch
+    public override FormattableString Words => this switch
     {
-        Learning => "still learning",
-        QueueFull => "queue is full",
-        HasFullQueue => "has a full queue",
-        NoCase => "no case",
-        TooLate => "too late",
+        Learning => $"still learning",
+        QueueFull => $"queue is full",
+        HasFullQueue => $"has a full queue",
+        NoCase => $"no case",
+        TooLate => $"too late",
         AnswersAt c => $"could answer at {c.End} only",
-        NoOpinion => "no model answered in time",
-        NobodyLeft => "nobody is left to ask",
+        NoOpinion => $"no model answered in time",
+        NobodyLeft => $"nobody is left to ask",
     };
 }

@@ -63,7 +63,7 @@ internal sealed class RoadsAgent : Agent
     {
         foreach (Incident incident in Incidents.Where(i => i.IsOn(_second - 1) && !IsInForce(i)))
         {
-            context.Emit(new IncidentNoted(incident.Text, IsOver: false));
+            context.Emit(new IncidentNoted(incident.What, IsOver: false));
         }
 
         foreach (Car car in _traffic.Vehicles)
@@ -144,7 +144,7 @@ internal sealed class RoadsAgent : Agent
             bool isOn = incident.IsOn(_second);
             if (isOn != incident.IsOn(_second - 1))
             {
-                context.Emit(new IncidentNoted(incident.Text, IsOver: !isOn));
+                context.Emit(new IncidentNoted(incident.What, IsOver: !isOn));
                 Apply(_second);
             }
         }

@@ -36,7 +36,7 @@ internal sealed record GreenPaid(double Amount) : DomainEvent, INotableEvent
 /// <summary>A vehicle takes another way.</summary>
 internal sealed record RouteChanged(SimDuration Saved) : DomainEvent, INotableEvent
 {
-    EventNote? INotableEvent.Note => new($"takes another way, to save {Saved}");
+    EventNote? INotableEvent.Note => EventNote.Of($"takes another way, to save {Saved}");
 }
 
 /// <summary>A signal shows another phase; -1 for yellow.</summary>
@@ -50,11 +50,11 @@ internal sealed record FixedProgram(bool IsOn) : DomainEvent, INotableEvent
 }
 
 /// <summary>An incident began or ended.</summary>
-/// <param name="What">Text that continues the name of the crossing.</param>
+/// <param name="What">Its <see cref="Disturbance"/>.</param>
 /// <param name="IsOver">Whether it ended.</param>
-internal sealed record IncidentNoted(string What, bool IsOver) : DomainEvent, INotableEvent
+internal sealed record IncidentNoted(Reason What, bool IsOver) : DomainEvent, INotableEvent
 {
-    EventNote? INotableEvent.Note => new(IsOver ? What + " no longer" : What, IsFault: !IsOver);
+    EventNote? INotableEvent.Note => new(IsOver ? $"{What} no longer" : What.Text, IsFault: !IsOver);
 }
 
 /// <summary>The traffic since the last count, on the roads that had any; carbon dioxide in grams.</summary>

@@ -106,7 +106,7 @@ internal sealed class TrafficLog(TrafficPlan plan, string name) : IRunReader, IP
                     "standing", [.. _queues.Select(q => (double)q.Second)],
                     [.. _queues.Select(q => (double)q.Standing / RoadsAgent.CountEvery)])],
                 [.. plan.Incidents.Select(i => new Moment(
-                    i.From, $"{plan.Network.Junctions[i.Crossing].Name} {i.Text}"))])
+                    i.From, $"{plan.Network.Junctions[i.Crossing].Name} {i.What}"))])
             {
                 Caption = "vehicles queuing",
             },

@@ -1,7 +1,9 @@
 using Shouldly;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using Xunit;
@@ -33,9 +35,11 @@ public sealed class ReasonTests
     [Fact]
     public void A_reason_names_the_holder_that_it_concerns()
     {
-        new Reason(ReasonCode.HolderUnheard).Phrase("van-2").ShouldBe("van-2 stopped answering");
-        Reason.LoadMissing.Phrase("van-2").ShouldBe("van-2 did not find the load");
-        new Reason(ReasonCode.NoSufficientBid).Phrase("van-2").ShouldBe("no bid was good enough");
+        Wording.TextOf(new Reason(ReasonCode.HolderUnheard).Phrase("van-2"))
+            .ShouldBe("van-2 stopped answering");
+        Wording.TextOf(Reason.LoadMissing.Phrase("van-2")).ShouldBe("van-2 did not find the load");
+        Wording.TextOf(new Reason(ReasonCode.NoSufficientBid).Phrase("van-2"))
+            .ShouldBe("no bid was good enough");
     }
 
     [Fact]
@@ -56,14 +60,12 @@ public sealed class ReasonTests
     [InlineData(TaskState.Started, null, "begun, but not reported done when the run ended")]
     [InlineData(TaskState.Failed, "no bids (2 refused: full)", "failed, nobody made a bid (2 refused: full)")]
     [InlineData(TaskState.Expired, "deadline passed", "the deadline passed")]
-    [InlineData(TaskState.Failed, "stuck since 76s", "failed, stuck since 76 s")]
-    [InlineData(TaskState.Failed, "stuck for 4260s", "failed, stuck for 1 h 11 min")]
-    [InlineData(TaskState.Failed, "stuck for 3599.7s", "failed, stuck for 1 h")]
+    [InlineData(TaskState.Failed, "stuck since 76s", "failed, stuck since 76s")]
     public void Tasks_that_an_earlier_version_left_undone_say_why(TaskState state, string? stored, string shown)
     {
         var undone = new UndoneReason(state, stored is null ? (Reason?)null : Former.Read(stored));
 
-        RecordedTextRewriter.Spans(undone.Text, SimTimeFormatter.Elapsed).ShouldBe(shown);
+        SimTimeFormatter.Elapsed.TextOf(undone.Words).ShouldBe(shown);
     }
 
     [Theory]
@@ -75,7 +77,7 @@ public sealed class ReasonTests
     [InlineData("the lift broke down again", "the lift broke down again")]
     [InlineData("crash in the scenario", "")]
     public void Stored_causes_of_crashes_are_shown_in_todays_words(string stored, string shown) =>
-        RecordedTextRewriter.Cause(Former.Read(stored), SimTimeFormatter.Elapsed).ShouldBe(shown);
+        SimTimeFormatter.Elapsed.CauseOf(Former.Read(stored)).ShouldBe(shown);
 
     [Fact]
     public void Stored_sentences_become_the_values_that_readers_need()
@@ -86,5 +88,23 @@ public sealed class ReasonTests
             new CrashCause.AtRestartLimit(new CrashCause.Bug("Oops: no (really)"), 3, SimDuration.FromSeconds(1.5)));
         Former.Read("end of the simulated time; boss was lost, and nobody took over").Data
             .ShouldBe(new CommonEnding.OutOfTime(new LostLeader("boss", IsJournalCutOff: false)));
+    }
+
+    [Fact]
+    public void A_users_words_add_nothing_to_the_size_of_a_journal() =>
+        AgentState.SizeOf(new Diary(new string('x', 10_000))).ShouldBe(AgentState.SizeOf(new Diary("no")));
+
+    [Fact]
+    public void Rewording_an_exception_changes_no_digest()
+    {
+        static ulong HashOf(string message) =>
+            EventHash.Fold(1, SimTime.Zero, new AgentStopped(new CrashCause.Bug(message)));
+
+        HashOf("Oops: too large").ShouldBe(HashOf("Oops: too big"));
+    }
+
+    private sealed class Diary(string text)
+    {
+        public Reason Last { get; set; } = text;
     }
 }

@@ -37,7 +37,8 @@ public sealed class PlainWordsTests
     public void Instants_and_reasons_are_reworded_but_names_that_look_like_them_are_not()
     {
         (string task, Reason reason) = ("scrapped, at 60s", ReasonCode.Scrapped);
-        Sentence sentence = $"{task}: {reason} at {SimTime.FromSeconds(60)} ({new Quote("stuck since 30s")})";
+        var note = new Quote($"stuck since {SimTime.FromSeconds(30)}");
+        Sentence sentence = $"{task}: {reason} at {SimTime.FromSeconds(60)} ({note})";
 
         sentence.ToText(new SimTimeFormatter(null, SimTime.Zero).LabelOf, isPlain: true)
             .ShouldBe("scrapped, at 60s: spoilt beyond repair at 00:01 (stuck since 00:00:30)");

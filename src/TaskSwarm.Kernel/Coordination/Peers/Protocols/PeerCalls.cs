@@ -199,7 +199,7 @@ internal sealed class PeerCalls : PeerProtocol
         BidTerms? terms = peer.Claims.Plan.Options.HidesBidTerms ? null : bid.Terms;
         peer.Send(initiator, bid.Refusal is null && bid.Cost < call.Ceiling
             ? new Propose(call.Conversation, call.Round, bid.Cost) { Terms = terms }
-            : new Refuse(call.Conversation, call.Round, bid.Refusal ?? new PeerRefusal.AboveCeiling())
+            : new Refuse(call.Conversation, call.Round, bid.Refusal ?? new CommonRefusal.AboveCeiling())
             {
                 UnmetConstraint = bid.UnmetConstraint,
             });
@@ -237,7 +237,7 @@ internal sealed class PeerCalls : PeerProtocol
             peer.Claims.SendStatuses(initiator);
         }
 
-        return BidDecision.Refuse(new PeerRefusal.Taken());
+        return BidDecision.Refuse(new TakenAlready());
     }
 
     private sealed class OpenCall
