@@ -36,12 +36,12 @@ internal sealed class AdaptiveAllocator : ILearningAllocator
         _window = options.Window > 0 ? options.Window : 40;
         _seen = [.. Enumerable.Range(0, LoadContext.Count).Select(_ => new List<(int Arm, double Cost)>())];
         _open = new int[LoadContext.Count * _names.Length];
-        Choice = new StrategyChoice(_names[0]);
+        Choice = new ChosenStrategy(_names[0]);
     }
 
     public string Name => "adaptive";
 
-    public StrategyChoice Choice { get; private set; }
+    public ChosenStrategy Choice { get; private set; }
 
     public string? Objection(AllocationProblem problem)
     {
@@ -81,12 +81,12 @@ internal sealed class AdaptiveAllocator : ILearningAllocator
             }
         }
 
-        Choice = new StrategyChoice(_names[best], load);
+        Choice = new ChosenStrategy(_names[best], load);
         _open[(context * _names.Length) + best]++;
         return _arms[best]!.CallAllocate(problem, random);
     }
 
-    public void Learn(StrategyChoice choice, double cost)
+    public void Learn(ChosenStrategy choice, double cost)
     {
         int arm = Array.IndexOf(_names, choice.Strategy);
         if (arm < 0 || choice.Load is not { Index: int context })

@@ -76,7 +76,7 @@ internal sealed class CentralPlanner : AllocationInitiator
         }
 
         Assignment answer = Allocate(snapshot.Problem, context.Stream(StreamPurposes.Allocation));
-        StrategyChoice choice = (_allocator as ILearningAllocator)?.Choice ?? new StrategyChoice(_allocator.Name);
+        ChosenStrategy choice = (_allocator as ILearningAllocator)?.Choice ?? new ChosenStrategy(_allocator.Name);
         PlannedAward[] awards = [.. snapshot.AwardsOf(answer, Crew.Tasks)];
         SimDuration thinking = Plan.ThinkingStep * answer.Effort;
         context.Emit(
@@ -186,7 +186,7 @@ internal sealed class PlanFeedback(CrewState crew, ILearningAllocator learning)
     private readonly SortedDictionary<int, OpenPlan> _plans = [];
     private readonly SortedDictionary<int, int> _planOf = [];
 
-    public void Begin(int plan, StrategyChoice choice, SimTime asked) => _plans[plan] = new OpenPlan(choice, asked);
+    public void Begin(int plan, ChosenStrategy choice, SimTime asked) => _plans[plan] = new OpenPlan(choice, asked);
 
     /// <summary>Attributes a task to the plan that placed it last.</summary>
     public void Place(int plan, int task)
@@ -234,13 +234,13 @@ internal sealed class PlanFeedback(CrewState crew, ILearningAllocator learning)
         }
     }
 
-    private sealed class OpenPlan(StrategyChoice choice, SimTime asked)
+    private sealed class OpenPlan(ChosenStrategy choice, SimTime asked)
     {
         private SimTime _last = SimTime.Zero;
         private double _sum;
         private double _work;
 
-        public StrategyChoice Choice { get; } = choice;
+        public ChosenStrategy Choice { get; } = choice;
 
         public int Waiting { get; set; }
 

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Globalization;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
@@ -101,6 +102,7 @@ public abstract class Agent
 /// <summary>
 /// An agent that moves between its reactions. It is told of its own crash, so that it can work out where it stops.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public interface IStopsAtCrash
 {
     /// <summary>Called at a simulated crash, before the agent goes down or is lost for good.</summary>

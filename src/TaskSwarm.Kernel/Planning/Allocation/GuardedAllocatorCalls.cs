@@ -32,7 +32,7 @@ internal static class GuardedAllocatorCalls
         }
     }
 
-    public static void CallLearn(this ILearningAllocator allocator, StrategyChoice choice, double cost)
+    public static void CallLearn(this ILearningAllocator allocator, ChosenStrategy choice, double cost)
     {
         try
         {

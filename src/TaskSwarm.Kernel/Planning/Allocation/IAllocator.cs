@@ -30,12 +30,12 @@ public interface IAllocator : IStrategyPart
 internal interface ILearningAllocator : IAllocator
 {
     /// <summary>What this adaptive allocator chose for its last plan.</summary>
-    StrategyChoice Choice { get; }
+    ChosenStrategy Choice { get; }
 
     /// <summary>Reports the cost of a plan. Called once for each plan.</summary>
     /// <param name="choice">The <see cref="Choice"/> for that plan.</param>
     /// <param name="cost">The cost; lower is better. Negative: nothing of the plan was carried out.</param>
-    void Learn(StrategyChoice choice, double cost);
+    void Learn(ChosenStrategy choice, double cost);
 }
 
 /// <summary>The plan of an allocation strategy.</summary>

@@ -3,7 +3,7 @@ namespace TaskSwarm.Kernel.Allocation;
 /// <summary>The strategy that makes a plan.</summary>
 /// <param name="Strategy">Its name.</param>
 /// <param name="Load">The load for which an adaptive strategy chose it; null for any other.</param>
-internal readonly record struct StrategyChoice(string Strategy, LoadContext? Load = null);
+internal readonly record struct ChosenStrategy(string Strategy, LoadContext? Load = null);
 
 /// <summary>Coarse features of an allocation problem, the context of a bandit. There are few, so that every context is
 /// soon explored.</summary>
