@@ -179,12 +179,11 @@ public sealed class SwarmResult
                 Add("cancelled", $"{cancelled:N0}");
             }
 
-            foreach (IGrouping<string, TaskRecord> undone in
-                Run.Ledger.Undone(isOver: Run.Outcome != RunOutcome.Interrupted).Take(MaxListed))
+            foreach ((UndoneReason why, IReadOnlyList<TaskRecord> undone) in UndoneTasks.Of(Run).Take(MaxListed))
             {
                 string names = string.Join(", ", undone.Take(MaxNamed).Select(static t => t.Name));
-                string more = undone.Count() > MaxNamed ? ", ..." : "";
-                Add("not done", $"{undone.Count():N0} {undone.Key} ({names}{more})");
+                string more = undone.Count > MaxNamed ? ", ..." : "";
+                Add("not done", $"{undone.Count:N0} {why.Text} ({names}{more})");
             }
 
             foreach (string advice in Run.Readers.OfType<AllocationWaits>().SelectMany(static waits => waits.Advice))

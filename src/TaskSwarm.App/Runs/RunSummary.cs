@@ -115,7 +115,7 @@ internal static class RunSummary
         WriteWarnings(screen, shortfall.Findings, shortfall.FindingCount, "other findings");
         foreach (UndoneTasks undone in shortfall.Undone.Take(MaxListed))
         {
-            screen.Line(LineOf(undone, task, report.Result, clock), Ink.Plain, Indent);
+            screen.Line(LineOf(undone, task, clock), Ink.Plain, Indent);
         }
 
         screen.Rest(shortfall.Undone.Count - MaxListed, "other reasons");
@@ -124,8 +124,7 @@ internal static class RunSummary
         WriteWarnings(screen, delays, delays.Length, "other delays");
         if (isShort || (late.Length > 0 && outcome == "completed"))
         {
-            bool isCutOff = IsOutOfTime(report.Result)
-                && shortfall.Undone.Any(u => u.Why.State is TaskState.Awarded or TaskState.Started);
+            bool isCutOff = shortfall.Undone.Any(undone => undone.Why.IsOutOfTime);
             string remedy = isCutOff ? " (run --duration TIME allows more)" : "";
             screen.Line($"The run ended: {reason}{remedy}", Ink.Faint, Indent);
         }
@@ -177,28 +176,9 @@ internal static class RunSummary
         screen.Rest(count - MaxListed, rest);
     }
 
-    private static bool IsLeaderLost(RunResult result) => result.Ending.Data
-        is CommonEnding.OutOfTime { Leaderless.IsJournalCutOff: false }
-        or CommonEnding.NoEventsLeft { Leaderless.IsJournalCutOff: false };
-
-    /// <summary>Whether more time could have helped. Without a leader, a run only idles until its end.</summary>
-    private static bool IsOutOfTime(RunResult result) =>
-        result.Ending.Data is CommonEnding.OutOfTime && !IsLeaderLost(result);
-
-    /// <summary>The reason of a task that an agent still held, if the way in which the run ended explains it.</summary>
-    private static string? ReasonByEnd(UndoneReason reason, RunResult result)
+    private static string LineOf(UndoneTasks undone, string task, SimTimeFormatter clock)
     {
-        if (IsLeaderLost(result))
-        {
-            return reason.WithoutLeader;
-        }
-
-        return IsOutOfTime(result) ? reason.OutOfTime : null;
-    }
-
-    private static string LineOf(UndoneTasks undone, string task, RunResult result, SimTimeFormatter clock)
-    {
-        string reason = ReasonByEnd(undone.Why, result) ?? clock.TextOf(undone.Why.Words);
+        string reason = clock.TextOf(undone.Why.Words);
         string names = Some([.. undone.Tasks.Select(t => t.Name)]);
         return undone.Tasks.Count == 1
             ? $"{names}: {reason}"

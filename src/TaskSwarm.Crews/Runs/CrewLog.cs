@@ -240,11 +240,12 @@ internal sealed class CrewLog(CrewPlan plan, string name) : IRunReader, IPlotSou
         Spans(_now).Where(static span => !span.Attempt.Counts
             && (span.IsLost || span.Attempt.State != AttemptState.Running));
 
-    internal WorkAttempt? AttemptOf(CrewExecution work)
-    {
-        int task = work.Part == 0 ? _tasks.NumberOf(work.Task) : _tasks.PartsOf(work.Task, 1)[0] + work.Part - 1;
-        return History.LatestOf(new TaskId(task), work.Agents[0], work.Start);
-    }
+    /// <summary>The inverse of <see cref="PlaceOf"/>.</summary>
+    public TaskId IdOf(int task, int part) =>
+        new(part == 0 ? _tasks.NumberOf(task) : _tasks.PartsOf(task, 1)[0] + part - 1);
+
+    internal WorkAttempt? AttemptOf(CrewExecution work) =>
+        History.LatestOf(IdOf(work.Task, work.Part), work.Agents[0], work.Start);
 
     private IEnumerable<WorkSpan> Spans(SimTime now) => History.Spans(
         now, task => _givenUp.Contains(PlaceOf(task).Task) || Plan.Cancelled.Contains(PlaceOf(task).Task));
@@ -254,16 +255,23 @@ internal sealed class CrewLog(CrewPlan plan, string name) : IRunReader, IPlotSou
         .. from done in _done
            let task = Plan.Whole.Tasks[done.Task].Name
            from agent in done.Agents
-           select new GanttBar(agent, done.Start.Seconds, done.End.Seconds, task, task) { Colour = done.Task },
-        .. from span in OtherSpans()
-           let task = _tasks[span.Attempt.Task.Number].Name
-           from agent in span.Attempt.Team
-           select new GanttBar(
-               agent, span.From.Seconds, span.Until.Seconds, span.IsLost ? WorkSpan.LostActivity : task, task)
+           select new GanttBar(agent, done.Start.Seconds, done.End.Seconds, task, task)
            {
-               Colour = span.IsLost ? null : PlaceOf(span.Attempt.Task).Task,
+               Colour = done.Task,
+               Task = IdOf(done.Task, done.Part),
            },
+        .. OtherSpans().SelectMany(span => span.Attempt.Team, BarOf),
     ];
+
+    private GanttBar BarOf(WorkSpan span, int agent)
+    {
+        TaskId task = span.Attempt.Task;
+        string label = _tasks[task.Number].Name;
+        GanttBar bar = span.IsLost
+            ? new(agent, span.From.Seconds, span.Until.Seconds, ActivityType.Lost, label)
+            : new(agent, span.From.Seconds, span.Until.Seconds, label, label) { Colour = PlaceOf(task).Task };
+        return bar with { Task = task };
+    }
 
     internal string NameOf(AgentId agent) =>
         Plan.Whole.Agents.ElementAtOrDefault(CrewAgents.PlaceOf(agent))?.Name ?? CrewAgents.DispatcherName;

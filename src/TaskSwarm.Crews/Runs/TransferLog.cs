@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
@@ -54,7 +55,8 @@ internal sealed class TransferLog
         let since = transfer.Passage.Since
         where transfer.Passage.Micros > 0
         select new GanttBar(
-            transfer.Receiver, since.Seconds, (since + new SimDuration(transfer.Passage.Micros)).Seconds, "transfer");
+            transfer.Receiver, since.Seconds, (since + new SimDuration(transfer.Passage.Micros)).Seconds,
+            ActivityType.Transfer);
 
     public void Report(MetricSet metrics, bool isData)
     {

@@ -166,9 +166,6 @@ internal sealed class WorkAttempt
 /// <summary>A part of an attempt that was either useful or lost.</summary>
 internal readonly record struct WorkSpan(WorkAttempt Attempt, SimTime From, SimTime Until, bool IsLost)
 {
-    /// <summary>The activity of lost work in a Gantt chart.</summary>
-    public const string LostActivity = "lost";
-
     /// <summary>The time within this span that was spent writing checkpoints, in microseconds.</summary>
     public long CheckpointMicros()
     {

@@ -1,6 +1,5 @@
 using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Hosting.Runs;
@@ -36,14 +35,7 @@ internal sealed record Shortfall(int Tasks, IReadOnlyList<UndoneTasks> Undone, I
     public static Shortfall Of(RunResult result)
     {
         bool isOver = result.Outcome != RunOutcome.Interrupted;
-        IEnumerable<UndoneTasks> undone = result.Ledger.UndoneByReason(isOver)
-            .SelectMany(same => same, (same, task) => (
-                Reason: result.Audit?.CauseOf(task.Id) is { } cause ? new(null, Reason.FromText(cause)) : same.Key,
-                task))
-            .GroupBy(one => one.Reason, one => one.task, (reason, tasks) => new UndoneTasks(reason, [.. tasks]));
-        return new Shortfall(
-            result.Ledger.Count, [.. undone.OrderByDescending(same => same.Tasks.Count)],
-            isOver ? TroublesOf(result) : [])
+        return new Shortfall(result.Ledger.Count, UndoneTasks.Of(result), isOver ? TroublesOf(result) : [])
         {
             Findings = Sentences(result.Audit?.Findings, SimTimeFormatter.Of(result.Simulation).LabelOf),
             FindingCount = result.Audit?.Count ?? 0,
@@ -75,10 +67,4 @@ internal sealed record Shortfall(int Tasks, IReadOnlyList<UndoneTasks> Undone, I
         .. (findings ?? []).Select(finding => $"{finding.Subject} {finding.Text}"
             + (finding.At is { } at ? $" (at {timeOf(at)})" : "")),
     ];
-}
-
-/// <summary>Tasks that are not done for the same reason.</summary>
-internal sealed record UndoneTasks(UndoneReason Why, IReadOnlyList<TaskRecord> Tasks)
-{
-    public string Reason => Why.Text;
 }

@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
@@ -9,13 +10,6 @@ namespace TaskSwarm.Reports.Accounts;
 /// <summary>Gives the Gantt charts of every kind the outages and transfers that the page shows.</summary>
 internal static class ActivityBars
 {
-    public const string Transfer = "transfer";
-
-    /// <summary>The state of a leader whose role is on another agent's machine.</summary>
-    public const string TakenOver = "taken over";
-
-    private const string Down = "down";
-
     /// <param name="plot">The kind's plot.</param>
     /// <param name="result">With the readers of its kind, which have read the whole run.</param>
     public static RunPlot AddTo(RunPlot plot, RunResult result)
@@ -24,7 +18,7 @@ internal static class ActivityBars
         GanttBar[] transfers =
         [
             .. from bar in result.Reader<IActivitySource>()?.Activities() ?? []
-               where bar.What == Transfer && bar.FromSeconds < end
+               where bar.Type == ActivityType.Transfer && bar.FromSeconds < end
                select bar with { ToSeconds = Math.Min(bar.ToSeconds, end) },
         ];
         GanttBar[] outages = [.. OutagesOf(result)];
@@ -51,14 +45,14 @@ internal static class ActivityBars
             var until = SimTime.Min(outage.Until, end);
             if (outage.Start is AgentCrashed && until > outage.From)
             {
-                yield return new GanttBar(agent.Index, outage.From.Seconds, until.Seconds, Down);
+                yield return new GanttBar(agent.Index, outage.From.Seconds, until.Seconds, ActivityType.Down);
             }
         }
 
         foreach ((AgentId role, AgentId holder, SimTime from, SimTime until) in Takeovers(outages, end))
         {
             string label = $"role held by {result.AgentNames[holder.Index]}";
-            yield return new GanttBar(role.Index, from.Seconds, until.Seconds, TakenOver, label);
+            yield return new GanttBar(role.Index, from.Seconds, until.Seconds, ActivityType.TakenOver, label);
         }
     }
 
@@ -83,7 +77,10 @@ internal static class ActivityBars
         return chart with
         {
             Rows = rows,
-            Bars = [.. OnRows(transfers), .. chart.Bars.Where(bar => bar.What != Down), .. OnRows(outages)],
+            Bars =
+            [
+                .. OnRows(transfers), .. chart.Bars.Where(bar => bar.Type != ActivityType.Down), .. OnRows(outages),
+            ],
         };
     }
 }

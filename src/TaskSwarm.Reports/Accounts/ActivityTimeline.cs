@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
@@ -34,7 +35,7 @@ internal readonly record struct ActivityChange(SimTime At, ReportedActivity Acti
 
 /// <summary>Gives each agent one activity at each instant.</summary>
 /// <param name="account">Has the tasks that agents hold.</param>
-/// <param name="log">Names the kinds of the bars, and knows who has left.</param>
+/// <param name="log">Has the activities of the bars, and knows who has left.</param>
 /// <param name="bars">The work and the outages of agents.</param>
 /// <param name="described">The kind's own bars (see <see cref="IActivitySource"/>).</param>
 internal sealed class ActivityTimeline(RunAccount account, WorkLog log, WorkBar[] bars, GanttBar[] described)
@@ -73,14 +74,14 @@ internal sealed class ActivityTimeline(RunAccount account, WorkLog log, WorkBar[
         }
     }
 
-    /// <summary>The activity for the name of a bar; null if the name is that of some work, such as a task's.</summary>
-    private static ReportedActivity? Named(string name) => name switch
+    /// <summary>Null for work, of which the events of the run tell.</summary>
+    private static ReportedActivity? Reported(ActivityType? type) => type switch
     {
-        ActivityBars.Transfer => ReportedActivity.Transferring,
-        "loading" or "load" => ReportedActivity.Loading,
-        "queueing" or "standing" or "blocked" or "break" or "maintenance" or WorkLog.WaitingForParts =>
-            ReportedActivity.Waiting,
-        "set-up" or "lost" or "failed check" => ReportedActivity.Working,
+        ActivityType.Transfer => ReportedActivity.Transferring,
+        ActivityType.Loading => ReportedActivity.Loading,
+        ActivityType.Queueing or ActivityType.Standing or ActivityType.Blocked or ActivityType.Break
+            or ActivityType.Maintenance or ActivityType.WaitingForParts => ReportedActivity.Waiting,
+        ActivityType.SetUp or ActivityType.Lost or ActivityType.FailedCheck => ReportedActivity.Working,
         _ => null,
     };
 
@@ -123,12 +124,12 @@ internal sealed class ActivityTimeline(RunAccount account, WorkLog log, WorkBar[
 
         foreach (WorkBar bar in _bars[agent].Where(bar => bar.Kind != WorkLog.Down))
         {
-            yield return (Named(log.Kinds[bar.Kind]) ?? ReportedActivity.Working, bar.From, bar.To);
+            yield return (Reported(log.Kinds[bar.Kind].Type) ?? ReportedActivity.Working, bar.From, bar.To);
         }
 
         foreach (GanttBar bar in _described[agent])
         {
-            if (Named(bar.What) is ReportedActivity activity)
+            if (Reported(bar.Type) is ReportedActivity activity)
             {
                 yield return (activity, SimTime.FromSeconds(bar.FromSeconds), SimTime.FromSeconds(bar.ToSeconds));
             }

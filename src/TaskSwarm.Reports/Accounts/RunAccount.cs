@@ -15,8 +15,8 @@ using TaskSwarm.Reports.Explain;
 namespace TaskSwarm.Reports.Accounts;
 
 /// <summary>
-/// What happened in a run, read once from its stored events and messages: the state and holder of each task, the work
-/// and outages of agents, the leaders, and the fate of messages. Every view looks its facts up here.
+/// What happened in a run, read once from its stored events and messages: the state and holder of each task, why it is
+/// undone, the work and outages of agents, the leaders, and the fate of messages. Every view looks its facts up here.
 /// </summary>
 internal sealed class RunAccount
 {
@@ -29,6 +29,7 @@ internal sealed class RunAccount
     private readonly Dictionary<long, TaskId> _parts = [];
     private readonly Dictionary<TaskId, TaskLife> _renumbered = [];
     private readonly List<SupervisionStep> _decisions = [];
+    private Dictionary<TaskId, UndoneReason>? _whyUndone;
     private bool _isClosed;
 
     public RunAccount(Simulation simulation)
@@ -56,6 +57,9 @@ internal sealed class RunAccount
     public LeaderLog Leaders { get; }
 
     public MessageFates Fates { get; }
+
+    private Dictionary<string, AgentId> AgentsByName => field ??= _simulation.Agents.Index()
+        .ToDictionary(agent => agent.Item.Name, agent => new AgentId(agent.Index), StringComparer.Ordinal);
 
     /// <summary>Reads all stored events of a run, without its messages.</summary>
     public static RunAccount Of(IRunHistory history, CancellationToken cancellation)
@@ -124,6 +128,18 @@ internal sealed class RunAccount
         }
     }
 
+    /// <summary>The tasks that are not done, by the reasons that the summary gives. Needs <see cref="Close"/>.
+    /// </summary>
+    public UndoneTasks[] Undone(RunMetadata facts) => UndoneTasks.In(Ledger, facts.Ending, facts.Audit, facts.IsOver);
+
+    /// <summary>The reason of one of the <see cref="Undone"/> tasks; null for other tasks.</summary>
+    public UndoneReason? WhyUndone(RunMetadata facts, TaskId task)
+    {
+        _whyUndone ??= Undone(facts).SelectMany(alike => alike.Tasks, (alike, one) => (one.Id, alike.Why))
+            .ToDictionary();
+        return _whyUndone.TryGetValue(Ledger.Resolve(task), out UndoneReason why) ? why : null;
+    }
+
     /// <summary>The leaders at an instant: roles that are up, and interim leaders of sides that do not reach them.
     /// </summary>
     public IEnumerable<LeaderTerm> LeadersAt(SimTime at) => Leaders.All.Where(
@@ -188,12 +204,21 @@ internal sealed class RunAccount
             && Find(task) is { } life)
         {
             life.OnNote(record.Time, told);
+            if (told.Bids.Count > 0)
+            {
+                life.OnSale(SaleOf(record, told));
+            }
+
             if ((_simulation.Facts as IServiceLevels)?.MissedBy(record.Event, life.Release) is { } missed)
             {
                 life.OnMiss(record.Agent, missed);
             }
         }
     }
+
+    private TaskSale SaleOf(in EventRecord record, EventExplanation told) => new(
+        record.Time, record.Agent, new Quote(told.Words),
+        [.. told.Bids.Select(bid => (AgentsByName.GetValueOrDefault(bid.Agent, AgentId.None), bid.Cost))]);
 
     private void OnStep(in EventRecord record, TaskEvent step)
     {

@@ -89,8 +89,8 @@ internal sealed class AgentHistory(RunMetadata facts, RunTimes times, AgentId ag
             Agent = agent,
             AgentTime =
             [
-                new("work", work.Seconds), new("down", down.Seconds), new("off duty", offDuty.Seconds),
-                new("idle", (facts.SimulatedTime - SimTime.Zero - work - down - offDuty).Seconds),
+                (AgentTimeUse.Work, work), (AgentTimeUse.Down, down), (AgentTimeUse.OffDuty, offDuty),
+                (AgentTimeUse.Idle, facts.SimulatedTime - SimTime.Zero - work - down - offDuty),
             ],
         };
     }

@@ -147,6 +147,14 @@ internal sealed record Reply(double Cost, int Together, BidTerms? Terms, Reason?
     public bool IsBid => Refusal is null;
 }
 
+/// <summary>The outcome of a market whose messages are not stored, such as an auction of lots.</summary>
+/// <param name="At">When it has awarded the task.</param>
+/// <param name="Seller">The agent that has held it.</param>
+/// <param name="How">Continues the seller's name.</param>
+/// <param name="Bids">The winning bid, and then the next best.</param>
+internal sealed record TaskSale(
+    SimTime At, AgentId Seller, Quote How, IReadOnlyList<(AgentId Agent, double Cost)> Bids);
+
 /// <summary>One award of a task, and its outcome.</summary>
 internal sealed record AwardRecord(int Attempt, SimTime At, AgentId Winner, double Cost)
 {
@@ -159,8 +167,11 @@ internal sealed record AwardRecord(int Attempt, SimTime At, AgentId Winner, doub
     /// <summary>Whether the next contractor has adopted parts, so that the time was not in vain.</summary>
     public bool HasAdoptedParts { get; set; }
 
-    /// <summary>Whether the award was made without bids: by a plan or a re-auction.</summary>
+    /// <summary>Whether the award was made without a call: by a plan or a re-auction.</summary>
     public bool IsDirect => Round == 0;
+
+    /// <summary>The market that has led to it, if its bids are known from an event instead of messages.</summary>
+    public TaskSale? Sale { get; init; }
 
     /// <summary>The round that its first message names; a repetition after a restart names none.</summary>
     public int? Round { get; set; }

@@ -281,6 +281,11 @@ internal sealed class Explainer
         Sentence why = spec?.Release > _facts.SimulatedTime
             ? (Sentence)$"it is released only at {spec.Release}"
             : $"it was not released, or what it needs was not there";
+        if (_account.WhyUndone(_facts, task.Id) is { IsAudited: true } found)
+        {
+            why = $"{found.Why}";
+        }
+
         return new Conclusion(
             ExplanationOutcome.NotDone, Cause.RunEnded,
             $"Why not done: {name} was never announced before the run ended at {_facts.SimulatedTime}: {why}.")

@@ -156,7 +156,16 @@ internal sealed record Conclusion(ExplanationOutcome Outcome, Cause Cause, Sente
     public Func<TimeDivision>? Divide { get; init; }
 
     /// <summary>How an agent spent the run.</summary>
-    public IReadOnlyList<TimePart> AgentTime { get; init; } = [];
+    public IReadOnlyList<(AgentTimeUse Use, SimDuration Took)> AgentTime { get; init; } = [];
+}
+
+/// <summary>How an agent spends its time. JSON output has their names.</summary>
+internal enum AgentTimeUse
+{
+    Work,
+    Down,
+    OffDuty,
+    Idle,
 }
 
 /// <summary>What a part of a task's time was spent on, in words, and how long it was.</summary>

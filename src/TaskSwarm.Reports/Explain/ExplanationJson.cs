@@ -1,4 +1,5 @@
 using System.Text.Json;
+using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Hosting.Stories;
 using TaskSwarm.Kernel.Agents;
@@ -17,8 +18,8 @@ internal sealed class ExplanationJson(RunMetadata facts, SimTimeFormatter clock,
         TimeDivision? time = conclusion.Divide?.Invoke();
         SimTime end = conclusion.At ?? facts.SimulatedTime;
         IEnumerable<object> parts = time?.Parts.Select(p => Part(Word(p.Use), time.WordsFor(p.Use), p.Took.Seconds))
-            ?? conclusion.AgentTime.Where(p => p.Seconds > 0).OrderByDescending(p => p.Seconds)
-                .Select(p => Part(p.Use.Replace(' ', '-'), p.Use, p.Seconds));
+            ?? conclusion.AgentTime.Where(p => p.Took.Micros > 0).OrderByDescending(p => p.Took)
+                .Select(p => Part(Word(p.Use), Readable.Words(p.Use.ToString()), p.Took.Seconds));
         return new
         {
             version,

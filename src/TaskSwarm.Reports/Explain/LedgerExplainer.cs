@@ -10,7 +10,7 @@ namespace TaskSwarm.Reports.Explain;
 
 /// <summary>
 /// Explains the outcome of a task or an agent from the task ledger alone, for runs stored without events. The ledger
-/// contains no calls, bids or refusals, so these explanations name no cause.
+/// contains no calls, bids or refusals, so these explanations name no more causes than the summary.
 /// </summary>
 internal static class LedgerExplainer
 {
@@ -85,15 +85,17 @@ internal static class LedgerExplainer
 
     private static Conclusion Conclude(RunMetadata facts, RunResult result, TaskRecord task)
     {
+        UndoneReason? undone = Array.Find(UndoneTasks.Of(result), alike => alike.Tasks.Contains(task))?.Why;
         Sentence? again = If(
             task.Reannouncements > 0,
-            $"; it was {Term.Announced} {task.Reannouncements + 1} times, the last time because "
-            + $"{task.Why}");
+            $"; it was {Term.Announced} {task.Reannouncements + 1} times"
+            + $"{If(undone?.Why != task.Why, $", the last time because {task.Why}")}");
         if (task.State != TaskState.Done)
         {
+            Sentence? why = undone is { Cause: var cause } ? (Sentence)$": {new Quote(cause)}" : null;
             return new Conclusion(
                 ExplanationOutcome.NotDone, Cause.None,
-                $"{task.Name} was not done when the run stood at {facts.SimulatedTime}{again}.");
+                $"{task.Name} was not done when the run stood at {facts.SimulatedTime}{why}{again}.");
         }
 
         bool isLate = task.EndedAt > task.Due;

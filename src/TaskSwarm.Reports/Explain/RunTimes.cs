@@ -55,7 +55,7 @@ internal sealed class RunTimes(RunMetadata facts, RunAccount account)
 
         if (told.Length == 0 && record.Event is IExplainedEvent explained && explained.Work() is WorkInterval work)
         {
-            TimeUse use = work.Activity == "drive" ? TimeUse.Travel : TimeUse.Work;
+            TimeUse use = work.Type == ActivityType.Driving ? TimeUse.Travel : TimeUse.Work;
             foreach (AgentId agent in work.Agents ?? [record.Agent])
             {
                 Add(record, agent, new TimeSpent(use, work.From, work.Until ?? record.Time, work.Task));

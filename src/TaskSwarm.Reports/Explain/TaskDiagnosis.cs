@@ -1,4 +1,5 @@
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Hosting.Stories;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -114,15 +115,42 @@ internal sealed class TaskDiagnosis(RunMetadata facts, RunTimes times)
             _ when facts.IsRunning => $"is not done yet at {facts.SimulatedTime}",
             _ => $"was not done when the run ended at {facts.SimulatedTime}",
         };
-        Diagnosis[] audited = facts.Audit?.CauseOf(task.Id) is string cause
-            ? [new(Cause.Audit, $"{cause}")]
-            : [];
-        Sentence why = audited is [var found] ? (Sentence)$"; {found.Clause}" : $" because {diagnosis.Clause}";
-        return new Conclusion(ExplanationOutcome.NotDone, diagnosis.Cause, $"Why not done: {task.Name} {how}{why}.")
+        Conclusion Ending(Sentence why, params Diagnosis[] causes) =>
+            new(ExplanationOutcome.NotDone, diagnosis.Cause, $"Why not done: {task.Name} {how}{why}.")
+            {
+                Causes = causes,
+            };
+
+        UndoneReason reason = times.Account.WhyUndone(facts, task.Id) ?? default;
+        if (reason.IsAudited)
         {
-            Causes = [.. audited, diagnosis],
-        };
+            var found = new Diagnosis(Cause.Audit, $"{reason.Why}");
+            return Ending($"; {found.Clause}", found, diagnosis);
+        }
+
+        if (Untold(reason, diagnosis) is not Sentence stated)
+        {
+            return Ending($" because {diagnosis.Clause}", diagnosis);
+        }
+
+        string link = reason.Why is not null && task.LastAward is not null ? "before that" : "in detail";
+        Sentence both = $"{stated}; {link}, {diagnosis.Clause}";
+        return Ending($": {both}", diagnosis with { Clause = both });
     }
+
+    /// <summary>The reason that all views give; null if the task's state or its diagnosis says as much.</summary>
+    private static Sentence? Untold(UndoneReason reason, Diagnosis diagnosis) => reason switch
+    {
+        { IsLeaderless: true } => (Sentence)$"{new Quote(reason.Cause)}",
+        { State: TaskState.Expired } or { State: TaskState.Failed, Why.Code: ReasonCode.InputNotDone } => null,
+        { Why: Reason why } when !diagnosis.Clause.Values<Reason>().Any(told => Includes(told, why)) =>
+            (Sentence)$"{why}",
+        _ => null,
+    };
+
+    /// <summary>Whether a reason is another one, or has that as its cause.</summary>
+    private static bool Includes(Reason outer, Reason inner) => outer == inner || (outer.Data is { } data
+        && RecordProperty.Of(data).Any(part => part.Value(data) is Reason cause && Includes(cause, inner)));
 
     private Diagnosis NotDone(TaskLife task)
     {

@@ -26,9 +26,9 @@ internal sealed partial class TaskLife
     /// <summary>Entries other than calls and awards.</summary>
     public List<HistoryEntry> Notes { get; } = [];
 
-    /// <summary>The round that led to an award; null for an award without bids.</summary>
+    /// <summary>The round that led to an award; null for an award without a call.</summary>
     public CallRound? RoundOf(AwardRecord award) =>
-        award.IsByInterim || (award.IsDirect && Rounds.All(r => r.Market.Length == 0))
+        award.IsByInterim || award.Sale is not null || (award.IsDirect && Rounds.All(r => r.Market.Length == 0))
             ? null
             : Rounds.Where(r => r.At <= award.At && r.Exchanges.Any(e => e.Answer is { IsBid: true }))
                 .Where(r => !IsRenewal(r) || r.Find(award.Winner) is { Counts: true })

@@ -45,6 +45,7 @@ internal enum TaskChangeKind : byte
 internal sealed partial class TaskLife(TaskId id, IScenarioFacts? scenario)
 {
     private Dictionary<AgentId, MissedLevel>? _misses;
+    private TaskSale? _lastSale;
 
     /// <summary>Whether the next award goes to an earlier holder that is still at work.</summary>
     private bool _isResuming;
@@ -219,6 +220,7 @@ internal sealed partial class TaskLife(TaskId id, IScenarioFacts? scenario)
                 {
                     Initiator = record.Agent,
                     Number = awarded.Task,
+                    Sale = _lastSale?.At == record.Time && _lastSale.Bids[0].Agent == awarded.Winner ? _lastSale : null,
                 });
                 Change(record.Time, TaskChangeKind.Awarded, awarded.Winner);
                 NoteResumption(Awards[^1]);
@@ -297,6 +299,9 @@ internal sealed partial class TaskLife(TaskId id, IScenarioFacts? scenario)
             LateStopAt = at;
         }
     }
+
+    /// <summary>Notes the bids for the award that follows at the same instant.</summary>
+    public void OnSale(TaskSale sale) => _lastSale = sale;
 
     /// <summary>Notes that the work of an agent has missed the task's service level.</summary>
     public void OnMiss(AgentId agent, MissedLevel missed) => (_misses ??= [])[agent] = missed;

@@ -201,7 +201,7 @@ internal sealed class TaskTimeline(RunMetadata facts, TaskLife task, RunAccount 
     {
         if (round is null)
         {
-            return award.IsDirect ? ", without a call" : "";
+            return award is { IsDirect: true, Sale: null } ? ", without a call" : "";
         }
 
         IReadOnlyList<Exchange> bids = task.BidsFor(award);

@@ -78,7 +78,13 @@ internal sealed class MessageWords(MessageTrace trace, string? subject)
 
     private static IEnumerable<(string Name, object? Value)> PartsOf(object value) => value is ITuple tuple
         ? Enumerable.Range(0, tuple.Length).Select(index => ("", tuple[index]))
-        : RecordProperty.Of(value).Select(property => (property.Words, property.Value(value)));
+        : RecordProperty.Of(value).Select(property => (property.Words, NullIfDefault(property.Value(value))));
+
+    /// <summary>An immutable array stands for none by its default, which cannot be enumerated.</summary>
+    private static object? NullIfDefault(object? value) =>
+        value is ValueType and IEnumerable && value.Equals(RuntimeHelpers.GetUninitializedObject(value.GetType()))
+            ? null
+            : value;
 
     private static string Shorten(string text) => text.Length > MaxLength ? text[..MaxLength] + "…" : text;
 

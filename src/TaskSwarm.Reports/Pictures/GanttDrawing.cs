@@ -1,7 +1,7 @@
 using ScottPlot;
 using SkiaSharp;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Reports.Accounts;
 using TaskSwarm.Reports.Playback;
 
 namespace TaskSwarm.Reports.Pictures;
@@ -42,9 +42,9 @@ internal sealed class GanttDrawing(
                 .Select(LookOf),
         ];
         HashSet<ActivityLook> used = [.. panel.Bars.Where(IsSeen).Select(LookOf)];
-        bool needsNames = unexplained.Any(look => !ActivityColours.IsState(look));
-        return colours.All.Where(used.Contains).Where(look => needsNames || ActivityColours.IsState(look))
-            .OrderByDescending(ActivityColours.IsState).Select(Item);
+        bool needsNames = unexplained.Any(look => look.Type is null);
+        return colours.All.Where(used.Contains).Where(look => needsNames || look.Type is not null)
+            .OrderBy(look => look.Type is null).Select(Item);
     }
 
     public override int HeightAt(float width) => (int)HeadAt(width) + Math.Min(MaxHeight, Rows * RowHeight);
@@ -107,7 +107,7 @@ internal sealed class GanttDrawing(
         PlotText.Small.Write(canvas, label, box.MidX - (width / 2), box.MidY, ink);
     }
 
-    private ActivityLook LookOf(GanttBar bar) => colours.Of(bar.What);
+    private ActivityLook LookOf(GanttBar bar) => colours.Of(bar);
 
     private float WidthOf(GanttBar bar, float width) =>
         (float)(width * (_time.ShareOf(bar.ToSeconds) - _time.ShareOf(bar.FromSeconds)));
@@ -118,7 +118,7 @@ internal sealed class GanttDrawing(
 
     private float LeastWidthOf(ActivityLook look)
     {
-        if (panel.ShowsDurations || ActivityColours.IsIdle(look))
+        if (panel.ShowsDurations || look.IsIdle)
         {
             return 0;
         }
@@ -131,7 +131,7 @@ internal sealed class GanttDrawing(
     {
         float half = rowHeight < LeastSpacedRow ? rowHeight / 2 : Math.Min(0.4f * rowHeight, ThickestBar / 2);
         foreach (GanttBar bar in panel.Bars.Where(IsSeen).OrderBy(bar => LeastWidthOf(LookOf(bar)))
-            .ThenBy(bar => bar.What != ActivityBars.Transfer).ThenBy(bar => bar.FromSeconds - bar.ToSeconds))
+            .ThenBy(bar => bar.Type != ActivityType.Transfer).ThenBy(bar => bar.FromSeconds - bar.ToSeconds))
         {
             ActivityLook look = LookOf(bar);
             float middle = axes.GetPixelY(bar.Row);

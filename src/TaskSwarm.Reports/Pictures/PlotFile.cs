@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 using ScottPlot;
 using SkiaSharp;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -133,13 +134,21 @@ internal static class TaskChart
             [.. result.Ledger.Tasks.Where(t => t.StartedAt < SimTime.Never && t.Holder != AgentId.None)];
         int[] agents = [.. tasks.Select(t => t.Holder.Index).Distinct().Order()];
         HashSet<TaskId?> parents = [.. result.Ledger.Tasks.Select(t => t.Parent)];
-        string Done(TaskRecord task) => parents.Contains(task.Id) ? "done in parts" : "done";
-        IEnumerable<GanttBar> bars = tasks.Select(t => new GanttBar(
-            Array.IndexOf(agents, t.Holder.Index), t.StartedAt.Seconds,
-            SimTime.Min(t.EndedAt, result.SimulatedTime).Seconds, t.State == TaskState.Done ? Done(t) : "not done",
-            t.Name));
+        GanttBar BarOf(TaskRecord task)
+        {
+            int row = Array.IndexOf(agents, task.Holder.Index);
+            double from = task.StartedAt.Seconds;
+            double to = SimTime.Min(task.EndedAt, result.SimulatedTime).Seconds;
+            return task.State switch
+            {
+                TaskState.Done when parents.Contains(task.Id) => new(row, from, to, "done in parts", task.Name),
+                TaskState.Done => new(row, from, to, ActivityType.Done, task.Name),
+                _ => new(row, from, to, ActivityType.NotDone, task.Name),
+            };
+        }
+
         string[] rows =
             Array.ConvertAll(agents, a => result.AgentNames.ElementAtOrDefault(a) ?? $"{new AgentId(a)}");
-        return new RunPlot("Tasks", [new GanttPanel("Who did what when", rows, [.. bars], [])]);
+        return new RunPlot("Tasks", [new GanttPanel("Who did what when", rows, [.. tasks.Select(BarOf)], [])]);
     }
 }

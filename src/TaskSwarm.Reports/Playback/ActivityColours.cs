@@ -1,5 +1,5 @@
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
-using TaskSwarm.Reports.Accounts;
 using static TaskSwarm.Reports.Hues;
 
 namespace TaskSwarm.Reports.Playback;
@@ -32,17 +32,22 @@ internal enum ActivityPattern
 /// name for the legend is empty if the colour only tells neighbours apart.</summary>
 internal sealed record ActivityLook(
     string Name, (string Light, string Dark) Colour, ActivityRole Role = ActivityRole.Work,
-    ActivityPattern Pattern = ActivityPattern.Solid);
+    ActivityPattern Pattern = ActivityPattern.Solid)
+{
+    /// <summary>Null for work that has only a name.</summary>
+    public ActivityType? Type { get; init; }
+
+    /// <summary>Whether it says that nothing happens, so that a short time of it need not be seen.</summary>
+    public bool IsIdle => Type is ActivityType.Standing or ActivityType.Idle or ActivityType.TakenOver
+        or ActivityType.ShiftClosed;
+}
 
 /// <summary>
-/// The colours of Gantt charts, in plots and on the page. A state has the same look in every chart; other names,
+/// The colours of Gantt charts, in plots and on the page. A type of activity has the same look in every chart; names,
 /// such as products, have the colour of their place in the scenario.
 /// </summary>
 internal sealed class ActivityColours
 {
-    /// <summary>The state of an agent outside its shifts.</summary>
-    public const string Closed = "shift closed";
-
     // Red and the greys are kept for the states that stand beside such names. Blue, which says "busy", comes late.
     private static readonly (string, string)[] Free =
     [
@@ -51,50 +56,56 @@ internal sealed class ActivityColours
         ("#9b3fc4", "#b866de"), ("#8fe3e0", "#8fe3e0"),
     ];
 
-    private static readonly ActivityLook[] States =
-    [
-        new("work", Blue), new("busy", Blue), new("done", Blue), new("driving", Blue), new("service", Orange),
-        new("late service", Wine), new("charging", Green), new("break", Sky, ActivityRole.Pause),
-        new("set-up", Slate, ActivityRole.Pause), new("loading", Slate, ActivityRole.Pause),
-        new("transfer", Sky, ActivityRole.Pause, ActivityPattern.Hatched),
-        new("blocked", Slate, ActivityRole.Pause, ActivityPattern.Dotted),
-        new("queueing", Pink, ActivityRole.Pause, ActivityPattern.Dotted),
-        new("standing", Silver, ActivityRole.Pause), new("idle", Silver, ActivityRole.Pause),
-        new("not done", Red, ActivityRole.Waste), new("lost", Red, ActivityRole.Waste),
-        new("failed check", Red, ActivityRole.Waste, ActivityPattern.Dotted),
-        new("maintenance", Slate, ActivityRole.Pause, ActivityPattern.Hatched),
-        new("down", Red, ActivityRole.Down, ActivityPattern.Hatched),
-        new(ActivityBars.TakenOver, Silver, ActivityRole.Pause, ActivityPattern.Dotted),
-        new(Closed, ("#e1e4e9", "#0c0e11"), ActivityRole.Closed),
-    ];
+    private static readonly ActivityLook[] OfTypes =
+        [.. Enum.GetValues<ActivityType>().Select(type => LookOf(type, type.Label()) with { Type = type })];
 
-    private readonly Dictionary<string, ActivityLook> _looks = States.ToDictionary(s => s.Name, StringComparer.Ordinal);
+    private readonly Dictionary<string, ActivityLook> _named = new(StringComparer.Ordinal);
 
     /// <summary>Gives colours to the activities of all bars that are seen together.</summary>
     public ActivityColours(IEnumerable<GanttBar> bars)
     {
-        (string Name, int Number)[] numbered = Number(bars.Where(bar => !_looks.ContainsKey(bar.What)));
+        (string Name, int Number)[] numbered = Number(bars.Where(bar => bar.Type is null));
         bool areNamed = numbered.DistinctBy(activity => activity.Number % Free.Length).Count() == numbered.Length;
         foreach ((string name, int number) in numbered)
         {
-            _looks[name] = new ActivityLook(areNamed ? name : "", Free[number % Free.Length]);
+            _named[name] = new ActivityLook(areNamed ? name : "", Free[number % Free.Length]);
         }
 
-        All = [.. numbered.Select(activity => _looks[activity.Name]).Distinct(), .. States];
+        All = [.. numbered.Select(activity => _named[activity.Name]).Distinct(), .. OfTypes];
     }
 
     /// <summary>All looks, in the order of a legend; fewer than 256.</summary>
     public IReadOnlyList<ActivityLook> All { get; }
 
-    public static bool IsState(ActivityLook look) => States.Contains(look);
+    /// <summary>The look of a type, or of a name that one of the bars has.</summary>
+    public ActivityLook Of(BarActivity activity) =>
+        activity.Type is ActivityType type ? OfTypes[(int)type] : _named[activity.Name];
 
-    /// <summary>Whether a look says that nothing happens, so that a short time of it need not be seen.</summary>
-    public static bool IsIdle(ActivityLook look) => look.Colour == Silver || look.Role == ActivityRole.Closed;
+    public ActivityLook Of(GanttBar bar) => Of(BarActivity.Of(bar));
 
-    /// <summary>The look of a state, or of the activity of one of the bars.</summary>
-    public ActivityLook Of(string activity) => _looks[activity];
+    private static ActivityLook LookOf(ActivityType type, string name) => type switch
+    {
+        ActivityType.Service => new(name, Orange),
+        ActivityType.LateService => new(name, Wine),
+        ActivityType.Charging => new(name, Green),
+        ActivityType.Break => new(name, Sky, ActivityRole.Pause),
+        ActivityType.SetUp or ActivityType.Loading => new(name, Slate, ActivityRole.Pause),
+        ActivityType.Transfer => new(name, Sky, ActivityRole.Pause, ActivityPattern.Hatched),
+        ActivityType.Blocked => new(name, Slate, ActivityRole.Pause, ActivityPattern.Dotted),
+        ActivityType.Queueing => new(name, Pink, ActivityRole.Pause, ActivityPattern.Dotted),
+        ActivityType.WaitingForParts => new(name, Sky, ActivityRole.Pause, ActivityPattern.Dotted),
+        ActivityType.Standing or ActivityType.Idle => new(name, Silver, ActivityRole.Pause),
+        ActivityType.NotDone or ActivityType.Lost => new(name, Red, ActivityRole.Waste),
+        ActivityType.FailedCheck => new(name, Red, ActivityRole.Waste, ActivityPattern.Dotted),
+        ActivityType.Maintenance => new(name, Slate, ActivityRole.Pause, ActivityPattern.Hatched),
+        ActivityType.Down => new(name, Red, ActivityRole.Down, ActivityPattern.Hatched),
+        ActivityType.TakenOver => new(name, Silver, ActivityRole.Pause, ActivityPattern.Dotted),
+        ActivityType.ShiftClosed => new(name, ("#e1e4e9", "#0c0e11"), ActivityRole.Closed),
+        _ => new(name, Blue),
+    };
 
-    /// <summary>The activities by their <see cref="GanttBar.Colour"/>, and then those without one by name.</summary>
+    /// <summary>The names by their <see cref="GanttBar.Colour"/>, and then those without one by the alphabet, which
+    /// is the same in all runs of a scenario.</summary>
     private static (string Name, int Number)[] Number(IEnumerable<GanttBar> bars)
     {
         List<(string Name, int Number)> numbered = [];

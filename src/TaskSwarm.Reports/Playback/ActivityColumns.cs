@@ -1,6 +1,7 @@
 using System.Text.Json;
 using TaskSwarm.Hosting;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -17,12 +18,13 @@ internal sealed class ActivityColumns(PlaybackBuilder run, GanttBar[] described)
     private readonly ILookup<(int Agent, double From), GanttBar> _byStart =
         described.ToLookup(b => (b.Row, b.FromSeconds));
 
-    private readonly ILookup<(int Agent, string? Task), GanttBar> _lost =
-        described.Where(b => b.What == "lost").ToLookup(b => (b.Row, (string?)b.Label));
+    private readonly ILookup<(int Agent, int? Task), GanttBar> _lost =
+        described.Where(b => b.Type == ActivityType.Lost).ToLookup(b => (b.Row, b.Task?.Number));
 
     private readonly HashSet<GanttBar?> _stated = [];
-    private readonly ActivityColours _colours = new(
-        described.Length > 0 ? described : run.Work.Kinds.Select((kind, i) => new GanttBar(0, i, i, NounFor(kind))));
+    private readonly ActivityColours _colours = new(described.Length > 0
+        ? described
+        : run.Work.Kinds.Where(work => work.Type is null).Select(work => new GanttBar(0, 0, 0, work.Name)));
 
     private Dictionary<ActivityLook, byte> Numbers =>
         field ??= _colours.All.Index().ToDictionary(look => look.Item, look => (byte)look.Index);
@@ -46,9 +48,10 @@ internal sealed class ActivityColumns(PlaybackBuilder run, GanttBar[] described)
             .Where(s => s.To > s.From).OrderBy(s => s.Agent).ThenBy(s => s.From);
         WorkBar[] states = BarMerger.Merge([.. allStates], now, limit);
 
-        // The file has only the looks that its bars use, and that of work, for tasks that have no bars.
-        byte[] used = [.. activities.Union(states.Select(s => s.Kind)).Union([NumberOf("work")]).Order()];
-        byte Renumbered(byte look) => (byte)Array.BinarySearch(used, look);
+        // The file has only the looks that its bars use, after that of work, for tasks that have no bars.
+        byte work = NumberOf(ActivityType.Work);
+        byte[] used = [work, .. activities.Concat(states.Select(s => s.Kind)).Except([work]).Order()];
+        byte Renumbered(byte look) => (byte)Array.IndexOf(used, look);
         WriteBars("bar", bars, "kind");
         file.Add("bar.activity", activities.Select(Renumbered));
         WriteBars("state", Array.ConvertAll(states, s => s with { Kind = Renumbered(s.Kind) }), "activity");
@@ -72,7 +75,7 @@ internal sealed class ActivityColumns(PlaybackBuilder run, GanttBar[] described)
             return bar;
         }
 
-        foreach (GanttBar lost in _lost[(bar.Agent, run.Account.Find(new TaskId(bar.Task))?.Name)])
+        foreach (GanttBar lost in _lost[(bar.Agent, bar.Task)])
         {
             SimTime from = InstantOf(lost.FromSeconds);
             if (bar.From <= from && from < bar.To)
@@ -93,52 +96,37 @@ internal sealed class ActivityColumns(PlaybackBuilder run, GanttBar[] described)
             bool goesOn = bar.Task < 0 && last?.Row == bar.Agent && bar.From.Seconds < last.ToSeconds;
             GanttBar? found = bar.Kind == WorkLog.Down ? null : Find(bar) ?? (goesOn ? last : null);
             _stated.Add(last = found ?? last);
-            yield return NumberOf(found?.What ?? (
-                described.Length == 0 || bar.Kind == WorkLog.Down ? NounFor(run.Work.Kinds[bar.Kind]) : "work"));
+            byte kind = described.Length == 0 || bar.Kind == WorkLog.Down ? bar.Kind : WorkLog.Work;
+            yield return NumberOf(found is null ? run.Work.Kinds[kind] : BarActivity.Of(found));
         }
     }
 
-    /// <summary>The kind's bar for some work: it begins at the same instant, and may carry the task's name.</summary>
-    private GanttBar? Find(WorkBar bar)
-    {
-        string? task = bar.Task < 0 ? null : run.Account.Find(new TaskId(bar.Task))?.Name;
-        return _byStart[(bar.Agent, bar.From.Seconds)]
-            .Where(b => b.ToSeconds == bar.To.Seconds || _colours.Of(b.What).Role == ActivityRole.Work)
-            .MaxBy(b => (b.Label == task, b.ToSeconds == bar.To.Seconds));
-    }
+    /// <summary>The kind's bar for some work: it begins at the same instant, and may name the task.</summary>
+    private GanttBar? Find(WorkBar bar) => _byStart[(bar.Agent, bar.From.Seconds)]
+        .Where(b => b.ToSeconds == bar.To.Seconds || _colours.Of(b).Role == ActivityRole.Work)
+        .MaxBy(b => (b.Task?.Number == bar.Task, b.ToSeconds == bar.To.Seconds));
 
     /// <summary>The kind's bars that no work accounts for. Times down are left out: every run has those.</summary>
-    private IEnumerable<WorkBar> States()
-    {
-        ILookup<string?, int> tasks = run.Account.Lives.ToLookup(task => task.Value.Name, task => task.Key);
-        return described.Where(b => !_stated.Contains(b))
-            .Where(b => _colours.Of(b.What).Role is not (ActivityRole.Work or ActivityRole.Down))
-            .Select(b => new WorkBar(
-                b.Row, InstantOf(b.FromSeconds), InstantOf(b.ToSeconds), tasks[b.Label].FirstOrDefault(-1),
-                NumberOf(b.What)));
-    }
+    private IEnumerable<WorkBar> States() =>
+        from bar in described
+        where !_stated.Contains(bar) && _colours.Of(bar).Role is not (ActivityRole.Work or ActivityRole.Down)
+        select new WorkBar(
+            bar.Row, InstantOf(bar.FromSeconds), InstantOf(bar.ToSeconds), bar.Task?.Number ?? -1,
+            NumberOf(BarActivity.Of(bar)));
 
     private IEnumerable<WorkBar> ClosedShifts(SimTime now) =>
         from agent in Enumerable.Range(0, run.AgentCount)
         from time in run.Simulation.Facts?.Absences(new AgentId(agent), SimTime.Zero, now) ?? []
         where time.Use == TimeUse.Shift && time.From < SimTime.Min(time.Until, now)
-        select new WorkBar(agent, time.From, SimTime.Min(time.Until, now), -1, NumberOf(ActivityColours.Closed));
+        select new WorkBar(agent, time.From, SimTime.Min(time.Until, now), -1, NumberOf(ActivityType.ShiftClosed));
 
     private IEnumerable<WorkBar> Takeovers(SimTime now) =>
         from held in ActivityBars.Takeovers(run.Account.Outages, now)
-        select new WorkBar(held.Role.Index, held.From, held.Until, -1, NumberOf(ActivityBars.TakenOver));
+        select new WorkBar(held.Role.Index, held.From, held.Until, -1, NumberOf(ActivityType.TakenOver));
 
-    private byte NumberOf(string activity) => Numbers[_colours.Of(activity)];
+    private byte NumberOf(BarActivity activity) => Numbers[_colours.Of(activity)];
+
+    private byte NumberOf(ActivityType type) => NumberOf(BarActivity.Of(type));
 
     private static SimTime InstantOf(double seconds) => new((long)Math.Round(seconds * 1e6));
-
-    /// <summary>Events name activities by verbs, legends by nouns.</summary>
-    private static string NounFor(string verb) => verb switch
-    {
-        "drive" => "driving",
-        "serve" => "service",
-        "charge" => "charging",
-        "lift" => "lifting",
-        _ => verb,
-    };
 }

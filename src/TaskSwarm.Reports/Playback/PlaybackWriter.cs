@@ -78,8 +78,8 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunMetadata facts, Pla
             Squads: [.. simulation.Squads.Select(s => s.Name)],
             Tasks: [.. _tasks.Select(t => run.Account.Lives[t].Name ?? facts.NameOf(new TaskId(t)))],
             ChangeKinds: [.. Enum.GetValues<TaskChangeKind>().Select(kind => kind.Word())],
-            run.Work.Kinds, momentKinds.Words, run.Messages.Kinds, texts.Words, run.Messages.Total, metrics, figures,
-            density, Columns: [])
+            [.. run.Work.Kinds.Select(kind => kind.Name)], momentKinds.Words, run.Messages.Kinds, texts.Words,
+            run.Messages.Total, metrics, figures, density, Columns: [])
         {
             Mechanics = _isCrowd ? null : run.Supervision.Take(run.Account, now, limits.Faults),
             Failures = _isCrowd ? [] : new SupervisorDecisions(simulation, run.Account).Take(limits.Awards),

@@ -83,7 +83,9 @@ internal sealed class TaskCalls(RunMetadata facts, TaskLife task, RunAccount acc
                 int own = Array.FindIndex(calls, rounds => rounds.Contains(won, ReferenceEqualityComparer.Instance));
                 bool isNew = own >= first || !award.IsDirect;
                 listed.AddRange(InVain(calls[first..Math.Clamp(own < first ? next : own, first, next)], before));
-                TaskCall call = Of(own >= 0 && isNew ? calls[own] : [], award, before);
+                TaskCall call = award.Sale is TaskSale sale
+                    ? Of(sale, award, before)
+                    : Of(own >= 0 && isNew ? calls[own] : [], award, before);
                 listed.Add(own >= first ? call : call with { At = award.At.Seconds });
             }
 
@@ -124,6 +126,19 @@ internal sealed class TaskCalls(RunMetadata facts, TaskLife task, RunAccount acc
 
     private IEnumerable<TaskCall> InVain(CallRound[][] calls, AwardRecord? before) =>
         calls.Where((_, i) => i == 0 || i == calls.Length - 1).Select(rounds => Of(rounds, null, before));
+
+    private TaskCall Of(TaskSale sale, AwardRecord award, AwardRecord? before)
+    {
+        string seller = facts.NameOf(sale.Seller);
+        IEnumerable<CallAnswer> answers = sale.Bids.Select((bid, rank) => new CallAnswer(
+            facts.NameOf(bid.Agent), (rank == 0 ? AnswerOutcome.Won : AnswerOutcome.Outbid).Word(), Number(bid.Cost),
+            Note: ""));
+        return new TaskCall(sale.At.Seconds, seller, HighestWins: false, [.. answers], LeftOut: "")
+        {
+            Award = new CallAward(award.At.Seconds, facts.NameOf(award.Winner), Plain($"{seller} {sale.How}")),
+            Former = before is null ? null : FormerOf(before),
+        };
+    }
 
     private TaskCall Of(CallRound[] rounds, AwardRecord? award, AwardRecord? before)
     {

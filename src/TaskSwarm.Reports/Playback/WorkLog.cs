@@ -16,14 +16,22 @@ internal readonly record struct WorkBar(int Agent, SimTime From, SimTime To, int
 /// </summary>
 internal sealed class WorkLog(RunAccount account)
 {
-    public const byte Down = 1;
-    public const string WaitingForParts = "waiting for parts";
+    /// <summary>The numbers of the first <see cref="Kinds"/>, which <c>bars.ts</c> knows too.</summary>
+    public const byte Work = 0, Down = 1;
 
-    private readonly WordTable _kinds = new(byte.MaxValue, "work", "down");
+    private const byte WaitingForParts = 2;
+
+    private readonly OrderedDictionary<BarActivity, byte> _kinds = new()
+    {
+        [BarActivity.Of(ActivityType.Work)] = Work,
+        [BarActivity.Of(ActivityType.Down)] = Down,
+        [BarActivity.Of(ActivityType.WaitingForParts)] = WaitingForParts,
+    };
+
     private readonly List<WorkBar> _stated = [];
 
     /// <summary>The activities, by their numbers.</summary>
-    public IReadOnlyList<string> Kinds => _kinds.Words;
+    public IReadOnlyList<BarActivity> Kinds => _kinds.Keys;
 
     /// <summary>When agents left the run.</summary>
     public SortedDictionary<int, SimTime> Gone { get; } = [];
@@ -36,7 +44,7 @@ internal sealed class WorkLog(RunAccount account)
         }
         else if (record.Event is IExplainedEvent explained && explained.Work() is WorkInterval work)
         {
-            byte kind = (byte)_kinds.Of(work.Activity);
+            byte kind = NumberOf(BarActivity.Of(work));
             SimTime until = work.Until ?? record.Time;
             if (until > work.From)
             {
@@ -53,7 +61,7 @@ internal sealed class WorkLog(RunAccount account)
     {
         IEnumerable<WorkBar> begun = account.Lives.Values.SelectMany(
             task => task.Work(account.Outages).Select(
-                w => new WorkBar(w.Agent.Index, w.From, SimTime.Min(w.Until, now), task.Id.Number, 0)));
+                w => new WorkBar(w.Agent.Index, w.From, SimTime.Min(w.Until, now), task.Id.Number, Work)));
         IEnumerable<WorkBar> work = _stated.Count > 0 ? _stated.Concat(Unstated(begun)) : begun;
         WorkBar[] bars =
         [
@@ -64,6 +72,17 @@ internal sealed class WorkLog(RunAccount account)
         ];
         Array.Sort(bars, static (a, b) => (a.Agent, a.From, a.To, a.Task).CompareTo((b.Agent, b.From, b.To, b.Task)));
         return bars;
+    }
+
+    /// <summary>Activities beyond the numbers of a byte count as plain work.</summary>
+    private byte NumberOf(BarActivity activity)
+    {
+        if (_kinds.Count < byte.MaxValue)
+        {
+            _kinds.TryAdd(activity, (byte)_kinds.Count);
+        }
+
+        return _kinds.GetValueOrDefault(activity, Work);
     }
 
     /// <summary>The work of a team's partners on an attempt that was taken back. Only its leader states such work.
@@ -77,7 +96,7 @@ internal sealed class WorkLog(RunAccount account)
                from partner in award.Partners
                let until = account.Outages.Within(partner, award.StartedAt, award.OverAt)?.From ?? award.OverAt
                where award.StartedAt < until && !stated.Value.Contains((partner.Index, award.StartedAt))
-               select new WorkBar(partner.Index, award.StartedAt, until, task.Id.Number, 0);
+               select new WorkBar(partner.Index, award.StartedAt, until, task.Id.Number, Work);
     }
 
     private IEnumerable<WorkBar> WaitsForParts(SimTime now) =>
@@ -87,7 +106,7 @@ internal sealed class WorkLog(RunAccount account)
         from wait in task.Waits!.Of(held.Agent, held.From, SimTime.Min(held.Until, now))
         let until = account.Outages.Within(held.Agent, wait.From, wait.Until)?.From ?? wait.Until
         where until > wait.From
-        select new WorkBar(held.Agent.Index, wait.From, until, task.Id.Number, (byte)_kinds.Of(WaitingForParts));
+        select new WorkBar(held.Agent.Index, wait.From, until, task.Id.Number, WaitingForParts);
 
     /// <summary>The begun work that no event has stated, since a crash, another agent's result or the end of the run
     /// came first.</summary>
@@ -105,7 +124,7 @@ internal sealed class WorkLog(RunAccount account)
                 while (ahead.TryPeek(out WorkBar next) && next.From < bar.To)
                 {
                     statedUntil = SimTime.Max(statedUntil, ahead.Dequeue().To);
-                    isOfNoTask = next is { Task: < 0, Kind: 0 };
+                    isOfNoTask = next is { Task: < 0, Kind: Work };
                 }
 
                 if (statedUntil <= bar.From)

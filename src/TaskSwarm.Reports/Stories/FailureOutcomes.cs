@@ -14,13 +14,12 @@ namespace TaskSwarm.Reports.Stories;
 
 /// <summary>Closes the failures of a story: who did the tasks of a failed agent in the end, and how much later.
 /// </summary>
-internal sealed class FailureOutcomes(RunMetadata facts, StoryScope scope)
+internal sealed class FailureOutcomes(RunMetadata facts, RunAccount account, StoryScope scope)
 {
     /// <summary>A result that is reported within this time counts as reported at once.</summary>
     private static readonly SimDuration ReportDelay = SimDuration.FromSeconds(1);
 
     private readonly SimTimeFormatter _clock = SimTimeFormatter.Of(facts.Simulation);
-    private readonly RunAccount _account = new(facts.Simulation);
 
     /// <summary>The open tasks that each agent has or has had.</summary>
     private readonly Dictionary<AgentId, HashSet<TaskLife>> _open = [];
@@ -28,23 +27,24 @@ internal sealed class FailureOutcomes(RunMetadata facts, StoryScope scope)
     /// <summary>The tasks that have ended, of failures that are not closed yet.</summary>
     private readonly Dictionary<Failure, List<TaskLife>> _ended = [];
 
-    /// <summary>Reads the next event, and returns a line for each failure whose last task it ends.</summary>
+    /// <summary>Gives the account the next event, and returns a line for each failure whose last task it ends.
+    /// </summary>
     public List<PassageLine> OnEvent(in EventRecord stored)
     {
-        if (_account.OnEvent(stored) is not EventRecord record)
+        if (account.OnEvent(stored) is not EventRecord record)
         {
             return [];
         }
 
         switch (record.Event)
         {
-            case TaskEvent step when _account.Find(step.Task) is { End: not null } life:
-                return Close([.. _account.PartsBelow(life).Prepend(life)], record.Time);
+            case TaskEvent step when account.Find(step.Task) is { End: not null } life:
+                return Close([.. account.PartsBelow(life).Prepend(life)], record.Time);
             case TaskAwarded award:
                 Open(award.Task, [award.Winner]);
                 break;
             case ITaskTeamEvent work:
-                Open(work.Task, _account.Find(work.Task)?.LastAward?.Partners ?? []);
+                Open(work.Task, account.Find(work.Task)?.LastAward?.Partners ?? []);
                 break;
         }
 
@@ -52,11 +52,11 @@ internal sealed class FailureOutcomes(RunMetadata facts, StoryScope scope)
     }
 
     /// <summary>The lines of the failures whose tasks outlast the run.</summary>
-    public List<PassageLine> OnEnd() => Close([.. _account.Lives.Values], facts.SimulatedTime);
+    public List<PassageLine> OnEnd() => Close([.. account.Lives.Values], facts.SimulatedTime);
 
     private void Open(TaskId task, IEnumerable<AgentId> agents)
     {
-        if (scope.Tasks?.Contains(task) == false || _account.Find(task) is not { End: null } life)
+        if (scope.Tasks?.Contains(task) == false || account.Find(task) is not { End: null } life)
         {
             return;
         }
@@ -117,7 +117,7 @@ internal sealed class FailureOutcomes(RunMetadata facts, StoryScope scope)
     {
         bool isTakenBack = award.Reason is { Data: not TaskReason.WorkResumed } reason
             && KernelWordingAttribute.IsFailure(reason);
-        Outage? OutageOf(AgentId member) => _account.Outages.Within(member, award.At, award.OverAt);
+        Outage? OutageOf(AgentId member) => account.Outages.Within(member, award.At, award.OverAt);
         if (OutageOf(agent) is Outage outage
             && (isTakenBack || outage.From < SimTime.Min(award.OverAt, life.EndedAt)))
         {

@@ -7,6 +7,8 @@ using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Accounts;
+using TaskSwarm.Reports.Explain;
 
 namespace TaskSwarm.Reports.Stories;
 
@@ -48,10 +50,13 @@ internal sealed class ReplayStory(IRunHistory history, StoryScope scope)
         }
     }
 
-    /// <summary>Adds the outcome of each failure after the other lines of its instant. It is never folded.</summary>
+    /// <summary>Adds the outcome of each failure after the other lines of its instant, and ends with the undone
+    /// tasks. These lines are never folded.</summary>
     private IEnumerable<PassageLine> WithOutcomes(IEnumerable<PassageLine> lines, CancellationToken cancellation)
     {
-        var outcomes = new FailureOutcomes(history.Facts, scope);
+        RunMetadata facts = history.Facts;
+        var account = new RunAccount(facts.Simulation);
+        var outcomes = new FailureOutcomes(facts, account, scope);
         using IEnumerator<PassageLine> line = lines.GetEnumerator();
         bool hasLine = line.MoveNext();
         foreach (EventRecord record in history.Events()
@@ -73,10 +78,36 @@ internal sealed class ReplayStory(IRunHistory history, StoryScope scope)
             yield return line.Current;
         }
 
-        foreach (PassageLine outcome in outcomes.OnEnd())
+        if (scope.To < facts.SimulatedTime || cancellation.IsCancellationRequested)
+        {
+            yield break;
+        }
+
+        account.Close(facts);
+        foreach (PassageLine outcome in outcomes.OnEnd().Concat(UndoneLines(account)))
         {
             yield return outcome;
         }
+    }
+
+    /// <summary>Why tasks are not done, as the summary says. No event tells that of a task that is still open.
+    /// </summary>
+    private IEnumerable<PassageLine> UndoneLines(RunAccount account)
+    {
+        const int MaxReasons = 10;
+        RunMetadata facts = history.Facts;
+        if (scope.Agent is not null || scope.From > facts.SimulatedTime || !facts.IsOver)
+        {
+            return [];
+        }
+
+        var clock = SimTimeFormatter.Of(facts.Simulation);
+        IEnumerable<Sentence> reasons =
+            from alike in account.Undone(facts)
+            let names = alike.Tasks.Where(task => scope.Tasks?.Contains(task.Id) != false).Select(task => task.Name)
+            where names.Any()
+            select (Sentence)$"not done in the end: {Readable.List([.. names])}: {new Quote(alike.Why.Cause)}";
+        return reasons.Take(MaxReasons).Select(why => new PassageLine(facts.SimulatedTime, why.ToRoundedText(clock)));
     }
 
     /// <summary>What follows a crash, a restart or another fault is never folded into what came before it.</summary>

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Shouldly;
 using SkiaSharp;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Reports.Pictures;
@@ -116,7 +117,11 @@ public sealed class PictureTests : IDisposable
     [Fact]
     public void A_short_time_down_is_seen_beside_a_day_of_work()
     {
-        GanttBar[] bars = [new(0, 0, 40_000, "busy"), new(0, 40_000, 40_001, "down"), new(0, 40_001, 86_400, "busy")];
+        GanttBar[] bars =
+        [
+            new(0, 0, 40_000, ActivityType.Busy), new(0, 40_000, 40_001, ActivityType.Down),
+            new(0, 40_001, 86_400, ActivityType.Busy),
+        ];
 
         using SKBitmap picture = Draw(new RunPlot("Day", [new GanttPanel("Agents", ["robot"], bars, [])]));
 
@@ -128,15 +133,34 @@ public sealed class PictureTests : IDisposable
     [Fact]
     public void Sixteen_programs_and_the_states_beside_them_all_look_different()
     {
-        string[] names =
+        ActivityType[] states =
         [
-            .. Enumerable.Range(0, 16).Select(i => "program-" + i), "lost", "failed check", "set-up", "blocked",
-            "maintenance", "down",
+            ActivityType.Lost, ActivityType.FailedCheck, ActivityType.SetUp, ActivityType.Blocked,
+            ActivityType.Maintenance, ActivityType.Down,
+        ];
+        GanttBar[] bars =
+        [
+            .. Enumerable.Range(0, 16).Select(i => new GanttBar(0, 0, 1, "program-" + i)),
+            .. states.Select(state => new GanttBar(0, 0, 1, state)),
         ];
 
-        var colours = new ActivityColours(names.Select((name, i) => new GanttBar(0, i, i + 1, name)));
+        var colours = new ActivityColours(bars);
 
-        names.Select(colours.Of).Select(look => (look.Colour, look.Pattern)).ShouldBeUnique();
+        bars.Select(bar => colours.Of(bar)).Select(look => (look.Colour, look.Pattern)).ShouldBeUnique();
+    }
+
+    [Fact]
+    [Trait("Category", "Long")]
+    public void The_words_of_activities_change_no_pixel()
+    {
+        GanttBar[] bars = [.. Enum.GetValues<ActivityType>().Select((type, i) => new GanttBar(0, i, i + 1.5, type))];
+        byte[] PixelsOf(IEnumerable<GanttBar> shown)
+        {
+            using SKBitmap picture = Draw(new RunPlot("Day", [new GanttPanel("Agents", ["robot"], [.. shown], [])]));
+            return picture.Bytes;
+        }
+
+        PixelsOf(bars.Select(bar => bar with { What = "down" })).SequenceEqual(PixelsOf(bars)).ShouldBeTrue();
     }
 
     [Theory]
@@ -145,7 +169,7 @@ public sealed class PictureTests : IDisposable
     [InlineData(220, 340)]
     public void A_state_has_one_colour_in_all_panels(int from, int to)
     {
-        GanttBar setUp = new(0, 1, 2, "set-up");
+        GanttBar setUp = new(0, 1, 2, ActivityType.SetUp);
 
         using SKBitmap picture = Draw(new RunPlot("Factory",
         [

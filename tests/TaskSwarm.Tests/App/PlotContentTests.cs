@@ -1,5 +1,7 @@
 using Shouldly;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Reports;
 using TaskSwarm.Reports.Playback;
 using TaskSwarm.Scenarios.Format;
@@ -24,7 +26,8 @@ public sealed class PlotContentTests
             faults: [{ at: 2min, crash: anna, permanent: true }]
             """);
 
-        chart.Bars.Single(bar => bar.Row == 0).ShouldBe(new GanttBar(0, 70, 120, "lost", "pump"));
+        chart.Bars.Single(bar => bar.Row == 0)
+            .ShouldBe(new GanttBar(0, 70, 120, ActivityType.Lost, "pump") { Task = new TaskId(0) });
         chart.Moments.ShouldBe([new Moment(120, "anna crashes")]);
     }
 
@@ -45,7 +48,8 @@ public sealed class PlotContentTests
                 """);
 
             var colours = new ActivityColours(chart.Bars);
-            (colours.Of("weld").Colour, colours.Of("cut").Colour).ShouldBe((Hues.Sky, Hues.Orange));
+            ActivityLook LookOf(string task) => colours.Of(new BarActivity(Type: null, task));
+            (LookOf("weld").Colour, LookOf("cut").Colour).ShouldBe((Hues.Sky, Hues.Orange));
         }
     }
 

@@ -22,8 +22,8 @@ public sealed class ShortfallTests
         shortfall.Text.ShouldBe("2 of 3 tasks not done");
         shortfall.Undone.Select(u => u.Reason).ShouldBe(
         [
-            "assigned, but its agent had not reported an earlier task done",
-            "begun, but not reported done when the run ended",
+            "time ran out while waiting behind other work",
+            "begun, but time ran out before it was reported done",
         ]);
     }
 

@@ -43,6 +43,9 @@ internal sealed record Workshop
     public Func<int, IAwardRule> Rule { get; init; } =
         static rounds => new LowestCost();
 
+    /// <summary>Why workers refuse every job; null if they bid.</summary>
+    public Reason? Refusal { get; init; }
+
     public static AgentId Foreman => new(0);
 
     public static AgentId Worker(int number) => new(number + 1);
@@ -129,8 +132,13 @@ internal sealed record Workshop
     private sealed class WorkerAgent : Agent, IParticipantHost
     {
         private readonly ContractNetParticipant _participant;
+        private readonly Reason? _refusal;
 
-        public WorkerAgent(Workshop shop) => _participant = new ContractNetParticipant(shop.Options, this);
+        public WorkerAgent(Workshop shop)
+        {
+            _participant = new ContractNetParticipant(shop.Options, this);
+            _refusal = shop.Refusal;
+        }
 
         public override void OnStart(AgentContext context) => _participant.Register(context, Foreman);
 
@@ -164,8 +172,9 @@ internal sealed record Workshop
             }
         }
 
-        public BidDecision Evaluate(AgentContext context, CallForProposals call) =>
-            BidDecision.Propose(_participant.Held.Count + context.Random.NextDouble());
+        public BidDecision Evaluate(AgentContext context, CallForProposals call) => _refusal is Reason why
+            ? BidDecision.Refuse(why)
+            : BidDecision.Propose(_participant.Held.Count + context.Random.NextDouble());
 
         public bool OnAwarded(AgentContext context, HeldTask held)
         {

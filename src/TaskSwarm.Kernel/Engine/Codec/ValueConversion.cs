@@ -110,12 +110,14 @@ internal static class ValueConversion
             ? Convert.ToString(value, CultureInfo.InvariantCulture)
             : Unwrapped(value) as string;
 
-    /// <summary>The member of an enumeration, or the number, that has exactly this text.</summary>
+    /// <summary>The member of an enumeration that a text names, or the number that has exactly this text.</summary>
     private static object? Parsed(string text, Type target)
     {
         if (target.IsEnum)
         {
-            return Enum.TryParse(target, text, out object? member) ? member : null;
+            // Before they were typed, some values were stored as the words of their names.
+            string name = text.Replace(" ", "", StringComparison.Ordinal);
+            return Enum.TryParse(target, name, ignoreCase: true, out object? member) ? member : null;
         }
 
         if (!IsNumber(target) && target != typeof(bool) && target != typeof(char))

@@ -131,6 +131,10 @@ public sealed record EventExplanation(ExplanationKind Kind, TaskId? Task, string
     /// <summary>Number of parts into which the task was split; 0 if it was not.</summary>
     public int Parts { get; init; }
 
+    /// <summary>If the task is awarded at this instant without a call: the winning bid, and then the next best, each
+    /// with the name of its agent. The page shows them.</summary>
+    public IReadOnlyList<(string Agent, double Cost)> Bids { get; init; } = [];
+
     internal FormattableString Words { get => field ?? $"{Text}"; private init; }
 
     /// <summary>An entry whose times are shown on the run's clock, and whose task is shown by name or as <c>it</c>:
@@ -163,6 +167,10 @@ public enum ExplanationKind
 public readonly record struct WorkInterval(
     SimTime From, SimTime? Until = null, IReadOnlyList<AgentId>? Agents = null, TaskId? Task = null)
 {
-    /// <summary>What they did, as a verb for users.</summary>
-    public string Activity { get; init; } = "work";
+    /// <summary>What they did.</summary>
+    public ActivityType Type { get; init; }
+
+    /// <summary>A name for work that has no other <see cref="Type"/>; null for none. It is only shown, and each name
+    /// gets a colour of its own.</summary>
+    public string? Activity { get; init; }
 }

@@ -1,4 +1,6 @@
 using System.ComponentModel;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Runs;
@@ -158,11 +160,21 @@ public sealed record Moment(double Seconds, string Label);
 /// <param name="Row">The row's number from 0.</param>
 /// <param name="FromSeconds">Start.</param>
 /// <param name="ToSeconds">End.</param>
-/// <param name="What">The activity; bars with the same text share a colour, in all panels. States such as
-/// <c>driving</c>, <c>set-up</c> or <c>down</c> have the same colour in every plot.</param>
+/// <param name="What">The name of the work, such as a product's, for the legend. Bars with the same name share a
+/// colour, in all panels.</param>
 /// <param name="Label">The text on the bar; empty for none.</param>
 public sealed record GanttBar(int Row, double FromSeconds, double ToSeconds, string What, string Label = "")
 {
+    /// <summary>A bar of an activity that has the same name and colour in every plot.</summary>
+    public GanttBar(int row, double fromSeconds, double toSeconds, ActivityType type, string label = "")
+        : this(row, fromSeconds, toSeconds, type.Label(), label) => Type = type;
+
+    /// <summary>Null for work that has only a name.</summary>
+    public ActivityType? Type { get; private init; }
+
+    /// <summary>The task that is worked on; null for none.</summary>
+    public TaskId? Task { get; init; }
+
     /// <summary>The index of <see cref="What"/> among the scenario's tasks, products or models, from 0. The index
     /// selects the colour, so that all runs of the scenario use the same colours. If null, colours are assigned
     /// alphabetically.</summary>
@@ -176,8 +188,8 @@ public interface IActivitySource
 {
     /// <summary>
     /// The bars so far; a bar's row is the number of its agent. A bar names the work that an event states
-    /// (<see cref="Events.IExplainedEvent.Work"/>) if both begin at the same instant. Other bars are shown if they are
-    /// states without useful work, such as <c>standing</c>, <c>set-up</c>, <c>maintenance</c> or <c>lost</c>.
+    /// (<see cref="IExplainedEvent.Work"/>) if both begin at the same instant. Other bars are shown if they are
+    /// states without useful work, such as <see cref="ActivityType.Standing"/> or <see cref="ActivityType.Lost"/>.
     /// </summary>
     IEnumerable<GanttBar> Activities();
 }

@@ -19,10 +19,6 @@ test('A task shows its last call, or the one that it waits for', () => {
   assert.deepEqual(shown, [0, 0, 0, 1, 1, 2, 2, 3, 3]);
 });
 
-test('A task that was passed on keeps the bids of the call before, but not one that was taken back', () => {
-  assert.deepEqual([0, 1, 2, 3].map((index) => page.biddingOf(CALLS, index)?.at), [1, 1, undefined, 30]);
-});
-
 test('A dropped task is neither done nor lost', () => {
   assert.deepEqual(['completed', 'failed', 'dropped'].map(page.stateWord), ['done', 'not done', 'dropped']);
 });

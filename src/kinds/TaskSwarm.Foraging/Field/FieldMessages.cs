@@ -54,7 +54,7 @@ internal sealed record EpisodeEnded(int Episode, double Return, int Steps, int C
 internal sealed record LoadCollected(int Level, IReadOnlyList<AgentId> Players, int Episode, int Step, SimTime Since)
     : DomainEvent, INotableEvent, IExplainedEvent
 {
-    WorkInterval? IExplainedEvent.Work() => new(Since, Agents: Players) { Activity = "lift" };
+    WorkInterval? IExplainedEvent.Work() => new(Since, Agents: Players) { Activity = "lifting" };
 
     EventNote? INotableEvent.Note => new(
         Invariant($"loses a load of level {Level} to {Players.Count} players in step {Step}"), Other: Players[0]);

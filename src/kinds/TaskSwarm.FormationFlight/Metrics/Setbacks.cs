@@ -11,12 +11,21 @@ namespace TaskSwarm.FormationFlight.Metrics;
 /// </summary>
 internal sealed class Setbacks(FlightPlan plan, IReadOnlyList<Fault> faults)
 {
-    private const string LostContact = "lost contact";
-    private const string Slowed = "slowed by a fault";
-    private const string Relieved = "left for a fresh battery";
-
     private readonly List<Setback> _all = [];
     private readonly SortedSet<AgentId> _down = [];
+
+    /// <summary>Older snapshots have these names as words.</summary>
+    private enum Incident
+    {
+        Failed,
+        HadToRestart,
+        LostContact,
+        RanLowOnBattery,
+        LeftTheMission,
+        Fell,
+        LeftForAFreshBattery,
+        Slowed,
+    }
 
     public void OnEvent(in EventRecord record)
     {
@@ -24,36 +33,36 @@ internal sealed class Setbacks(FlightPlan plan, IReadOnlyList<Fault> faults)
         {
             case AgentCrashed crash:
                 _down.Add(record.Agent);
-                Add(record, crash.UpAt == SimTime.Never ? "failed" : "had to restart");
+                Add(record, crash.UpAt == SimTime.Never ? Incident.Failed : Incident.HadToRestart);
                 break;
             case AgentRestarted:
                 _down.Remove(record.Agent);
-                Add(record, "had to restart");
+                Add(record, Incident.HadToRestart);
                 break;
             case FailureDetected(AgentId drone) when IsDrone(drone) && !_down.Contains(drone):
-                _all.Add(new Setback(drone, record.Time, LostContact));
+                _all.Add(new Setback(drone, record.Time, Incident.LostContact));
                 break;
             case LinkLost:
-                Add(record, LostContact);
+                Add(record, Incident.LostContact);
                 break;
             case DroneRetired:
-                Add(record, "ran low on battery");
+                Add(record, Incident.RanLowOnBattery);
                 break;
             case DroneWithdrew:
-                Add(record, "left the mission");
+                Add(record, Incident.LeftTheMission);
                 break;
             case DroneFell:
-                Add(record, "fell");
+                Add(record, Incident.Fell);
                 break;
             case DroneLanded { IsEmergency: false } when plan.HasPads:
-                Add(record, Relieved);
+                Add(record, Incident.LeftForAFreshBattery);
                 break;
         }
     }
 
     /// <summary>The drones that were out of contact with the station at some time, though they were up.</summary>
     public IEnumerable<AgentId> Unheard() =>
-        _all.Where(static one => one.What == LostContact).Select(static one => one.Agent).Distinct();
+        _all.Where(static one => one.What == Incident.LostContact).Select(static one => one.Agent).Distinct();
 
     /// <summary>A clause on each agent's first incident in a time span; null if there is none.</summary>
     /// <param name="from">The beginning of a delay. Its cause may lie a link timeout before that.</param>
@@ -66,11 +75,11 @@ internal sealed class Setbacks(FlightPlan plan, IReadOnlyList<Fault> faults)
     {
         IEnumerable<Setback> slowed = faults.OfType<Fault.SlowDown>()
             .Where(slow => IsDrone(slow.Agent) && slow.Factor < 1 && slow.At <= until && slow.Until >= from)
-            .Select(static slow => new Setback(slow.Agent, slow.At, Slowed));
+            .Select(static slow => new Setback(slow.Agent, slow.At, Incident.Slowed));
         string[] clauses =
         [
             .. _all.Where(one => one.At + plan.Control.LinkTimeout >= from && one.At <= until).Concat(slowed)
-                .Where(one => only is null || (one.Agent == only && one.What != Relieved))
+                .Where(one => only is null || (one.Agent == only && one.What != Incident.LeftForAFreshBattery))
                 .DistinctBy(static one => one.Agent)
                 .GroupBy(one => (one.What, IsDrone: IsDrone(one.Agent)), static one => one.Agent)
                 .Select(same => ClauseOn([.. same], same.Key.What, isOwn: only is not null)),
@@ -78,22 +87,29 @@ internal sealed class Setbacks(FlightPlan plan, IReadOnlyList<Fault> faults)
         return clauses.Length == 0 ? null : string.Join(", and ", clauses);
     }
 
-    private string ClauseOn(AgentId[] agents, string what, bool isOwn)
+    private string ClauseOn(AgentId[] agents, Incident what, bool isOwn)
     {
         string name = IsDrone(agents[0]) ? MissionVerdict.NameOrCount(plan, agents) : "the station";
         string subject = isOwn ? "it" : name;
         string verb = agents.Length == 1 ? "was" : "were";
-        return what == Slowed ? $"{subject} {verb} {what}" : $"{subject} {what}";
+        return subject + what switch
+        {
+            Incident.Failed => " failed",
+            Incident.HadToRestart => " had to restart",
+            Incident.LostContact => " lost contact",
+            Incident.RanLowOnBattery => " ran low on battery",
+            Incident.LeftTheMission => " left the mission",
+            Incident.Fell => " fell",
+            Incident.LeftForAFreshBattery => " left for a fresh battery",
+            _ => $" {verb} slowed by a fault",
+        };
     }
 
     private bool IsDrone(AgentId agent) => (uint)agent.Index < (uint)plan.Drones.Count;
 
-    private void Add(in EventRecord record, string what) => _all.Add(new Setback(record.Agent, record.Time, what));
+    private void Add(in EventRecord record, Incident what) => _all.Add(new Setback(record.Agent, record.Time, what));
 
-    /// <summary>
-    /// An incident. <paramref name="What"/> follows the agent's name in a clause, as in "lost contact".
-    /// </summary>
-    private readonly record struct Setback(AgentId Agent, SimTime At, string What);
+    private readonly record struct Setback(AgentId Agent, SimTime At, Incident What);
 }
 
 /// <summary>A clause on a drone that lagged, or on a hold that took longer than planned.</summary>

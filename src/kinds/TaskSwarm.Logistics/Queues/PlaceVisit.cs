@@ -24,9 +24,12 @@ internal sealed record QueueJoined(string Place, StayFor For, SimTime Since, Sim
 internal sealed record PlaceLeft(string Place, StayFor For, SimTime Joined, SimTime Began, SimTime Until)
     : DomainEvent, IExplainedEvent
 {
+    /// <summary>What the vehicle did in its turn, unless it has served stops.</summary>
+    internal ActivityType Activity => For == StayFor.Loading ? ActivityType.Loading : ActivityType.Charging;
+
     public WorkInterval? Work() => For == StayFor.Stops || Began == Until
         ? null
-        : new(Began) { Activity = For == StayFor.Loading ? "load" : "charge" };
+        : new(Began) { Type = Activity };
 }
 
 /// <summary>A vehicle's side of queueing and staying at a shared place; see <see cref="QueueAgent"/>. Times are

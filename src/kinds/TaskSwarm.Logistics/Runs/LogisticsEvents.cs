@@ -14,7 +14,7 @@ internal sealed record LegDriven(Vec3 From, Vec3 To, SimTime Departed, long Mill
 {
     Movement IMovementEvent.Movement => new(From, To, Departed);
 
-    public WorkInterval? Work() => new(Departed) { Activity = "drive" };
+    public WorkInterval? Work() => new(Departed) { Type = ActivityType.Driving };
 }
 
 /// <summary>A vehicle has served a stop; the event's time is the end of service.</summary>
@@ -29,7 +29,7 @@ internal sealed record StopServed(
     int Request, StopKind Kind, int Node, Vec3 At, SimTime Arrived, SimTime Began, long LateMicros)
     : DomainEvent, IExplainedEvent
 {
-    public WorkInterval? Work() => new(Began, Task: new TaskId(Request)) { Activity = "serve" };
+    public WorkInterval? Work() => new(Began, Task: new TaskId(Request)) { Type = ActivityType.Service };
 
     public EventExplanation Explain()
     {
@@ -56,7 +56,7 @@ internal sealed record BreakBegan(int Number, Vec3 At, SimTime Until) : DomainEv
 /// <summary>A vehicle has recharged at a charger during a tour; the event's time is the end of charging.</summary>
 internal sealed record VehicleCharged(Vec3 At, SimTime Began, long Millimetres) : DomainEvent, IExplainedEvent
 {
-    public WorkInterval? Work() => new(Began) { Activity = "charge" };
+    public WorkInterval? Work() => new(Began) { Type = ActivityType.Charging };
 }
 
 internal enum WaitFor
@@ -186,7 +186,11 @@ internal sealed record OrderAuctioned(
             _ => $"gets the claims to {order} after round {Round}",
         };
         string rival = RunnerUp is null ? "" : Invariant($", {RunnerUp} bids {NextBid:#,0.###}");
-        return EventExplanation.Of(ExplanationKind.Plan, order, $"{how}: {Winner} wins with {Bid:#,0.###}{rival}");
+        FormattableString words = $"{how}: {Winner} wins with {Bid:#,0.###}{rival}";
+        return EventExplanation.Of(ExplanationKind.Plan, order, words) with
+        {
+            Bids = RunnerUp is null ? [(Winner, Bid)] : [(Winner, Bid), (RunnerUp, NextBid)],
+        };
     }
 }
 

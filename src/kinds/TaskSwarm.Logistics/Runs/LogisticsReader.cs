@@ -111,11 +111,11 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
                 _doneLate++;
                 break;
             case BreakBegan rest:
-                _logs[vehicle].Spend(record.Time, rest.Until, "break");
+                _logs[vehicle].Spend(record.Time, rest.Until, ActivityType.Break);
                 _logs[vehicle].NoteBreak(rest.Number);
                 break;
             case VehicleCharged charge:
-                _logs[vehicle].Spend(charge.Began, record.Time, "charging");
+                _logs[vehicle].Spend(charge.Began, record.Time, ActivityType.Charging);
                 break;
             case PlaceLeft visit:
                 _logs[vehicle].Add(visit);
@@ -311,17 +311,12 @@ internal sealed class Tour
 
 internal sealed class VehicleLog(VehicleSpec vehicle)
 {
-    internal const string Driving = "driving";
-    private const string Service = "service";
-    private const string LateService = "late service";
-    internal const string Standing = "standing";
-
     /// <summary>The length of each span of driving, millimetres; null in runs of older versions.</summary>
     private List<long>? _legs;
 
     /// <summary>The vehicle's queueing, loading and charging at shared places, kept apart from its time on tour; null
     /// if there was none.</summary>
-    private List<(double From, double To, string What)>? _atPlaces;
+    private List<(double From, double To, ActivityType What)>? _atPlaces;
     private SimTime _busyUntil;
     private SimTime _brokeDown;
 
@@ -337,7 +332,7 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
     public List<Tour> Tours { get; } = [];
 
     /// <summary>The vehicle's activities on tour, with start and end in seconds, for the Gantt chart.</summary>
-    public List<(double From, double To, string What)> Spans { get; } = [];
+    public List<(double From, double To, ActivityType What)> Spans { get; } = [];
 
     public List<(Vec3 At, StopKind Kind, int Request)> Stops { get; } = [];
 
@@ -377,8 +372,9 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
     /// proportionally.</summary>
     public VehicleUse UseUntil(SimTime at)
     {
-        double Before((double From, double To, string) span) => Math.Max(0, Math.Min(span.To, at.Seconds) - span.From);
-        (double From, double To, string)[] legs = [.. Spans.Where(s => s.What == Driving)];
+        double Before((double From, double To, ActivityType) span) =>
+            Math.Max(0, Math.Min(span.To, at.Seconds) - span.From);
+        (double From, double To, ActivityType)[] legs = [.. Spans.Where(s => s.What == ActivityType.Driving)];
         double way = legs.Zip(_legs ?? [], (leg, mm) => mm * Before(leg) / Math.Max(1e-6, leg.To - leg.From)).Sum();
         return new(
             Tours.Count(t => t.Began < at), (long)Math.Round(way), (long)Math.Round(Spans.Sum(Before) * 1e6),
@@ -408,20 +404,19 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
 
     /// <summary>The Gantt bars: the <see cref="Spans"/> plus the visits to shared places, in time order. Queueing time
     /// is cut out of the "standing" bars.</summary>
-    public IEnumerable<(double From, double To, string What)> Bars() =>
+    public IEnumerable<(double From, double To, ActivityType What)> Bars() =>
         _atPlaces is null ? Spans : Spans.SelectMany(WithoutQueues).Concat(_atPlaces).OrderBy(span => span.From);
 
     public void Add(PlaceLeft visit)
     {
         if (visit.Began > visit.Joined)
         {
-            (_atPlaces ??= []).Add((visit.Joined.Seconds, visit.Began.Seconds, "queueing"));
+            (_atPlaces ??= []).Add((visit.Joined.Seconds, visit.Began.Seconds, ActivityType.Queueing));
         }
 
         if (visit.For != StayFor.Stops && visit.Until > visit.Began)
         {
-            string what = visit.For == StayFor.Loading ? "loading" : "charging";
-            (_atPlaces ??= []).Add((visit.Began.Seconds, visit.Until.Seconds, what));
+            (_atPlaces ??= []).Add((visit.Began.Seconds, visit.Until.Seconds, visit.Activity));
         }
     }
 
@@ -456,7 +451,7 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
         // Older runs recorded the leg of a breakdown after the repair.
         _drivingMicros += ((_brokeDown > leg.Departed ? _brokeDown : ended) - leg.Departed).Micros;
         Tours[^1].Way.Add(leg.To);
-        Spend(leg.Departed, ended, Driving);
+        Spend(leg.Departed, ended, ActivityType.Driving);
     }
 
     public void Add(StopServed stop, SimTime ended)
@@ -471,12 +466,12 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
         Vec3? before = _door;
         _door = (stop.At, stop.Kind) == (vehicle.Depot, StopKind.Pickup) ? null : stop.At;
         _atSameDoor += _door is not null && _door == before && vehicle.Duty is not { CountsTasks: true } ? 1 : 0;
-        Spend(stop.Began, ended, stop.LateMicros > 0 ? LateService : Service);
+        Spend(stop.Began, ended, stop.LateMicros > 0 ? ActivityType.LateService : ActivityType.Service);
     }
 
     /// <summary>Records an activity on tour. Any gap since the previous activity is recorded as standing time.
     /// </summary>
-    public void Spend(SimTime from, SimTime until, string what)
+    public void Spend(SimTime from, SimTime until, ActivityType what)
     {
         if (from == until && until < _busyUntil)
         {
@@ -489,7 +484,7 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
         if (from > _busyUntil)
         {
             StoodMicros += (from - _busyUntil).Micros;
-            Spans.Add((_busyUntil.Seconds, from.Seconds, Standing));
+            Spans.Add((_busyUntil.Seconds, from.Seconds, ActivityType.Standing));
         }
 
         WorkedMicros += (until - _busyUntil).Micros;
@@ -497,9 +492,11 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
         Spans.Add((from.Seconds, until.Seconds, what));
     }
 
-    private IEnumerable<(double From, double To, string What)> WithoutQueues((double From, double To, string What) span)
+    private IEnumerable<(double From, double To, ActivityType What)> WithoutQueues(
+        (double From, double To, ActivityType What) span)
     {
-        foreach ((double from, double to, _) in _atPlaces!.Where(wait => span.What == Standing && wait.From < span.To))
+        bool isStanding = span.What == ActivityType.Standing;
+        foreach ((double from, double to, _) in _atPlaces!.Where(wait => isStanding && wait.From < span.To))
         {
             if (from > span.From)
             {
@@ -509,7 +506,7 @@ internal sealed class VehicleLog(VehicleSpec vehicle)
             span.From = Math.Max(span.From, to);
         }
 
-        if (span.What != Standing || span.From < span.To)
+        if (!isStanding || span.From < span.To)
         {
             yield return span;
         }
@@ -565,7 +562,7 @@ internal sealed class LogisticsPlotBuilder(
     /// <summary>Position of a vehicle at its breakdown: the end of the last leg that began before.</summary>
     private Vec3 PlaceAt(double seconds, int vehicle)
     {
-        int legs = logs[vehicle].Spans.Count(s => s.What == VehicleLog.Driving && s.From <= seconds);
+        int legs = logs[vehicle].Spans.Count(s => s.What == ActivityType.Driving && s.From <= seconds);
         return logs[vehicle].Tours.SelectMany(t => t.Way.Skip(1)).Take(legs).LastOrDefault(fleet[vehicle].Depot);
     }
 }

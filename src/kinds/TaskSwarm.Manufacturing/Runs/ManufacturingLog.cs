@@ -15,8 +15,11 @@ internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<ShopJob> jobs
     : IRunReader, IPlanSource, IPlotSource, IActivitySource
 {
     /// <summary>The states of a machine in the order of its bar, with their keys in metrics.</summary>
-    private static readonly (string Key, string Label)[] States =
-        [("busy", "busy"), ("setup", "set-up"), ("blocked", "blocked"), ("starved", "idle"), ("down", "down")];
+    private static readonly (string Key, ActivityType Activity)[] States =
+    [
+        ("busy", ActivityType.Busy), ("setup", ActivityType.SetUp), ("blocked", ActivityType.Blocked),
+        ("starved", ActivityType.Idle), ("down", ActivityType.Down),
+    ];
 
     private readonly MachineHistory _machines = new(crew.Plan, () => crew.Periods);
     private SimTime _now;
@@ -128,14 +131,16 @@ internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<ShopJob> jobs
     {
         string[] products = [.. jobs.SelectMany(j => Enumerable.Repeat(j.Product, j.Operations))];
         Dictionary<string, int> colours = ColoursOfProducts();
-        return _machines.SpansUntil(end).OrderBy(s => s.State).ThenBy(s => s.From)
-            .Select(s => new GanttBar(
-                s.Machine, s.From.Seconds, s.Until.Seconds,
-                s.State == MachineState.Busy ? products[s.Task] : NameOf(s.State),
-                s.IsWork ? crew.Plan.Whole.Tasks[s.Task].Name : "")
-            {
-                Colour = s.State == MachineState.Busy ? colours[products[s.Task]] : null,
-            });
+        foreach (MachineSpan span in _machines.SpansUntil(end).OrderBy(s => s.State).ThenBy(s => s.From))
+        {
+            (double from, double to) = (span.From.Seconds, span.Until.Seconds);
+            GanttBar bar = span.State == MachineState.Busy
+                ? new(span.Machine, from, to, products[span.Task]) { Colour = colours[products[span.Task]] }
+                : new(span.Machine, from, to, ActivityOf(span.State));
+            yield return span.IsWork
+                ? bar with { Label = crew.Plan.Whole.Tasks[span.Task].Name, Task = crew.IdOf(span.Task, part: 0) }
+                : bar;
+        }
     }
 
     /// <summary>Products follow the alphabet, since the order of their jobs may depend on the seed. Jobs with routings
@@ -152,10 +157,10 @@ internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<ShopJob> jobs
         foreach ((int machine, SortedDictionary<string, double> shares) in _machines.Shares(end).Index())
         {
             double from = 0;
-            foreach ((string state, string label) in States.Where(state => shares[state.Key] > 0))
+            foreach ((string state, ActivityType activity) in States.Where(state => shares[state.Key] > 0))
             {
                 bars.Add(new GanttBar(
-                    machine, from, from + (shares[state] * length), label,
+                    machine, from, from + (shares[state] * length), activity,
                     shares[state].ToString("0 %", CultureInfo.InvariantCulture)));
                 from += shares[state] * length;
             }
@@ -164,13 +169,13 @@ internal sealed class ManufacturingLog(CrewLog crew, IReadOnlyList<ShopJob> jobs
         return bars;
     }
 
-    private static string NameOf(MachineState state) => state switch
+    private static ActivityType ActivityOf(MachineState state) => state switch
     {
-        MachineState.Rework => "failed check",
-        MachineState.Lost => "lost",
-        MachineState.Setup => "set-up",
-        MachineState.Blocked => "blocked",
-        MachineState.Down => "down",
-        _ => "maintenance",
+        MachineState.Rework => ActivityType.FailedCheck,
+        MachineState.Lost => ActivityType.Lost,
+        MachineState.Setup => ActivityType.SetUp,
+        MachineState.Blocked => ActivityType.Blocked,
+        MachineState.Down => ActivityType.Down,
+        _ => ActivityType.Maintenance,
     };
 }

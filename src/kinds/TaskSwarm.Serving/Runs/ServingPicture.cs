@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
@@ -52,8 +53,10 @@ internal static class ServingPicture
             spans.GroupBy(s => (s.Instance, s.IsLoading)))
         {
             int instance = own.Key.Instance;
-            string label = own.Key.IsLoading ? "loading" : plan.Models[plan.Instances[instance].Model].Name;
-            int? colour = own.Key.IsLoading ? null : plan.Instances[instance].Model;
+            int model = plan.Instances[instance].Model;
+            GanttBar BarOf(double begin, double finish) => own.Key.IsLoading
+                ? new(instance, begin, finish, ActivityType.Loading)
+                : new(instance, begin, finish, plan.Models[model].Name) { Colour = model };
             InstanceSpan[] inOrder = [.. own.OrderBy(s => s.From)];
             double from = inOrder[0].From.Seconds;
             double until = Math.Min(end.Seconds, inOrder[0].Until.Seconds);
@@ -61,14 +64,14 @@ internal static class ServingPicture
             {
                 if (span.From.Seconds - until > unseen)
                 {
-                    yield return new GanttBar(instance, from, until, label) { Colour = colour };
+                    yield return BarOf(from, until);
                     from = span.From.Seconds;
                 }
 
                 until = Math.Max(until, Math.Min(end.Seconds, span.Until.Seconds));
             }
 
-            yield return new GanttBar(instance, from, until, label) { Colour = colour };
+            yield return BarOf(from, until);
         }
     }
 }

@@ -18,7 +18,7 @@ internal sealed record RoadDriven(TaskId Trip, string Road, bool IsHalt, Movemen
 
     WorkInterval? IExplainedEvent.Work() => new(Drive.Departure!.Value, Drive.Arrival, Task: Trip)
     {
-        Activity = "drive",
+        Type = ActivityType.Driving,
     };
 
     EventExplanation IExplainedEvent.Explain() => new(

@@ -60,8 +60,9 @@ internal sealed class WorkflowLog(CrewLog crew, WorkflowPlans plans, IReadOnlyLi
     public IEnumerable<GanttBar> Activities()
     {
         var picture = new WorkflowPicture(_tasks, _jobs);
-        return Executed().Concat(Other()).Select(work => CrewLog.OfAgent(picture.BarOf(work, work.Unit)))
-            .Concat(_crew.Transfers());
+        return Executed().Concat(Other())
+            .Select(work => picture.BarOf(work, work.Unit) with { Task = _crew.IdOf(work.Task, work.Part) })
+            .Select(CrewLog.OfAgent).Concat(_crew.Transfers());
     }
 
     public string PlanJson() => CheckerPlan.Write(_crew.Plan, _tasks, Executed());

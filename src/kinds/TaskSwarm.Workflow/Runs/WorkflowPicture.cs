@@ -2,6 +2,7 @@ using System.Globalization;
 using TaskSwarm.Crews;
 using TaskSwarm.Crews.Runs;
 using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Import;
@@ -41,8 +42,10 @@ internal sealed class WorkflowPicture(IReadOnlyList<PlannedTask> tasks, IReadOnl
     public GanttBar BarOf(UnitWork work, int row)
     {
         string kind = KindOf(tasks[work.Task]);
-        var bar = new GanttBar(row, work.Start.Seconds, work.End.Seconds, kind, tasks[work.Task].Name);
-        return work.IsLost ? bar with { What = WorkSpan.LostActivity } : bar with { Colour = _colours[kind] };
+        string name = tasks[work.Task].Name;
+        return work.IsLost
+            ? new(row, work.Start.Seconds, work.End.Seconds, ActivityType.Lost, name)
+            : new(row, work.Start.Seconds, work.End.Seconds, kind, name) { Colour = _colours[kind] };
     }
 
     /// <summary>The kind of a task, derived from its name: the part before an underscore, a dot or a trailing

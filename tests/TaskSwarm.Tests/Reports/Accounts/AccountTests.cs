@@ -1,11 +1,25 @@
 using System.Text.Json.Nodes;
 using Shouldly;
 using TaskSwarm.App.Runs;
+using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports;
+using TaskSwarm.Reports.Explain;
+using TaskSwarm.Reports.Messages;
 using TaskSwarm.Reports.Pictures;
+using TaskSwarm.Reports.Playback;
+using TaskSwarm.Reports.Stories;
+using TaskSwarm.Routing.Lots;
 using TaskSwarm.Tests.Hosting;
+using TaskSwarm.Tests.Kernel;
 using TaskSwarm.Tests.Kinds.Logistics;
 using TaskSwarm.Tests.Reports.Playback;
+using TaskSwarm.Web;
 using Xunit;
 
 namespace TaskSwarm.Tests.Reports.Accounts;
@@ -34,7 +48,7 @@ public sealed class AccountTests : DispatcherTest
         AgentAt("right", "93s")["activity"]!.ToString().ShouldBe("working");
         Printed("replay", "last", "--story").ShouldContain("right gets the output of write, which takes 80 s");
         new PageData(PlaybackReader.Of(run)).ActivityAt("right", 50).ShouldBe("transferring");
-        GanttBar bar = BarsOf(run.Result, "transfer").ShouldHaveSingleItem();
+        GanttBar bar = BarsOf(run.Result, ActivityType.Transfer).ShouldHaveSingleItem();
         bar.Row.ShouldBe(1);
         bar.FromSeconds.ShouldBe(12, tolerance: 0.1);
         bar.ToSeconds.ShouldBe(92, tolerance: 0.1);
@@ -48,8 +62,59 @@ public sealed class AccountTests : DispatcherTest
         RunResult result = Live($"{Transfer}\nfaults: {Faults}").Result;
 
         IReadOnlyList<string> rows = ChartOf(result).Rows;
-        BarsOf(result, "down").Select(bar => (rows[bar.Row], bar.FromSeconds, bar.ToSeconds))
+        BarsOf(result, ActivityType.Down).Select(bar => (rows[bar.Row], bar.FromSeconds, bar.ToSeconds))
             .ShouldBe([("left", 11, 15), ("dispatcher", 30, 31)], ignoreOrder: true);
+    }
+
+    /// <summary>The task lasts from the opening at 10 s until 70 s.</summary>
+    [Theory]
+    [InlineData("down")]
+    [InlineData("break")]
+    [InlineData("loading")]
+    [InlineData("transfer")]
+    [InlineData("lost")]
+    public void A_task_that_is_named_like_an_activity_is_work_like_any_other(string name)
+    {
+        LiveHistory run = Live($$"""
+            taskswarm: 1
+            kind: assignment
+            name: namesake
+            duration: 1h
+            agents: [{ name: ada }]
+            tasks: [{ name: {{name}}, duration: 60s }]
+            """);
+
+        new PageData(PlaybackReader.Of(run)).ActivityAt("ada", 40).ShouldBe("working");
+        GanttBar bar = ChartOf(run.Result).Bars.ShouldHaveSingleItem();
+        new ActivityColours([bar]).Of(bar).ShouldBe(new ActivityLook(name, Hues.Sky));
+    }
+
+    [Fact]
+    public void A_refusal_that_no_report_knows_is_in_the_summary_the_story_and_the_page()
+    {
+        const string Words = "keeps 3 cats out of the workshop";
+        var shop = new Workshop { Workers = 2, Jobs = 1, Refusal = new Cats(3), Options = new ContractNetOptions() };
+
+        var run = LiveHistory.Of(shop.Build());
+
+        Shortfall.Of(run.Result).Undone.ShouldHaveSingleItem().Reason.ShouldContain($"2 refused: {Words}");
+        new ReplayStory(run, new StoryScope(SimTime.Zero, SimTime.Never)).Lines(CancellationToken.None).Last().Text
+            .ShouldContain($"job-0: nobody made a bid (2 refused: {Words})");
+        var card = Story.Of(run.Facts, Explainer.Task(run, "job-0"));
+        card.Conclusion.ShouldContain($"2 refused: {Words}");
+        card.Calls[0].Answers.Select(answer => answer.Note).ShouldBe([Words, Words]);
+    }
+
+    [Fact]
+    public void A_message_whose_list_stands_for_none_names_no_task() =>
+        MessageWords.TasksIn(new PlanPriced(default, Price: 0, Tasks: default)).ShouldBeEmpty();
+
+    [Fact]
+    public void An_activity_that_an_older_snapshot_has_as_words_is_read_as_its_type()
+    {
+        ValueConversion.TryConvert("late service", typeof(ActivityType), null!, out object? read).ShouldBeTrue();
+
+        read.ShouldBe(ActivityType.LateService);
     }
 
     [Fact]
@@ -104,7 +169,7 @@ public sealed class AccountTests : DispatcherTest
         Do("run", Save("twice.yaml", Twice), "--host", "sequential");
         LiveHistory run = Live(Twice);
 
-        GanttBar lost = BarsOf(run.Result, "lost").ShouldHaveSingleItem();
+        GanttBar lost = BarsOf(run.Result, ActivityType.Lost).ShouldHaveSingleItem();
         lost.FromSeconds.ShouldBe(70, tolerance: 0.1);
         lost.ToSeconds.ShouldBe(140, tolerance: 0.1);
         AgentAt("bob", "125s")["activity"]!.ToString().ShouldBe("working");
@@ -148,21 +213,33 @@ public sealed class AccountTests : DispatcherTest
             """);
 
         new PageData(PlaybackReader.Of(run)).ActivityAt("gpu", 4.89).ShouldBe("working");
-        BarsOf(run.Result, "llama").ShouldHaveSingleItem().ToSeconds.ShouldBe(4.9, tolerance: 1e-6);
+        ChartOf(run.Result).Bars.Single(bar => bar.What == "llama").ToSeconds.ShouldBe(4.9, tolerance: 1e-6);
     }
 
     [Fact]
-    public void A_plot_ends_a_transfer_with_the_run() =>
-        BarsOf(Live(Transfer.Replace("duration: 1h", "duration: 50s", StringComparison.Ordinal)).Result, "transfer")
-            .ShouldHaveSingleItem().ToSeconds.ShouldBe(50, tolerance: 0.1);
+    [Trait("Category", "Long")]
+    public void An_instance_that_loads_its_model_is_not_idle()
+    {
+        Do("run", WorkingCopy.PathOf("scenarios/serving/burst-and-failure.yaml"), "--host", "sequential");
+
+        AgentAt("h100", "70s")["activity"]!.ToString().ShouldBe("loading");
+    }
+
+    [Fact]
+    public void A_plot_ends_a_transfer_with_the_run()
+    {
+        RunResult result = Live(Transfer.Replace("duration: 1h", "duration: 50s", StringComparison.Ordinal)).Result;
+
+        BarsOf(result, ActivityType.Transfer).ShouldHaveSingleItem().ToSeconds.ShouldBe(50, tolerance: 0.1);
+    }
 
     [Fact]
     public void A_leader_that_is_lost_for_good_is_drawn_as_down_and_then_as_taken_over()
     {
         RunResult result = Live($"{Transfer}\nfaults: [{{ at: 20s, crash: dispatcher, permanent: true }}]").Result;
 
-        GanttBar down = BarsOf(result, "down").ShouldHaveSingleItem();
-        GanttBar held = BarsOf(result, "taken over").ShouldHaveSingleItem();
+        GanttBar down = BarsOf(result, ActivityType.Down).ShouldHaveSingleItem();
+        GanttBar held = BarsOf(result, ActivityType.TakenOver).ShouldHaveSingleItem();
         (down.FromSeconds, held.Row, held.FromSeconds, held.ToSeconds)
             .ShouldBe((20, down.Row, down.ToSeconds, result.SimulatedTime.Seconds));
     }
@@ -211,8 +288,8 @@ public sealed class AccountTests : DispatcherTest
     private static GanttPanel ChartOf(RunResult result) =>
         RunPicture.Of(result).Plot.Panels.OfType<GanttPanel>().Single();
 
-    private static GanttBar[] BarsOf(RunResult result, string activity) =>
-        [.. ChartOf(result).Bars.Where(bar => bar.What == activity)];
+    private static GanttBar[] BarsOf(RunResult result, ActivityType activity) =>
+        [.. ChartOf(result).Bars.Where(bar => bar.Type == activity)];
 
     private JsonNode StateAt(string instant) =>
         JsonNode.Parse(Printed("replay", "last", "--at", instant, "--format", "json"))!;
@@ -225,5 +302,10 @@ public sealed class AccountTests : DispatcherTest
         _out.GetStringBuilder().Clear();
         Do(arguments);
         return _out.ToString();
+    }
+
+    internal sealed record Cats(int Count) : ReasonData
+    {
+        public override string Text => FormattableString.Invariant($"keeps {Count} cats out of the workshop");
     }
 }

@@ -4,20 +4,26 @@ using System.Text.RegularExpressions;
 using Shouldly;
 using TaskSwarm.App.Runs;
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Reports;
+using TaskSwarm.Reports.Explain;
 using TaskSwarm.Reports.Pictures;
 using TaskSwarm.Reports.Playback;
 using TaskSwarm.Store;
+using TaskSwarm.Tests.Kinds.FormationFlight;
 using TaskSwarm.Tests.Kinds.Logistics;
 using TaskSwarm.Tests.Reports.Explain.Law;
 using TaskSwarm.Tests.Reports.Playback;
+using TaskSwarm.Web;
 using Xunit;
 using static System.FormattableString;
 
 namespace TaskSwarm.Tests.Reports.Accounts;
 
-/// <summary>Summary, JSON, exported tables, <c>replay --at</c>, a plot's data and the page's data agree on counts,
-/// states, leaders, losses and times.</summary>
+/// <summary>Summary, JSON, exported tables, <c>explain</c>, the story, <c>replay --at</c>, a plot's data and the page's
+/// data agree on counts, states, leaders, losses, times, bids and causes.</summary>
 [Trait("Category", "Long")]
 public sealed partial class OneAccountLaws : DispatcherTest
 {
@@ -27,14 +33,22 @@ public sealed partial class OneAccountLaws : DispatcherTest
     /// </summary>
     private const int LeastTicks = 3;
 
+    /// <summary>The summary and the story list so many reasons for undone tasks.</summary>
+    private const int Reasons = 10;
+
+    private const int MaxExplained = 200;
+
+    /// <summary>Of a task with more awards, the page leaves some out.</summary>
+    private const int MaxAwards = 40;
+
     private static readonly string[] Finals = ["done", "failed", "expired", "cancelled", "dropped"];
 
-    /// <summary>A dropped slot, messages of peers to themselves, and an outage in a kind without a plot of its own.
-    /// </summary>
+    /// <summary>A dropped slot, messages of peers to themselves, an outage in a kind without a plot of its own, and
+    /// auctions of lots.</summary>
     private static readonly string[] OnceWrong =
     [
         "scenarios/formation-flight/v-formation.yaml", "scenarios/assignment/twenty-targets.yaml",
-        "scenarios/serving/help-desk.yaml",
+        "scenarios/serving/help-desk.yaml", "scenarios/logistics/city-couriers.yaml",
     ];
 
     /// <summary>In the last, a worker that is cut off begins a task that was taken from it.</summary>
@@ -57,6 +71,46 @@ public sealed partial class OneAccountLaws : DispatcherTest
     public Task All_views_of_a_shipped_scenario_agree(string scenario) =>
         CheckAsync(seed: 1, [WorkingCopy.PathOf(Needs.Scenario(scenario))]);
 
+    /// <summary>Six kilometres there and back take over ten minutes, and the battery lasts for about five.</summary>
+    [Theory]
+    [InlineData("contract-net")]
+    [InlineData("sequential-auction")]
+    public async Task All_views_blame_the_battery_for_a_point_out_of_reach(string strategy)
+    {
+        string file = Save("far.yaml", FlownMission.Text($$"""
+            allocation: { strategy: {{strategy}} }
+            drones: { start: { pads: [[0, 10, 0], [0, -10, 0]] }, battery: 10Wh }
+            control: { tick: 100ms }
+            mission: { legs: [{ visit: [{ name: far, at: [3000, 0, 10] }, { at: [30, 0, 10] }] }] }
+            """));
+
+        await CheckAsync(seed: 1, [file]);
+
+        string conclusion = Printed("explain", "last", "far").Split('\n')[0];
+        conclusion.Split("too little battery").Length.ShouldBe(2, $"it is said once in: {conclusion}");
+    }
+
+    /// <summary>Both models are always wrong, and the budget pays for one answer to each task.</summary>
+    [Fact]
+    public async Task All_views_give_one_cause_for_a_task_whose_budget_is_spent()
+    {
+        IEnumerable<string> rows =
+            from task in Enumerable.Range(0, 30)
+            from model in Enumerable.Range(0, 2)
+            select Invariant($"t{task},m{model},{(task < 20 ? task % 2 : 0)},0.01");
+        Save("outcomes.csv", string.Join('\n', rows.Prepend("task,model,correct,usd")));
+        string file = Save("team.yaml", """
+            { taskswarm: 1, kind: serving, name: team, duration: 1d,
+              outcomes: { table: outcomes.csv, learnFrom: 20, checked: true, budget: 0.012 } }
+            """);
+
+        await CheckAsync(seed: 1, [file]);
+
+        const string Why = "no answer passed the check, and another try is not worth its price";
+        Regex.Replace(Printed("run", file, "--keep", "summary"), @"\s+", " ").ShouldContain($"failed, {Why} (t16,");
+        Printed("explain", "last", "t16").ShouldContain($": {Why}; it was offered 2 times.");
+    }
+
     private async Task CheckAsync(int seed, string[] arguments)
     {
         JsonNode json = JsonNode.Parse(Printed(["run", .. arguments, "--host", "sequential", "--format", "json"]))!;
@@ -70,7 +124,8 @@ public sealed partial class OneAccountLaws : DispatcherTest
         JsonNode[] rows = [.. File.ReadLines(PathOf("tables/tasks.jsonl")).Select(line => JsonNode.Parse(line)!)];
         double end = (double)json["simulatedSeconds"]!;
 
-        CheckCounts(json["tasks"]!, Printed("runs", "show", "last"), rows, StateAt(end), page);
+        string summary = Printed("runs", "show", "last");
+        CheckCounts(json["tasks"]!, summary, rows, StateAt(end), page);
         CheckEnds(rows, page);
         CheckLosses(json["metrics"]!, page);
         var random = new Random(seed);
@@ -86,6 +141,105 @@ public sealed partial class OneAccountLaws : DispatcherTest
 
         RunResult result = new StoredReaders(archive, run, CancellationToken.None).Result(_ => { });
         CheckPlot(RunPicture.Of(result).Plot, rows, page);
+
+        Dictionary<string, Story> stories = StoriesOf(new StoredHistory(archive, run), result);
+        foreach (Story story in stories.Values)
+        {
+            CheckBids(story);
+        }
+
+        foreach (TaskRecord late in LateTasks.Known(result).Where(task => stories.ContainsKey(task.Name)))
+        {
+            stories[late.Name].Conclusion.ShouldMatch(" late, because |, but ");
+        }
+
+        CheckCauses([.. Items(json["undone"])], summary, rows, page, stories);
+    }
+
+    /// <summary>The page's stories, whose texts are those of <c>explain</c>; first those of undone tasks.</summary>
+    private static Dictionary<string, Story> StoriesOf(IRunHistory history, RunResult result)
+    {
+        TaskRecord[] tasks =
+        [
+            .. result.Ledger.Tasks.OrderBy(task => task.State == TaskState.Done).ThenBy(task => -task.Attempts)
+                .Take(MaxExplained),
+        ];
+        var explainer = new Explainer(history, tasks.Select(task => task.Id), []);
+        return tasks.ToDictionary(
+            task => task.Name, task => Story.Of(history.Facts, explainer.Explain(task.Id, task.Name)));
+    }
+
+    /// <summary>The cards of a task have the holders, the bids and the reasons of its history.</summary>
+    private static void CheckBids(Story story)
+    {
+        StoryLine[] lines = [.. story.Lines];
+        string history = string.Join('\n', lines.Select(line => line.Text).Prepend(story.Subject));
+        StoryLine[] awards = [.. lines.Where(line => line.Kind == "award")];
+        if (awards.Length > MaxAwards)
+        {
+            return;
+        }
+
+        TaskCall[] won = [.. story.Calls.Where(call => call.Award is not null).OrderBy(call => call.Award!.At)];
+        won.Select(call => (call.Award!.At, (string?)call.Award.Winner))
+            .ShouldBe(awards.Select(line => (line.At, line.Agent)), ignoreOrder: true, history);
+        foreach (TaskCall call in won)
+        {
+            history.ShouldContain(call.Award!.Why, Case.Sensitive);
+            call.Answers.Where(answer => answer.Outcome == "won")
+                .ShouldAllBe(answer => answer.Agent == call.Award.Winner, history);
+            foreach (CallAnswer bid in call.Answers.Where(answer => answer.Outcome is "won" or "outbid").Take(2))
+            {
+                history.ShouldMatch(
+                    $"{Regex.Escape(bid.Agent)} (bids|wins with|claims it with a score of) {Regex.Escape(bid.Bid)}");
+            }
+        }
+
+        foreach (StoryLine line in lines.Where(line => Sale().IsMatch(line.Text)))
+        {
+            Match sale = Sale().Match(line.Text);
+            (string, string)[] bids =
+                [.. sale.Groups["agent"].Captures.Zip(sale.Groups["bid"].Captures, (a, b) => (a.Value, b.Value))];
+            won.Last(call => call.At == line.At).Answers.Select(answer => (answer.Agent, answer.Bid))
+                .ShouldBe(bids, history);
+        }
+    }
+
+    private void CheckCauses(
+        JsonNode[] undone, string summary, JsonNode[] rows, PageData page, Dictionary<string, Story> stories)
+    {
+        page.Undone.Select(alike => alike.Count).ShouldBe(undone.Select(alike => (int)alike["count"]!));
+        string told = undone is [] ? "" : Printed("replay", "last", "--story");
+        foreach ((JsonNode alike, PlaybackUndone shown) in undone.Zip(page.Undone).Take(Reasons))
+        {
+            // Views write the times within a reason in their own ways.
+            string cause = Cause().Match((string)alike["reason"]!).Groups["cause"].Value;
+            Regex.Replace(summary, @"\s+", " ").ShouldContain(cause, Case.Sensitive);
+            told.ShouldContain(cause, Case.Sensitive);
+            shown.Reason.ShouldContain(cause, Case.Sensitive);
+            foreach (string task in Items(alike["tasks"]).Select(name => (string)name!).Where(stories.ContainsKey))
+            {
+                CheckCause(cause, stories[task], Array.Find(rows, row => (string)row["task_name"]! == task));
+            }
+        }
+    }
+
+    /// <summary>Where the summary has only the state of a task, the table has that too, and <c>explain</c> says more.
+    /// </summary>
+    private static void CheckCause(string cause, Story story, JsonNode? row)
+    {
+        story.Outcome.ShouldBe("not-done", story.Conclusion);
+        if (row is null || OnlyState().IsMatch(cause))
+        {
+            return;
+        }
+
+        story.Conclusion.Replace(", whose output it needs,", "", StringComparison.Ordinal)
+            .ShouldContain(cause, Case.Sensitive, story.Conclusion);
+        if (!cause.Contains("no leader is left", StringComparison.Ordinal))
+        {
+            ((string?)row["reason"]).ShouldNotBeNull(row.ToString()).ShouldContain(cause, Case.Sensitive);
+        }
     }
 
     private static void CheckCounts(JsonNode counts, string summary, JsonNode[] rows, JsonNode last, PageData page)
@@ -164,7 +318,7 @@ public sealed partial class OneAccountLaws : DispatcherTest
         {
             string AgentOf(GanttBar bar) =>
                 page.Agents.Contains(chart.Rows[bar.Row]) ? chart.Rows[bar.Row] : chart.Rows[bar.Row].Split('/')[0];
-            chart.Bars.Where(bar => bar.What == "down")
+            chart.Bars.Where(bar => bar.Type == ActivityType.Down)
                 .Select(bar => (AgentOf(bar), (uint)(bar.FromSeconds / page.Tick)))
                 .Distinct().ShouldBe(page.Outages, ignoreOrder: true);
             ILookup<string, GanttBar> bars = chart.Bars.ToLookup(bar => bar.Label);
@@ -195,4 +349,13 @@ public sealed partial class OneAccountLaws : DispatcherTest
 
     [GeneratedRegex(@"^  \w+ +(?<done>[\d,]+) of (?<total>[\d,]+) done", RegexOptions.Multiline)]
     private static partial Regex TasksLine();
+
+    [GeneratedRegex(@": (?<agent>\S+) wins with (?<bid>\S+?)(, (?<agent>\S+) bids (?<bid>\S+))?$")]
+    private static partial Regex Sale();
+
+    [GeneratedRegex(@"^(failed, |still waiting: )?(?<cause>.*?)( \d[\d.]*s\b|$)")]
+    private static partial Regex Cause();
+
+    [GeneratedRegex("time ran out|when the run ended|an earlier task done|waiting for an agent|^the deadline passed")]
+    private static partial Regex OnlyState();
 }

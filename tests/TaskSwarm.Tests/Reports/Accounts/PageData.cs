@@ -35,12 +35,14 @@ internal sealed class PageData(PlaybackReader file)
         ? ((int)file.Column<uint>(figure.Values)[^1], figure.Total!.Value)
         : null;
 
+    public IReadOnlyList<PlaybackUndone> Undone => _header.Run.Undone;
+
     public int LostMessages => file.Column<byte>("message.fate").Count(fate => fate == 1);
 
     /// <summary>The agent and the first tick of each bar of an outage.</summary>
     public IEnumerable<(string Agent, uint From)> Outages =>
         from bar in file.Column<int>("bar.agent").Zip(file.Column<uint>("bar.from"), file.Column<byte>("bar.kind"))
-        where _header.BarKinds[bar.Third] == "down" && (bar.Second + 1) * Tick < _header.End
+        where bar.Third == WorkLog.Down && (bar.Second + 1) * Tick < _header.End
         select (Agents[bar.First], bar.Second);
 
     public bool Has(string task) => _tasks[task].Count() == 1;

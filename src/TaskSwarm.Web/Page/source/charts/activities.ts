@@ -13,8 +13,8 @@ export interface Activity {
   pattern: 'solid' | 'hatched' | 'dotted';
 }
 
-/** For the bars of a run whose file names no activities, and for tasks that have no bars of their own. */
-export const WORK: Activity = { name: 'work', light: '#0072b2', dark: '#3a9fe0', role: 'work', pattern: 'solid' };
+/** For the bars of a run whose file names no activities. */
+const WORK: Activity = { name: 'work', light: '#0072b2', dark: '#3a9fe0', role: 'work', pattern: 'solid' };
 export const DOWN: Activity = { name: 'down', light: '#d55e00', dark: '#ff7a33', role: 'down', pattern: 'hatched' };
 
 /** The time after an agent has left the run. */
@@ -22,10 +22,17 @@ export const GONE: Activity = { name: 'gone', light: '#bfc4cb', dark: '#565d67',
 
 const TILE = 6;
 
+/** The first numbers in the column `bar.kind`, as in `WorkLog` (TaskSwarm.Reports). */
+export const WORK_KIND = 0;
+export const DOWN_KIND = 1;
+
+/** The number of the activity of plain work. */
+export const PLAIN_WORK = 0;
+
 /** The activities by the numbers in the columns `bar.activity` and `state.activity`. */
 export function activitiesOf(run: Playback): Activity[] {
   const text = new TextDecoder().decode(run.column<Uint8Array<ArrayBuffer>>('activity.looks'));
-  return text === '' ? run.header.barKinds.map((kind) => (kind === 'down' ? DOWN : WORK))
+  return text === '' ? run.header.barKinds.map((_, kind) => (kind === DOWN_KIND ? DOWN : WORK))
     : JSON.parse(text) as Activity[];
 }
 
@@ -34,7 +41,7 @@ export function flatten(context: CanvasRenderingContext2D): void {
   context.putImageData(context.getImageData(0, 0, context.canvas.width, context.canvas.height), 0, 0);
 }
 
-/** Fills for one canvas in the present theme. Activities of one name look as the first of them, in any run. */
+/** Fills for one canvas in the present theme. Activities of one role and name look as the first of them, in any run. */
 export class Fills {
   private readonly made = new Map<string, { fill: string | CanvasPattern; ink: string }>();
   private readonly theme = isDark() ? 'dark' : 'light';
@@ -45,7 +52,7 @@ export class Fills {
 
   /** The fill of a bar, and the colour of a text on it. */
   of(activity: Activity): { fill: string | CanvasPattern; ink: string } {
-    const key = activity.name || activity.light;
+    const key = `${activity.role} ${activity.name || activity.light}`;
     let made = this.made.get(key);
     if (made === undefined) {
       const own = activity[this.theme];

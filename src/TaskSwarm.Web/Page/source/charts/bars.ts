@@ -1,4 +1,4 @@
-import { activitiesOf, DOWN, GONE, WORK, type Activity } from './activities';
+import { activitiesOf, DOWN, DOWN_KIND, GONE, PLAIN_WORK, WORK_KIND, type Activity } from './activities';
 import { finalCrashesOf } from '../run/moments';
 import { lastUpTo, Status, type Playback } from '../run/playback';
 
@@ -72,11 +72,9 @@ export function isWork(bars: Bars, bar: number): boolean {
 
 function arrange(run: Playback): Bars {
   const activities = activitiesOf(run);
-  const work = Math.max(activities.findIndex(({ name }) => name === WORK.name), 0);
-  const { agent, from, to, task, kind, activity } = listBars(run, work);
+  const { agent, from, to, task, kind, activity } = listBars(run);
   const isTask = (number: number) => number >= 0;
   const areApart = task.some(isTask) && !run.column<Int32Array>('bar.task').some(isTask);
-  const down = run.header.barKinds.indexOf('down');
   const used = new Set(activity);
   const now = run.ticks(run.header.end);
   const { agentCount } = run;
@@ -103,7 +101,7 @@ function arrange(run: Playback): Bars {
     for (; bar < from.length && agent[bar] === owner; bar++) {
       reach = Math.max(reach, to[bar]!);
       bars.reach[bar] = reach;
-      if (kind[bar] === down) {
+      if (kind[bar] === DOWN_KIND) {
         bars.lane[bar] = WHOLE_ROW;
         bars.failure[owner] = Math.min(bars.failure[owner]!, from[bar]!);
       } else if (activities[activity[bar]!]!.role === 'closed') {
@@ -136,7 +134,7 @@ function takeLane(ends: number[], from: number, to: number): number {
 }
 
 /** The run's own bars and states, and the time from start to end of tasks that have none, as the activity `work`. */
-function listBars(run: Playback, work: number): Listed {
+function listBars(run: Playback): Listed {
   const has = (name: string) => run.column(name).length > 0;
   const stated = Object.fromEntries(COLUMNS.map((name) => [
     name, run.column(name === 'activity' && !has('bar.activity') ? 'bar.kind' : `bar.${name}`),
@@ -146,11 +144,10 @@ function listBars(run: Playback, work: number): Listed {
   ])) as Record<keyof Listed, number[]>;
   const isDrawn = new Uint8Array(run.taskCount);
   [stated.task, added.task].forEach((tasks) => tasks.forEach((task) => task >= 0 && (isDrawn[task] = 1)));
-  const kind = Math.max(run.header.barKinds.indexOf('work'), 0);
   for (let task = 0; task < run.taskCount; task++) {
     if (isDrawn[task] === 0) {
       addWork(run, task, (agent, from, to) => {
-        const bar = { agent, from, to, task, kind, activity: work };
+        const bar = { agent, from, to, task, kind: WORK_KIND, activity: PLAIN_WORK };
         COLUMNS.forEach((name) => added[name].push(bar[name]));
       });
     }

@@ -1,4 +1,4 @@
-import { Fills, WORK, type Activity } from './activities';
+import { Fills, PLAIN_WORK, type Activity } from './activities';
 import type { TimeScale } from './axis';
 import { barsOf, STRIP, visibleBars, WHOLE_ROW, type Bars } from './bars';
 import { formatNumber } from '../common/format';
@@ -30,14 +30,16 @@ export function crowdOf(runs: Playback[]): number {
   return most > MOST_LANES ? most : 0;
 }
 
-/** The activities of a legend; of two with one name, that of the first run. */
+/** The activities of a legend; of two with one role and name, that of the first run. */
 export function namedActivities(runs: Playback[]): Activity[] {
-  const isCurve = (bars: Bars, { name }: Activity) => name === WORK.name && bars.hasStrips && crowdOf(runs) > 0;
+  const isCurve = (bars: Bars, activity: Activity) =>
+    activity === bars.activities[PLAIN_WORK] && bars.hasStrips && crowdOf(runs) > 0;
   const all = runs.map(barsOf).flatMap((bars) => [
     ...bars.used.filter((activity) => !isCurve(bars, activity)),
     ...new Set(bars.afterwards.filter((_, agent) => Number.isFinite(bars.gone[agent]))),
   ]);
-  return all.filter(({ name }, index) => name !== '' && all.findIndex((other) => other.name === name) === index);
+  return all.filter(({ name, role }, index) =>
+    name !== '' && all.findIndex((other) => other.name === name && other.role === role) === index);
 }
 
 /**

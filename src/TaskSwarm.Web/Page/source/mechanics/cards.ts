@@ -2,7 +2,7 @@
 
 import { button, create } from '../common/dom';
 import { linkedText, subjectLink, timeLink } from '../panels/links';
-import { type Answer, biddingOf, type Call } from '../run/calls';
+import { type Answer, type Call } from '../run/calls';
 import { type Failure, stepsOf } from '../run/failures';
 import { capital } from '../run/figures';
 import type { Session } from '../run/session';
@@ -29,7 +29,6 @@ export function hasRoomForCards({ runs }: Session): boolean {
 /** One of a task's calls: whom the task was taken from, who won and why, and every answer. */
 export function callCard(session: Session, run: number, task: string, calls: Call[], index: number): HTMLElement {
   const call = calls[index];
-  const bidding = biddingOf(calls, index);
   const go = (sign: string, label: string, to: Call | undefined) => button(sign, () => {
     session.play(false);
     session.seek(to!.at);
@@ -42,26 +41,33 @@ export function callCard(session: Session, run: number, task: string, calls: Cal
     create('header', {}, create('b', {}, task), ...steps), ...holdersOf(calls, index));
   const say = (kind: string, lead: string, why: string) => card.append(create(
     'p', { class: kind }, create('strong', {}, lead), ...linkedText(session, run, why && `: ${why}`, task)));
-  const conclude = ({ award: won }: Call, verb: string) => won === null
-    ? say('outcome vain', `Nobody ${verb}`, '') : say('outcome', `★ ${won.winner} ${verb}`, won.why);
-  const date = (text: string, { at }: Call) => card.append(create('p', { class: 'when' }, `${text} at `, timeLink(session, at)));
-  const { award, former, caller } = call;
-  if (call !== bidding) {
-    date(award === null ? `${caller} has nobody to call` : `Assigned by ${caller} without bids`, call);
+  const { answers, at, award, former, caller } = call;
+  const date = (text: string) => card.append(create('p', { class: 'when' }, `${text} at `, timeLink(session, at)));
+  const hasAnswers = answers.length > 0;
+  const isPassedOn = !hasAnswers && former?.why === '';
+  if (!hasAnswers) {
+    date(award === null ? `${caller} has nobody to call` : `Assigned by ${caller} without a call`);
   }
 
   if (former !== null) {
-    say('former', tellHandover(former.agent, award?.winner), former.why || (call === bidding ? '' : award?.why ?? ''));
+    say('former', tellHandover(former.agent, award?.winner), isPassedOn ? award?.why ?? '' : former.why);
   }
 
-  if (bidding === undefined && former?.why !== '') {
-    conclude(call, 'gets it');
+  if (hasAnswers) {
+    date(`Call for bids by ${caller}`);
   }
 
-  if (bidding !== undefined) {
-    date(`${call === bidding ? 'Call' : 'Before that: call'} for bids by ${bidding.caller}`, bidding);
-    conclude(bidding, call === bidding ? 'wins' : 'won');
-    card.append(...tableOf(session, run, bidding));
+  if (!isPassedOn) {
+    const verb = hasAnswers ? 'wins' : 'gets it';
+    if (award === null) {
+      say('outcome vain', `Nobody ${verb}`, '');
+    } else {
+      say('outcome', `★ ${award.winner} ${verb}`, award.why);
+    }
+  }
+
+  if (hasAnswers) {
+    card.append(...tableOf(session, run, call));
   }
 
   return card;

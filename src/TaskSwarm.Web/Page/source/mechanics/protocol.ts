@@ -1,6 +1,6 @@
 import { formatCount } from '../common/format';
 import { circle, draw, line, type Point } from '../common/svg';
-import { biddingOf, type Call, callAt, type Handover, handoversOf } from '../run/calls';
+import { type Call, callAt, type Handover, handoversOf } from '../run/calls';
 import { type Failure, failureAt, failuresOf, isEscalated, stepsOf } from '../run/failures';
 import { machineOf } from '../run/mechanics';
 import type { Playback } from '../run/playback';
@@ -39,7 +39,6 @@ export class Protocol {
   private readonly holder = document.createElement('aside');
   private calls: Call[] = [];
   private call: Call | undefined;
-  private bidding: Call | undefined;
   private failure: Failure | undefined;
   private shown: Call | Failure | undefined;
 
@@ -61,7 +60,6 @@ export class Protocol {
     this.calls = isTask ? session.stories.known(run, selected)?.calls ?? [] : [];
     const index = callAt(this.calls, time, run.header.tick);
     this.call = this.calls.at(index);
-    this.bidding = this.call && biddingOf(this.calls, index);
     this.failure = isTask ? undefined : this.failureOf(run, selected?.index ?? -1, time);
     const isRoomy = hasRoomForCards(session);
     const shown = isRoomy ? this.call ?? this.failure : undefined;
@@ -81,8 +79,7 @@ export class Protocol {
 
   /** The agents that the selected task's call concerns. */
   parties(run: Playback): number[] {
-    const { award, former } = this.call ?? {};
-    const answers = this.bidding?.answers ?? [];
+    const { answers = [], award, former } = this.call ?? {};
     return [...answers.filter(({ bid }) => bid !== '').map(({ agent }) => agent), award?.winner, former?.agent]
       .map((name) => numberOf(run, name)).filter((agent) => agent >= 0);
   }
@@ -94,7 +91,7 @@ export class Protocol {
       : [[holder.offsetLeft, holder.offsetTop, holder.offsetWidth, holder.offsetHeight]];
     const sketch = new Sketch(picture, { ...view, texts: [...view.texts, ...card] });
     if (this.call !== undefined) {
-      sketch.addCall(view.selected!, this.call, this.bidding);
+      sketch.addCall(view.selected!, this.call);
     } else if (view.selected?.kind !== 'task') {
       if (this.failure !== undefined) {
         sketch.addFailure(this.failure);
@@ -143,10 +140,9 @@ class Sketch {
   }
 
   /** A line from each bidder to the task, or to the caller if the task has no place of its own. */
-  addCall(task: Item, call: Call, bidding: Call | undefined): void {
+  addCall(task: Item, call: Call): void {
     const { run, tags } = this;
-    const { award, former, caller, at } = call;
-    const answers = bidding?.answers ?? [];
+    const { answers, award, former, caller, at } = call;
     const own = this.picture.locate(task, this.view);
     const hub = own ?? this.placeOf(machineOf(run, numberOf(run, caller), at));
     const [winner, loser] = [numberOf(run, award?.winner), numberOf(run, former?.agent)];
@@ -165,8 +161,7 @@ class Sketch {
     };
     const best = answers.find(({ outcome }) => outcome === 'won');
     if (best !== undefined) {
-      const verb = call === bidding ? 'wins' : 'won';
-      this.mark(numberOf(run, best.agent), `★ ${best.agent} ${verb}: ${best.bid}`, 'won');
+      this.mark(numberOf(run, best.agent), `★ ${best.agent} wins: ${best.bid}`, 'won');
     }
 
     if (award !== null && award.winner !== best?.agent) {

@@ -1,3 +1,4 @@
+import { DOWN_KIND } from '../charts/activities';
 import { barsOf, isWork } from '../charts/bars';
 import { marksOf } from '../run/moments';
 import type { Playback } from '../run/playback';
@@ -50,7 +51,7 @@ export function taskSheet(run: Playback): Sheet {
 }
 
 export function agentSheet(run: Playback): Sheet {
-  const { agents, squads, end, barKinds } = run.header;
+  const { agents, squads, end } = run.header;
   const done = new Uint32Array(agents.length);
   run.header.tasks.forEach((_, task) => {
     const last = run.taskAt(task, Infinity);
@@ -63,7 +64,7 @@ export function agentSheet(run: Playback): Sheet {
     let [busy, down, faults, until] = [0, 0, 0, 0];
     for (let bar = bars.first[agent]!; bar < bars.first[agent + 1]!; bar++) {
       const [from, to] = [run.seconds(bars.from[bar]!), Math.min(run.seconds(bars.to[bar]!), end)];
-      if (barKinds[bars.kind[bar]!] === 'down') {
+      if (bars.kind[bar] === DOWN_KIND) {
         [down, faults] = [down + to - from, faults + 1];
       } else if (isWork(bars, bar)) {
         // Bars of one agent may overlap; they are in order of their starts.

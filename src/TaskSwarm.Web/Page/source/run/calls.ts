@@ -49,16 +49,6 @@ export function callAt(calls: Call[], time: number, tick: number): number {
   return next === 0 || (isTakenBack && calls[next - 1].award !== null) ? next : next - 1;
 }
 
-/** The call whose bids tell how the task came to its holder: this one, or the last before it was just passed on. */
-export function biddingOf(calls: Call[], index: number): Call | undefined {
-  const { answers, former } = calls[index];
-  if (answers.length > 0) {
-    return calls[index];
-  }
-
-  return index > 0 && former?.why === '' ? biddingOf(calls, index - 1) : undefined;
-}
-
 /** All changes of hands of a run, by time. */
 export function handoversOf(run: Playback): Handover[] {
   let found = handovers.get(run);
