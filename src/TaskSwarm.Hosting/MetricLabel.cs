@@ -3,9 +3,9 @@ using TaskSwarm.Kernel.Metrics;
 
 namespace TaskSwarm.Hosting;
 
-/// <summary>The display label and unit of a metric, from its definition or else derived from its key.</summary>
+/// <summary>The display label and unit of a metric.</summary>
 /// <param name="Text">The label, such as <c>max altitude</c>.</param>
-/// <param name="Unit">As in <see cref="MetricUnit"/>; empty for counts and for the scenario's own units.</param>
+/// <param name="Unit">As in <see cref="MetricDefinition"/>; empty for counts and for the scenario's own units.</param>
 /// <param name="Part">The agent or other part of the run that is measured; empty for the whole run.</param>
 internal sealed record MetricLabel(string Text, string Unit, string Part = "")
 {
@@ -20,40 +20,11 @@ internal sealed record MetricLabel(string Text, string Unit, string Part = "")
 
     public static MetricLabel Of(MetricDefinition metric) => new(metric.Label, metric.Unit, metric.Part);
 
-    public static MetricLabel Of(KindVocabulary vocabulary, string key) =>
-        Of(vocabulary.Find(key) ?? DefaultDefinition(key));
-
-    /// <summary>A definition derived from the key, for a metric that no scenario kind declares.</summary>
-    public static MetricDefinition DefaultDefinition(string key) => new(key, WordsOf(key), MetricUnit.Of(key) ?? "");
+    public static MetricLabel Of(KindVocabulary vocabulary, string key) => Of(vocabulary.DefinitionOf(key));
 
     /// <summary>The label that the scenario kind declares for a metric; null if there is none.</summary>
     public static MetricLabel? Find(KindVocabulary vocabulary, string key) =>
         vocabulary.Find(key) is { } metric ? Of(metric) : null;
-
-    /// <summary>Converts a metric key to words, without the unit. The output must not change: <c>--metric</c> accepts
-    /// these words, and they are the titles in the table of a sweep's curves.</summary>
-    public static string WordsOf(string key)
-    {
-        int last = key.LastIndexOf('.');
-        if (last < 0)
-        {
-            return key;
-        }
-
-        if (WordFor(key[(last + 1)..]) is { } statistic)
-        {
-            return $"{WordsOf(key[..last])} {statistic}";
-        }
-
-        string group = key[..key.IndexOf('.', StringComparison.Ordinal)];
-        string rest = key[group.Length..];
-        (string ending, string? unit) = MetricUnit.Find(rest);
-
-        // Keep the key's suffix if it names the measured quantity (such as "bytes" or "rate"), not only a unit.
-        bool stays = unit is null or "B" or MetricUnit.ShareOfOne or "h" or "%";
-        string words = (stays ? rest : rest[..^ending.Length]).Replace('.', ' ').Trim();
-        return words.Length == 0 || words == group ? group : $"{group} {words}";
-    }
 
     /// <summary>A value with its unit, to about four digits.</summary>
     public string Write(double value) => Unit switch
@@ -67,7 +38,7 @@ internal sealed record MetricLabel(string Text, string Unit, string Part = "")
         "J" => Readable.Prefixed(value, "J", hasGiga: false),
         "kJ" => Readable.Prefixed(value * 1000 / HourSeconds, "Wh", hasGiga: false),
         "USD" when Math.Abs(value) < 1 => Readable.Significant(value, 3) + " USD",
-        MetricUnit.ShareOfOne => Readable.Digits(value * 100) + " %",
+        MetricDefinition.Share => Readable.Digits(value * 100) + " %",
         _ => $"{Readable.Digits(value)} {Unit}",
     };
 
@@ -78,8 +49,8 @@ internal sealed record MetricLabel(string Text, string Unit, string Part = "")
         "s" => Readable.RoundedTime(value),
 
         // A share just below 1 must not be rounded up to 100 %.
-        MetricUnit.ShareOfOne when value is > 0.999 and < 1 - Noise => "99.9 %",
-        MetricUnit.ShareOfOne when value >= 0.01 => (value * 100).ToString("0.#", CultureInfo.InvariantCulture) + " %",
+        MetricDefinition.Share when value is > 0.999 and < 1 - Noise => "99.9 %",
+        MetricDefinition.Share when value >= 0.01 => (value * 100).ToString("0.#", CultureInfo.InvariantCulture) + " %",
 
         // Published best known results are rounded, so show a tiny gap to them as 0 %.
         "%" when Math.Abs(value) < 0.005 => "0 %",
@@ -87,14 +58,5 @@ internal sealed record MetricLabel(string Text, string Unit, string Part = "")
         "km" or "m" or "m/s" or "%" when Math.Abs(value) is >= 1 and < 100 =>
             $"{Readable.Significant(value, 3)} {Unit}",
         _ => Write(value),
-    };
-
-    private static string? WordFor(string statistic) => statistic switch
-    {
-        "mean" or "max" or "min" => statistic,
-        "p50" => "median",
-        "p95" => "95 %",
-        "p99" => "99 %",
-        _ => null,
     };
 }

@@ -64,7 +64,7 @@ internal static class KeyFigureRules
 
     /// <summary>The figure's unit, as of a metric; empty for a count.</summary>
     public static string Unit(this KeyFigure figure, KindVocabulary vocabulary) =>
-        figure.IsShare ? MetricUnit.ShareOfOne : MetricLabel.Of(vocabulary, figure.Metric ?? "").Unit;
+        figure.IsShare ? MetricDefinition.Share : MetricLabel.Of(vocabulary, figure.Metric ?? "").Unit;
 
     /// <summary>The direction of improvement, <c>lower</c> or <c>higher</c>; null if it is unknown.</summary>
     public static string? Better(this KeyFigure figure, MetricCatalog goals) => figure.Role switch
@@ -88,15 +88,14 @@ internal static class KeyFigureRules
     private static List<MetricDefinition> Declared(Simulation run, MetricSet metrics)
     {
         KindVocabulary vocabulary = run.Vocabulary;
-        MetricDefinition DefinitionOf(string key) => vocabulary.Find(key) ?? MetricLabel.DefaultDefinition(key);
-        List<MetricDefinition> declared = [.. vocabulary.Summary ?? Ranked(run, metrics).Select(DefinitionOf)];
+        List<MetricDefinition> declared = [.. vocabulary.Summary ?? Ranked(run, metrics).Select(vocabulary.DefinitionOf)];
         IEnumerable<string> further = run.MetricGoals.Where(goal => goal.IsSummarised).Select(goal => goal.Pattern)
             .Concat(run.KeyFigures.Except(KeyFigure.Usual).Select(f => MeasureOf(f, vocabulary)).OfType<string>());
         foreach (string key in further)
         {
             if (metrics.Find(key) is not null && !declared.Exists(metric => metric.Key == key))
             {
-                declared.Add(DefinitionOf(key));
+                declared.Add(vocabulary.DefinitionOf(key));
             }
         }
 
@@ -107,6 +106,6 @@ internal static class KeyFigureRules
     private static IEnumerable<string> Ranked(Simulation run, MetricSet metrics) =>
         new MetricCatalog(run.MetricGoals).Rank(metrics.Values.Keys)
             .Where(key => key != CommonMetrics.CompletionRate && key != CommonMetrics.NetworkMessages)
-            .DistinctBy(key => string.Join('.', key.Split('.').Take(2)))
+            .DistinctBy(key => run.Vocabulary.DefinitionOf(key).Quantity)
             .Take(MaxRanked).Union([CommonMetrics.CostTotal.Key]);
 }

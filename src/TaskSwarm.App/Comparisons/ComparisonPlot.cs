@@ -66,7 +66,7 @@ internal static class ComparisonPlot
     /// <summary>The unit in which an axis has short numbers, and the factor that converts to it.</summary>
     private static (string Unit, double Scale) UnitOf(string unit, double largest) => (unit, largest) switch
     {
-        (MetricUnit.ShareOfOne, _) => ("%", 100),
+        (MetricDefinition.Share, _) => ("%", 100),
         ("s", >= 7200) => ("h", 1 / 3600.0),
         ("s", >= 600) => ("min", 1 / 60.0),
         ("s", > 0 and < 1) => ("ms", 1000),

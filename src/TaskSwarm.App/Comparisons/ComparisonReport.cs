@@ -89,7 +89,7 @@ internal static class ComparisonSummary
     /// higher.</c> Null where a percentage would mislead: of a share, of 0, or with equals.</summary>
     public static string? Spread(ComparisonResult result)
     {
-        if (result.Metrics is not [{ Best: not null, Label.Unit: not (MetricUnit.ShareOfOne or "%") } metric, ..]
+        if (result.Metrics is not [{ Best: not null, Label.Unit: not (MetricDefinition.Share or "%") } metric, ..]
             || result.Metrics.Any(m => m.Metric == CommonMetrics.CompletionRate && m.Best is not null))
         {
             return null;

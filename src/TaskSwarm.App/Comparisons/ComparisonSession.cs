@@ -14,6 +14,7 @@ using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Answers;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Answers;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Scenarios;
@@ -379,7 +380,7 @@ internal sealed class ComparisonSession(
         var found = new List<string>();
         foreach (string metric in result.Plan.Metrics)
         {
-            string[] names = [.. known.Where(key => key == metric || MetricLabel.WordsOf(key) == metric)];
+            string[] names = [.. known.Where(key => key == metric || UndeclaredMetric.Of(key).Label == metric)];
             if (names.Length == 0)
             {
                 names = [.. known.Where(key => result.LabelOf(key).Title == metric)];

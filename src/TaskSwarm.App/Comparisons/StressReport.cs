@@ -96,7 +96,10 @@ internal sealed class StressReport(ComparisonPlan plan, CalmRun run, StressResul
             [
                 new BandPanel(
                     "Work done on a lossy network", "messages lost (%)", $"{Noun}s done (%)",
-                    [new Band("", [.. points.OrderBy(static point => point.X)])]),
+                    [new Band("", [.. points.OrderBy(static point => point.X)])])
+                {
+                    IsPercent = true,
+                },
             ]);
     }
 

@@ -69,8 +69,9 @@ internal sealed record SweepPlot(string File, int Over)
             bool isSplit = goal == goals[0] && design.Method == DesignMethod.Grid;
             IEnumerable<IGrouping<string, int>> curves = Enumerable.Range(0, design.Points.Count)
                 .GroupBy(column => isSplit ? OthersOf(design, column) : "").Take(MaxCurves);
+            string name = goal == goals[0] ? "swept" : NameOfRival(result.LabelOf(goal.Pattern));
             bands.AddRange(curves.Select(curve => new Band(
-                curve.Key.Length > 0 ? curve.Key : NameOfTraded(goal, goals[0]),
+                curve.Key.Length > 0 ? curve.Key : name,
                 [.. curve.SelectMany(column => TradeOf(result, column, goal)).Distinct().OrderBy(point => point.X)])));
         }
 
@@ -84,12 +85,11 @@ internal sealed record SweepPlot(string File, int Over)
         string price = LabelOf(result, goals[0].TradedAgainst!);
         string across = IsTable ? price : price + UnitOf(result, goals[0].TradedAgainst!);
         string up = IsTable ? gain : gain + UnitOf(result, goals[0].Pattern);
-        return [new BandPanel($"{gain} over {price}", across, up, bands)];
+        bool isPercent = IsPercent(result, goals[0].Pattern);
+        return [new BandPanel($"{gain} over {price}", across, up, bands) { IsPercent = isPercent }];
     }
 
-    /// <summary>The words by which a metric differs from the first: <c>best</c>.</summary>
-    private static string NameOfTraded(MetricGoal goal, MetricGoal first) =>
-        goal == first ? "swept" : string.Join(' ', goal.Pattern.Split('.').Except(first.Pattern.Split('.')));
+    private static string NameOfRival(MetricLabel metric) => metric.Part.Length > 0 ? metric.Part : metric.Text;
 
     /// <summary>The means of a column's runs; nothing if they lack a metric.</summary>
     private BandPoint[] TradeOf(ComparisonResult result, int column, MetricGoal goal)
@@ -119,26 +119,32 @@ internal sealed record SweepPlot(string File, int Over)
                 // In the same order, and so with the same colours, for every metric.
                 .. design.Parameters.Join(effects.Where(e => e.Count > 1), p => p.Path, e => e.Parameter, (_, e) => e)
                     .Select(e => new Band(e.Parameter, [new BandPoint(scale * e.MeanSize, scale * e.Deviation, 0)])),
-            ]);
+            ])
+        {
+            IsPercent = IsPercent(result, effects.Key),
+        };
     }
 
     private string TitleOf(ComparisonResult result, string metric) =>
         IsTable ? LabelOf(result, metric) : ComparisonSummary.NameWithRuns(result, metric);
 
     private string LabelOf(ComparisonResult result, string metric) =>
-        IsTable ? MetricLabel.WordsOf(metric) : result.LabelOf(metric).Title;
+        IsTable ? UndeclaredMetric.Of(metric).Label : result.LabelOf(metric).Title;
 
     private string UnitOf(ComparisonResult result, string metric) =>
-        (IsTable ? MetricUnit.Of(metric) : result.LabelOf(metric).Unit) switch
+        (IsTable ? UndeclaredMetric.Of(metric).Unit : result.LabelOf(metric).Unit) switch
         {
-            null or "" => "",
-            MetricUnit.ShareOfOne => IsTable ? "" : " (%)",
+            "" => "",
+            MetricDefinition.Share => IsTable ? "" : " (%)",
             string unit => $" ({unit})",
         };
 
+    private static bool IsPercent(ComparisonResult result, string metric) =>
+        result.LabelOf(metric).Unit is MetricDefinition.Share or "%";
+
     /// <summary>Pictures show shares in percent.</summary>
     private double ScaleOf(ComparisonResult result, string metric) =>
-        !IsTable && result.LabelOf(metric).Unit == MetricUnit.ShareOfOne ? 100 : 1;
+        !IsTable && result.LabelOf(metric).Unit == MetricDefinition.Share ? 100 : 1;
 
     private BandPanel Panel(ComparisonResult result, SweepAxis axis, MetricComparison metric)
     {
@@ -149,7 +155,11 @@ internal sealed record SweepPlot(string File, int Over)
         string label = LabelOf(result, metric.Metric) + UnitOf(result, metric.Metric);
         double scale = ScaleOf(result, metric.Metric);
         BandPanel PanelOf(params IEnumerable<Band> bands) =>
-            new(TitleOf(result, metric.Metric), axis.Label, label, [.. bands]) { Categories = axis.Categories };
+            new(TitleOf(result, metric.Metric), axis.Label, label, [.. bands])
+            {
+                Categories = axis.Categories,
+                IsPercent = IsPercent(result, metric.Metric),
+            };
         if (groups.Length == 1 || (design.Method == DesignMethod.Grid && groups.Length <= MaxCurves))
         {
             return PanelOf(groups.Select(g => new Band(

@@ -49,19 +49,10 @@ internal static class InterfaceCommand
     /// </summary>
     private static IEnumerable<string> MetricLines(ScenarioCatalog catalog) =>
         from owner in catalog.Kinds.Concat(FormerKind.Of(catalog.Kinds))
-            .Select(kind => (kind.Name, kind.Vocabulary.Metrics)).Append((Name: "any", Metrics: OfAnyKind()))
+            .Select(kind => (kind.Name, kind.Vocabulary.Metrics))
+            .Append((Name: "any", Metrics: CommonMetrics.OfAnyKind))
         from key in owner.Metrics.SelectMany(metric => metric.Keys)
         select $"metric {owner.Name} {key}";
-
-    /// <summary>The other common metrics are listed with the kinds that report them.</summary>
-    private static MetricDefinition[] OfAnyKind()
-    {
-        MetricDefinition[] ofSome =
-        [
-            CommonMetrics.CostTotal, CommonMetrics.DistanceKm, CommonMetrics.DistanceMaxKm, CommonMetrics.RequestsLate,
-        ];
-        return [.. CommonMetrics.All.Except(ofSome)];
-    }
 
     /// <summary>The metrics for OpenTelemetry and Prometheus.</summary>
     private static IEnumerable<string> Instruments()

@@ -14,14 +14,11 @@ internal static class MetricTables
     private const int LabelWidth = 30;
     private const int ValueWidth = 11;
 
-    // Metrics common to all runs are the least interesting.
-    private static readonly string[] LastGroups = ["tasks", "negotiation", "failures", "network", "kernel"];
-
     public static void Write(ScreenText screen, RunResult result)
     {
         KindVocabulary vocabulary = result.Simulation.Vocabulary;
         string NameOf(string agent) => vocabulary.Rules.TitleOf(result.Simulation, agent);
-        ILookup<string, AgentMetric> byAgent = AgentMetric.Of(result.Metrics.Values, result.AgentNames);
+        ILookup<string, AgentMetric> byAgent = AgentMetric.Of(result.Metrics.Values, vocabulary, result.AgentNames);
         if (byAgent.Count > 0)
         {
             WriteAgents(screen, byAgent, vocabulary, NameOf);
@@ -29,14 +26,18 @@ internal static class MetricTables
 
         screen.Paragraph();
         WriteMetric(screen, "metric", "value", "key for --metric and JSON", Ink.Faint);
-        foreach (string key in result.Metrics.Values.Keys.Except(byAgent.SelectMany(own => own).Select(m => m.Key))
-            .OrderBy(key => Array.IndexOf(LastGroups, key.Split('.')[0])).ThenBy(key => key, StringComparer.Ordinal))
+        IEnumerable<MetricDefinition> others = result.Metrics.Values.Keys
+            .Except(byAgent.SelectMany(own => own).Select(m => m.Metric.Key)).Select(vocabulary.DefinitionOf);
+        foreach (MetricDefinition metric in others.OrderBy(IsOfEveryRun))
         {
-            var label = MetricLabel.Of(vocabulary, key);
-            string title = (label with { Part = NameOf(label.Part) }).Title;
-            WriteMetric(screen, title, label.Write(result.Metrics.Values[key]), key, Ink.Plain);
+            MetricLabel label = MetricLabel.Of(metric) with { Part = NameOf(metric.Part) };
+            WriteMetric(screen, label.Title, label.Write(result.Metrics.Values[metric.Key]), metric.Key, Ink.Plain);
         }
     }
+
+    /// <summary>Such metrics are the least interesting.</summary>
+    private static bool IsOfEveryRun(MetricDefinition metric) =>
+        metric.Part.Length == 0 && CommonMetrics.OfAnyKind.Any(common => common.Quantity == metric.Quantity);
 
     private static void WriteMetric(ScreenText screen, string label, string value, string key, Ink ink)
     {
@@ -54,16 +55,14 @@ internal static class MetricTables
     private static void WriteAgents(
         ScreenText screen, ILookup<string, AgentMetric> byAgent, KindVocabulary vocabulary, Func<string, string> name)
     {
-        bool IsPlace(AgentMetric metric) => vocabulary.Rules.AgentOrder?.For(metric.Key) is not null;
+        bool IsPlace(AgentMetric own) => own.Metric.Template == vocabulary.Rules.AgentOrder?.Key;
         AgentMetric[] columns =
             [.. byAgent.SelectMany(own => own).DistinctBy(m => m.Pattern).OrderBy(m => !IsPlace(m))];
-        List<string[]> rows = [["", .. columns.Select(column => column.LabelIn(vocabulary).Text)]];
+        List<string[]> rows = [["", .. columns.Select(column => column.Metric.Label)]];
         foreach (IGrouping<string, AgentMetric> own in
             byAgent.OrderBy(own => own.FirstOrDefault(IsPlace)?.Value).Take(MaxAgents))
         {
-            string Cell(AgentMetric column) => own.FirstOrDefault(m => m.Pattern == column.Pattern) is { } one
-                ? one.LabelIn(vocabulary).Write(one.Value)
-                : "";
+            string Cell(AgentMetric column) => own.FirstOrDefault(m => m.Pattern == column.Pattern)?.Text ?? "";
             rows.Add([name(own.Key), .. columns.Select(Cell)]);
         }
 

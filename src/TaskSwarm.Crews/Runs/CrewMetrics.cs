@@ -70,6 +70,7 @@ internal static class CrewMetrics
     internal static readonly MetricDefinition Utilisation =
         new("crew.utilisation", "utilisation", MetricDefinition.Share)
         {
+            ShareRange = (0, double.PositiveInfinity),
             Direction = Higher,
             Statistics = ["mean", "min", "max"],
 

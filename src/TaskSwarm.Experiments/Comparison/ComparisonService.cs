@@ -7,6 +7,7 @@ using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -136,7 +137,7 @@ internal sealed class ComparisonService(ScenarioLoader loader, IReadOnlyList<Tri
     }
 
     private static bool Keeps(PlannedTrial trial, Simulation simulation, string key) =>
-        trial.Metrics is not { } kept || kept.Contains(key) || kept.Contains(MetricLabel.WordsOf(key))
+        trial.Metrics is not { } kept || kept.Contains(key) || kept.Contains(UndeclaredMetric.Of(key).Label)
         || kept.Contains(MetricLabel.Of(simulation.Vocabulary, key).Title);
 
     private ResultsLine MakeStorms(PlannedTrial trial, StormRange storms, CancellationToken cancellation)

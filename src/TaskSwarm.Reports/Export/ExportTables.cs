@@ -92,7 +92,7 @@ internal static class ExportTables
             .Column("value", "Value, in the unit of the next column.", r => r.Value.Value)
             .Optional(
                 "unit", "Unit; 1 for fractions; missing for counts and for values in the scenario's own unit.",
-                r => MetricUnit.Of(r.Value.Key));
+                r => r.Run.UnitOf(r.Value.Key));
 
     public static ExportTable<ExportRow<AgentId>> Agents { get; } =
         new ExportTable<ExportRow<AgentId>>("agents", "One row per agent that existed during the run.")

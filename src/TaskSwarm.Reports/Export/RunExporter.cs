@@ -191,6 +191,9 @@ internal sealed class ExportedRun(RunMetadata facts, TaskLedger? ledger)
 
     public string? SquadOf(AgentId agent) => facts.Simulation.Agents.ElementAtOrDefault(agent.Index)?.Squad;
 
+    public string? UnitOf(string metric) =>
+        facts.Simulation.Vocabulary.DefinitionOf(metric).Unit is [_, ..] unit ? unit : null;
+
     public string JsonOf(object record) => _json.Of(record);
 
     public static TaskId? TaskOf(DomainEvent e) =>

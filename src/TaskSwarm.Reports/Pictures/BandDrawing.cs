@@ -12,6 +12,9 @@ internal sealed record BandPanel(string Title, string XLabel, string YLabel, IRe
 
     /// <summary>Names of the places 0, 1, 2... on the horizontal axis; empty if it shows numbers.</summary>
     public IReadOnlyList<string> Categories { get; init; } = [];
+
+    /// <summary>Whether the vertical axis is in percent, so that bands end at 100 unless a mean is higher.</summary>
+    public bool IsPercent { get; init; }
 }
 
 /// <summary>A curve with its confidence band, from left to right.</summary>
@@ -92,8 +95,7 @@ internal sealed class BandDrawing(BandPanel panel) : PanelDrawing
 
         // The interval of a mean can reach where no value does: below 0, or above 100 %.
         bool isPositive = IsJoined && !All.Any(point => point.Mean < 0);
-        bool isShare = isPositive && panel.YLabel.EndsWith("(%)", StringComparison.Ordinal)
-            && !All.Any(point => point.Mean > 100);
+        bool isShare = isPositive && panel.IsPercent && !All.Any(point => point.Mean > 100);
         double lowest = isPositive ? 0 : double.MinValue;
         double highest = isShare ? 100 : double.MaxValue;
         double Possible(double value) => Math.Clamp(value, lowest, highest);

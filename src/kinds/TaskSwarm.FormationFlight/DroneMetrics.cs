@@ -56,7 +56,10 @@ internal static class DroneMetrics
     public static readonly MetricDefinition ConsensusLambda2 = new("consensus.lambda2", "algebraic connectivity");
 
     public static readonly MetricDefinition ConsensusRateDifference =
-        new("consensus.rate.difference", "convergence against theory", MetricDefinition.Share);
+        new("consensus.rate.difference", "convergence against theory", MetricDefinition.Share)
+        {
+            ShareRange = (double.NegativeInfinity, double.PositiveInfinity),
+        };
 
     public static readonly MetricDefinition ConsensusRateDiscretePerSecond =
         new("consensus.rate.discrete.per.second", "convergence rate in steps", "1/s");
@@ -171,13 +174,16 @@ internal static class DroneMetrics
     public static readonly MetricDefinition OrderPhiColl = new("order.phi.coll", "collision risk");
 
     public static readonly MetricDefinition OrderPhiCorr =
-        new("order.phi.corr", "settled alignment", MetricDefinition.Share);
+        new("order.phi.corr", "settled alignment", MetricDefinition.Share) { ShareRange = (-1, 1) };
 
     public static readonly MetricDefinition OrderPhiCorrFinal =
-        new("order.phi.corr.final", "alignment", MetricDefinition.Share);
+        new("order.phi.corr.final", "alignment", MetricDefinition.Share) { ShareRange = (-1, 1) };
 
     public static readonly MetricDefinition OrderPhiVel =
-        new("order.phi.vel", "share of the preferred speed", MetricDefinition.Share);
+        new("order.phi.vel", "share of the preferred speed", MetricDefinition.Share)
+        {
+            ShareRange = (0, double.PositiveInfinity),
+        };
 
     public static readonly MetricDefinition OrderPhiWallM = new("order.phi.wall.m", "distance beyond the walls", "m");
     public static readonly MetricDefinition OrderUnionFinal = new("order.union.final", "final cohesion (0 to 1)");

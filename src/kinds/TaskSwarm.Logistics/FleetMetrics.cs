@@ -28,7 +28,11 @@ internal static class FleetMetrics
     };
 
     public static readonly MetricDefinition LoadUtilisation =
-        new("load.utilisation", "capacity used", MetricDefinition.Share) { Direction = Higher };
+        new("load.utilisation", "capacity used", MetricDefinition.Share)
+        {
+            Direction = Higher,
+            ShareRange = (0, double.PositiveInfinity),
+        };
 
     public static readonly MetricDefinition NegotiationBytes =
         new("negotiation.bytes", "data of negotiation", "B") { Direction = Lower, GainsByUndoneTasks = true };
@@ -43,7 +47,10 @@ internal static class FleetMetrics
         new("place.*.queue.max", "longest queue") { Direction = Lower };
 
     public static readonly MetricDefinition PlaceUtilisation =
-        new("place.*.utilisation", "docks or plugs in use", MetricDefinition.Share);
+        new("place.*.utilisation", "docks or plugs in use", MetricDefinition.Share)
+        {
+            ShareRange = (0, double.PositiveInfinity),
+        };
 
     public static readonly MetricDefinition PlaceVisits = new("place.*.visits", "visits");
 
@@ -125,7 +132,10 @@ internal static class FleetMetrics
     public static readonly MetricDefinition VehicleHours = new("vehicle.*.hours", "time in use", "h");
 
     public static readonly MetricDefinition VehicleLoadShare =
-        new("vehicle.*.load.share", "peak load", MetricDefinition.Share);
+        new("vehicle.*.load.share", "peak load", MetricDefinition.Share)
+        {
+            ShareRange = (0, double.PositiveInfinity),
+        };
 
     public static readonly MetricDefinition VehicleStops = new("vehicle.*.stops", "stops");
 

@@ -6,6 +6,7 @@ using TaskSwarm.App.Runs;
 using TaskSwarm.Cluster;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Time;
 using Xunit;
 
@@ -34,8 +35,25 @@ public sealed class SummaryTests : CommandLineTest
 
     [Fact]
     public void An_agent_may_be_named_like_the_beginning_of_a_figure() => AgentMetric
-        .Of(new Dictionary<string, double> { ["machine.s.setup.share"] = 0.5 }, ["s"])["s"].Single()
-        .LabelIn(Shipped.Kind("manufacturing").Vocabulary).Text.ShouldBe("in set-up");
+        .Of(
+            new Dictionary<string, double> { ["machine.s.setup.share"] = 0.5 },
+            Shipped.Kind("manufacturing").Vocabulary, ["s"])["s"]
+        .Single().Metric.Label.ShouldBe("in set-up");
+
+    [Fact]
+    public void An_agent_that_is_named_like_a_word_of_a_declared_key_does_not_own_that_metric() => AgentMetric
+        .Of(new Dictionary<string, double> { ["tasks.success.rate"] = 1 }, new KindVocabulary(), ["success"])
+        .ShouldBeEmpty();
+
+    [Fact]
+    public void An_undeclared_metric_belongs_to_the_agent_that_its_key_names()
+    {
+        var metrics = new Dictionary<string, double> { ["picker.a.1.walked.km"] = 2 };
+
+        AgentMetric own = AgentMetric.Of(metrics, new KindVocabulary(), ["a.1"])["a.1"].Single();
+
+        (own.Pattern, own.Metric.Label, own.Text).ShouldBe(("picker.NAME.walked.km", "walked", "2 km"));
+    }
 
     [Fact]
     [Trait("Category", "Long")]

@@ -149,10 +149,10 @@ public sealed class StatisticsTests
     [InlineData("tasks.success.rate", "1")]
     [InlineData("network.bytes", "B")]
     [InlineData("energy.kj", "kJ")]
-    [InlineData("network.messages", null)]
-    [InlineData("collisions", null)]
-    public void The_last_words_of_a_metric_say_its_unit(string name, string? unit) =>
-        MetricUnit.Of(name).ShouldBe(unit);
+    [InlineData("network.messages", "")]
+    [InlineData("collisions", "")]
+    public void The_last_words_of_an_undeclared_metric_say_its_unit(string name, string unit) =>
+        UndeclaredMetric.Of(name).Unit.ShouldBe(unit);
 
     private static double BruteForce(double[] differences)
     {

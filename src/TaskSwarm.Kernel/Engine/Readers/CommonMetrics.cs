@@ -183,4 +183,8 @@ public static class CommonMetrics
     internal static readonly MetricDefinition SamplesPeak = new("samples.*.peak", "peak");
 
     internal static IReadOnlyList<MetricDefinition> All => field ??= MetricDefinition.AllIn(typeof(CommonMetrics));
+
+    /// <summary>Without those that only some kinds report.</summary>
+    internal static IReadOnlyList<MetricDefinition> OfAnyKind =>
+        field ??= [.. All.Except([CostTotal, DistanceKm, DistanceMaxKm, RequestsLate])];
 }

@@ -14,6 +14,10 @@ public sealed record MetricDefinition(string Key, string Label, string Unit = ""
     /// <summary>The unit of a share from 0 to 1, which is shown in percent.</summary>
     public const string Share = "1";
 
+    /// <summary>The values that are possible if the unit is <see cref="Share"/>; the audit reports any other. The
+    /// default is 0 to 1, which does not suit a relative change or a load that may exceed its capacity.</summary>
+    public (double Min, double Max) ShareRange { get; init; } = (0, 1);
+
     /// <summary>Whether more or less is better.</summary>
     public MetricDirection Direction { get; init; }
 
@@ -65,6 +69,13 @@ public sealed record MetricDefinition(string Key, string Label, string Unit = ""
     /// </summary>
     public string Part { get; private init; } = "";
 
+    /// <summary>The key with the star in place of <see cref="Part"/>.</summary>
+    internal string Template { get => field ?? Key; private init; }
+
+    /// <summary>What is measured: the declared key, which all parts and statistics of a metric have in common.
+    /// </summary>
+    internal string Quantity { get => field ?? Key; init; }
+
     /// <summary>
     /// All keys that runs report for this metric. A star remains where the name depends on the scenario.
     /// </summary>
@@ -85,8 +96,14 @@ public sealed record MetricDefinition(string Key, string Label, string Unit = ""
     }
 
     /// <summary>The metric of one part of the run, whose name replaces the star.</summary>
-    public MetricDefinition Of(string part) =>
-        this with { Key = Key.Replace("*", part, StringComparison.Ordinal), Part = part, Parts = [] };
+    public MetricDefinition Of(string part) => this with
+    {
+        Key = Key.Replace("*", part, StringComparison.Ordinal),
+        Template = Template,
+        Quantity = Quantity,
+        Part = part,
+        Parts = [],
+    };
 
     /// <summary>
     /// The definition that matches a reported key: this metric, or the metric of one of its parts; otherwise null.
@@ -119,7 +136,14 @@ public sealed record MetricDefinition(string Key, string Label, string Unit = ""
             "p95" or "p99" => $"{name[1..]}th-percentile",
             _ => null,
         };
-        return word is null ? null : this with { Key = $"{Key}.{name}", Label = $"{word} {Label}", Statistics = [] };
+        return word is null ? null : this with
+        {
+            Key = $"{Key}.{name}",
+            Template = $"{Template}.{name}",
+            Quantity = Quantity,
+            Label = $"{word} {Label}",
+            Statistics = [],
+        };
     }
 }
 

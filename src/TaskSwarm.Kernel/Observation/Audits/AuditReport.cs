@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Monitors;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
@@ -95,14 +96,20 @@ internal sealed record AuditReport(
         }
     }
 
-    /// <summary>Finds share metrics outside 0 to 100 %. A load share may exceed 100 %: another rule checks the
-    /// capacity.</summary>
-    private static IEnumerable<AuditFinding> CheckShares(RunResult result) => result.Metrics.Values
-        .Where(static metric => metric.Key.EndsWith(".share", StringComparison.Ordinal))
-        .Where(static metric => metric.Value < -1e-6
-            || (metric.Value > 1 + 1e-6 && !metric.Key.EndsWith(".load.share", StringComparison.Ordinal)))
-        .Select(static metric => new AuditFinding(
-            AuditFinding.Totals, metric.Key, Invariant($"is {100 * metric.Value:0.##} %, which no share can be")));
+    /// <summary>Finds shares outside their <see cref="MetricDefinition.ShareRange"/>.</summary>
+    private static IEnumerable<AuditFinding> CheckShares(RunResult result)
+    {
+        const double Tolerance = 1e-6;
+        foreach ((string key, double value) in result.Metrics.Values)
+        {
+            if (result.Simulation.Vocabulary.DefinitionOf(key) is { Unit: MetricDefinition.Share } share
+                && (value < share.ShareRange.Min - Tolerance || value > share.ShareRange.Max + Tolerance))
+            {
+                yield return new AuditFinding(
+                    AuditFinding.Totals, key, Invariant($"is {100 * value:0.##} %, which no share can be"));
+            }
+        }
+    }
 }
 
 /// <summary>An explanation of why a task was not done, and of what would help.</summary>

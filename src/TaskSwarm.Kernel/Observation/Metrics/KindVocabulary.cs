@@ -71,6 +71,9 @@ public sealed record KindVocabulary
         Find(key, Metrics.Concat(Summary ?? []).Concat(Compared).Concat(Secondary).Concat(CommonMetrics.All))
         ?? Find(key, OfOtherKinds);
 
+    /// <summary>The definition of a key: the declared one, or else the one that its words imply.</summary>
+    internal MetricDefinition DefinitionOf(string key) => Find(key) ?? UndeclaredMetric.Of(key);
+
     /// <summary>The word for a task in the run with these metrics.</summary>
     internal string TaskNounIn(MetricSet metrics) => Rules.TaskNoun(metrics) ?? TaskNoun;
 
