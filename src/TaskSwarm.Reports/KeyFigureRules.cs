@@ -88,7 +88,8 @@ internal static class KeyFigureRules
     private static List<MetricDefinition> Declared(Simulation run, MetricSet metrics)
     {
         KindVocabulary vocabulary = run.Vocabulary;
-        List<MetricDefinition> declared = [.. vocabulary.Summary ?? Ranked(run, metrics).Select(vocabulary.DefinitionOf)];
+        List<MetricDefinition> declared =
+            [.. vocabulary.Summary ?? Ranked(run, metrics).Select(vocabulary.DefinitionOf)];
         IEnumerable<string> further = run.MetricGoals.Where(goal => goal.IsSummarised).Select(goal => goal.Pattern)
             .Concat(run.KeyFigures.Except(KeyFigure.Usual).Select(f => MeasureOf(f, vocabulary)).OfType<string>());
         foreach (string key in further)

@@ -309,6 +309,7 @@ public sealed class Swarm
         Network = Network(),
         Agents = [.. _agents],
         Squads = [new SquadSpec(SquadSpec.DefaultName, Supervision), .. Squads],
+        HasSquadsInCode = true,
         World = World,
         Faults = [.. Faults],
         OnError = OnError,

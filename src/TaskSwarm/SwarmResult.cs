@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Codec;
@@ -181,9 +182,8 @@ public sealed class SwarmResult
 
             foreach ((UndoneReason why, IReadOnlyList<TaskRecord> undone) in UndoneTasks.Of(Run).Take(MaxListed))
             {
-                string names = string.Join(", ", undone.Take(MaxNamed).Select(static t => t.Name));
-                string more = undone.Count > MaxNamed ? ", ..." : "";
-                Add("not done", $"{undone.Count:N0} {why.Text} ({names}{more})");
+                string names = Listing.Some(undone.Select(static t => t.Name), MaxNamed);
+                Add("not done", $"{undone.Count:N0} {why.Text} ({names})");
             }
 
             foreach (string advice in Run.Readers.OfType<AllocationWaits>().SelectMany(static waits => waits.Advice))

@@ -7,6 +7,7 @@ using TaskSwarm.Cluster.Members;
 using TaskSwarm.Cluster.Messages;
 using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Store;
 using Xunit;
 
 namespace TaskSwarm.Cluster.Tests;
@@ -313,7 +314,7 @@ public sealed class JobQueueTests : TestKit
         new(order.Number, null, Objection: "its workers hang") { IsNodeSick = true };
 
     private static TrialEnded Made(MakeTrial order, double seconds = 10) =>
-        new(order.Number, (order.Trial.Failure("") with { Outcome = "completed", Digest = "cafe" }).ToJson())
+        new(order.Number, (order.Trial.Failure("") with { Outcome = RunState.Completed, Digest = "cafe" }).ToJson())
         {
             Seconds = seconds,
         };

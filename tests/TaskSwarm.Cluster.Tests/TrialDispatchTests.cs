@@ -3,6 +3,7 @@ using TaskSwarm.Cluster.Jobs;
 using TaskSwarm.Cluster.Members;
 using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Store;
 using Xunit;
 
 namespace TaskSwarm.Cluster.Tests;
@@ -97,7 +98,8 @@ public sealed class TrialDispatchTests
         {
             (string node, MakeTrial order) = _attempts[i];
             TrialTrouble? trouble = troubleOf(node, order);
-            string? result = trouble is null ? (order.Trial.Failure("") with { Outcome = "completed" }).ToJson() : null;
+            string? result =
+                trouble is null ? (order.Trial.Failure("") with { Outcome = RunState.Completed }).ToJson() : null;
             _dispatch.Hear(new TrialEnded(order.Number, result, trouble) { WasAlone = order.StarvedAt > 0 });
             _dispatch.GiveOut();
         }

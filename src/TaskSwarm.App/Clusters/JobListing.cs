@@ -103,7 +103,7 @@ internal static class JobListing
         trial = trial.Key,
         setting = trial.Value.Setting,
         seed = trial.Value.Seed,
-        outcome = trial.Value.Outcome,
+        outcome = trial.Value.Outcome.Word(),
         digest = trial.Value.Digest,
         reason = trial.Value.Reason,
         node = trial.Value.Origin?.Node,
@@ -114,8 +114,9 @@ internal static class JobListing
 
     private static string[] Cells(KeyValuePair<int, ResultsLine> trial) =>
     [
-        $"{trial.Key}", trial.Value.Setting, $"{trial.Value.Seed}", trial.Value.Outcome, trial.Value.Digest ?? "-",
-        trial.Value.Origin?.Node ?? "-", Time(trial.Value.Origin?.Seconds), trial.Value.Reason,
+        $"{trial.Key}", trial.Value.Setting, $"{trial.Value.Seed}", trial.Value.Outcome.Word(),
+        trial.Value.Digest ?? "-", trial.Value.Origin?.Node ?? "-", Time(trial.Value.Origin?.Seconds),
+        trial.Value.Reason,
     ];
 
     private static string Time(double? seconds) => seconds is double known ? Readable.Time(known) : "-";

@@ -312,7 +312,7 @@ internal sealed class JobsCommand(Terminal terminal, ScenarioCatalog catalog)
         {
             RunReport report = output.Repeat(archive, scenario.File, loaded);
             string digest = results.GetValueOrDefault(number)?.Digest ?? report.Result.Digest;
-            bool differs = digest != report.Result.Digest && report.Outcome != "interrupted";
+            bool differs = digest != report.Result.Digest && report.State != RunState.Interrupted;
             if (differs)
             {
                 terminal.Error.WriteLine($"The run differs from the trial, whose digest is {digest}.");

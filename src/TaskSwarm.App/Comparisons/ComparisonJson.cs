@@ -108,7 +108,7 @@ internal static class ComparisonJson
         start = Seconds(award.Start),
         end = Seconds(award.End),
         lateSeconds = award.Late.Seconds,
-        state = award.State,
+        state = award.State.Word(),
     };
 
     private static Dictionary<string, object?> Run(ComparisonPlan plan, ComparedRun run)
@@ -119,7 +119,7 @@ internal static class ComparisonJson
         {
             [plan.ColumnWord] = column.Name,
             ["seed"] = seed,
-            ["outcome"] = run.Outcome,
+            ["outcome"] = run.OutcomeWord,
             ["leftMoreUndone"] = run.LeftMoreUndone,
             ["digest"] = run.Digest,
             ["version"] = VersionOf(run),

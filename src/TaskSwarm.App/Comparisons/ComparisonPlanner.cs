@@ -102,6 +102,7 @@ internal sealed class ComparisonPlanner(
             ? name
             : Path.GetFileName(input.Vehicles ?? ShippedScenarios.AsTyped(input.File)),
         Overrides = change.Overrides with { Set = [.. options.Inputs.Set(parsed), .. change.Overrides.Set] },
+        NamedPaths = input.Name.Length == 0 ? change.NamedPaths : [],
         Scenario = number,
         TableWords = options.Inputs.Words(parsed, input),
     };

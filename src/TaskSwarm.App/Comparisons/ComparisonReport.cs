@@ -4,6 +4,7 @@ using TaskSwarm.Experiments.Sweeps;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports.Export;
 
@@ -266,10 +267,10 @@ internal static class ComparisonSummary
         }
 
         string started = award.Start < SimTime.Never ? $"started {clock.LabelOf(award.Start)}, " : "";
-        string end = award.State == "done"
+        string end = award.State == TaskState.Done
             ? $"{started}done {clock.LabelOf(award.End)}"
                 + (award.Late > SimDuration.Zero ? $", {Readable.Time(award.Late.Seconds)} late" : "")
-            : award.State;
+            : award.State.Word();
         string successor = award.DoneBy is null ? "" : $"taken over by {award.DoneBy}, ";
         return $"{award.Agent} (cost {Readable.Digits(award.Cost)}, {successor}{end})";
     }
@@ -348,8 +349,8 @@ internal static class ComparisonReport
         ]);
         return header + string.Concat(result.All.Select(run => CsvWriter.Line(
         [
-            result.Columns[run.Column].Name, .. design?.Points[run.Column] ?? [], result.Seeds[run.Seed], run.Outcome,
-            run.Reason, run.Digest, .. optional.Select(column => column.CellOf(run)),
+            result.Columns[run.Column].Name, .. design?.Points[run.Column] ?? [], result.Seeds[run.Seed],
+            run.OutcomeWord, run.Reason, run.Digest, .. optional.Select(column => column.CellOf(run)),
             .. names.Select(n => Finite(run.Metrics.GetValueOrDefault(n, double.NaN))),
         ])));
     }

@@ -19,6 +19,7 @@ using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Comparisons;
 
@@ -242,7 +243,7 @@ internal sealed class ComparisonSession(
     /// <summary>Reports a search for troubles.</summary>
     private int Show(ComparisonPlan plan, IReadOnlyDictionary<int, ResultsLine> results)
     {
-        if (results.GetValueOrDefault(0) is not { Outcome: not "interrupted" } calm)
+        if (results.GetValueOrDefault(0) is not { Outcome: not RunState.Interrupted } calm)
         {
             return ExitCode.Interrupted;
         }
@@ -343,7 +344,7 @@ internal sealed class ComparisonSession(
 
         // The report counts the failed missions, which may be thousands; one of each column is enough to look into.
         IEnumerable<ComparedRun> missions = result.All.Where(r => r.HasMissedPurpose).DistinctBy(r => r.Column);
-        IEnumerable<ComparedRun> broken = result.All.Where(r => r.Outcome == "failed" && !r.HasMissedPurpose);
+        IEnumerable<ComparedRun> broken = result.All.Where(r => r.Outcome == RunState.Failed && !r.HasMissedPurpose);
         foreach (ComparedRun run in broken.Concat(missions.Take(ComparisonPlanner.MaxReasons)))
         {
             ComparisonColumn column = plan.Columns[run.Column];

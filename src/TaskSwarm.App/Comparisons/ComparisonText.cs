@@ -43,8 +43,8 @@ internal static class ComparisonText
         WriteList(console, "Excluded runs",
         [
             .. result.All.Where(r => !r.Counts && !r.IsOfOtherBuild && r.IsStarted).Select(
-                r => $"{result.Columns[r.Column].Name}, seed {result.Seeds[r.Seed]}: {r.Outcome}"
-                    + (r.Reason.Length == 0 || r.Reason == r.Outcome ? "" : $", {r.Reason}")),
+                r => $"{result.Columns[r.Column].Name}, seed {result.Seeds[r.Seed]}: {r.OutcomeWord}"
+                    + (r.Reason.Length == 0 || r.Reason == r.OutcomeWord ? "" : $", {r.Reason}")),
             .. missing > 0 ? (string[])[$"{Readable.Of(missing, "run")} not started"] : [],
         ]);
     }

@@ -88,15 +88,18 @@ internal sealed class SweepCommand(Terminal terminal, ScenarioCatalog catalog)
 
         // The same value in all settings says nothing, unless there are no others.
         bool namesFixed = inputs.Length == 1 && design.Parameters.All(p => p.IsFixed);
-        string NameOf(IEnumerable<string> set) =>
-            string.Join(' ', set.Where((_, p) => namesFixed || !design.Parameters[p].IsFixed));
+        string[] Named(IEnumerable<string> all) =>
+            [.. all.Where((_, p) => namesFixed || !design.Parameters[p].IsFixed)];
         SweepDesign whole = inputs.Length > 1 ? ForEach(inputs, design) : design;
         return new ComparisonSession(terminal, catalog, _common, parsed) { Seeds = seeds, Design = whole }.Make(
             inputs, "setting",
             [
                 .. design.Points.Select(point => design.Parameters.Zip(point, (p, v) => $"{p.Path}={v}").ToArray())
                     .Select(set => new ComparisonColumn(
-                        NameOf(set), new ScenarioOverrides { Set = set, Strategy = strategy })),
+                        string.Join(' ', Named(set)), new ScenarioOverrides { Set = set, Strategy = strategy })
+                    {
+                        NamedPaths = Named(design.Parameters.Select(p => p.Path)),
+                    }),
             ]);
     }
 

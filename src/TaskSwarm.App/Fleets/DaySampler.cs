@@ -228,7 +228,7 @@ internal sealed class DaySampler(IReadOnlyList<ulong> seeds, double level, doubl
         _loads ??= loads;
         LateOrderDiagnosis limits = days.Limits;
         return new ComparedFleet(
-            FleetLabel.Of(column.Name, [.. days.Sections.Vehicles!.Select(group => (group.Name.Value, group.Count))]),
+            FleetLabel.Of(column, [.. days.Sections.Vehicles!.Select(group => (group.Name.Value, group.Count))]),
             days.Vehicles,
             HasDailyCosts: days.Sections.DailyCosts > 0,
             HasLoadsElsewhere: _loads.Any(first => loads.TryGetValue(first.Key, out Vec3? own) && own != first.Value),

@@ -3,6 +3,7 @@ using System.Text;
 using TaskSwarm.App.Output;
 using TaskSwarm.Experiments.Robustness;
 using TaskSwarm.Hosting;
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
@@ -21,7 +22,7 @@ namespace TaskSwarm.App.Robustness;
 /// <remarks>The run has a single dispatcher, even if the scenario has districts.</remarks>
 internal sealed class OnTimeOptions(Terminal terminal)
 {
-    private const string PlanName = SlackPlanner.PlanName;
+    private const string PlanName = "on-time.csv";
     private const int MaxRounds = 4;
 
     /// <summary>No <c>--seed</c> of <c>robustness</c> reaches these, so its days are unseen.</summary>
@@ -85,7 +86,8 @@ internal sealed class OnTimeOptions(Terminal terminal)
         {
             string sheet = Showing("adding slack", () => string.Concat(
                 planner.Plan(missed.Select(stop => (stop.Order!.Task, stop.Risk!.OnTime))).Select(CsvWriter.Line)));
-            PortableScenario slack = scenario.Following(PlanName, Encoding.UTF8.GetBytes(sheet));
+            PortableScenario slack =
+                scenario.Following(PlanName, Encoding.UTF8.GetBytes(sheet), "fromPlan.central=true");
             var plan = new TestedPlan(scenario, PlanName, slack.Plan());
             DayTrials checks = DayTrials.Of([plan], Checks, renegotiated: 0).MakeHere(terminal, scenario.Loader);
             rounds.Add((slack, plan, new(plan.Driver, checks.DaysOf(0, renegotiated: false))));
@@ -109,7 +111,7 @@ internal sealed class OnTimeOptions(Terminal terminal)
         yield return $"--on-time {RouteTable.Percent(share)} " + (missed is []
             ? $"holds {days}: the least punctual stop has {RouteTable.Percent(risk.Least)}"
             : $"is NOT reached for {Readable.Of(missed.Length, "stop")} {days}: "
-                + RiskReport.Some(missed.Select(stop => $"{stop.Order!.Name} {RouteTable.Percent(stop.Risk!.OnTime)}"))
+                + Listing.Some(missed.Select(stop => $"{stop.Order!.Name} {RouteTable.Percent(stop.Risk!.OnTime)}"))
                 + (missed.Any(stop => plan.Driver.Calm.Ledger.Find(stop.Order!.Task)?.Release > SimTime.Zero)
                     ? "; orders that are released during the day get no slack"
                     : "; try wider windows, earlier shifts, a longer maxDuty or another vehicle"));

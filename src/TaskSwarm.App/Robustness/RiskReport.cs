@@ -3,6 +3,7 @@ using TaskSwarm.App.Runs;
 using TaskSwarm.Experiments.Robustness;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports.Export.Routes;
@@ -45,9 +46,6 @@ internal sealed record RiskReport(
 
     private IEnumerable<(string Vehicle, RouteStop Stop)> Stops =>
         from tour in Risk.Routes.Tours from stop in tour.Stops where stop.Risk is not null select (tour.Vehicle, stop);
-
-    public static string Some(IEnumerable<string> all) =>
-        string.Join(", ", all.Take(Listed)) + (all.Skip(Listed).Any() ? " ..." : "");
 
     /// <summary>The cheapest of the plans that miss fewest stops, or not clearly more on the same days. A plan that
     /// breaks a rule on paper comes last.</summary>
@@ -164,7 +162,7 @@ internal sealed record RiskReport(
         string?[] lines =
         [
             Plan.LeftOut is [] ? null : $"{Name} leaves out {Readable.Of(Plan.LeftOut.Count, "order")}: "
-                + Some(Plan.LeftOut.Select(order => order.Name)),
+                + Listing.Some(Plan.LeftOut.Select(order => order.Name)),
             .. Findings.Select(finding => $"{Name} breaks a rule as planned: {finding}"),
             $"{Name}: {Readable.Of(Risk.Stops.Count, "stop")}, all on time on {Percent(GoodDays)} of "
                 + Readable.Of(Risk.Days.Count, "day"),

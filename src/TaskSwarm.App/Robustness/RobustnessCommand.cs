@@ -104,7 +104,7 @@ internal sealed class RobustnessCommand(Terminal terminal, ScenarioCatalog catal
         string? store = parsed.GetValue(_store);
         bool isJson = parsed.GetValue(_format) == "json";
         var output = new RunOutput(terminal, isJson, parsed.GetValue(_all), store);
-        terminal.Out.WriteLines(isJson ? [] : [.. day.Simulation.Briefing!(), ""]);
+        terminal.Out.WriteLines(isJson ? [] : [.. day.Simulation.Briefing!().Lines, ""]);
         return _store.Use(
             store, create: true, use: archive => output.Show(output.Repeat(archive, day.File, day.Loaded)));
     }
@@ -188,8 +188,8 @@ internal sealed class RobustnessCommand(Terminal terminal, ScenarioCatalog catal
         IEnumerable<string> assumptions = following.Simulation.Assumptions
             .Where(assumption => assumption.File == Path.GetFileName(file))
             .Select(assumption => assumption.ToWarning());
-        IEnumerable<string> notes = following.Loaded.Notes.Where(note =>
-            note.StartsWith(file, StringComparison.Ordinal) && !note.EndsWith("taken over", StringComparison.Ordinal));
+        IEnumerable<string> notes = following.Loaded.Notes.Except(following.Loaded.NotesOn(NoteTopic.Confirmation))
+            .Where(note => note.StartsWith(file, StringComparison.Ordinal));
         return assumptions.Union(notes);
     }
 

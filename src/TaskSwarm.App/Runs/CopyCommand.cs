@@ -14,9 +14,6 @@ internal sealed class CopyCommand(Terminal terminal, ScenarioCatalog catalog)
 {
     public const string Example = "runs copy k7f2 --to paper.db";
 
-    /// <summary>What a kind notes of a file of which a run keeps only the path.</summary>
-    private const string NotStored = "too large to be stored";
-
     private readonly Argument<string> _run = StoreOption.Run();
     private readonly Option<string?> _format = Options.Format("a line for each run");
     private readonly StoreOption _store = new(terminal, catalog);
@@ -65,7 +62,7 @@ internal sealed class CopyCommand(Terminal terminal, ScenarioCatalog catalog)
             return [$"warning: the run can be read, but not simulated again: {loaded.Problems[0]}"];
         }
 
-        return loaded.Notes.Where(static note => note.Contains(NotStored, StringComparison.Ordinal))
+        return loaded.NotesOn(NoteTopic.UnstoredFile)
             .Select(static note => $"warning: the copy lacks a file, since {note}");
     }
 

@@ -316,7 +316,7 @@ internal sealed class ScenarioRun(
             loaded = loaded with { Simulation = simulation };
         }
 
-        Brief([.. simulation.Briefing?.Invoke() ?? []]);
+        Brief(simulation.Briefing?.Invoke());
         RunStore? store = Opened(opening);
         var service = new RunService(logging.GetAwaiter().GetResult());
         RunArchive? archive = store is null ? null : new RunArchive(store, catalog.Loader, service);
@@ -371,9 +371,9 @@ internal sealed class ScenarioRun(
     }
 
     /// <summary>JSON has the output to itself, and scripts expect no other text unless something is wrong.</summary>
-    private void Brief(string[] lines)
+    private void Brief(Briefing? briefing)
     {
-        if (lines.Any(line => !output.IsJson || line.StartsWith("  warning", StringComparison.Ordinal)))
+        if (briefing is { Lines: [_, ..] lines } && (briefing.HasWarnings || !output.IsJson))
         {
             (output.IsJson || detaches ? terminal.Error : terminal.Out).WriteLines([.. lines, ""]);
         }

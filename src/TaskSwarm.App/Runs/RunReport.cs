@@ -5,6 +5,7 @@ using Spectre.Console;
 using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Output;
 using TaskSwarm.Cluster;
+using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
@@ -47,8 +48,11 @@ internal sealed record RunReport(string Run, StoredRunResult Ending)
     /// <summary>Null unless it continues the run of another version, from which it may differ.</summary>
     public VersionAdvice? VersionAdvice { get; init; }
 
+    /// <summary>Completed, failed or interrupted.</summary>
+    public RunState State => RunVerdict.Of(Result).State;
+
     /// <summary>The run's outcome as one word.</summary>
-    public string Outcome => RunVerdict.Of(Result).Outcome;
+    public string Outcome => State.Word();
 
     /// <inheritdoc cref="SummaryRules.Planning"/>
     public string? RoutePlanning => SummaryFacts.RulesOf(Result).Planning(Result.Metrics);
@@ -62,13 +66,14 @@ internal sealed record RunReport(string Run, StoredRunResult Ending)
 
     /// <summary>The exit code, which depends on the outcome and on the store's failure. A run that has stopped for
     /// want of an answer is lost without a store.</summary>
-    public int ExitCode => (Outcome, Trouble) switch
+    public int ExitCode => (State, Trouble) switch
     {
-        ("failed", _) => App.ExitCode.Failed,
+        (RunState.Failed, _) => App.ExitCode.Failed,
         (_, StoreException trouble) =>
             IsStored && trouble.LeavesRunResumable ? App.ExitCode.Interrupted : App.ExitCode.Failed,
-        ("interrupted", _) when !IsStored && Result.Ending.Data is not CommonEnding.Interrupted => App.ExitCode.Failed,
-        ("interrupted", _) => App.ExitCode.Interrupted,
+        (RunState.Interrupted, _) when !IsStored && Result.Ending.Data is not CommonEnding.Interrupted =>
+            App.ExitCode.Failed,
+        (RunState.Interrupted, _) => App.ExitCode.Interrupted,
         _ => App.ExitCode.Done,
     };
 
@@ -210,7 +215,7 @@ internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? 
             terminal.Error.WriteLines(ShellCommand.ResumeHint(terminal, report.Run, store, Nodes));
         }
 
-        if (report is { Outcome: "interrupted", Planning: { } planning }
+        if (report is { State: RunState.Interrupted, Planning: { } planning }
             && InterruptedPlan.Save(terminal, planning, ImportText.SafeName(report.Result.Simulation.Name)) is { } file)
         {
             terminal.Error.WriteLines(PlanAdvice(file));

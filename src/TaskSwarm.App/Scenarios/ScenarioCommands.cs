@@ -46,7 +46,7 @@ internal static class ScenarioCommands
                         $"{ShippedScenarios.AsTyped(file)}: valid ({simulation.Kind}, "
                         + $"{Readable.Of(simulation.Agents.Count, "agent")}, "
                         + $"{Readable.Time(simulation.End.Seconds)})");
-                    terminal.Out.WriteLines(simulation.Briefing?.Invoke() ?? []);
+                    terminal.Out.WriteLines(simulation.Briefing?.Invoke().Lines ?? []);
                 }
                 else
                 {

@@ -174,7 +174,7 @@ internal sealed partial class DroppedFiles(ScenarioCatalog catalog, DirectoryInf
         IEnumerable<string?> unused = choice.Main == All || attempt.Problems is not [] ? [] : _names.Except(used);
         return unused.Select(name => $"{name}: warning: this file is not used")
             .Concat(attempt.Notes.SelectMany(note => note.Split('\n')).Where(line => !line.StartsWith(' ')))
-            .Concat(attempt.Loaded?.Simulation?.Briefing?.Invoke() ?? []).Distinct();
+            .Concat(attempt.Loaded?.Simulation?.Briefing?.Invoke().Lines ?? []).Distinct();
     }
 
     private DropProblem Shown(Problem problem) =>

@@ -9,6 +9,7 @@ using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.Experiments.Comparison;
 
@@ -41,7 +42,7 @@ internal sealed record PlannedTrial(
 
     public ulong Seed => ulong.Parse(Overrides.Seed!, CultureInfo.InvariantCulture);
 
-    public ResultsLine Failure(string reason) => new(Name, Seed, "failed", reason, null, [], null);
+    public ResultsLine Failure(string reason) => new(Name, Seed, RunState.Failed, reason, null, [], null);
 }
 
 /// <summary>A validated comparison: every column can run, with at least one seed. A column is a <c>strategy</c>, a
@@ -180,6 +181,11 @@ internal sealed record ComparisonPlan(
 /// <summary>One alternative of a comparison: a strategy, or a set of scenario values, without the seed.</summary>
 internal sealed record ComparisonColumn(string Name, ScenarioOverrides Overrides)
 {
+    /// <summary>The paths of the settings of which its name consists; empty if it has another name. Not stored.
+    /// </summary>
+    [JsonIgnore]
+    public IReadOnlyList<string> NamedPaths { get; init; } = [];
+
     /// <summary>The days through which its plan is driven; null for a single run.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DayRange? Days { get; init; }

@@ -3,6 +3,7 @@ using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.Experiments.Comparison;
 
@@ -193,10 +194,11 @@ internal sealed record MetricComparison(
 /// <summary>One run of a comparison, by the indices of its column and its seed.</summary>
 internal sealed record ComparedRun(int Column, int Seed)
 {
-    private const string NotRun = "not run";
+    /// <summary>Completed, failed or interrupted; null if it was not started.</summary>
+    public RunState? Outcome { get; init; }
 
-    /// <summary><c>completed</c>, <c>failed</c>, <c>interrupted</c>, or <c>not run</c>.</summary>
-    public string Outcome { get; init; } = NotRun;
+    /// <summary>The outcome as written in JSON and tables.</summary>
+    public string OutcomeWord => Outcome?.Word() ?? "not run";
 
     /// <summary>Why it did not complete, for display; empty if it completed.</summary>
     public string Reason { get; init; } = "";
@@ -244,7 +246,7 @@ internal sealed record ComparedRun(int Column, int Seed)
         var verdict = RunVerdict.Of(result);
         ComparedRun run = this with
         {
-            Outcome = verdict.Outcome,
+            Outcome = verdict.State,
             Reason = verdict.Reason,
             HasMissedPurpose = verdict.HasMissedPurpose,
             Findings = result.Audit?.Count ?? 0,
@@ -255,9 +257,9 @@ internal sealed record ComparedRun(int Column, int Seed)
         return run.Counts ? run with { Awards = awards?.Invoke(), Warnings = RunWarnings.Of(result) } : run;
     }
 
-    public bool IsComplete => Outcome == "completed";
+    public bool IsComplete => Outcome == RunState.Completed;
 
-    public bool IsStarted => Outcome != NotRun;
+    public bool IsStarted => Outcome is not null;
 
     /// <summary>Whether its metrics are compared. Those of a failed mission are: a mean of collisions without the runs
     /// that collided would be zero.</summary>

@@ -91,7 +91,7 @@ internal sealed class ComparisonService(ScenarioLoader loader, IReadOnlyList<Tri
             {
                 DayOutcome[] days = [.. Enumerable.Range(first, count)
                     .TakeWhile(_ => !cancellation.IsCancellationRequested).Select(new DayDriver(own).Drive)];
-                string outcome = days.Length < count ? "interrupted" : "completed";
+                RunState outcome = days.Length < count ? RunState.Interrupted : RunState.Completed;
                 return new ResultsLine(trial.Name, trial.Seed, outcome, "", null, [], null) { Days = days };
             }
 
@@ -109,7 +109,7 @@ internal sealed class ComparisonService(ScenarioLoader loader, IReadOnlyList<Tri
             ComparedRun run = new ComparedRun(0, 0).Ended(result, awards is null ? null : () => awards.Awards(result));
             var metrics = run.Metrics.Where(metric => Keeps(trial, own, metric.Key)).ToDictionary();
             return new ResultsLine(
-                trial.Name, trial.Seed, run.Outcome, run.Reason, run.Digest,
+                trial.Name, trial.Seed, run.Outcome!.Value, run.Reason, run.Digest,
                 new(metrics, StringComparer.Ordinal), run.Awards?.Select(ResultsAward.Of).ToArray())
             {
                 HasMissedPurpose = run.HasMissedPurpose,
@@ -131,9 +131,8 @@ internal sealed class ComparisonService(ScenarioLoader loader, IReadOnlyList<Tri
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         stop.CancelAfter(TrialLimit ?? Timeout.InfiniteTimeSpan);
         ResultsLine result = Make(trial, stop.Token);
-        return result.Outcome == "interrupted" && !cancellation.IsCancellationRequested && TrialLimit is TimeSpan limit
-            ? trial.Failure(Overdue(limit))
-            : result;
+        bool isOverdue = result.Outcome == RunState.Interrupted && !cancellation.IsCancellationRequested;
+        return isOverdue && TrialLimit is TimeSpan limit ? trial.Failure(Overdue(limit)) : result;
     }
 
     private static bool Keeps(PlannedTrial trial, Simulation simulation, string key) =>
@@ -142,7 +141,7 @@ internal sealed class ComparisonService(ScenarioLoader loader, IReadOnlyList<Tri
 
     private ResultsLine MakeStorms(PlannedTrial trial, StormRange storms, CancellationToken cancellation)
     {
-        var line = new ResultsLine(trial.Name, trial.Seed, "completed", "", null, [], null);
+        var line = new ResultsLine(trial.Name, trial.Seed, RunState.Completed, "", null, [], null);
         try
         {
             StormSearch search = _storms ??= new StormSearch(
@@ -164,7 +163,7 @@ internal sealed class ComparisonService(ScenarioLoader loader, IReadOnlyList<Tri
         }
         catch (OperationCanceledException)
         {
-            return line with { Outcome = "interrupted" };
+            return line with { Outcome = RunState.Interrupted };
         }
     }
 }

@@ -1,4 +1,3 @@
-using TaskSwarm.Hosting;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
@@ -9,7 +8,7 @@ namespace TaskSwarm.Experiments.Comparison;
 /// <summary>A task's first award, and its state at the end of the run. <c>Start</c> is when the successful work began;
 /// a start or an end that did not happen is <see cref="SimTime.Never"/>.</summary>
 internal sealed record FirstAward(
-    string Task, SimTime At, string Agent, double Cost, SimTime Start, SimTime End, SimTime Due, string State)
+    string Task, SimTime At, string Agent, double Cost, SimTime Start, SimTime End, SimTime Due, TaskState State)
 {
     /// <summary>The agent that did the task instead of the winner; null if none did.</summary>
     public string? DoneBy { get; init; }
@@ -44,7 +43,7 @@ internal sealed class AwardLog : IRunReader
                 task?.Name ?? award.Task.ToString(), record.Time,
                 result.AgentNames.ElementAtOrDefault(award.Winner.Index) ?? award.Winner.ToString(), award.Cost,
                 task?.StartedAt ?? SimTime.Never, task?.EndedAt ?? SimTime.Never, task?.Due ?? SimTime.Never,
-                (task?.State ?? TaskState.Awarded).Word())
+                task?.State ?? TaskState.Awarded)
             {
                 DoneBy = task is { State: TaskState.Done } && task.Holder != award.Winner
                     ? result.AgentNames.ElementAtOrDefault(task.Holder.Index)

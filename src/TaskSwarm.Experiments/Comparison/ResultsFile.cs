@@ -10,7 +10,9 @@ using TaskSwarm.Experiments.Storms;
 using TaskSwarm.Experiments.Stress;
 using TaskSwarm.Hosting;
 using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.Experiments.Comparison;
 
@@ -110,7 +112,7 @@ internal sealed class ResultsFile : IDisposable
     /// result, and are made again. Thread-safe.</summary>
     public void Add(ResultsLine run)
     {
-        if (run.Digest is null || run.Outcome == "interrupted")
+        if (run.Digest is null || run.Outcome == RunState.Interrupted)
         {
             return;
         }
@@ -406,8 +408,8 @@ internal sealed record ResultsHeader(
 
 /// <summary>The summary of a trial, as a <see cref="ResultsFile"/> and the jobs of a cluster keep it.</summary>
 internal sealed record ResultsLine(
-    string Setting, ulong Seed, string Outcome, string Reason, string? Digest, SortedDictionary<string, double> Metrics,
-    IReadOnlyList<ResultsAward>? Awards)
+    string Setting, ulong Seed, [property: JsonConverter(typeof(EnumWordConverter<RunState>))] RunState Outcome,
+    string Reason, string? Digest, SortedDictionary<string, double> Metrics, IReadOnlyList<ResultsAward>? Awards)
 {
     /// <summary>The version of the program that made the run; null if it is that of the first line.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -451,7 +453,7 @@ internal sealed record ResultsLine(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? Warnings { get; init; }
 
-    internal bool IsComplete => Outcome == "completed";
+    internal bool IsComplete => Outcome == RunState.Completed;
 
     /// <summary>A version without the build that follows it in a results file.</summary>
     public static string ReleaseOf(string version) => version.Split(',')[0];
@@ -487,7 +489,8 @@ internal sealed record TrialOrigin(string Node, string Build, double Seconds, in
 
 /// <summary>A <see cref="FirstAward"/> with its times in microseconds.</summary>
 internal sealed record ResultsAward(
-    string Task, long At, string Agent, double Cost, long Start, long End, long Due, string State,
+    string Task, long At, string Agent, double Cost, long Start, long End, long Due,
+    [property: JsonConverter(typeof(EnumWordConverter<TaskState>))] TaskState State,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? DoneBy = null)
 {
     public static ResultsAward Of(FirstAward award) => new(

@@ -1,4 +1,5 @@
 using TaskSwarm.Experiments.Comparison;
+using TaskSwarm.Store;
 using static TaskSwarm.Experiments.Fleets.SampledDays;
 
 namespace TaskSwarm.Experiments.Fleets;
@@ -125,7 +126,7 @@ internal sealed class FleetChoice
 
     private string? ObstacleOf(ComparisonResult result)
     {
-        if (result.All.Any(run => run.Outcome == "failed" && !run.Counts))
+        if (result.All.Any(run => run.Outcome == RunState.Failed && !run.Counts))
         {
             return "runs have failed, and their days may be the hard ones";
         }

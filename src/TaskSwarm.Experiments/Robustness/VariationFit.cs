@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Numerics;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using TaskSwarm.Kernel;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
 using static System.FormattableString;
@@ -41,7 +42,7 @@ internal sealed partial class VariationFit(string file, TableChoices choices)
             new("lon", CellForm.Degrees)),
         row => row);
 
-    private readonly List<string> _settings = [];
+    private readonly List<(string Field, string Value)> _settings = [];
 
     /// <summary>What was read, left out and assumed.</summary>
     public List<string> Notes { get; } = [];
@@ -110,13 +111,12 @@ internal sealed partial class VariationFit(string file, TableChoices choices)
         if (stops.Any(stop => stop.IsAway))
         {
             double away = stops.Where(s => s.IsCall).Average(s => s.IsAway ? 1.0 : 0);
-            _settings.Add(Invariant($"variation.notAtHome={away:0.##%}"));
+            _settings.Add(("notAtHome", Invariant($"{away:0.##%}")));
         }
 
-        Notes.Add(Invariant($"{file}: {trips.Length} trips give variation: {{ ") + string.Join(", ", _settings.Select(
-            set => set["variation.".Length..].Replace("=", ": ", StringComparison.Ordinal)))
-                + " }; the rest is not fitted");
-        return _settings;
+        string fitted = string.Join(", ", _settings.Select(set => $"{set.Field}: {set.Value}"));
+        Notes.Add(Invariant($"{file}: {trips.Length} trips give variation: {{ {fitted} }}; the rest is not fitted"));
+        return _settings.ConvertAll(set => $"variation.{set.Field}={set.Value}");
     }
 
     /// <summary>A trip counts only if its stops followed each other both in the plan and on the road.</summary>
@@ -180,7 +180,7 @@ internal sealed partial class VariationFit(string file, TableChoices choices)
         if (isGood[false].Select(sample => sample.Stop.Line).ToArray() is [_, ..] rows)
         {
             Notes.Add(Invariant($"{file}: left out {rows.Length} {what} that lack a time, are out of order or took ")
-                + $"four times as long as planned, as in row {string.Join(", ", rows.Take(10))}");
+                + $"four times as long as planned, as in row {Listing.Some(rows)}");
         }
 
         return [.. isGood[true]];
@@ -208,10 +208,10 @@ internal sealed partial class VariationFit(string file, TableChoices choices)
 
     private void Set(string field, double variance, double? mean = null)
     {
-        _settings.Add(Invariant($"variation.{field}={Math.Sqrt(Math.Clamp(variance, 0, 1)):0.#%}"));
+        _settings.Add((field, Invariant($"{Math.Sqrt(Math.Clamp(variance, 0, 1)):0.#%}")));
         if (mean is not null)
         {
-            _settings.Add(Invariant($"variation.{field}Factor={mean:0.###}"));
+            _settings.Add((field + "Factor", Invariant($"{mean:0.###}")));
         }
     }
 

@@ -61,8 +61,13 @@ internal sealed class LivenessCheck(StormRun calm, StormRun run, SimTime due)
 
         return LimitOn(task) is string limit
             ? new StormFinding(StormVerdict.Undecided, $"{limit} may have ruled the task out", text)
-            : new StormFinding(StormVerdict.Liveness, SafetyCheck.SortOf(reason, run.Ended), text);
+            : new StormFinding(StormVerdict.Liveness, SortOf(task), text);
     }
+
+    /// <summary>The reason of a task that an agent holds is that of an earlier attempt.</summary>
+    private static string SortOf(TaskRecord task) => task.State is TaskState.Awarded or TaskState.Started
+        ? $"{task.State}"
+        : $"{task.State} {task.Why?.Code} {task.Why?.Data?.GetType().Name}";
 
     private AgentId JournalFor(TaskId task) => _initiators
         .OrderByDescending(initiator => initiator == calm.Log.Announcers.GetValueOrDefault(task, AgentId.None))

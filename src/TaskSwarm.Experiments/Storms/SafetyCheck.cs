@@ -18,9 +18,11 @@ internal static partial class SafetyCheck
             yield return Breach(SortOf(failure.Message, result), $"{failure.Agent} stops the run: {failure.Message}");
         }
 
-        foreach ((string text, string? excuse) in run.Log.Referee.Accidents(result))
+        foreach (Accident accident in run.Log.Referee.Accidents(result))
         {
-            yield return excuse is null ? Breach(SortOf(text, result), text) : new(StormVerdict.Excused, excuse, text);
+            yield return accident.Excuse is { } excuse
+                ? new(StormVerdict.Excused, excuse, accident.Text)
+                : Breach(accident.Sort ?? SortOf(accident.Text, result), accident.Text);
         }
 
         foreach (Violation violation in result.Violations)
@@ -35,8 +37,9 @@ internal static partial class SafetyCheck
         }
     }
 
-    /// <summary>A text without its numbers, the names of agents, and what is in parentheses.</summary>
-    public static string SortOf(string text, RunResult run) => string.Join(
+    /// <summary>For a text that is all that is known, such as the message of an exception: its words without numbers,
+    /// the names of agents, and what is in parentheses.</summary>
+    private static string SortOf(string text, RunResult run) => string.Join(
         ' ',
         Word().Matches(text.Split('(')[0]).Select(static word => word.Value)
             .Where(word => !word.Any(char.IsDigit) && !run.AgentNames.Contains(word)));

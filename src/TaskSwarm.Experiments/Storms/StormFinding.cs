@@ -20,7 +20,8 @@ internal enum StormVerdict
 
 /// <summary>The gravest thing that a storm has caused.</summary>
 /// <param name="Verdict">How it is judged.</param>
-/// <param name="Sort">The same for findings that differ only in names and numbers.</param>
+/// <param name="Sort">The same for findings that differ only in names and numbers. For a breach it is only a key;
+/// otherwise it is the reason for the verdict.</param>
 /// <param name="Text">What happened.</param>
 internal sealed record StormFinding(StormVerdict Verdict, string Sort, string Text)
 {

@@ -1,5 +1,6 @@
 using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Store;
 using static System.FormattableString;
 
 namespace TaskSwarm.Experiments.Storms;
@@ -29,7 +30,7 @@ internal sealed class StormTrials(int storms, IReadOnlyDictionary<int, ResultsLi
     public int Judged => Batches.Where((_, i) => GroupsOf(i + 1) is not null).Sum(static batch => batch.Count);
 
     /// <summary>Why the first trial has failed that did; null if none has.</summary>
-    public string? Error => results.Where(static result => result is { Key: > 0, Value.Outcome: "failed" })
+    public string? Error => results.Where(static result => result is { Key: > 0, Value.Outcome: RunState.Failed })
         .OrderBy(static result => result.Key).Select(static result => result.Value.Reason).FirstOrDefault();
 
     /// <summary>The findings so far, with the examples that have been shrunk.</summary>
@@ -57,7 +58,7 @@ internal sealed class StormTrials(int storms, IReadOnlyDictionary<int, ResultsLi
     /// <summary>The trials after the calm run, as far as the results so far determine them.</summary>
     public IEnumerable<PlannedTrial> Trials(ScenarioOverrides calm)
     {
-        if (results.GetValueOrDefault(0) is not { Outcome: not "interrupted", Facts.Error: null })
+        if (results.GetValueOrDefault(0) is not { Outcome: not RunState.Interrupted, Facts.Error: null })
         {
             return [];
         }

@@ -1,5 +1,6 @@
 using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.Experiments.Stress;
 
@@ -44,7 +45,7 @@ internal sealed class StressSearch(int budget, IReadOnlyDictionary<int, ResultsL
 
     /// <returns>Null if the plan is no search, or has no calm run with work or a safeguard to lose.</returns>
     public static StressResult? Of(ComparisonPlan plan, IReadOnlyDictionary<int, ResultsLine> results) =>
-        results.GetValueOrDefault(0) is { Outcome: not "interrupted", Facts: { Error: null } calm }
+        results.GetValueOrDefault(0) is { Outcome: not RunState.Interrupted, Facts: { Error: null } calm }
         && (calm.Achievement.Done > 0 || calm.Safeguard is not null)
             ? new StressSearch(plan.StressRuns ?? 0, results).From(calm)
             : null;
@@ -124,7 +125,7 @@ internal sealed class StressSearch(int budget, IReadOnlyDictionary<int, ResultsL
         foreach (Trouble trouble in troubles.Except(_wanted).Take(left).ToArray())
         {
             _wanted.Add(trouble);
-            if (results.GetValueOrDefault(_wanted.Count) is { Outcome: not "interrupted" } line)
+            if (results.GetValueOrDefault(_wanted.Count) is { Outcome: not RunState.Interrupted } line)
             {
                 // A bug that one trouble reveals is a finding.
                 Achievement achieved = line.Facts?.Achievement ?? new(0, calm.Done + calm.Undone, 0, 0, line.Reason);

@@ -126,8 +126,7 @@ internal sealed class PersistedRun
     /// program's code, which may have changed since the run.</summary>
     private Simulation WithStoredSquads(Simulation loaded, FormerLayout? formerEnding)
     {
-        if (!Record.Kind.StartsWith("swarm-", StringComparison.Ordinal)
-            || EndingData.Find(Record.Ending, formerEnding)?.Supervisors is not { } stored)
+        if (!loaded.HasSquadsInCode || EndingData.Find(Record.Ending, formerEnding)?.Supervisors is not { } stored)
         {
             return loaded;
         }

@@ -13,9 +13,6 @@ internal sealed record RunVerdict(RunState State, string Reason)
     /// collision. The metrics then describe a whole run.</summary>
     public bool HasMissedPurpose { get; private init; }
 
-    /// <summary>The state in lower case, as written in JSON and tables.</summary>
-    public string Outcome => State.Word();
-
     /// <summary>Judges a run. A run that violated an invariant, or whose mission has definitely failed, counts as
     /// failed even if the kernel completed it.</summary>
     public static RunVerdict Of(RunResult result)

@@ -86,16 +86,15 @@ internal sealed class NegotiationSpans
     /// the task was passed on, or its announcement was not observed here.</summary>
     private void Close(in EventRecord record, TaskId task, string outcome, string? reason, DateTimeOffset now)
     {
-        var award = record.Event as TaskAwarded;
-        if (_open.Remove(task.Number, out Negotiation? negotiation) || award is not null)
+        if (_open.Remove(task.Number, out Negotiation? negotiation) || record.Event is TaskAwarded)
         {
-            Record(task, negotiation ?? new Negotiation(record, now), outcome, reason, record.Time, now, award);
+            Record(task, negotiation ?? new Negotiation(record, now), outcome, reason, record.Time, now, record.Event);
         }
     }
 
     private void Record(
         TaskId task, Negotiation negotiation, string outcome, string? reason, SimTime end, DateTimeOffset now,
-        TaskAwarded? award = null)
+        DomainEvent? closing = null)
     {
         using Activity? span = TelemetrySources.Source.StartActivity(
             "negotiation", ActivityKind.Internal, _parent, startTime: negotiation.Begun);
@@ -116,14 +115,14 @@ internal sealed class NegotiationSpans
         span.SetTag("taskswarm.negotiation.announced_because", negotiation.Reason);
         span.SetTag("taskswarm.negotiation.outcome", outcome);
         span.SetTag("taskswarm.negotiation.reason", reason);
-        if (award is not null)
+        if (closing is TaskAwarded award)
         {
             span.SetTag("taskswarm.negotiation.participant", _run.Cells[award.Winner.Index].Name);
             span.SetTag("taskswarm.negotiation.attempt", award.Attempt);
             span.SetTag("taskswarm.negotiation.cost", award.Cost);
         }
 
-        if (outcome is "failed" or "expired")
+        if (closing is TaskFailed or TaskExpired)
         {
             span.SetStatus(ActivityStatusCode.Error, reason);
         }

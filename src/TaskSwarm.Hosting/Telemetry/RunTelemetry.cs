@@ -148,7 +148,7 @@ internal static class RunSpan
         }
 
         var verdict = RunVerdict.Of(result);
-        span.SetTag("taskswarm.run.outcome", verdict.Outcome);
+        span.SetTag("taskswarm.run.outcome", verdict.State.Word());
         span.SetTag("taskswarm.run.digest", result.Digest);
         span.SetTag("taskswarm.run.events", result.Events);
         span.SetTag("taskswarm.run.simulated_time", result.SimulatedTime.Seconds);

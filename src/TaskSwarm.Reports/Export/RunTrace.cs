@@ -246,11 +246,19 @@ internal sealed class TracedWork(RunAccount account, ExportedRun run, TraceTrack
         _countedAt = SimTime.Max(_countedAt, now);
     }
 
-    private static string Words(DomainEvent e)
+    /// <summary>The words for a task's event follow the name of the task.</summary>
+    private static string Words(DomainEvent e) => e switch
     {
-        string words = Readable.Words(e.Name);
-        return e is TaskEvent && words.StartsWith("task ", StringComparison.Ordinal) ? words[5..] : words;
-    }
+        TaskAnnounced => "announced",
+        TaskAwarded => "awarded",
+        TaskStarted => "started",
+        TaskReannounced => "reannounced",
+        TaskCompleted => "completed",
+        TaskFailed => "failed",
+        TaskExpired => "expired",
+        TaskCancelled => "cancelled",
+        _ => Readable.Words(e.Name),
+    };
 
     /// <summary>Work on a task under one award.</summary>
     private sealed record Attempt(TaskId Task, int Number, AgentId Agent, SimTime Since);

@@ -1,4 +1,5 @@
 using System.Globalization;
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
@@ -203,7 +204,7 @@ internal sealed class OrderDates
         {
             if (_orders.Where(isMeant).Select(order => order.Name).ToArray() is [_, ..] names)
             {
-                notes.Add($"warning: {what}: {TableReading.Some(names)}");
+                notes.Add($"warning: {what}: {Listing.Some(names)}");
             }
         }
 

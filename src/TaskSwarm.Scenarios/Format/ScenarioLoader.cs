@@ -327,6 +327,7 @@ public sealed partial class ScenarioLoader(IReadOnlyList<IScenarioKind> kinds, S
                 OrderCalendar = dates,
                 Document = ResolvedScenario.ToOrderedJson(root),
                 Notes = [.. problems.Doubts, .. added.Distinct(), .. notes],
+                Topics = setting.Topics,
             }
             : Failed(problems, resolved) with { ForReading = readable };
     }
@@ -488,6 +489,9 @@ public sealed record ScenarioResult(
     /// With them and <see cref="Document"/>, the scenario can be loaded without any file.</summary>
     public IReadOnlyDictionary<string, string> Companions { get; init; } = new Dictionary<string, string>();
 
+    /// <summary>Those of the <see cref="Notes"/> that have a topic.</summary>
+    internal IReadOnlyList<(NoteTopic Topic, string Note)> Topics { private get; init; } = [];
+
     /// <summary>The paths that the scenario names and that were looked up on this machine.</summary>
     internal IReadOnlySet<string> Resolves { get; init; } = new HashSet<string>();
 
@@ -507,6 +511,8 @@ public sealed record ScenarioResult(
 
     /// <summary>Lines to print after the problems, such as a mapping to fill in.</summary>
     internal IReadOnlyList<string> Advice { get; init; } = [];
+
+    internal IEnumerable<string> NotesOn(NoteTopic topic) => Notes.Where(note => Topics.Contains((topic, note)));
 }
 
 internal static class ScenarioFile

@@ -33,6 +33,9 @@ internal sealed record ScenarioSetting(
     /// <summary>Whether a run has begun with the scenario. Its overrides then look as if they were in its file.
     /// </summary>
     public bool IsAccepted { get; init; }
+
+    /// <summary>Receives those of the notes that have a topic.</summary>
+    public List<(NoteTopic Topic, string Note)> Topics { get; } = [];
 }
 
 /// <summary>A scenario with valid fields, from which a kind builds its <see cref="Simulation"/>.</summary>
@@ -293,6 +296,14 @@ public abstract partial class ScenarioReading
 
     /// <summary>Tells the user, before the run, what had to be assumed.</summary>
     public void Note(string sentence) => _context.Setting.Notes.Add(sentence);
+
+    /// <summary>Adds a note that commands can select by its topic.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public void Note(string sentence, NoteTopic topic)
+    {
+        Note(sentence);
+        _context.Setting.Topics.Add((topic, sentence));
+    }
 
     /// <summary>Warns of each of some fields that the scenario gives, since it has no effect there.</summary>
     /// <param name="reason">Why not, as a clause that follows "because".</param>

@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Time;
 using static System.FormattableString;
 
@@ -192,8 +193,8 @@ internal sealed class MapNode(SourcePlace place, IReadOnlyList<MapEntry> entries
 
     public override string Describe()
     {
-        string keys = string.Join(", ", Entries.Take(KeysShown).Select(entry => ScalarNode.Shorten(entry.Key)));
-        return Entries.Count == 0 ? "an empty map" : $"a map with {keys}{(Entries.Count > KeysShown ? ", ..." : "")}";
+        string keys = Listing.Some(Entries.Select(entry => ScalarNode.Shorten(entry.Key)), KeysShown);
+        return Entries.Count == 0 ? "an empty map" : $"a map with {keys}";
     }
 
     public override JsonNode ToJson() => new JsonObject(

@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using TaskSwarm.Kernel;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Scenarios.Format;
@@ -101,7 +102,7 @@ public static class TableSections
         from row in rows
         from sentence in row.Record[NotesKey]?.AsArray() ?? []
         group row.Place.Line by $"{sentence}" into lines
-        let some = string.Join(", ", lines.Take(10)) + (lines.Count() > 10 ? " ..." : "")
+        let some = Listing.Some(lines)
         select lines.Count() == rows.Count ? lines.Key : $"{(lines.Count() > 1 ? "rows" : "row")} {some}: {lines.Key}";
 
     /// <summary>Reports every table that a scenario names. Those of overrides are not read now, but would be when the

@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.ComponentModel;
 using System.IO.Compression;
+using TaskSwarm.Kernel;
 using TaskSwarm.Scenarios.Format;
 using static System.FormattableString;
 
@@ -131,8 +132,7 @@ public static class PackedFile
         [var only] => only,
         [] => throw new InvalidDataException("an empty zip archive"),
         var files => throw new InvalidDataException(Invariant($"a zip archive of {files.Length} files (")
-            + string.Join(", ", files.Take(NamesShown).Select(file => ScalarNode.Shorten(file.FullName)))
-            + (files.Length > NamesShown ? ", ...)" : ")")),
+            + Listing.Some(files.Select(file => ScalarNode.Shorten(file.FullName)), NamesShown) + ")"),
     };
 
     private static T Unpacking<T>(string format, Func<T> unpack)

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using TaskSwarm.Kernel;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import.Inference;
 using TaskSwarm.Scenarios.Import.Mappings;
@@ -96,7 +97,7 @@ internal sealed class TableAccount(TableReading table, string file)
         foreach (IGrouping<string, int> lines in skipped.GroupBy(row => row.What, row => row.Line))
         {
             Action<string> note = OtherRows.IsRoutine(lines.Key) ? Mapper.Note : Mapper.NoteAlways;
-            note($"{file}: skipped {(lines.Count() > 1 ? "rows" : "row")} {TableReading.Some(lines)}: {lines.Key}");
+            note($"{file}: skipped {(lines.Count() > 1 ? "rows" : "row")} {Listing.Some(lines)}: {lines.Key}");
         }
 
         foreach (string sentence in ofAddresses)

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using TaskSwarm.Kernel;
 using TaskSwarm.Scenarios.Import.Inference;
 using TaskSwarm.Scenarios.Import.Mappings;
 using static System.FormattableString;
@@ -80,8 +81,7 @@ public sealed class TableReading
     public ColumnReader? this[string key] => Array.Find(Readers, reader => reader.Column.Key == key);
 
     /// <summary>The first ten of a list, for a sentence.</summary>
-    public static string Some<T>(IEnumerable<T> all) =>
-        string.Join(", ", all.Take(10)) + (all.Skip(10).Any() ? " ..." : "");
+    public static string Some<T>(IEnumerable<T> all) => Listing.Some(all);
 
     /// <summary>Whether the user has named the column of a meaning, or left it out.</summary>
     public bool IsChosen(string key) => Resolved.IsChosen(key);

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Xml;
+using TaskSwarm.Kernel;
 
 namespace TaskSwarm.Scenarios.Import;
 
@@ -49,7 +50,7 @@ internal sealed class Worksheet(Workbook book)
             }
             else if (rows.Select(row => row.Line).Intersect(lines).ToArray() is [_, ..] skipped)
             {
-                mapper.NoteAlways($"{mapper.File}: skipped the {name}: {TableReading.Some(skipped)}");
+                mapper.NoteAlways($"{mapper.File}: skipped the {name}: {Listing.Some(skipped)}");
                 rows = Array.FindAll(rows, row => !lines.Contains(row.Line));
             }
         }

@@ -189,7 +189,7 @@ internal sealed class LogisticsKind : IScenarioKind<LogisticsSections>
             ServesLate = scenario.Sections.LateService,
             Router = RouterOf(scenario, found),
             Bundles = strategy.BundlesOf(found.Fleet),
-            HasSearchedPlan = scenario.Sections.FromPlan?.File.Value == SlackPlanner.PlanName,
+            HasSearchedPlan = scenario.Sections.FromPlan?.Central == true,
             ThinkingStep = settings.Thinking,
             HandoverMicros = scenario.Sections.Handover.Micros,
         };

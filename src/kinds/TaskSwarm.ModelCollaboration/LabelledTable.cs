@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using TaskSwarm.Kernel;
 using TaskSwarm.Learning.Data;
 using TaskSwarm.Learning.Models;
 using TaskSwarm.Scenarios.Format;
@@ -83,8 +84,7 @@ internal sealed class LabelledTable(string file, List<Problem> problems, Action<
         };
         foreach (IGrouping<string, Column> alike in others.GroupBy(Treatment))
         {
-            note($"{file}: {alike.Key}: {string.Join(", ", alike.Take(12).Select(c => c.Name))}"
-                + (alike.Count() > 12 ? Invariant($" and {alike.Count() - 12} more") : ""));
+            note($"{file}: {alike.Key}: {Listing.Some(alike.Select(c => c.Name), limit: 12)}");
         }
 
         long size = (long)rows * inputs.Sum(c => c.Width);

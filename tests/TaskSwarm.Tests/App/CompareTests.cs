@@ -3,8 +3,10 @@ using Shouldly;
 using TaskSwarm.App;
 using TaskSwarm.App.Comparisons;
 using TaskSwarm.Experiments.Comparison;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Logistics;
+using TaskSwarm.Store;
 using Xunit;
 
 namespace TaskSwarm.Tests.App;
@@ -146,7 +148,7 @@ public sealed class CompareTests : CommandLineTest
         [
             .. shares.Select((share, seed) => new ComparedRun(column, seed)
             {
-                Outcome = "completed",
+                Outcome = RunState.Completed,
                 Metrics = new Dictionary<string, double> { ["tasks.success.rate"] = share, [$"x{seed / 3}"] = 7 },
             }),
         ];
@@ -255,7 +257,7 @@ public sealed class CompareTests : CommandLineTest
     public void A_malformed_seed_list_is_refused(string text) => SeedList.Parse(text).ShouldBeNull();
 
     private static FirstAward Award(string task, double at, string agent) => new(
-        task, SimTime.FromSeconds(at), agent, 1, SimTime.Never, SimTime.Never, SimTime.Never, "awarded");
+        task, SimTime.FromSeconds(at), agent, 1, SimTime.Never, SimTime.Never, SimTime.Never, TaskState.Awarded);
 
     private string Template()
     {

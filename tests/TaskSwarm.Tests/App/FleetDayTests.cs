@@ -87,11 +87,13 @@ public sealed class FleetDayTests : FleetCommandTest
     }
 
     [Theory]
-    [InlineData("vehicles[1].count=0", "0 × drone + 9 others")]
-    [InlineData("vehicles[0].count=2 vehicles[1].count=0", "2 × van + 0 × drone + 7 others")]
-    [InlineData("vehicles[0].count=2 balance=1", "vehicles[0].count=2 balance=1")]
-    public void A_fleet_of_many_groups_is_named_by_the_counts_that_are_set(string column, string label) =>
-        FleetLabel.Of(column, [("van", 2), ("drone", 0), ("bike", 3), ("truck", 4)]).ShouldBe(label);
+    [InlineData("vehicles[1].count", "0 × drone + 9 others")]
+    [InlineData("vehicles[0].count vehicles[1].count", "2 × van + 0 × drone + 7 others")]
+    [InlineData("vehicles[0].count balance", "own name")]
+    [InlineData("", "own name")]
+    public void A_fleet_of_many_groups_is_named_by_the_counts_that_are_set(string paths, string label) => FleetLabel.Of(
+        new("own name", new()) { NamedPaths = paths.Split(' ', StringSplitOptions.RemoveEmptyEntries) },
+        [("van", 2), ("drone", 0), ("bike", 3), ("truck", 4)]).ShouldBe(label);
 
     [Fact]
     [Trait("Category", "Long")]

@@ -5,6 +5,7 @@ using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Reports.Pictures;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Store;
 using TaskSwarm.Workflow;
 using Xunit;
 
@@ -94,7 +95,7 @@ public sealed class MainFigureComparisonTests : CommandLineTest
             Shipped.Loader.LoadText("jobs.yaml", new WorkflowKind().Template, ScenarioOverrides.None).Simulation!;
         ComparedRun Run(int column, double makespan, double perJob, double lost) => new(column, 0)
         {
-            Outcome = "completed",
+            Outcome = RunState.Completed,
             Goals = simulation.MetricGoals,
             Metrics = new Dictionary<string, double>
             {

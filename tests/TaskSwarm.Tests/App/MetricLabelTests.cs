@@ -25,6 +25,22 @@ public sealed class MetricLabelTests : CommandLineTest
             .Where(label => label.Value > 1).ShouldBeEmpty();
     }
 
+    [Fact]
+    [Trait("Category", "Long")]
+    public void An_exported_metric_has_its_declared_unit_although_its_key_does_not_say_it()
+    {
+        string[] store = ["--store", Path.Combine(_folder, "runs.db")];
+        string scenario = Path.Combine(_folder, "caches.yaml");
+        File.WriteAllText(scenario, Shipped.Kind("content-delivery").Template);
+        Call(Shipped.Catalog, ["run", scenario, "--duration", "20s", "--host", "sequential", .. store]);
+
+        Call(Shipped.Catalog, ["export", "last", "--format", "csv", "--out", _folder, .. store]).ShouldBe(0);
+
+        var units = File.ReadLines(Path.Combine(_folder, "metrics.csv")).Select(line => line.Split(','))
+            .ToDictionary(cells => cells[0], cells => cells[2]);
+        (units["delivery.hit.ratio"], units["network.bytes"], units["network.messages"]).ShouldBe(("1", "B", ""));
+    }
+
     [Theory]
     [InlineData("height.highest.m", 40.08, "max altitude", "40.1 m")]
     [InlineData("requests.within.level.share", 0.8067, "on time", "80.7 %")]

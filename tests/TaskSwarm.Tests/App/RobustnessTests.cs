@@ -51,6 +51,33 @@ public sealed class RobustnessTests : CommandLineTest
         $"{plan["culprits"]![0]!["cause"]}".ShouldBe(cause);
     }
 
+    [Theory]
+    [Trait("Category", "Long")]
+    [InlineData("file: on-time.csv", null)]
+    [InlineData("file: on-time.csv, central: true", 1.0)]
+    public void A_plan_counts_as_made_centrally_if_the_scenario_says_so_whatever_its_name(string plan, double? central)
+    {
+        Write("on-time.csv", "vehicle,order\nvan-1,a\nvan-1,b\n");
+        Write("kept.yaml", Day + $"\nfromPlan: {{ {plan}, asIs: true }}");
+
+        JsonNode run = Json("run", PathOf("kept.yaml"), "--host", "sequential");
+
+        ((double?)run["metrics"]!["planning.central"]).ShouldBe(central);
+    }
+
+    [Theory]
+    [Trait("Category", "Long")]
+    [InlineData("van-1,a\nvan-1,b\n", false)]
+    [InlineData("van-1,a\n", true)]
+    public void Only_a_plan_that_lacks_orders_is_remarked_on(string rows, bool isRemarkedOn)
+    {
+        Write("plan.csv", "vehicle,order\n" + rows);
+
+        Output("robustness", PathOf("plan.csv"), "--scenario", PathOf("day.yaml"), "--days", "2", "--renegotiate", "0");
+
+        _error.ToString().Contains("of 2 orders taken over", StringComparison.Ordinal).ShouldBe(isRemarkedOn);
+    }
+
     [Fact]
     public void The_labels_of_risky_stops_that_lie_together_do_not_cover_each_other()
     {

@@ -1,6 +1,7 @@
 using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.FormationFlight;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.Tests.App;
 
@@ -21,7 +22,7 @@ internal static class SomeComparison
         [
             .. figures.Select((column, c) => Enumerable.Range(0, seeds).Select(s => new ComparedRun(c, s)
             {
-                Outcome = "completed",
+                Outcome = RunState.Completed,
                 Metrics = column.ToDictionary(f => f.Metric, f => f.Value * (1 + (1e-6 * s))),
                 Goals = new FormationFlightKind().MetricGoals,
             }).ToArray()),

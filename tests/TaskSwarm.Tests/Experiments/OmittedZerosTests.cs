@@ -1,6 +1,7 @@
 using Shouldly;
 using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Store;
 using Xunit;
 
 namespace TaskSwarm.Tests.Experiments;
@@ -24,7 +25,7 @@ public sealed class OmittedZerosTests
             [metric]);
         ComparedRun RunWith(int seed, string name) => new(0, seed)
         {
-            Outcome = "completed",
+            Outcome = RunState.Completed,
             Metrics = new Dictionary<string, double> { ["vehicle.van.stops"] = 1, [name] = 6 },
         };
 

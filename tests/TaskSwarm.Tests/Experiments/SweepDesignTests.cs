@@ -4,6 +4,7 @@ using TaskSwarm.Experiments.Comparison;
 using TaskSwarm.Experiments.Sweeps;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Store;
 using Xunit;
 
 namespace TaskSwarm.Tests.Experiments;
@@ -163,7 +164,7 @@ public sealed class SweepDesignTests
         [
             .. design.Points.Select((point, c) => Enumerable.Range(0, 3).Select(s => new ComparedRun(c, s)
             {
-                Outcome = "completed",
+                Outcome = RunState.Completed,
                 Metrics = new SortedDictionary<string, double>
                 {
                     ["worth.total"] = metric([.. point.Select(Number)]) + (7 * s),

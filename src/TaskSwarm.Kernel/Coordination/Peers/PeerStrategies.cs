@@ -69,8 +69,8 @@ internal static class PeerStrategies
         }
         catch (NotSupportedException e)
         {
-            return $"{e.Message.Split(": ")[0]}; keep numbers, texts, records and collections, a matrix as an array "
-                + "of arrays, and use peer.Random for random numbers";
+            return $"{StateFieldSelector.FindingOf(e)}; keep numbers, texts, records and collections, a matrix as an "
+                + "array of arrays, and use peer.Random for random numbers";
         }
     }
 

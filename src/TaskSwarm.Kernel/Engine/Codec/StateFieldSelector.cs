@@ -28,6 +28,8 @@ internal enum FieldStorageMode
 /// <summary>Determines which fields of a class are state.</summary>
 internal static class StateFieldSelector
 {
+    private const string FindingKey = "finding";
+
     /// <summary>The state fields of an object that a constructor creates.</summary>
     /// <exception cref="NotSupportedException">A field can be neither saved nor skipped.</exception>
     public static IEnumerable<FieldInfo> StateOf(Type type) => FieldTypeClassifier.FieldsOf(type)
@@ -175,9 +177,15 @@ internal static class StateFieldSelector
             or "System.Text.RegularExpressions"
         || type.Name.EndsWith("Comparer`1", StringComparison.Ordinal);
 
-    private static NotSupportedException CannotSave(FieldInfo field, string remedy) => new(
-        $"{field.DeclaringType!.Name}.{NameOf(field)} has the type {CSharpTypeNames.Of(field.FieldType)}, which cannot "
-        + $"be kept with the agent's state: {remedy}.");
+    /// <summary>Which field cannot be saved, without the remedy that is meant for agents.</summary>
+    public static string FindingOf(NotSupportedException error) => error.Data[FindingKey] as string ?? error.Message;
+
+    private static NotSupportedException CannotSave(FieldInfo field, string remedy)
+    {
+        string finding = $"{field.DeclaringType!.Name}.{NameOf(field)} has the type "
+            + $"{CSharpTypeNames.Of(field.FieldType)}, which cannot be kept with the agent's state";
+        return new($"{finding}: {remedy}.") { Data = { [FindingKey] = finding } };
+    }
 
     /// <summary>A member's name in layouts; for a generated field, that of its property or parameter.</summary>
     public static string NameOf(MemberInfo member) => member is FieldInfo { Name: ['<', ..] name }

@@ -81,7 +81,7 @@ internal static class UndeclaredMetric
     }
 
     private static (string Ending, string Word) StatisticOf(string key) =>
-        Statistics.FirstOrDefault(one => key.EndsWith(one.Ending, StringComparison.Ordinal), ("", ""));
+        Statistics.FirstOrDefault(one => key.EndsWith(one.Ending, StringComparison.Ordinal), (Ending: "", Word: ""));
 
     private static (string Ending, string Unit) UnitOf(string key) =>
         Array.Find(Units, one => key.EndsWith(one.Ending, StringComparison.Ordinal));

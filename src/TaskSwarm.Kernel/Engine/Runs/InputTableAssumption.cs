@@ -10,12 +10,10 @@ namespace TaskSwarm.Kernel.Runs;
 internal sealed record InputTableAssumption(
     string File, string Column, string Reading, IReadOnlyList<string> Alternatives, IReadOnlyList<int> Rows)
 {
-    private const int RowsShown = 10;
-
     /// <summary>The column, its rows and the reading.</summary>
     public string Statement()
     {
-        string rows = string.Join(", ", Rows.Take(RowsShown)) + (Rows.Count > RowsShown ? " ..." : "");
+        string rows = Listing.Some(Rows);
         string place = $"{Column}{(rows == "" ? "" : ", row " + rows)}".TrimStart(',', ' ');
         return place == "" ? Reading : $"{place}: {Reading}";
     }

@@ -155,8 +155,13 @@ public sealed record Simulation
     [EditorBrowsable(EditorBrowsableState.Never)]
     public IScenarioFacts? Facts { get; init; }
 
-    /// <summary>Makes the lines that a user should read before the run; null if the kind has none.</summary>
-    public Func<IEnumerable<string>>? Briefing { get; init; }
+    /// <summary>Makes what a user should read before the run; null if the kind has nothing to say.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public Func<Briefing>? Briefing { get; init; }
+
+    /// <summary>Whether a program's code defines the squads, so that they may differ from those of a stored run of the
+    /// same scenario.</summary>
+    internal bool HasSquadsInCode { get; init; }
 
     /// <summary>The unconfirmed guesses that were made in reading the scenario's tables.</summary>
     internal IReadOnlyList<InputTableAssumption> Assumptions { get; init; } = [];

@@ -30,7 +30,9 @@ public class StormReferee
     /// problem of each <see cref="ITroubleSource"/> that reports the run as failed.</summary>
     public virtual IEnumerable<Accident> Accidents(RunResult run) => run.Readers.OfType<ITroubleSource>()
         .Where(static source => source.HasFailed)
-        .SelectMany(static source => source.Troubles.Take(1)).Select(static trouble => new Accident(trouble));
+        .SelectMany(
+            static source => source.Troubles.Take(1),
+            static (source, trouble) => new Accident(trouble) { Sort = source.GetType().Name });
 
     /// <summary>The reason why no protocol could have let the core's agents do a task, worded the same for all such
     /// tasks; null unless the task is provably impossible.</summary>
@@ -50,7 +52,12 @@ public class StormReferee
 /// <param name="Text">What happened.</param>
 /// <param name="Excuse">The reason why no protocol could have prevented the violation; null unless that is proven.
 /// </param>
-public sealed record Accident(string Text, string? Excuse = null);
+public sealed record Accident(string Text, string? Excuse = null)
+{
+    /// <summary>A key that like accidents share, so that their storms are reported together; never shown. If it is
+    /// null, accidents are alike if their texts differ only in numbers and in the names of agents.</summary>
+    public string? Sort { get; init; }
+}
 
 /// <summary>One term of the objective function that a scenario optimises.</summary>
 /// <param name="Metric">The name of a metric of the run, such as <c>cost.total</c>.</param>

@@ -82,7 +82,12 @@ public readonly record struct StopLabel(long? Id, string? Address)
 /// <param name="Cost">Its cost, in the scenario's unit.</param>
 /// <param name="Stops">The start, the stops in order, and the return if there was one.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record DrivenTour(string Vehicle, long Number, int Tour, double Cost, IReadOnlyList<RouteStop> Stops);
+public sealed record DrivenTour(string Vehicle, long Number, int Tour, double Cost, IReadOnlyList<RouteStop> Stops)
+{
+    /// <summary>Whether the vehicle has a shift on each of several days, so that <see cref="Number"/> does not say in
+    /// which one the tour is driven. <see cref="Vehicle"/> then names the shift.</summary>
+    public bool HasSeveralShifts { get; init; }
+}
 
 /// <summary>A stop of a tour.</summary>
 /// <param name="Kind">The activity at the stop.</param>

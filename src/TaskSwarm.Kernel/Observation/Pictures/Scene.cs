@@ -115,6 +115,9 @@ public sealed record SceneArea(string Name, AreaForm Form, Vec3 Low, Vec3 High, 
     /// <summary>Whether its outline is a wall that keeps agents inside.</summary>
     public bool IsWalled { get; init; }
 
+    /// <summary>Whether agents must stay inside. Exported flight plans have such a polygon as their fence.</summary>
+    public bool IsFence { get; init; }
+
     /// <summary>A polygon on the ground with upright walls.</summary>
     /// <param name="name">Display name.</param>
     /// <param name="corners">At least three, in order.</param>

@@ -23,7 +23,7 @@ internal static class RouteSolution
         IEnumerable<object> routes = tours.Select(tour => Object(
         [
             ("vehicle", tour.Number), ("description", tour.Stops[0].Label.Address ?? tour.Vehicle),
-            ("shift", tour.Vehicle.Contains("/day-", StringComparison.Ordinal) ? tour.Vehicle : null),
+            ("shift", tour.HasSeveralShifts ? tour.Vehicle : null),
             .. Totals(sheet, [tour]), ("steps", Steps(sheet, tour)),
         ]));
         JsonSerializer.Serialize(stream, new { code = 0, summary, unassigned, routes }, PlainJson.Indented);

@@ -4,7 +4,6 @@ using TaskSwarm.Kernel.Faults;
 namespace TaskSwarm.Reports.Export.Trajectories;
 
 /// <summary>The times at which the flights of one agent were divided or ended, in seconds of the run.</summary>
-/// <remarks>Reports reference no kind, so a drone's events are known by their names, which never change.</remarks>
 internal sealed class FlightMilestones
 {
     private readonly List<double> _renewals = [];
@@ -30,19 +29,18 @@ internal sealed class FlightMilestones
             case AgentRestarted:
                 _downSince = null;
                 break;
-            case { Name: "BatteryRenewed" }:
+            case IMilestoneEvent { Milestone: TrajectoryMilestone.Renewal }:
                 _renewals.Add(seconds);
                 break;
-            case { Name: "DroneFell" or "DroneWithdrew" }:
+            case IMilestoneEvent { Milestone: TrajectoryMilestone.Fault }:
                 _faults.Add(seconds);
                 break;
-            case { Name: "DroneLanded" }:
+            case IMilestoneEvent { Milestone: TrajectoryMilestone.Landing }:
                 _landings.Add(seconds);
-                if (happened is INotableEvent { Note.IsFault: true })
-                {
-                    _faults.Add(seconds);
-                }
-
+                break;
+            case IMilestoneEvent { Milestone: TrajectoryMilestone.EmergencyLanding }:
+                _landings.Add(seconds);
+                _faults.Add(seconds);
                 break;
         }
     }

@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel;
 using static System.FormattableString;
 
 namespace TaskSwarm.Reports.Export.Trajectories;
@@ -64,8 +65,7 @@ internal static class PlanFiles
         from file in plans
         from flaw in FlawsOf(file.Plan)
         group file.Name by flaw into names
-        let more = names.Count() > MaxNamed ? Invariant($" and {names.Count() - MaxNamed} more") : ""
-        select $"{names.Key}: {string.Join(", ", names.Take(MaxNamed))}{more}.";
+        select $"{names.Key}: {Listing.Some(names, MaxNamed)}.";
 
     private static IEnumerable<string> FlawsOf(TrajectoryPlan plan)
     {

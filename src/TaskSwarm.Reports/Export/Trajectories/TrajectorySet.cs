@@ -90,7 +90,7 @@ internal sealed record TrajectorySet(IReadOnlyList<FlightPath> Agents, Trajector
 
         var set = new TrajectorySet(moving, request with { Map = request.Map ?? run.Facts.Simulation.Map })
         {
-            Fence = [.. scene.Areas.Where(a => a.Form == AreaForm.Polygon && (a.IsObstacle || a.Name == "fence"))],
+            Fence = [.. scene.Areas.Where(a => a.Form == AreaForm.Polygon && (a.IsObstacle || a.IsFence))],
             Ceiling = scene.Ceiling,
             Roofs = new LaunchRoofs(scene.Areas, moving),
         };

@@ -1,7 +1,7 @@
 using System.ComponentModel;
 using System.IO.Enumeration;
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
-using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Format.Sections;
 
@@ -88,12 +88,9 @@ public sealed class Roster
 
     private string? Advice(string name) => _problems.IsFull
         ? null
-        : Suggestion.DidYouMean(name, Known.Take(NamesCompared)) ?? $"agents are {Listed}";
+        : Suggestion.DidYouMean(name, Known.Take(NamesCompared)) ?? $"agents are {Listing.Some(Known, NamesShown)}";
 
     private IEnumerable<string> Known => _names.OfType<string>();
-
-    private string Listed => string.Join(", ", Known.Take(NamesShown))
-        + (_indexes.Count <= NamesShown ? "" : Invariant($" and {_indexes.Count - NamesShown} more"));
 
     /// <summary>Whether a name matches a pattern with the wildcards * (any characters) and ? (one character).</summary>
     public static bool Matches(string pattern, string name) =>

@@ -59,8 +59,10 @@ internal sealed record DroneRetired(double Energy) : DomainEvent, INotableEvent
 }
 
 /// <summary>A drone has a full battery again, after waiting some seconds for a place on the pad.</summary>
-internal sealed record BatteryRenewed(int Pad, bool IsSwap, double Waited) : DomainEvent, INotableEvent
+internal sealed record BatteryRenewed(int Pad, bool IsSwap, double Waited) : DomainEvent, INotableEvent, IMilestoneEvent
 {
+    TrajectoryMilestone IMilestoneEvent.Milestone => TrajectoryMilestone.Renewal;
+
     EventNote? INotableEvent.Note => new(
         Invariant($"has its battery {(IsSwap ? "swapped" : "charged")} on pad {Pad + 1} after waiting {Waited:0} s"));
 }
@@ -118,8 +120,10 @@ internal sealed record GroupGivenUp(int Leg, string Group, Reason Reason) : Doma
 }
 
 /// <summary>A drone leaves the mission for another reason than its battery, and lands.</summary>
-internal sealed record DroneWithdrew(Reason Reason) : DomainEvent, INotableEvent
+internal sealed record DroneWithdrew(Reason Reason) : DomainEvent, INotableEvent, IMilestoneEvent
 {
+    TrajectoryMilestone IMilestoneEvent.Milestone => TrajectoryMilestone.Fault;
+
     EventNote? INotableEvent.Note => new($"leaves the mission: {Reason}", IsFault: true);
 }
 
@@ -135,15 +139,20 @@ internal sealed record LinkLost(double Metres) : DomainEvent, INotableEvent
 /// Horizontal distance from its start, or from its spot on the battery pad that it flew to, m.
 /// </param>
 /// <param name="IsEmergency">Whether it could not get home.</param>
-internal sealed record DroneLanded(double FromHome, bool IsEmergency) : DomainEvent, INotableEvent
+internal sealed record DroneLanded(double FromHome, bool IsEmergency) : DomainEvent, INotableEvent, IMilestoneEvent
 {
+    TrajectoryMilestone IMilestoneEvent.Milestone =>
+        IsEmergency ? TrajectoryMilestone.EmergencyLanding : TrajectoryMilestone.Landing;
+
     EventNote? INotableEvent.Note =>
         IsEmergency ? new(Invariant($"makes an emergency landing {FromHome:0} m from home"), IsFault: true) : null;
 }
 
 /// <summary>A drone has lost its thrust, and falls.</summary>
-internal sealed record DroneFell(Reason Cause) : DomainEvent, INotableEvent
+internal sealed record DroneFell(Reason Cause) : DomainEvent, INotableEvent, IMilestoneEvent
 {
+    TrajectoryMilestone IMilestoneEvent.Milestone => TrajectoryMilestone.Fault;
+
     EventNote? INotableEvent.Note => new($"falls: {Cause}", IsFault: true);
 }
 

@@ -121,7 +121,10 @@ internal sealed class FlightStormReferee(FlightPlan plan, Simulation simulation)
     private string NameOf(AgentId drone) => simulation.Agents[drone.Index].Name;
 
     private void Add(in EventRecord record, string what, string? excuse = null) => _accidents.Add(
-        new Accident(Invariant($"{NameOf(record.Agent)} {what} at {record.Time.Seconds:0.#} s"), excuse));
+        new Accident(Invariant($"{NameOf(record.Agent)} {what} at {record.Time.Seconds:0.#} s"), excuse)
+        {
+            Sort = $"{record.Event.Name} {(record.Event as DroneFell)?.Cause.Data?.GetType().Name}",
+        });
 
     private string? ExcuseFor(AgentId one, AgentId other, SimTime at) =>
         IsUnavoidable(one, other, at) || IsUnavoidable(other, one, at)

@@ -1,9 +1,9 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
-using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Metrics;
 
@@ -31,12 +31,11 @@ internal sealed class Fallbacks(FlightPlan plan)
                 return null;
             }
 
-            string names = string.Join(
-                ", ", _drones.Take(MaxNamed).Select(drone => FlightPlan.NameOf(drone.Index, plan.Drones.Count)));
-            string more = _drones.Count > MaxNamed ? Invariant($" and {_drones.Count - MaxNamed} more") : "";
+            string names = Listing.Some(
+                _drones.Select(drone => FlightPlan.NameOf(drone.Index, plan.Drones.Count)), MaxNamed);
             return plan.Control.Law == LawFamily.Consensus
-                ? $"{names}{more} heard no neighbour and flew by the plan instead"
-                : $"{names}{more} did not hear the leader and flew by the plan instead";
+                ? $"{names} heard no neighbour and flew by the plan instead"
+                : $"{names} did not hear the leader and flew by the plan instead";
         }
     }
 

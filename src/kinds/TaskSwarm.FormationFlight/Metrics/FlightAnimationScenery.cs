@@ -63,7 +63,9 @@ internal static class FlightAnimationScenery
         [
             .. plan.Legs.OfType<SearchLeg>().Select(leg => SceneArea.Polygon("search", leg.Search.Area, 0)),
             .. plan.Field is { } corners ? [SceneArea.Polygon("field", corners, 0)] : Array.Empty<SceneArea>(),
-            .. fence?.Area is { } area ? [SceneArea.Polygon("fence", area, top)] : Array.Empty<SceneArea>(),
+            .. fence?.Area is { } area
+                ? [SceneArea.Polygon("fence", area, top) with { IsFence = true }]
+                : Array.Empty<SceneArea>(),
             .. fence?.KeepOut.Select(zone => SceneArea.Polygon("keep out", zone, top, isObstacle: true)) ?? [],
         ];
     }

@@ -8,6 +8,7 @@ using TaskSwarm.FormationFlight.Piloting;
 using TaskSwarm.FormationFlight.Surveys;
 using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using static System.FormattableString;
@@ -23,6 +24,9 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
     private const int MaxNamed = 5;
     private const double WattHour = 3600;
 
+    /// <summary>The topic of the rows that come first.</summary>
+    private const string Warning = "warning";
+
     private readonly List<(string Topic, string Text)> _rows = [];
     private readonly VisitPreflightReport[] _visits =
         [.. plan.Legs.OfType<VisitLeg>().Select(leg => new VisitPreflightReport(plan, leg))];
@@ -35,16 +39,16 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
     /// <summary>
     /// The report's lines, warnings first. Flocks and unpinned consensus formations have no plan to report on.
     /// </summary>
-    public IEnumerable<string> Lines()
+    public Briefing ToBriefing()
     {
         if (plan.IsUnpinned || plan.Legs.All(leg => leg is LandingLeg))
         {
-            return [];
+            return new Briefing([]);
         }
 
         LostLinkCheck? lostLink = plan.LostLink is { } procedure ? new LostLinkCheck(plan, procedure) : null;
         AddGroups();
-        AddSome("warning", _visits.SelectMany(visit => visit.Warnings()));
+        AddSome(Warning, _visits.SelectMany(visit => visit.Warnings()));
         AddHeights();
         AddGround();
         AddRates();
@@ -58,8 +62,8 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
         ILookup<bool, string> ways = (plan.PlansWays && plan.Show is null ? Detours() : [])
             .ToLookup(named => double.IsFinite(named.Way.Metres), named => Describe(named.Name, named.Way));
         AddSome("detour", ways[true].Distinct());
-        AddSome("warning", ways[false].Distinct());
-        AddSome("warning", Formations.Select(leg => SlotBeyondFence(leg) ?? CornerReport.Swing(plan, leg))
+        AddSome(Warning, ways[false].Distinct());
+        AddSome(Warning, Formations.Select(leg => SlotBeyondFence(leg) ?? CornerReport.Swing(plan, leg))
             .OfType<string>());
         foreach (DroneType type in plan.Ideal ? [] : plan.Types)
         {
@@ -69,9 +73,10 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
         }
 
         AddReserves();
-        AddSome("warning", lostLink?.Warnings ?? WarningsWithoutProcedure());
-        return _rows.OrderBy(row => row.Topic != "warning").Select(row => $"  {row.Topic,-10}{row.Text}")
-            .Prepend("pre-flight report");
+        AddSome(Warning, lostLink?.Warnings ?? WarningsWithoutProcedure());
+        IEnumerable<string> rows = _rows.OrderBy(row => row.Topic != Warning)
+            .Select(row => $"  {row.Topic,-10}{row.Text}");
+        return new Briefing(["pre-flight report", .. rows], _rows.Exists(row => row.Topic == Warning));
     }
 
     private static string Length(double metres) =>
@@ -89,19 +94,19 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
     private void AddGroups()
     {
         AddSome("group", plan.Groups.Select(Describe));
-        AddSome("warning", plan.Legs.SelectMany(leg => leg.Rivals.Where(rival => rival > leg.Number).Select(rival =>
+        AddSome(Warning, plan.Legs.SelectMany(leg => leg.Rivals.Where(rival => rival > leg.Number).Select(rival =>
             Invariant($"legs {leg.Number + 1} and {rival + 1} begin or end in the same place, so one may wait until ")
             + "the other is over; move a waypoint or a point, or give a formation its own at")));
         ILookup<bool?, AgentId> lands = plan.Drones.ToLookup(
             drone => plan.LegsOf(drone.Index).Any() ? plan.FinalLandingOf(drone.Index) is not null : (bool?)null);
         if (lands.Contains(null))
         {
-            Add("warning", $"no leg is for {MissionVerdict.NameOrCount(plan, [.. lands[null]])}");
+            Add(Warning, $"no leg is for {MissionVerdict.NameOrCount(plan, [.. lands[null]])}");
         }
 
         if (lands.Contains(true) && lands.Contains(false))
         {
-            Add("warning", $"{MissionVerdict.NameOrCount(plan, [.. lands[false]])} will end in the air; add a landing");
+            Add(Warning, $"{MissionVerdict.NameOrCount(plan, [.. lands[false]])} will end in the air; add a landing");
         }
     }
 
@@ -136,12 +141,12 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
 
         if (plan.Show is null && asked > ceiling)
         {
-            Add("warning", $"a slot passes {asked - ceiling:0.#} m above the ceiling; its drone stays below");
+            Add(Warning, $"a slot passes {asked - ceiling:0.#} m above the ceiling; its drone stays below");
         }
 
         if (plan.Airspace.Terrain is { IsStated: false, Floor: < 0 and var floor })
         {
-            Add("warning", $"the mission leads below the launch point; took the ground to be level at {floor} m");
+            Add(Warning, $"the mission leads below the launch point; took the ground to be level at {floor} m");
         }
     }
 
@@ -155,9 +160,9 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
         IReadOnlyList<GroundClearance> lines = plan.Clearances;
         IEnumerable<string> least = lines.Take(1).Select(line => Invariant($"; least clearance {line.Metres:0} m"));
         Add("ground", $"interpolated between the points that the mission gives{string.Concat(least)}");
-        AddSome("warning", lines.Where(line => line.IsUnderGround).DistinctBy(line => line.Name)
+        AddSome(Warning, lines.Where(line => line.IsUnderGround).DistinctBy(line => line.Name)
             .Select(line => line.Warning));
-        AddSome("warning", GroundClearance.ClimbsHome(plan).Distinct());
+        AddSome(Warning, GroundClearance.ClimbsHome(plan).Distinct());
     }
 
     private void AddRates()
@@ -259,7 +264,7 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
         {
             string where = Invariant($"at [{lowest.X:0}, {lowest.Y:0}] the strips are {height:0} m above the ground");
             const string Remedy = "expect gaps, or raise search.height or search.overlap";
-            Add("warning", $"{where}, where a drone sees only {leg.SwathAt(height):0.#} m; {Remedy}");
+            Add(Warning, $"{where}, where a drone sees only {leg.SwathAt(height):0.#} m; {Remedy}");
         }
     }
 
@@ -346,13 +351,13 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
         string who = plan.PrefixOf(type);
         if (model.Mass - type.MaxTakeOffMass >= Gram)
         {
-            Add("warning",
+            Add(Warning,
                 $"{who}overloaded: {model.Mass:0.###} kg, and maxTakeOffMass is {type.MaxTakeOffMass:0.###}");
         }
         else if (model is { CanLift: true, ThrustToWeight: < AmpleThrust })
         {
             string remedy = type.MaxTakeOffMass is null ? "; if it has more, give drones.maxTakeOffMass" : "";
-            Add("warning", $"{who}heavily laden: thrustToWeight falls to {model.ThrustToWeight:0.##}{remedy}");
+            Add(Warning, $"{who}heavily laden: thrustToWeight falls to {model.ThrustToWeight:0.##}{remedy}");
         }
     }
 
@@ -399,7 +404,7 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
         string who = plan.PrefixOf(type);
         if (!own.Model.CanLift)
         {
-            Add("warning", $"{who}the drones are too heavy to take off");
+            Add(Warning, $"{who}the drones are too heavy to take off");
             return;
         }
 
@@ -408,14 +413,14 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
         if (!EnergyBudget.MakesHeadway(own) && need.ToFinish > usable)
         {
             double wind = VectorMath.Horizontal(plan.Wind.Mean).Length;
-            Add("warning", $"{who}the wind of {wind:0.#} m/s is too strong for this mission; wait for less wind");
+            Add(Warning, $"{who}the wind of {wind:0.#} m/s is too strong for this mission; wait for less wind");
             return;
         }
 
         if (need.Seconds > end.Seconds)
         {
             double minutes = Math.Ceiling(need.Seconds / 60);
-            Add("warning", $"{who}the mission takes about {minutes} min, more than the run; raise duration");
+            Add(Warning, $"{who}the mission takes about {minutes} min, more than the run; raise duration");
         }
 
         string until = plan.FinalLandingOf(type.First) is not null ? " until landing" : " with a way home";
@@ -437,7 +442,7 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
         }
         else if (!plan.HasPads && need.ToFinish > usable)
         {
-            Add("warning", $"{who}{Shortage(type, need, usable)}");
+            Add(Warning, $"{who}{Shortage(type, need, usable)}");
         }
     }
 
@@ -448,7 +453,7 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
             type => Invariant($"{plan.PrefixOf(type)}{type.Model.Reserve:0%}, for the way home without a link")));
         if (raised.Length > 0 && PadPlanner.FirstOutOfRange(plan) is (_, Vec3 at))
         {
-            Add("warning", $"the reserve leaves no pad in range of [{at.X:0}, {at.Y:0}]; {plan.BatteryRemedy}");
+            Add(Warning, $"the reserve leaves no pad in range of [{at.X:0}, {at.Y:0}]; {plan.BatteryRemedy}");
         }
     }
 

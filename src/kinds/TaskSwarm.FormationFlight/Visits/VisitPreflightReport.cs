@@ -1,6 +1,7 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Metrics;
 using TaskSwarm.FormationFlight.Piloting;
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using static System.FormattableString;
@@ -62,12 +63,8 @@ internal sealed class VisitPreflightReport(FlightPlan plan, VisitLeg leg)
     private bool MayMeet(int point, int other) =>
         leg.Points[point].Opens < leg.Points[other].Deadline && leg.Points[other].Opens < leg.Points[point].Deadline;
 
-    private string Name(int[] points)
-    {
-        string named = string.Join(", ", points.Take(MaxNamed).Select(leg.LabelOf));
-        string more = points.Length > MaxNamed ? Invariant($" and {points.Length - MaxNamed} more") : "";
-        return Invariant($"{named}{more} of leg {leg.Number + 1}");
-    }
+    private string Name(int[] points) =>
+        Invariant($"{Listing.Some(points.Select(leg.LabelOf), MaxNamed)} of leg {leg.Number + 1}");
 
     /// <summary>
     /// Why the forecast leaves a point out; null if no drone has the skills, or if it is only too early to tell.

@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Logistics.Agents;
@@ -5,7 +6,6 @@ using TaskSwarm.Logistics.Audits;
 using TaskSwarm.Logistics.Routing;
 using TaskSwarm.Routing;
 using TaskSwarm.Routing.Slack;
-using static System.FormattableString;
 
 namespace TaskSwarm.Logistics.Days;
 
@@ -44,9 +44,7 @@ internal sealed class LateOrderDiagnosis(FleetPlan plan, VariationSection sectio
             where !plan.Cancelled.Contains(order.Id)
             group order.Name by LimitOf(order) into names
             where names.Key is not null
-            let more = names.Count() - MaxNames
-            select $"{names.Key} {string.Join(", ", names.Take(MaxNames))}"
-                + (more > 0 ? Invariant($" and {more} more") : "");
+            select $"{names.Key} {Listing.Some(names, MaxNames)}";
     }
 
     public IEnumerable<string> OfDays(IEnumerable<Fault> faults)

@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
@@ -97,7 +98,7 @@ internal sealed class RandomDayDisruptions(VariationSection section, FleetPlan p
         return crashes;
     }
 
-    public IEnumerable<string> Briefing() =>
+    public Briefing Briefing() => new(
     [
         Invariant($"Day {section.Day}: trips take {DayFactor(0):0%} of their planned time on average"),
         .. Mishaps.Select(struck => struck.Key switch
@@ -105,8 +106,8 @@ internal sealed class RandomDayDisruptions(VariationSection section, FleetPlan p
             DelayCause.Breakdowns => "  breaking down: ",
             DelayCause.LateOrders => "  released late: ",
             _ => "  not at home: ",
-        } + string.Join(", ", struck.Take(10)) + (struck.Count() > 10 ? " ..." : "")),
-    ];
+        } + Listing.Some(struck)),
+    ]);
 
     public Trip Vary(VehicleSpec van, Vec3 from, Vec3 to, Trip trip)
     {

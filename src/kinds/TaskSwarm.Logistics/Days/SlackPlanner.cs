@@ -16,9 +16,6 @@ namespace TaskSwarm.Logistics.Days;
 /// slack.</summary>
 internal sealed class SlackPlanner : ISlackPlanner
 {
-    /// <summary>The name under which a run finds the plan among its files.</summary>
-    public const string PlanName = "on-time.csv";
-
     /// <summary>The number of plans built from scratch; the slack search starts from the cheapest of these and the
     /// negotiated plan. A search with slack rarely improves the choice of vehicles, and takes four times as long for
     /// the same effort.</summary>

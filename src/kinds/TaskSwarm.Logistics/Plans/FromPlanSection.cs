@@ -20,11 +20,13 @@ internal sealed record FromPlanSection(
     [Field("titles of the sheet's columns by their meaning, as in { vehicle: Truck, order: Ref }")]
     IReadOnlyList<KeyValuePair<string, string>>? Columns,
     [Instant("time of day up to which the file says what has happened; only the rest of the day is planned")]
-    SimDuration? Now) : ICheckedSection
+    SimDuration? Now,
+    [Field("true: one planner made it from all routes, as --on-time does; sets planning.central", Default = false)]
+    bool Central) : ICheckedSection
 {
-    public (string, bool, bool?, double?, string, string, SimDuration?) Values => (
+    public (string, bool, bool?, double?, string, string, SimDuration?, bool) Values => (
         File.Value, AsIs, Timed, MovePrice, string.Join('|', Pinned?.Select(pin => pin.Value) ?? []),
-        string.Join('|', Columns ?? []), Now);
+        string.Join('|', Columns ?? []), Now, Central);
 
     public void Check(SectionProblems problems)
     {

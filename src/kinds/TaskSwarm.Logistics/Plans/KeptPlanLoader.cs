@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Routing;
@@ -22,9 +23,6 @@ namespace TaskSwarm.Logistics.Plans;
 internal sealed class KeptPlanLoader(
     ScenarioReading<LogisticsSections> scenario, FleetPlan plan, RouteViolationDiagnosis faults, Fault[] stated)
 {
-    /// <summary>The most orders missing from the plan that the summary names, so that it fits on one line.</summary>
-    private const int MaxNamed = 10;
-
     private readonly FromPlanSection _section = scenario.Sections.FromPlan!;
     private readonly PlanRowReader _rows = new(scenario, plan, scenario.Sections.FromPlan!.File.Value);
     private readonly PlanWarnings _warnings = new(scenario.Sections.FromPlan!.AsIs);
@@ -333,13 +331,17 @@ internal sealed class KeptPlanLoader(
         string summary = $"{_section.File.Value}: " + (past is null
             ? Invariant($"{count} of {plan.Requests.Count} orders taken over")
             : StateOf(past, routes));
-        if (others.Length > 0)
+        string unplanned = others is [] ? "" : $"; not in the plan, and {_warnings.Fate}: {Listing.Some(others)}";
+        string unlisted = _warnings.Count > Problems.Limit ? "; more rows are wrong" : "";
+        if (unplanned + unlisted is [_, ..] remarks)
         {
-            summary += $"; not in the plan, and {_warnings.Fate}: {string.Join(", ", others.Take(MaxNamed))}";
-            summary += others.Length > MaxNamed ? " ..." : "";
+            scenario.Note(summary + remarks);
+        }
+        else
+        {
+            scenario.Note(summary, NoteTopic.Confirmation);
         }
 
-        scenario.Note(_warnings.Count > Problems.Limit ? summary + "; more rows are wrong" : summary);
         if (times is { IsBinding: false } && others.Length > 0 && !_section.AsIs)
         {
             scenario.Note($"{_section.File.Value}: a vehicle that gets another order also gets new times");

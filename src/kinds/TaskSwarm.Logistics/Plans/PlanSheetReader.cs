@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Agents;
 using TaskSwarm.Logistics.Import;
@@ -192,10 +193,8 @@ internal sealed class PlanSheetReader
 
     private static string Some(IEnumerable<int> lines)
     {
-        const int Named = 10;
         int[] all = [.. lines.Order()];
-        return (all is [_] ? "row " : "rows ") + string.Join(", ", all.Take(Named))
-            + (all.Length > Named ? " ..." : "");
+        return (all is [_] ? "row " : "rows ") + Listing.Some(all);
     }
 
     private List<SheetRow> SheetRows(string path)

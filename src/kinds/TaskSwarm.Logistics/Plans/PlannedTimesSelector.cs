@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Logistics.Agents;
 using TaskSwarm.Scenarios.Format;
@@ -82,7 +83,7 @@ internal sealed class PlannedTimesSelector(
         ];
         if (unstarted.Length > 0)
         {
-            scenario.Note($"{_section.File.Value}: the times of {TableReading.Some(unstarted)} are planned again: "
+            scenario.Note($"{_section.File.Value}: the times of {Listing.Some(unstarted)} are planned again: "
                 + "no start row gives a departure");
         }
 

@@ -43,8 +43,11 @@ internal sealed class RouteSheetRecorder(FleetPlan plan, LogisticsSections secti
         {
             string[] names = sections.Instance is null ? [.. FleetSectionsReader.Dimensions(sections)] : ["1"];
             RouteOrder[] orders = plan.Requests.Select(r => OrderOf(r, names.Length)).ToArray();
-            IEnumerable<DrivenTour> tours = _diaries.SelectMany((diary, v) => diary.Tours(
-                _declared.ElementAtOrDefault(v).Id ?? v, stop => ToStop(v, stop, orders, names.Length)));
+            IEnumerable<DrivenTour> tours =
+                from v in Enumerable.Range(0, _diaries.Length)
+                let declared = _declared.ElementAtOrDefault(v)
+                from tour in _diaries[v].Tours(declared.Id ?? v, stop => ToStop(v, stop, orders, names.Length))
+                select tour with { HasSeveralShifts = declared.Group?.ShiftsOn(days) > 1 };
             return new DrivenRoutes([.. tours], orders, names, new SimTime(days.Start))
             {
                 BreakdownsOffTour =

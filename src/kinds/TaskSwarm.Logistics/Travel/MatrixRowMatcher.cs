@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Plans.Numbering;
 using TaskSwarm.Scenarios.Format;
@@ -64,8 +65,7 @@ internal sealed class MatrixRowMatcher
         }
         else if (outside.Length > 0)
         {
-            string more = outside.Length > 3 ? Invariant($" and {outside.Length - 3} more") : "";
-            _scenario.Note($"{name.Value} has no row for {string.Join(", ", outside.Take(3))}{more}: "
+            _scenario.Note($"{name.Value} has no row for {Listing.Some(outside, limit: 3)}: "
                 + "ways there and back are estimated from the straight line");
         }
 

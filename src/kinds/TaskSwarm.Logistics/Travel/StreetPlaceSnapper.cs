@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
@@ -198,7 +199,7 @@ internal sealed class StreetPlaceSnapper(
             if (cutOff.Contains(closure) && _warned.Add(declared))
             {
                 string fault = $"leaves no way by {streets.Table.Network.Profile.Name} from {depot} and back for "
-                    + $"{TableReading.Some(cutOff[closure].Distinct())}; their vehicles may wait for its end, with all "
+                    + $"{Listing.Some(cutOff[closure].Distinct())}; their vehicles may wait for its end, with all "
                     + "their later stops";
                 scenario.Warn([(declared.Subject, fault)]);
             }

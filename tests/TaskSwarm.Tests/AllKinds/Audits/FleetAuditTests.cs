@@ -90,12 +90,18 @@ public sealed class FleetAuditTests
     [InlineData("vehicles.used", 2, "is 2, but the events give 1")]
     [InlineData("requests.served", 3, "is 3, but the events give 2")]
     [InlineData("stops.on.time.share", 1.1, "is 110 %, which no share can be")]
+    [InlineData("tasks.satisfaction", 1.2, "is 120 %, which no share can be")]
+    [InlineData("vehicle.van.load.share", -0.5, "is -50 %, which no share can be")]
+    [InlineData("undeclared.share", 2, "is 200 %, which no share can be")]
     public void A_total_that_does_not_add_up_is_found(string metric, double value, string finding) =>
         Forgery.OfMetric(Day, metric, value).ShouldBe([$"totals: {metric} {finding}"]);
 
-    [Fact]
-    public void A_load_above_the_capacity_is_no_impossible_share() =>
-        Forgery.OfMetric(Day, "vehicle.van.load.share", 1.4).ShouldBeEmpty();
+    [Theory]
+    [InlineData("vehicle.van.load.share")]
+    [InlineData("load.utilisation")]
+    [InlineData("undeclared.rate")]
+    public void A_load_above_the_capacity_or_a_rate_is_no_impossible_share(string metric) =>
+        Forgery.OfMetric(Day, metric, 1.4).ShouldBeEmpty();
 
     [Fact]
     public void A_repair_is_not_paid_as_driving_time() => TextRuns.Run(

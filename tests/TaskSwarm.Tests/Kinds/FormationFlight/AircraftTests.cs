@@ -79,14 +79,14 @@ public sealed class AircraftTests
         var flown = FlownMission.Of(Flight(Laden, 10), "mission.legs[0].waypoints=[[150, 0, 5]]");
 
         flown.Samples.First(sample => sample.Event.Velocity.X > 9.9).Event.Position.X.ShouldBeInRange(100 / 9.4, 30);
-        flown.Result.Simulation.Briefing!().ElementAt(1).ShouldContain("thrustToWeight falls to 1.11");
+        flown.Result.Simulation.Briefing!().Lines.ElementAt(1).ShouldContain("thrustToWeight falls to 1.11");
     }
 
     [Theory]
     [InlineData("7kg", "  warning   overloaded: 7.2 kg, and maxTakeOffMass is 7")]
     [InlineData("7.2kg", null)]
     public void A_drone_is_overloaded_above_its_maximum_take_off_mass(string most, string? warning) =>
-        SomeFlight.Of(FlownMission.Text(Flight(Laden, 10)), $"drones.maxTakeOffMass={most}").Briefing!()
+        SomeFlight.Of(FlownMission.Text(Flight(Laden, 10)), $"drones.maxTakeOffMass={most}").Briefing!().Lines
             .SingleOrDefault(row => row.Contains("warning", StringComparison.Ordinal)).ShouldBe(warning);
 
     [Fact]

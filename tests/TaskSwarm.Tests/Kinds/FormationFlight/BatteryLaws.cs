@@ -62,7 +62,7 @@ public sealed class BatteryLaws
     {
         Simulation tight = WithLeastBatteries(mission);
         FlightPlan plan = PlanOf(tight);
-        string report = string.Join('\n', tight.Briefing!());
+        string report = string.Join('\n', tight.Briefing!().Lines);
 
         var flown = FlownMission.Of(tight);
 
@@ -97,7 +97,7 @@ public sealed class BatteryLaws
             {
                 batteries = [.. batteries.Zip(lacks, (joules, lack) => lack > 0 ? joules + (int)lack + 10 : joules)];
             }
-            else if (flight.Briefing!().Any(line => line.Contains("batter", StringComparison.Ordinal)))
+            else if (flight.Briefing!().Lines.Any(line => line.Contains("batter", StringComparison.Ordinal)))
             {
                 batteries = [.. batteries.Select(joules => Math.Ceiling(1.02 * joules))];
             }

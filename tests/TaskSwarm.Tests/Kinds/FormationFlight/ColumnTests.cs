@@ -90,7 +90,7 @@ public sealed class ColumnTests
         Enumerable.Range(0, (int)(leg.Course.Seconds / Step) + 2).Select(i => leg.Course.At(i * Step));
 
     private static string[] ReportOf(params string[] set) =>
-        [.. SomeFlight.Of(FlownMission.Text(Corner), set).Briefing!()];
+        [.. SomeFlight.Of(FlownMission.Text(Corner), set).Briefing!().Lines];
 
     private static FormationLeg[] LegsOf(params string[] set) =>
     [

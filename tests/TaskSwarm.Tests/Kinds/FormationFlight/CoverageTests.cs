@@ -89,7 +89,7 @@ public sealed class CoverageTests
 
         flown.Metric("search.coverage").ShouldBe(5.0 / 12, 0.02);
         flown.Metric("search.targets.found").ShouldBe(0);
-        flown.Result.Simulation.Briefing!()
+        flown.Result.Simulation.Briefing!().Lines
             .ShouldContain(line => line.Contains("10 m above the ground, where a drone sees only 5 m"));
     }
 
@@ -100,7 +100,7 @@ public sealed class CoverageTests
         var flown = FlownMission.Of(Search, "drones.gps={ noise: 3m }");
 
         flown.Metric("search.coverage").ShouldBeGreaterThan(0.99);
-        flown.Result.Simulation.Briefing!().ShouldContain(line => line.Contains("2.7 m apart instead of 9"));
+        flown.Result.Simulation.Briefing!().Lines.ShouldContain(line => line.Contains("2.7 m apart instead of 9"));
     }
 
     [Fact]

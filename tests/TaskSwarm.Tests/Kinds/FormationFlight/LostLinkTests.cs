@@ -121,11 +121,11 @@ public sealed class LostLinkTests
     [InlineData("no way home", "mission.ground=[[90, 0, 0], [90, 50, 0], [45, 25, 25]]", "fence.ceiling=20m")]
     [InlineData("they need a drones.reserve of", "drones.battery=3.5Wh", "drones.reserve=10%")]
     public void The_report_warns_where_no_safe_way_out_exists(string warning, params string[] settings) =>
-        SomeFlight.Of(Flight("line", ""), settings).Briefing!().ShouldContain(line => line.Contains(warning));
+        SomeFlight.Of(Flight("line", ""), settings).Briefing!().Lines.ShouldContain(line => line.Contains(warning));
 
     [Fact]
     public void The_report_does_not_warn_of_a_low_ceiling_with_room_below_the_work() =>
-        TextRuns.Load(Flight("line", "fence: { ceiling: 17m }")).Briefing!()
+        TextRuns.Load(Flight("line", "fence: { ceiling: 17m }")).Briefing!().Lines
             .ShouldNotContain(line => line.Contains("warning"));
 
     /// <summary>The award and a heartbeat take 2.4 s, the wait for that up to 1 s, and the lease is 3 s.</summary>

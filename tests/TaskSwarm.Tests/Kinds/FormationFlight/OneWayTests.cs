@@ -20,8 +20,9 @@ public sealed class OneWayTests
 
         flown.Troubles.ShouldBeEmpty();
         flown.LastPlaceOf(0).X.ShouldBe(1600, 1);
-        flown.Result.Simulation.Briefing!().ShouldContain(row => row.Contains("no return after"));
-        flown.Result.Simulation.Briefing!().ShouldNotContain(row => row.Contains("warning"));
+        flown.Result.Simulation.Briefing!().Lines.ShouldContain(row => row.Contains("no return after"));
+        flown.Result.Simulation.Briefing!().Lines.ShouldNotContain(row => row.Contains("warning"));
+        flown.Result.Simulation.Briefing().HasWarnings.ShouldBeFalse();
     }
 
     [Theory]

@@ -62,5 +62,5 @@ public sealed class PreflightFigureTests
     }
 
     private static string[] Report(params string[] set) =>
-        [.. SomeFlight.Of(FlownMission.Text(Slope), set).Briefing!()];
+        [.. SomeFlight.Of(FlownMission.Text(Slope), set).Briefing!().Lines];
 }

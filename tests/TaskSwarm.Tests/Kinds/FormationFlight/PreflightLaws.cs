@@ -27,7 +27,7 @@ public sealed class PreflightLaws
 
         var flown = FlownMission.Of(mission);
 
-        string report = string.Join('\n', flown.Result.Simulation.Briefing!());
+        string report = string.Join('\n', flown.Result.Simulation.Briefing!().Lines);
         string context = mission + '\n' + report;
         report.ShouldNotContain("battery", customMessage: context);
         if (report.Contains("under the ground", StringComparison.Ordinal))
@@ -62,7 +62,7 @@ public sealed class PreflightLaws
     {
         var flown = FlownMission.Of(mission, Invariant($"drones.battery={wattHours:0.###}Wh"), "duration=10min");
 
-        bool warns = flown.Result.Simulation.Briefing!()
+        bool warns = flown.Result.Simulation.Briefing!().Lines
             .Any(line => line.Contains("raise drones.battery", StringComparison.Ordinal));
         warns.ShouldBe(flown.Troubles.Count > 0, Invariant($"{wattHours} Wh\n{mission}"));
     }

@@ -152,7 +152,7 @@ public sealed class PreflightTests
     }
 
     private static string[] Report(params string[] set) =>
-        [.. SomeFlight.Of(FlownMission.Text(Flight), set).Briefing!()];
+        [.. SomeFlight.Of(FlownMission.Text(Flight), set).Briefing!().Lines];
 
     private static ScenarioResult Load(params string[] set) =>
         SomeFlight.Loader().LoadText("test.yaml", FlownMission.Text(Flight), new ScenarioOverrides { Set = set });

@@ -85,5 +85,5 @@ public sealed class ReserveTests
     }
 
     private static string ReportOn(string sections, params string[] set) =>
-        string.Join('\n', SomeFlight.Of(FlownMission.Text(sections), set).Briefing!());
+        string.Join('\n', SomeFlight.Of(FlownMission.Text(sections), set).Briefing!().Lines);
 }

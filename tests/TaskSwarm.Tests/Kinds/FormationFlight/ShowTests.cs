@@ -58,7 +58,7 @@ public sealed class ShowTests : IDisposable
 
         SomeFlight.RemarksOn(show).Select(finding => finding.Split(": ")[^1]).ShouldBe(
             ["1.7 m instead of 3", "3.5 m/s instead of 3", "170 m instead of 150"]);
-        SomeFlight.Of(show).Briefing!().ShouldContain(line => line.Contains("spacing   1.7 m (limit 3 m;"));
+        SomeFlight.Of(show).Briefing!().Lines.ShouldContain(line => line.Contains("spacing   1.7 m (limit 3 m;"));
         SomeFlight.RemarksOn(show[..^1] + ", maxClimb: 10 }\nfence: { ceiling: 200 }\ncontrol: { separation: 1.5 }")
             .ShouldBeEmpty();
     }

@@ -37,7 +37,7 @@ public sealed class TakeOffTests
     {
         var flown = FlownMission.Of(Far, "drones.slots=3", "mission.legs[]={ land: home }");
 
-        string[] report = [.. flown.Result.Simulation.Briefing!()];
+        string[] report = [.. flown.Result.Simulation.Briefing!().Lines];
         report.ShouldContain("  height    26 m (no ceiling; up to about 36 where drones give way)");
         report.ShouldContain("  layers    work 20 m, transit 26 m, spares 26 m, way home 26 m");
         flown.Metric("height.highest.m").ShouldBeInRange(25.9, 36);
@@ -49,7 +49,7 @@ public sealed class TakeOffTests
         Simulation low = SomeFlight.Of(
             FlownMission.Text(Far), "drones.count=1", "mission.at=[100, 0, 3]", "mission.legs[]={ land: home }");
 
-        low.Briefing!().ShouldContain("  layers    work 3 m, transit 3 m, way home 10 m");
+        low.Briefing!().Lines.ShouldContain("  layers    work 3 m, transit 3 m, way home 10 m");
     }
 
     [Theory]
@@ -70,7 +70,8 @@ public sealed class TakeOffTests
             Far, "drones={ count: 1, battery: 15Wh }",
             "mission={ at: [0, 0, 10], legs: [{ formation: f, waypoints: [[0, 0, 500], [0, 0, 10]] }] }");
 
-        flown.Result.Simulation.Briefing!().ElementAt(1).ShouldStartWith("  warning   drones may turn back");
+        flown.Result.Simulation.Briefing!().Lines.ElementAt(1).ShouldStartWith("  warning   drones may turn back");
+        flown.Result.Simulation.Briefing().HasWarnings.ShouldBeTrue();
         flown.Metric("drones.retired").ShouldBe(1);
     }
 
@@ -86,7 +87,8 @@ public sealed class TakeOffTests
             "mission={ at: [0, 0, 30], legs: [{ formation: f, speed: 10m/s, stops: [1, 2, 3], "
             + "waypoints: [[150, 0, 30], [150, 150, 30], [0, 150, 30], [0, 0, 30]] }, { land: home }] }");
 
-        flown.Result.Simulation.Briefing!().Any(row => row.Contains("raise drones.battery", StringComparison.Ordinal))
+        flown.Result.Simulation.Briefing!().Lines
+            .Any(row => row.Contains("raise drones.battery", StringComparison.Ordinal))
             .ShouldBe(tooSmall);
         flown.HasFailed.ShouldBe(tooSmall);
     }
@@ -96,7 +98,7 @@ public sealed class TakeOffTests
             Far, "drones={ count: 3 }", "formations={ f: { shape: line, spacing: 20m } }",
             "mission={ at: [0, 0, 30], legs: [{ formation: f, swath: 20m, heading: [1, 0], "
             + "waypoints: [[100, 0, 30], [100, 50, 30]] }] }")
-        .Result.Simulation.Briefing!().Single(row => row.StartsWith("  swath", StringComparison.Ordinal))
+        .Result.Simulation.Briefing!().Lines.Single(row => row.StartsWith("  swath", StringComparison.Ordinal))
         .ShouldEndWith("30 m to the left and 30 m to the right, and 20 m in all where it flies sideways");
 
     [Fact]
@@ -107,7 +109,8 @@ public sealed class TakeOffTests
             "mission.legs[0].waypoints=[[300, 100, 20], [0, 100, 20], [0, 50, 20]]", "formations.f.spacing=15m",
             "drones.count=3");
 
-        wide.Briefing!().ShouldContain(line => line.Contains("a slot of leg 1 passes beyond the fence at [300, 115]"));
+        wide.Briefing!().Lines
+            .ShouldContain(line => line.Contains("a slot of leg 1 passes beyond the fence at [300, 115]"));
     }
 
     [Fact]
@@ -125,7 +128,7 @@ public sealed class TakeOffTests
     {
         var flown = FlownMission.Of(Far, "wind.mean=[-19, 0, 0]");
 
-        flown.Result.Simulation.Briefing!().ShouldNotContain(line => line.Contains("drones.battery"));
+        flown.Result.Simulation.Briefing!().Lines.ShouldNotContain(line => line.Contains("drones.battery"));
         flown.Troubles.ShouldHaveSingleItem().ShouldEndWith("wind too strong");
     }
 }

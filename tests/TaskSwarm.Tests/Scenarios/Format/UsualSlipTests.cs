@@ -53,7 +53,7 @@ public sealed class UsualSlipTests
         drones: { count: 3 }
         formations: { vee: { shape: vee, spacing: 8m } }
         mission: { at: [0, 0, 30], legs: [{ formation: vee, waypoints: [[1500, 0, 30]], speed: 6m/s }] }
-        """).Simulation!.Briefing!().Any(line => line.Contains("raise duration", StringComparison.Ordinal))
+        """).Simulation!.Briefing!().Lines.Any(line => line.Contains("raise duration", StringComparison.Ordinal))
         .ShouldBe(isWarned);
 
     private static ScenarioResult Load(string text) =>

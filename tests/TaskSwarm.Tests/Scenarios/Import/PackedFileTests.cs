@@ -45,7 +45,7 @@ public sealed class PackedFileTests : IDisposable
 
         InstanceFile.ReadText(zip, out Problem? error).ShouldBeNull();
 
-        error!.ToString().ShouldEndWith("found a zip archive of 4 files (c101.txt, c102.txt, c103.txt, ...); "
+        error!.ToString().ShouldEndWith("found a zip archive of 4 files (c101.txt, c102.txt, c103.txt and 1 more); "
             + "expected one file in it: unpack the one to read");
     }
 

@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel;
 using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Logistics.Plans.Numbering;
@@ -53,7 +54,7 @@ internal sealed class OrderIdMatcher(RowDescriptionsToMatch orders)
         {
             if (some.Select(match => match.Listed).ToArray() is [_, ..] listed)
             {
-                string names = TableReading.Some(listed.Select(_comparer.NameOf));
+                string names = Listing.Some(listed.Select(_comparer.NameOf));
                 IEnumerable<int> lines = listed.Select(one => one.Line).Order();
                 mapper.Value.Assume("", $"what is done or loaded for {names} {reading}", remedy, lines);
             }

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using TaskSwarm.Kernel;
 using TaskSwarm.Logistics.Agents;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
@@ -116,7 +117,7 @@ internal sealed partial class PlanRowRenamer(
     {
         string Change(Description one) => ChangeOf(one, linkage);
         Description[] changed = Array.FindAll(listed, one => linkage.LinkOf(one)?.Name != one.Name);
-        string changes = TableReading.Some(changed.Select(Change));
+        string changes = Listing.Some(changed.Select(Change));
         if (areOwnNames)
         {
             mapper.Value.Assume(
@@ -140,7 +141,7 @@ internal sealed partial class PlanRowRenamer(
                 _ => $"the plan does not say which {noun}s its row numbers meant",
             };
             mapper.Value.Assume(
-                "", $"{reason}; it is assumed that {TableReading.Some(unsure.Select(Change))}",
+                "", $"{reason}; it is assumed that {Listing.Some(unsure.Select(Change))}",
                 $"to settle it, give each {noun} an id that stays the same, in the table and in the plan",
                 unsure.Select(one => one.Line).Order());
         }

@@ -214,8 +214,8 @@ situations:
     requests: *neighbours
   - <<: *base
     name: timed
-    x-for: fromPlan.timed
-    x-try: { fromPlan.timed: false }
+    x-for: fromPlan.(timed|central)
+    x-try: { fromPlan.timed: false, fromPlan.central: true }
     traffic: []
     fromPlan: { file: timed.csv, asIs: true }
     vehicles: *pair

@@ -15,7 +15,7 @@ public sealed class MissionGroundTests
     public void A_way_home_climbs_over_a_ridge_as_the_report_says()
     {
         FlownMission flown = Fly(TakeOff, OverGround(1, 470), OverGround(2, 405), Item(20, 0, 0));
-        string[] report = [.. flown.Result.Simulation.Briefing!()];
+        string[] report = [.. flown.Result.Simulation.Briefing!().Lines];
 
         report[1].ShouldMatch("the way home climbs to (79|80) m .* present height of 25 m would hit the ground$");
         flown.Troubles.ShouldBeEmpty();
@@ -28,8 +28,8 @@ public sealed class MissionGroundTests
     {
         FlownMission flown = Fly(TakeOff, OverGround(1, 470), OverGround(2, 405), Item(16, 0, 25));
 
-        flown.Result.Simulation.Briefing!().ElementAt(1).ShouldContain("leads 45 m under the ground");
-        flown.Result.Simulation.Briefing!().ElementAt(1).ShouldEndWith("add waypoints over the hill");
+        flown.Result.Simulation.Briefing!().Lines.ElementAt(1).ShouldContain("leads 45 m under the ground");
+        flown.Result.Simulation.Briefing!().Lines.ElementAt(1).ShouldEndWith("add waypoints over the hill");
         flown.HasFailed.ShouldBeTrue();
 
         // It returns at 25 m, which the slope from 5 to 70 m reaches after 20 / 65 of a step.

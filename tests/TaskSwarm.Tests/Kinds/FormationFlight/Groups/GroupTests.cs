@@ -72,7 +72,7 @@ public sealed class GroupTests
 
         var flown = FlownMission.Of(simulation);
 
-        simulation.Briefing!().ElementAt(1).ShouldContain("legs 1 and 2 begin or end in the same place");
+        simulation.Briefing!().Lines.ElementAt(1).ShouldContain("legs 1 and 2 begin or end in the same place");
         flown.Troubles.ShouldBeEmpty();
         flown.Of<LegBegan>().Last().Seconds.ShouldBeGreaterThan(flown.Of<LegEnded>().First().Seconds);
     }
@@ -131,7 +131,7 @@ public sealed class GroupTests
     [InlineData("{ formation: f }, { group: a, land: home }", "2 drones will end in the air")]
     [InlineData("{ formation: f }, { group: b, visit: [{ at: [9000, 0, 9] }] }", "point 1 of leg 2 will not be")]
     public void The_report_warns_of_what_a_mission_lacks(string legs, string warning) =>
-        SomeFlight.Of(FlownMission.Text(Mission(legs))).Briefing!().ElementAt(1).ShouldContain(warning);
+        SomeFlight.Of(FlownMission.Text(Mission(legs))).Briefing!().Lines.ElementAt(1).ShouldContain(warning);
 
     private static string Mission(string legs) => $$"""
         drones: { count: 4 }

@@ -134,7 +134,7 @@ public sealed class PointTests
     public void The_report_gives_the_speed_of_the_fastest_type() => SomeFlight.Of(FlownMission.Text("""
         drones: [{ count: 1, maxSpeed: 3m/s }, { count: 1, maxSpeed: 20m/s }]
         mission: { legs: [{ visit: [{ at: [30, 0, 20] }, { at: [600, 0, 20] }] }] }
-        """)).Briefing!().ShouldContain(line => line.Contains("16 m/s (limit 20 m/s", StringComparison.Ordinal));
+        """)).Briefing!().Lines.ShouldContain(line => line.Contains("16 m/s (limit 20 m/s", StringComparison.Ordinal));
 
     [Theory]
     [InlineData(100, true)]

@@ -112,7 +112,7 @@ public sealed class VisitTests
               - { battery: 5Wh, start: { pads: [[10, 0, 0]] } }
               - { battery: 50Wh, maxSpeed: 5m/s, start: { pads: [[-10, 0, 0]] } }
             mission: { legs: [{ visit: [{ at: [700, 0, 10] }, { at: [0, 30, 10] }] }, { land: home }] }
-            """)).Briefing!().ShouldNotContain(line => line.Contains("will not last", StringComparison.Ordinal));
+            """)).Briefing!().Lines.ShouldNotContain(line => line.Contains("will not last", StringComparison.Ordinal));
 
     [Fact]
     public void A_drone_that_is_done_makes_way_at_a_neighbouring_point() => FlownMission.Of(
