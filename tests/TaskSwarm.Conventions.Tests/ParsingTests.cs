@@ -10,14 +10,16 @@ namespace TaskSwarm.Conventions.Tests;
 public sealed class ParsingTests
 {
     private static readonly string[] Words =
-        ["Caption", "Expected", "Hint", "Key", "Kind", "Label", "Objective", "Reason", "Sentence", "Text", "Title",
-            "XLabel", "YLabel"];
+    [
+        "Caption", "Expected", "Hint", "Key", "Kind", "Label", "Objective", "Reason", "Sentence", "Text", "Title",
+        "XLabel", "YLabel",
+    ];
 
     private static readonly string[] Searches =
         ["Contains", "EndsWith", "IndexOf", "LastIndexOf", "Split", "StartsWith"];
 
-    /// <summary>These properties hold what a user has written.</summary>
-    private static readonly string[] Input = ["ScalarNode.Text"];
+    /// <summary>These properties hold what a user has written, as do those of the namespaces <c>Import</c>.</summary>
+    private static readonly string[] Input = ["Column.Key", "Phrase.Key", "ScalarNode.Text"];
 
     /// <summary>The types that may search a property, and why.</summary>
     private static readonly string[] Allowed =
@@ -42,7 +44,8 @@ public sealed class ParsingTests
         let calls = (method.Body?.Instructions ?? []).Select(step => step.Operand).OfType<MethodReference>().ToArray()
         from pair in calls.Zip(calls.Skip(1))
         where pair.Second.DeclaringType.Name == nameof(String) && Searches.Contains(pair.Second.Name)
-        where pair.First.DeclaringType.FullName.StartsWith(nameof(TaskSwarm), StringComparison.Ordinal)
+        let owner = pair.First.DeclaringType.FullName.Split('.')
+        where owner[0] == nameof(TaskSwarm) && !owner.Contains("Import")
         from word in Words
         let property = $"{pair.First.DeclaringType.Name}.{word}"
         where pair.First.Name == "get_" + word && !Input.Contains(property)

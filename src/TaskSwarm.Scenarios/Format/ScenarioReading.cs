@@ -299,7 +299,7 @@ public abstract partial class ScenarioReading
 
     /// <summary>Adds a note that commands can select by its topic.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
-    public void Note(string sentence, NoteTopic topic)
+    public void NoteOn(NoteTopic topic, string sentence)
     {
         Note(sentence);
         _context.Setting.Topics.Add((topic, sentence));

@@ -339,7 +339,7 @@ internal sealed class KeptPlanLoader(
         }
         else
         {
-            scenario.Note(summary, NoteTopic.Confirmation);
+            scenario.NoteOn(NoteTopic.Confirmation, summary);
         }
 
         if (times is { IsBinding: false } && others.Length > 0 && !_section.AsIs)

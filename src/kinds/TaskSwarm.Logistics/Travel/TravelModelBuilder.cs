@@ -226,9 +226,9 @@ internal sealed class TravelModelBuilder(
             file ??= MatrixFileSerializer.Unpack(stored, scenario.CandidatesFor, ReadFile);
             if (MatrixFileSerializer.IsTooLarge(file))
             {
-                scenario.Note(
-                    $"{path.Value} is too large to be stored with a run: keep it to resume, fork or verify",
-                    NoteTopic.UnstoredFile);
+                scenario.NoteOn(
+                    NoteTopic.UnstoredFile,
+                    $"{path.Value} is too large to be stored with a run: keep it to resume, fork or verify");
             }
         }
         catch (FileNotFoundException e) when (isStored)

@@ -105,6 +105,8 @@ public sealed class CompanyRuleTests : DispatcherTest
 
         Sheet("what vehicle begin window_to").Where(row => row[0] == 'v').ShouldBe(
             ["visit van/day-1 2026-03-28 09:00 2026-03-28 10:00", "visit van/day-2 2026-03-29 09:00 2026-03-29 10:00"]);
+        JsonNode.Parse(Export("plan.json"))!["routes"]!.AsArray().Select(route => (string?)route!["shift"])
+            .ShouldBe(["van/day-1", "van/day-2"]);
     }
 
     /// <summary>90 km at 1 each, and two hours at 30.</summary>
