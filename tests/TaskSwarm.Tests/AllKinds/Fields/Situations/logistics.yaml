@@ -8,7 +8,7 @@ unproven:
   "history[].delivery.node": is read as that of a request
   "history[].pickup.daily": is read as that of a request
   "history[].delivery.daily": is read as that of a request
-measure: [bestKnown.vehicles, bestKnown.distance, "vehicles[].costPerDay"]
+measure: [bestKnown.vehicles, bestKnown.distance, "vehicles[].costPerDay", fromPlan.central]
 situations:
   - &base
     taskswarm: 1
