@@ -24,6 +24,7 @@ internal sealed class StormScenarios(string family, int seed)
     public static IReadOnlyList<string> Families { get; } =
     [
         "formations", "searches", "visits", "groups", "fleets", "crews", "peers", "workflows", "factories", "serving",
+        "pipelines",
     ];
 
     /// <summary>The largest fleet in formation. A storm on a hundred drones takes half a minute.</summary>
@@ -62,6 +63,7 @@ internal sealed class StormScenarios(string family, int seed)
         "factories" => From(new ManufacturingRegret(), With(CrewStrategy())),
         "serving" => From(
             new ServingRegret(), With(Strategy("contract-net", "contract-net", "round-robin", "least-loaded"))),
+        "pipelines" => new RandomPipeline(seed).Scenario(Strategy("contract-net", "contract-net", "least-loaded")),
         _ => throw new ArgumentException($"Expected one of {string.Join(", ", Families)}, not {family}."),
     };
 

@@ -56,7 +56,7 @@ internal sealed class ServingForks(ServingSections sections, ServingPlan? plan, 
 
     private IEnumerable<ForkLimit> LimitsOfInstances(ServingPlan before, ServingPlan after)
     {
-        if (before.Requests.FirstOrDefault(request => IsMoved(request, after)) is { } moved)
+        if (before.Requests.FirstOrDefault(request => IsMoved(request, before, after)) is { } moved)
         {
             yield return new ForkLimit(
                 "requests",
@@ -84,7 +84,11 @@ internal sealed class ServingForks(ServingSections sections, ServingPlan? plan, 
         }
     }
 
-    private bool IsMoved(Request old, ServingPlan after) => after.Requests.ElementAtOrDefault(old.Number) is { } now
-        ? (now.Stream, now.Arrival, now.Turns) != (old.Stream, old.Arrival, old.Turns)
-        : old.Arrival <= end;
+    private bool IsMoved(Request old, ServingPlan before, ServingPlan after) =>
+        after.Requests.ElementAtOrDefault(old.Number) is { } now
+            ? PositionOf(now, after) != PositionOf(old, before)
+            : old.Arrival <= end;
+
+    private static (int, SimTime, int, int, int) PositionOf(Request request, ServingPlan plan) =>
+        (request.Stream, request.Arrival, request.Place, request.Step, plan.GraphOf(request.Session).Steps.Length);
 }

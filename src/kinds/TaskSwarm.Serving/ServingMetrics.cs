@@ -58,6 +58,37 @@ internal static class ServingMetrics
     public static readonly MetricDefinition RequestsWithinLevelShare =
         new("requests.within.level.share", "on time", MetricDefinition.Share) { Direction = Higher };
 
+    public static readonly MetricDefinition SessionsCallsMean = new("sessions.calls.mean", "calls per session");
+
+    public static readonly MetricDefinition SessionsCostPerThousandUsd =
+        CostPerThousandUsd with { Key = "sessions.cost.per.thousand.usd", Label = "cost per 1,000 sessions" };
+
+    public static readonly MetricDefinition SessionsDoneShare =
+        new("sessions.done.share", "sessions done", MetricDefinition.Share) { Direction = Higher };
+
+    public static readonly MetricDefinition SessionsLatencySeconds =
+        new("sessions.latency.seconds", "session latency", "s")
+        {
+            Direction = Lower,
+            Statistics = Distribution.Statistics,
+            GainsByUndoneTasks = true,
+        };
+
+    public static readonly MetricDefinition SessionsRightShare =
+        new("sessions.right.share", "sessions right", MetricDefinition.Share)
+        {
+            Direction = Higher,
+            Matters = static (value, metrics) => value != metrics.Find(SessionsDoneShare),
+        };
+
+    public static readonly MetricDefinition SessionsTotal = new("sessions.total", "sessions");
+
+    public static readonly MetricDefinition StreamSessionsDoneShare =
+        SessionsDoneShare with { Key = "sessions.stream.*.done.share" };
+
+    public static readonly MetricDefinition StreamSessionsLatencySeconds =
+        SessionsLatencySeconds with { Key = "sessions.stream.*.latency.seconds" };
+
     public static readonly MetricDefinition TpotSeconds = new("tpot.seconds", "time per token", "s")
     {
         Direction = Lower,
@@ -94,14 +125,17 @@ internal static class ServingMetrics
         [
             TeamMetrics.CorrectShare, TeamMetrics.CostPerTaskUsd, TeamMetrics.CallsPerTask, RequestsWithinLevelShare,
             RequestsRightShare, TtftSeconds.Median, LatencySeconds.Median, CostPerThousandUsd,
-            CostUsd with { Matters = IsBillForNothing }, LearningMetrics.ReturnMean,
+            CostUsd with { Matters = IsBillForNothing }, SessionsDoneShare, SessionsRightShare,
+            SessionsLatencySeconds.Median, SessionsLatencySeconds.P95, SessionsCostPerThousandUsd,
+            LearningMetrics.ReturnMean,
         ],
         Compared =
         [
             TeamMetrics.CorrectShare with { TradedAgainst = TeamMetrics.CostPerTaskUsd }, TeamMetrics.CostPerTaskUsd,
             TeamMetrics.CallsPerTask, RequestsWithinLevelShare, RequestsRightShare, CostPerThousandUsd,
             TtftSeconds.Median, TtftSeconds.P99, TpotSeconds.Median, TpotSeconds.P99, LatencySeconds.Median,
-            LatencySeconds.P99, RequestsGoodputPerSecond, InstancesHours, EnergyKwh,
+            LatencySeconds.P99, RequestsGoodputPerSecond, InstancesHours, EnergyKwh, SessionsDoneShare,
+            SessionsRightShare, SessionsLatencySeconds.Median, SessionsLatencySeconds.P95, SessionsCostPerThousandUsd,
             .. LearningMetrics.Vocabulary.Compared,
         ],
 

@@ -10,6 +10,7 @@ using TaskSwarm.Serving.Engine;
 using TaskSwarm.Serving.Fleet;
 using TaskSwarm.Serving.Requests;
 using TaskSwarm.Serving.Routing;
+using TaskSwarm.Serving.Sessions;
 using static System.FormattableString;
 
 namespace TaskSwarm.Serving;
@@ -18,7 +19,7 @@ namespace TaskSwarm.Serving;
 /// <param name="Instances">The instances; they have the lowest agent numbers.</param>
 /// <param name="Models">The models, which instances name by index.</param>
 /// <param name="Streams">The streams, which requests name by index.</param>
-/// <param name="Requests">All requests by number; the turns of a conversation follow one another.</param>
+/// <param name="Requests">All requests that may be sent, by number; those of a session follow one another.</param>
 /// <param name="Routing">The routers, and what they know.</param>
 /// <param name="Scaling">When instances on standby load their models; null: never.</param>
 /// <param name="Allocation">The strategy and its options.</param>
@@ -43,6 +44,9 @@ internal sealed record ServingPlan(
 
     /// <summary>The links; known only after the agents are assembled, see <see cref="With"/>.</summary>
     public FleetLinks Links { get; private init; } = null!;
+
+    /// <summary>The graphs of the sessions, by number, except those of independent requests.</summary>
+    public required IReadOnlyDictionary<int, SessionGraph> Graphs { get; init; }
 
     /// <summary>Whether the user's own program bids or awards.</summary>
     public bool HasOutsideRules { get; init; }
@@ -102,25 +106,36 @@ internal sealed record ServingPlan(
     /// <summary>The longest context that an instance of a model can hold, tokens.</summary>
     public int LongestContextOf(int model) => Sorts.Where(i => i.Model == model).Max(i => i.Context);
 
+    public SessionGraph GraphOf(int session) => Graphs.GetValueOrDefault(session, SessionGraph.OfOneCall);
+
     public StreamSection StreamOf(Request request) => Streams[request.Stream];
 
     /// <summary>The requests that arrive whatever the routers do: not the later turns of conversations, which wait for
-    /// an answer.</summary>
-    public IEnumerable<Request> ArrivingBefore(SimTime end) => Requests.Where(
-        request => request.Arrival < end && !IsLaterTurn(request.Number));
+    /// an answer, nor the calls of jobs.</summary>
+    public IEnumerable<Request> ArrivingBefore(SimTime end) =>
+        SessionsBefore(end).Where(first => first.IsUnconditional);
 
-    public bool IsLaterTurn(int request) => request > 0 && Requests[request - 1].Turns > 0;
+    /// <summary>The first request of each session that arrives before an instant.</summary>
+    public IEnumerable<Request> SessionsBefore(SimTime end) =>
+        Requests.Where(request => request.Place == 0 && request.Arrival < end);
+
+    /// <summary>The most that the answer to a request may cost by itself, in US dollars per 1,000.</summary>
+    public double? BudgetOf(Request request) => request.Role is null ? StreamOf(request).Budget : null;
+
+    /// <summary>The most that all calls of a request's job may cost, in US dollars per 1,000.</summary>
+    public double? SessionBudgetOf(Request request) => request.Role is null ? null : StreamOf(request).Budget;
 
     public PriceSection PriceOf(InstancePlan instance) => Models[instance.Model].Price;
 
-    public string NameOf(Request request) => Invariant($"{StreamOf(request).Name}-{request.Number + 1}");
+    public string NameOf(Request request) =>
+        request.Role?.Name ?? Invariant($"{StreamOf(request).Name}-{request.Number + 1}");
 
     /// <summary>Share of right answers of a model to such requests.</summary>
-    public double QualityOf(int model, Request request) => Models[model].QualityOf(StreamOf(request).Task?.Value);
+    public double QualityOf(int model, Request request) => Models[model].QualityOf(TaskOf(request));
 
     /// <summary>Whether a model has the quality that a request requires.</summary>
     public bool ReachesQuality(int model, Request request) =>
-        Models[model].Reaches(StreamOf(request).Quality.Value, StreamOf(request).Task?.Value);
+        Models[model].Reaches(StreamOf(request).Quality.Value, TaskOf(request));
 
     /// <summary>Whether a model has the required quality, or no better one could take the request, for the expected
     /// tokens of <paramref name="output"/>.</summary>
@@ -130,7 +145,7 @@ internal sealed record ServingPlan(
 
     /// <summary>Whether a request can be served by an instance, and within its budget.</summary>
     public bool Fits(InstancePlan instance, Request request, double output) => instance.CanServe(request)
-        && !(PriceOf(instance).OfThousand(request.Prompt, 0, output) > StreamOf(request).Budget);
+        && !(PriceOf(instance).OfThousand(request.Prompt, 0, output) > BudgetOf(request));
 
     /// <summary>
     /// Whether a model answers a request rightly. Some requests are as hard for all models: if all erred independently,
@@ -144,7 +159,7 @@ internal sealed record ServingPlan(
 
     /// <summary>Whether the fleet has a dearer model to answer a request again: only in a cascade.</summary>
     public bool CanEscalate(int model, Request request) =>
-        IsCascade && request.Model is null && Sorts.Any(sort => IsDearer(sort, model));
+        IsCascade && Sorts.Any(sort => IsDearer(sort, model) && request.Allows(sort.Model));
 
     public bool IsDearer(InstancePlan instance, int model) => PriceOf(instance).Level > Models[model].Price.Level;
 
@@ -166,6 +181,8 @@ internal sealed record ServingPlan(
         return PriceOf(instance).OfThousand(request.Prompt, cached, output)
             + (stream.Worth * (1 - QualityOf(instance.Model, request))) + (stream.Late * used);
     }
+
+    private string? TaskOf(Request request) => request.Role?.Task ?? StreamOf(request).Task?.Value;
 
     private static (int, StepConstants, EngineLimits, int) SortKey(InstancePlan i) =>
         (i.Model, i.Constants, i.Limits, i.Site);

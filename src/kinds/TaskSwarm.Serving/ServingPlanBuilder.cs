@@ -10,6 +10,7 @@ using TaskSwarm.Serving.Agents;
 using TaskSwarm.Serving.Engine;
 using TaskSwarm.Serving.Fleet;
 using TaskSwarm.Serving.Requests;
+using TaskSwarm.Serving.Sessions;
 using static System.FormattableString;
 
 namespace TaskSwarm.Serving;
@@ -40,6 +41,10 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
 
     /// <summary>The requests of each stream with a trace, once read: a training takes them many times.</summary>
     private readonly IReadOnlyList<Request>?[] _traces = new IReadOnlyList<Request>?[scenario.Sections.Requests.Count];
+
+    /// <summary>The pipeline of each stream with steps.</summary>
+    private readonly Dictionary<int, Pipeline> _pipelines = [];
+    private readonly Dictionary<int, SessionGraph> _graphs = [];
 
     /// <summary>The plan; null if problems were reported.</summary>
     public ServingPlan? Build()
@@ -72,7 +77,8 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
                 _sections.Instances.Select(i => (i.Name, NumberedNames.Of(i.Name.Value, i.Count))),
                 [.. NumberedNames.Of("router", _sections.Routing.Routers)])
             || HasTwice(nameof(_sections.Models), _sections.Models.Select(m => m.Name))
-            || HasTwice(nameof(_sections.Requests), _sections.Requests.Select(r => r.Name)))
+            || HasTwice(nameof(_sections.Requests), _sections.Requests.Select(r => r.Name))
+            || !TryBuildPipelines(instances))
         {
             return null;
         }
@@ -110,6 +116,7 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
             allocation with { ContractNet = net with { Directory = null } }, FirstCalled: net.Directory?.First,
             learning, Episodes: episodes > 0 ? ends : [], scenario.TalkTime)
         {
+            Graphs = _graphs,
             HasOutsideRules = scenario.HasOutsideRules,
         };
     }
@@ -155,15 +162,32 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
         return watched <= MaxPairs;
     }
 
+    private bool TryBuildPipelines(InstancePlan[] instances)
+    {
+        foreach ((int index, StreamSection stream) in _sections.Requests.Index().Where(s => s.Item.Steps.Count > 0))
+        {
+            if (new PipelineBuilder(scenario, stream, instances).Build() is not { } pipeline)
+            {
+                return false;
+            }
+
+            _pipelines[index] = pipeline;
+        }
+
+        return true;
+    }
+
     /// <summary>Such requests are no tasks of the run, so its summary does not list them as undone.</summary>
     private void WarnOfRequestsAfterEnd(Request[] requests)
     {
         SimTime end = scenario.End;
-        int late = requests.Count(request => request.Arrival > end);
+        string noun = _pipelines.Count == 0 ? "requests" : "sessions";
+        Request[] counted = _pipelines.Count == 0 ? requests : Array.FindAll(requests, request => request.Place == 0);
+        int late = counted.Count(request => request.Arrival > end);
         if (late > 0)
         {
             double last = Math.Ceiling(requests.Max(request => request.Arrival.Seconds));
-            scenario.Note(Invariant($"warning: the results leave out {late} of {requests.Length} requests, because ")
+            scenario.Note(Invariant($"warning: the results leave out {late} of {counted.Length} {noun}, because ")
                 + Invariant($"the run ends at {end} and arrivals go on until {last}s; raise duration"));
         }
     }
@@ -250,7 +274,7 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
     {
         int max = episodes > 0 ? RequestReader.MaxDrawn : RequestReader.MaxRequests;
         var all = new List<Request>();
-        List<Request>? drawn = null;
+        List<DrawnSession>? drawn = null;
         SimDuration begin = SimDuration.Zero;
         do
         {
@@ -265,10 +289,18 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
             }
 
             SimTime last = SimTime.Zero;
-            foreach (Request request in drawn)
+            foreach ((ImmutableArray<Request> calls, SessionGraph graph) in drawn)
             {
-                last = SimTime.Max(last, request.Arrival);
-                all.Add(request with { Number = all.Count, Arrival = request.Arrival + begin });
+                last = SimTime.Max(last, calls[0].Arrival);
+                if (graph != SessionGraph.OfOneCall)
+                {
+                    _graphs[all.Count] = graph;
+                }
+
+                foreach ((int place, Request call) in calls.Index())
+                {
+                    all.Add(call with { Number = all.Count, Place = place, Arrival = call.Arrival + begin });
+                }
             }
 
             begin += ((last - SimTime.Zero) * 2) + 1.Seconds();
@@ -291,7 +323,7 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
     /// </summary>
     /// <param name="draw">How many times they were drawn before.</param>
     /// <param name="longest">The longest context that an instance can hold, tokens.</param>
-    private List<Request>? DrawRequests(int draw, int longest)
+    private List<DrawnSession>? DrawRequests(int draw, int longest)
     {
         if (AreTooMany(draw, longest))
         {
@@ -299,31 +331,68 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
             return null;
         }
 
-        var drawn = new List<Request>();
+        var drawn = new List<DrawnSession>();
+        long room = RequestReader.MaxDrawn;
         for (int stream = 0; stream < _sections.Requests.Count; stream++)
         {
             StreamSection section = _sections.Requests[stream];
-            if (section.Arrivals is { } a && a.Prompt + a.Output > longest)
+            if (section.Arrivals is { } a && a.SystemPrompt + a.Prompt + a.Output > longest)
             {
                 scenario.Problem(
                     nameof(_sections.Requests),
-                    Invariant($"prompts of {a.Prompt} tokens with outputs of {a.Output} in {section.Name}"),
+                    Invariant($"prompts of {a.SystemPrompt + a.Prompt} tokens with outputs of {a.Output} ")
+                        + $"in {section.Name}",
                     Invariant($"at most {longest} together, the longest context that an instance holds"));
                 return null;
             }
 
-            IEnumerable<Request>? requests = section.Trace is { } trace
-                ? _traces[stream] ??= new RequestReader(scenario, trace, longest, ServedModels()).Read(stream)
-                : ArrivalGenerator.Draw(section.Arrivals!, stream, longest, RandomOf(section, draw));
-            if (requests is null)
+            IEnumerable<DrawnSession>? sessions = section switch
+            {
+                { Trace: { } trace } => ReadTrace(trace, stream, longest),
+                { Steps.Count: > 0 } => DrawJobs(stream, draw, ref room),
+                _ => ArrivalGenerator.Draw(section.Arrivals!, stream, longest, RandomOf(section, draw)),
+            };
+            if (sessions is null)
             {
                 return null;
             }
 
-            drawn.AddRange(requests.Take(RequestReader.MaxRequests + 1 - drawn.Count));
+            drawn.AddRange(sessions.Take(RequestReader.MaxRequests + 1 - drawn.Count));
         }
 
         return drawn;
+    }
+
+    private IEnumerable<DrawnSession>? ReadTrace(TraceSection trace, int stream, int longest)
+    {
+        _traces[stream] ??= new RequestReader(scenario, trace, longest, ServedModels()).Read(stream);
+        return _traces[stream]?.Select(DrawnSession.Of);
+    }
+
+    /// <summary>Draws the sessions of a stream with steps, and takes their sizes from <paramref name="room"/>. Steps
+    /// have random numbers of their own, so other steps meet the same arrivals.</summary>
+    private List<DrawnSession>? DrawJobs(int stream, int draw, ref long room)
+    {
+        StreamSection section = _sections.Requests[stream];
+        RandomStream random = RandomOf(section, draw, "steps");
+        var sessions = new List<DrawnSession>();
+        foreach (SimTime arrival in ArrivalGenerator.Times(section.Arrivals!, RandomOf(section, draw)))
+        {
+            var generator = new SessionGenerator(_pipelines[stream], _sections, stream, random, room);
+            if (generator.Draw(Invariant($"{section.Name}-{sessions.Count + 1}"), arrival) is not { } session)
+            {
+                scenario.Problem(
+                    nameof(_sections.Requests), $"too many steps in the sessions of {section.Name}",
+                    Invariant($"at most {RequestReader.MaxDrawn} in all, with every possible attempt"),
+                    "lower arrivals.count, retries or the rounds of loops");
+                return null;
+            }
+
+            sessions.Add(session);
+            room -= generator.Size;
+        }
+
+        return sessions;
     }
 
     private Dictionary<string, int> ServedModels() => _sections.Models.Index()
@@ -352,6 +421,6 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
         return requests > RequestReader.MaxDrawn;
     }
 
-    private RandomStream RandomOf(StreamSection stream, int draw) =>
-        new(scenario.Seed, "requests", stream.Name + (draw == 0 ? "" : Invariant($".{draw}")));
+    private RandomStream RandomOf(StreamSection stream, int draw, string what = "requests") =>
+        new(scenario.Seed, what, stream.Name + (draw == 0 ? "" : Invariant($".{draw}")));
 }

@@ -137,7 +137,7 @@ internal sealed record RoutingSection(
     [Duration("time for which batching strategies collect requests", Above = "0s", Max = "1h", Default = "100ms")]
     SimDuration Batch,
     [Field(
-        "expected output tokens until some have been observed (default: the mean of arrivals; 200 for a trace)",
+        "expected output tokens until some have been observed (default: the stated mean; 200 for a trace)",
         Min = 1, Max = 1_000_000)]
     int? ExpectedOutput,
     [Field("for the strategy cascade: share of answers that are judged correctly", Unit = "%", Default = 0.8)]
@@ -149,8 +149,9 @@ internal sealed record RoutingSection(
 {
     private const int UsualOutput = 200;
 
-    /// <summary>Tokens of output that routers expect of a stream before its first answer.</summary>
-    public int FirstGuessFor(StreamSection stream) => ExpectedOutput ?? stream.Arrivals?.Output ?? UsualOutput;
+    /// <summary>Tokens of output that routers expect before the first answer, given the mean that a stream or a step
+    /// states.</summary>
+    public int FirstGuessFor(int? mean) => ExpectedOutput ?? mean ?? UsualOutput;
 }
 
 [Section("the scaling")]

@@ -76,9 +76,10 @@ public sealed class TaskLedger : IRunMonitor, IRunLedger
     /// </summary>
     internal IEnumerable<TaskRecord> Records => _tasks.Values;
 
-    /// <summary>The number of cancelled parts. They do not count as undone tasks: any loss is counted for their parent
-    /// task.</summary>
-    internal int CancelledParts => Tasks.Count(static task => task is { Parent: not null, State: TaskState.Cancelled });
+    /// <summary>The number of cancelled parts and surplus tasks. They do not count as undone tasks: any loss is counted
+    /// for the work that they belong to.</summary>
+    internal int CancelledParts => Tasks.Count(static task =>
+        task.State == TaskState.Cancelled && (task.Parent is not null || task.Why?.Data is { IsSurplus: true }));
 
     internal bool IsAllDone => Done + CancelledParts == Count;
 

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using TaskSwarm.Kernel.Codec;
 
 namespace TaskSwarm.Kernel.Tasks;
@@ -188,6 +189,11 @@ public abstract record ReasonData
     /// <summary>Whether the words continue the name of the task's holder: <c>did not find the load</c>.
     /// </summary>
     public virtual bool IsOfHolder => false;
+
+    /// <summary>Whether a task that is cancelled for this reason is not missed, such as the slowest of several that do
+    /// the same work. It does not count as undone.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public virtual bool IsSurplus => false;
 
     /// <inheritdoc/>
     public sealed override string ToString() => Text;

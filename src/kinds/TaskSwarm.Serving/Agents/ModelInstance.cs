@@ -8,6 +8,7 @@ using TaskSwarm.Kernel.Time;
 using TaskSwarm.Serving.Engine;
 using TaskSwarm.Serving.Fleet;
 using TaskSwarm.Serving.Requests;
+using TaskSwarm.Serving.Sessions;
 
 namespace TaskSwarm.Serving.Agents;
 
@@ -227,7 +228,7 @@ internal sealed class ModelInstance : Agent, IParticipantHost, IMeteredAgent
             context.SpeedFactor, _plan.Links.DelayOf(router, context.Self.Index, request.Prompt));
         double price = _plan.PriceOf(_self).OfThousand(request.Prompt, cached, terms.ExpectedOutput);
         StreamSection stream = _plan.StreamOf(request);
-        if (price > stream.Budget)
+        if (price > _plan.BudgetOf(request))
         {
             return BidDecision.Refuse(
                 new ServingReason.BeyondBudget(), new UnmetConstraint(Obstacle.Other, new ServingReason.TooDear()));
@@ -274,7 +275,8 @@ internal sealed class ModelInstance : Agent, IParticipantHost, IMeteredAgent
             return false;
         }
 
-        Abort(context, held.Task.Id.Number);
+        RequestDropped? usage = Abort(context, held.Task.Id.Number);
+        SendBill(context, held, usage?.Input ?? 0, usage?.Cached ?? 0, usage?.Output ?? 0);
         _lastResorts.Remove(held.Task.Id.Number);
         return true;
     }
@@ -293,15 +295,29 @@ internal sealed class ModelInstance : Agent, IParticipantHost, IMeteredAgent
             new TaskId(sequence.Request.Number), sequence.Input, Math.Min(sequence.Cached, sequence.Input),
             sequence.Generated);
 
-    private void Abort(AgentContext context, int request)
+    /// <returns>What the request has used; null if nothing.</returns>
+    private RequestDropped? Abort(AgentContext context, int request)
     {
         _engine.Advance(context.Now);
-        foreach (RequestDropped usage in UsageOf(_engine.Sequences.Where(one => one.Request.Number == request)))
+        RequestDropped[] used = [.. UsageOf(_engine.Sequences.Where(one => one.Request.Number == request))];
+        foreach (RequestDropped usage in used)
         {
             context.Emit(usage);
         }
 
         _engine.Abort(request, context.Now);
+        return used.FirstOrDefault();
+    }
+
+    /// <summary>Tells the router what some tokens of a call have cost, if its job has a budget.</summary>
+    private void SendBill(AgentContext context, HeldTask held, int input, int cached, int output)
+    {
+        int number = held.Task.Id.Number;
+        if (_plan.SessionBudgetOf(_plan.Requests[number]) is not null)
+        {
+            double price = _plan.PriceOf(_self).OfThousand(input, cached, output);
+            context.Send(held.Conversation.Initiator, new CallBilled(number, price));
+        }
     }
 
     /// <summary>Whether an award without a call assumes a bid that the user's rule, or a liar, would not make. A
@@ -391,6 +407,7 @@ internal sealed class ModelInstance : Agent, IParticipantHost, IMeteredAgent
             || _plan.IsAccepted(_self.Model, request);
         context.Emit(new RequestAnswered(
             task, served.FirstToken, served.End, served.Cached, served.Preemptions, isAccepted));
+        SendBill(context, held, request.Prompt, served.Cached, request.Output);
         if (isAccepted)
         {
             _participant.Complete(context, task, request.Output, served.End);

@@ -6,13 +6,13 @@ using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Serving.Requests;
 using TaskSwarm.Serving.Routing;
+using TaskSwarm.Serving.Sessions;
 
 namespace TaskSwarm.Serving.Agents;
 
 /// <summary>
 /// Receives requests and gives them to instances: by calls for proposals, or by a strategy that knows loads only from
-/// reports. Sends the next turn of a conversation after the answer. The length of an output is known only at its end,
-/// so the mean of earlier ones of the same stream is expected.
+/// reports. Its <see cref="SessionScheduler"/> says when each request of a session is sent.
 /// </summary>
 internal sealed class Router : Dispatcher, IInitiatorHost
 {
@@ -25,10 +25,10 @@ internal sealed class Router : Dispatcher, IInitiatorHost
     private readonly OpenBids _bids;
     private readonly QueueMoves _moves;
     private readonly ScalingHistory _history;
-    private readonly SortedSet<(long At, int Request)> _coming = [];
+    private readonly SessionScheduler _sessions;
     private readonly SortedSet<int> _othersDone = [];
-    private readonly List<(long Tokens, long Count)> _outputs;
-    private SimTime? _lastExpiry;
+    private readonly ExpectedOutputs _outputs;
+    private SimTime? _lastRecall;
     private int _planned;
     private string _strategy;
 
@@ -42,9 +42,10 @@ internal sealed class Router : Dispatcher, IInitiatorHost
         _shortlist = new Shortlist(plan, _fleet);
         _bids = new OpenBids(_fleet);
         _history = new ScalingHistory(plan, _fleet);
-        _outputs = [.. plan.Streams.Select(stream => ((long)plan.Routing.FirstGuessFor(stream), 1L))];
+        _outputs = new ExpectedOutputs(plan);
+        _sessions = new SessionScheduler(plan, _fleet, ContractNet, _outputs);
         _routing = new CentralRouting(plan, allocator, _fleet, ContractNet, _outputs);
-        _moves = new QueueMoves(plan, _fleet, ContractNet, _routing);
+        _moves = new QueueMoves(plan, _fleet, ContractNet, _outputs);
         _planned = plan.Requests.Count;
         _strategy = plan.Allocation.Strategy.Name;
     }
@@ -55,7 +56,7 @@ internal sealed class Router : Dispatcher, IInitiatorHost
     {
         base.OnStart(context);
         Expect(0);
-        WaitForRequest(context);
+        SetTimer(context);
         ScheduleScaling(context);
         FinishIfDone(context);
     }
@@ -66,15 +67,11 @@ internal sealed class Router : Dispatcher, IInitiatorHost
     /// <summary>Requests of an added stream that would have arrived by now arrive at once.</summary>
     public override void OnScenarioChanged(AgentContext context)
     {
-        for (int stream = _outputs.Count; stream < _plan.Streams.Count; stream++)
-        {
-            _outputs.Add((_plan.Routing.FirstGuessFor(_plan.Streams[stream]), 1L));
-        }
-
+        _outputs.AddStreams();
         Expect(_planned);
         _planned = _plan.Requests.Count;
         _strategy = _plan.Allocation.Strategy.Name;
-        WaitForRequest(context);
+        SetTimer(context);
         Note(AllocationChange.NewTasks);
         if (!_routing.IsUsed)
         {
@@ -84,15 +81,17 @@ internal sealed class Router : Dispatcher, IInitiatorHost
         Settle(context);
     }
 
-    /// <summary>Takes its share of the conversations from a request on; the routers take turns.</summary>
+    /// <summary>Takes its share of the sessions from a request on. The routers take turns, but the first one keeps
+    /// the queues of all tools with a capacity.</summary>
     private void Expect(int first)
     {
-        int conversation = 0;
-        for (int i = 0; i < _plan.Requests.Count; i += 1 + _plan.Requests[i].Turns)
+        bool[] sharesTools = [.. _plan.Streams.Select(stream => stream.Steps.Any(step => step.Capacity is not null))];
+        foreach ((int turn, Request request) in _plan.SessionsBefore(SimTime.Never).Index())
         {
-            if (conversation++ % _plan.Routing.Routers == _place && i >= first)
+            int router = sharesTools[request.Stream] ? 0 : turn % _plan.Routing.Routers;
+            if (router == _place && request.Number >= first)
             {
-                _coming.Add((_plan.Requests[i].Arrival.Micros, i));
+                _sessions.Expect(request);
             }
         }
     }
@@ -101,7 +100,7 @@ internal sealed class Router : Dispatcher, IInitiatorHost
     {
         base.OnRestart(context, restored);
         AskForReports(context, _plan.Members);
-        WaitForRequest(context);
+        SetTimer(context);
         ScheduleScaling(context);
         Settle(context);
         FinishIfDone(context);
@@ -117,6 +116,9 @@ internal sealed class Router : Dispatcher, IInitiatorHost
             case SpeedReport changed:
                 OnReport(context, sender, changed.Report, changed.Speed);
                 break;
+            case CallBilled bill:
+                _sessions.OnBill(bill);
+                break;
             case RouterIsDone:
                 _othersDone.Add(sender.Index);
                 FinishIfDone(context);
@@ -129,7 +131,7 @@ internal sealed class Router : Dispatcher, IInitiatorHost
         switch (tag)
         {
             case ArrivalTag:
-                AnnounceArrivals(context);
+                _sessions.OnTime(context.Now);
                 break;
             case DoneTag:
                 FinishIfDone(context);
@@ -151,11 +153,26 @@ internal sealed class Router : Dispatcher, IInitiatorHost
     protected override IReadOnlyList<AgentId> ParticipantsFor(AgentContext context, TaskSpec task)
     {
         Request request = _plan.Requests[task.Id.Number];
-        return _plan.FirstCalled is int first && _shortlist.For(
-            context, request, _routing.ExpectedOutput(request),
+        IEnumerable<AgentId> called = _plan.FirstCalled is int first && _shortlist.For(
+            context, request, _outputs.Of(request),
             Math.Max(first, 2 * ContractNet.CalledFor(task.Id).Count)) is { Count: > 0 } chosen
-            ? [.. chosen.Select(static i => new AgentId(i)).Where(instance => !ContractNet.IsFailed(instance))]
-            : [.. base.ParticipantsFor(context, task).Where(instance => !_fleet.IsDistant(instance.Index))];
+            ? chosen.Select(static i => new AgentId(i)).Where(instance => !ContractNet.IsFailed(instance))
+            : base.ParticipantsFor(context, task).Where(instance => !_fleet.IsDistant(instance.Index));
+
+        // Only the router knows what is left of a job's budget.
+        bool IsAdmitted(AgentId instance) => _fleet.Admits(request, _plan.Instances[instance.Index].Model);
+        return [.. request.Role is null ? called : called.Where(IsAdmitted)];
+    }
+
+    /// <summary>Sending or cancelling a request may close it, which may let a session go on.</summary>
+    protected override void Settle(AgentContext context)
+    {
+        do
+        {
+            ActForSessions(context);
+            base.Settle(context);
+        }
+        while (_sessions.HasActions || _sessions.NeedsTimer);
     }
 
     protected override void OnAwarded(AgentContext context, TaskSpec task, Bid winner)
@@ -174,6 +191,7 @@ internal sealed class Router : Dispatcher, IInitiatorHost
         }
 
         int model = _plan.Instances[winner.Bidder.Index].Model;
+        _sessions.OnAwarded(request, model);
         bool IsBetter(AgentId other) =>
             _plan.IsDearer(_plan.Instances[other.Index], model) && !ContractNet.IsFailed(other);
         if (_plan.CanEscalate(model, request) && !AbleFor(task).Any(IsBetter))
@@ -182,7 +200,11 @@ internal sealed class Router : Dispatcher, IInitiatorHost
         }
     }
 
-    void IInitiatorHost.OnFailureDetected(AgentContext context, AgentId failed) => ExcludeIfFailed(failed);
+    void IInitiatorHost.OnFailureDetected(AgentContext context, AgentId failed)
+    {
+        ExcludeIfFailed(failed);
+        _sessions.OnFleetChanged(context.Now);
+    }
 
     bool IInitiatorHost.CallsAtOnce(AgentContext context, TaskSpec task)
     {
@@ -193,7 +215,7 @@ internal sealed class Router : Dispatcher, IInitiatorHost
         }
 
         if (_plan.SkipsDistant
-            && _shortlist.DistantWinner(context, request, _routing.ExpectedOutput(request)) is Bid distant)
+            && _shortlist.DistantWinner(context, request, _outputs.Of(request)) is Bid distant)
         {
             Enqueue(new Decision.Award(task.Id, distant));
             return false;
@@ -205,7 +227,11 @@ internal sealed class Router : Dispatcher, IInitiatorHost
     void IInitiatorHost.OnReturned(AgentContext context, TaskSpec task, bool wasHeld, Decision next) =>
         Enqueue(_moves.OnReturned(context.Now, (Decision.Award)next, wasHeld));
 
-    void IInitiatorHost.OnBack(AgentContext context, AgentId agent) => AskForReports(context, [agent]);
+    void IInitiatorHost.OnBack(AgentContext context, AgentId agent)
+    {
+        AskForReports(context, [agent]);
+        _sessions.OnFleetChanged(context.Now);
+    }
 
     void IInitiatorHost.OnKept(AgentContext context, AgentId by, CancelAnswer answer) =>
         _moves.NoteAnswer(context.Now, answer.Conversation.Task.Number, by);
@@ -218,7 +244,7 @@ internal sealed class Router : Dispatcher, IInitiatorHost
             _bids.NoteCall(request.Number);
         }
 
-        return new RequestTerms(request.Number, _routing.ExpectedOutput(request), request.Prompt);
+        return new RequestTerms(request.Number, _outputs.Of(request), request.Prompt);
     }
 
     AwardDecision? IInitiatorHost.Decide(AgentContext context, TaskSpec task, IReadOnlyList<Bid> bids)
@@ -230,7 +256,7 @@ internal sealed class Router : Dispatcher, IInitiatorHost
             return null;
         }
 
-        return AwardDecision.Award(_bids.Best(context.Now, request, _routing.ExpectedOutput(request), bids));
+        return AwardDecision.Award(_bids.Best(context.Now, request, _outputs.Of(request), bids));
     }
 
     /// <summary>An instance that is silent may be in repair.</summary>
@@ -267,7 +293,7 @@ internal sealed class Router : Dispatcher, IInitiatorHost
         // A doubtful answer is better than none, if the dearer models have fallen silent.
         if (_fleet.IsEscalated(task.Id.Number) && AbleFor(task).All(ContractNet.IsFailed))
         {
-            _fleet.Forget(task.Id.Number);
+            _fleet.EndEscalation(task.Id.Number);
         }
 
         return task;
@@ -276,8 +302,9 @@ internal sealed class Router : Dispatcher, IInitiatorHost
     void IInitiatorHost.OnDone(AgentContext context, TaskSpec task, AgentId by, InformDone done)
     {
         _fleet.NoteUse(by, context.Now);
-        int stream = _plan.Requests[task.Id.Number].Stream;
-        _outputs[stream] = (_outputs[stream].Tokens + (long)done.Result!.Value, _outputs[stream].Count + 1);
+        Request request = _plan.Requests[task.Id.Number];
+        _outputs.Note(request, (long)done.Result!.Value);
+        _sessions.OnAnswer(context.Now, request, _plan.Instances[by.Index].Model);
     }
 
     protected override void OnClosed(AgentContext context, TaskSpec task, TaskState final)
@@ -286,16 +313,19 @@ internal sealed class Router : Dispatcher, IInitiatorHost
         _fleet.Forget(request.Number);
         _bids.Forget(request);
         _moves.Forget(request.Number);
-        if (final == TaskState.Expired)
+        if (final is TaskState.Expired or TaskState.Cancelled)
         {
-            _lastExpiry = context.Now;
+            _lastRecall = context.Now;
         }
 
-        if (final == TaskState.Done && request.Turns > 0)
+        if (final != TaskState.Done)
         {
-            int next = request.Number + 1;
-            _coming.Add(((context.Now + _plan.Requests[next].Pause).Micros, next));
-            WaitForRequest(context);
+            _sessions.OnGivenUp(context.Now, request);
+        }
+
+        if (_sessions.NeedsTimer)
+        {
+            SetTimer(context);
         }
 
         FinishIfDone(context);
@@ -305,7 +335,7 @@ internal sealed class Router : Dispatcher, IInitiatorHost
     private IEnumerable<AgentId> AbleFor(TaskSpec task)
     {
         Request request = _plan.Requests[task.Id.Number];
-        double output = _routing.ExpectedOutput(request);
+        double output = _outputs.Of(request);
         return _plan.Members.Where(instance => _fleet.MayAnswer(instance.Index, request, output));
     }
 
@@ -313,7 +343,7 @@ internal sealed class Router : Dispatcher, IInitiatorHost
     /// that, so this is the act of an observer: it decides nothing, and only cuts the run short.</summary>
     private void EndRunAtDeadEnd(AgentContext context)
     {
-        if (_coming.Count > 0 || context.Now < _plan.EarliestEnd)
+        if (_sessions.HasPlans || context.Now < _plan.EarliestEnd)
         {
             return;
         }
@@ -328,48 +358,61 @@ internal sealed class Router : Dispatcher, IInitiatorHost
         }
     }
 
-    private void WaitForRequest(AgentContext context)
+    private void SetTimer(AgentContext context)
     {
-        if (_coming.Count > 0)
+        _sessions.NeedsTimer = false;
+        if (_sessions.NextTime is SimTime next)
         {
-            context.Schedule(new(Math.Max(1, _coming.Min.At - context.Now.Micros)), new ArrivalTag());
+            context.Schedule(new(Math.Max(1, (next - context.Now).Micros)), new ArrivalTag());
         }
     }
 
-    private void AnnounceArrivals(AgentContext context)
+    private void ActForSessions(AgentContext context)
     {
-        bool hasArrived = false;
-        while (_coming.Count > 0 && _coming.Min.At <= context.Now.Micros)
+        while (_sessions.HasActions)
         {
-            (long at, int number) = _coming.Min;
-            _coming.Remove((at, number));
-            Request request = _plan.Requests[number];
-            StreamSection stream = _plan.StreamOf(request);
-            hasArrived = true;
-            NoteArrival(request);
-            var task = new TaskSpec(new TaskId(number), _plan.NameOf(request))
+            switch (_sessions.TakeAction())
             {
-                Release = new SimTime(at),
-                // For metrics; nobody decides by it, since it reveals the length of the output.
-                Due = new SimTime(at) + stream.LevelFor(request.Output),
-                Deadline = stream.Deadline is { } deadline ? new SimTime(at) + deadline : SimTime.Never,
-            };
-            ContractNet.Announce(context, task);
-            if (IsTooLong(request))
-            {
-                var tooLong = new ServingReason.BeyondEveryContext(request.Prompt, request.Output, LongestFor(request));
-                ContractNet.Abandon(context, new TaskId(number), tooLong);
-            }
-            else if (_plan.Scaling is not null && NeedsColdStart(task))
-            {
-                Scale(context, followsLoad: false);
+                case SessionAction.Send send:
+                    Send(context, send);
+                    break;
+                case SessionAction.Cancel cancel:
+                    ContractNet.CancelTask(context, new TaskId(cancel.Request), new SessionReason.NoLongerNeeded());
+                    break;
+                case SessionAction.Emit emit:
+                    context.Emit(emit.Event);
+                    FinishIfDone(context);
+                    break;
             }
         }
 
-        if (hasArrived)
+        if (_sessions.NeedsTimer)
         {
-            Note(AllocationChange.NewTasks);
-            WaitForRequest(context);
+            SetTimer(context);
+        }
+    }
+
+    private void Send(AgentContext context, SessionAction.Send send)
+    {
+        Request request = _plan.Requests[send.Request];
+        NoteArrival(request);
+        var task = new TaskSpec(new TaskId(request.Number), _plan.NameOf(request))
+        {
+            Release = send.Release,
+            // For metrics; nobody decides by it, since it reveals the length of the output.
+            Due = send.Release + _plan.StreamOf(request).LevelFor(request.Output),
+            Deadline = send.Deadline,
+        };
+        ContractNet.Announce(context, task);
+        Note(AllocationChange.NewTasks);
+        if (IsTooLong(request))
+        {
+            var tooLong = new ServingReason.BeyondEveryContext(request.Prompt, request.Output, LongestFor(request));
+            ContractNet.Abandon(context, task.Id, tooLong);
+        }
+        else if (_plan.Scaling is not null && NeedsColdStart(task))
+        {
+            Scale(context, followsLoad: false);
         }
     }
 
@@ -416,7 +459,7 @@ internal sealed class Router : Dispatcher, IInitiatorHost
     private void Scale(AgentContext context, bool followsLoad)
     {
         IEnumerable<(Request, double)> open = ContractNet.OpenTasks.Select(task => _plan.Requests[task.Id.Number])
-            .Select(request => (request, _routing.ExpectedOutput(request)));
+            .Select(request => (request, _outputs.Of(request)));
         int[] up = [.. _plan.Members.Where(instance => !ContractNet.IsFailed(instance)).Select(one => one.Index)];
         new Scaler(_plan, _fleet, _history, _history.Sample(context.Now, open), up).Scale(context, followsLoad);
     }
@@ -425,7 +468,7 @@ internal sealed class Router : Dispatcher, IInitiatorHost
     {
         if (_plan.Scaling is not null)
         {
-            _history.NoteArrival(request, _routing.ExpectedOutput(request));
+            _history.NoteArrival(request, _outputs.Of(request));
         }
     }
 
@@ -440,7 +483,8 @@ internal sealed class Router : Dispatcher, IInitiatorHost
 
     private bool IsTooLong(Request request) => request.Prompt + request.Output > LongestFor(request);
 
-    private int LongestFor(Request request) => request.Model is int model ? _plan.LongestContextOf(model) : _longest;
+    private int LongestFor(Request request) =>
+        request.Models.IsEmpty ? _longest : request.Models.Max(_plan.LongestContextOf);
 
     private void ScheduleScaling(AgentContext context)
     {
@@ -453,7 +497,7 @@ internal sealed class Router : Dispatcher, IInitiatorHost
     /// <summary>Ends the run when all routers are done: the others report to the first one until then.</summary>
     private void FinishIfDone(AgentContext context)
     {
-        if (_coming.Count > 0 || ContractNet.OpenCount > 0)
+        if (_sessions.HasPlans || ContractNet.OpenCount > 0)
         {
             return;
         }
@@ -474,17 +518,17 @@ internal sealed class Router : Dispatcher, IInitiatorHost
         }
     }
 
-    /// <summary>An abandoned request is billed when its instance hears of that, so the run lasts a round trip longer.
-    /// </summary>
+    /// <summary>An expired or cancelled request is billed when its instance hears of that, so the run lasts a round
+    /// trip longer.</summary>
     private SimTime EarliestEnd(AgentContext context)
     {
-        if (_lastExpiry is not SimTime expiry)
+        if (_lastRecall is not SimTime recall)
         {
             return _plan.EarliestEnd;
         }
 
         SimDuration way = _plan.Members.Max(instance => _plan.Links.LongestDelayOf(context.Self, instance.Index));
-        return SimTime.Max(_plan.EarliestEnd, expiry + (way * 2));
+        return SimTime.Max(_plan.EarliestEnd, recall + (way * 2));
     }
 
     private sealed record ArrivalTag : IMessage;

@@ -5,7 +5,10 @@ namespace TaskSwarm.Serving.Engine;
 
 /// <summary>A segment of a prompt; requests with equal first segments share a prefix. Equal segments after an equal
 /// prefix have equal ids.</summary>
-internal readonly record struct PrefixSegment(long Id, int Tokens);
+/// <param name="Id">Its id.</param>
+/// <param name="Tokens">Its length.</param>
+/// <param name="Version">Rises when a checker has the segment written again. An older version is of no use.</param>
+internal readonly record struct PrefixSegment(long Id, int Tokens, int Version = 0);
 
 /// <summary>
 /// The memory for keys and values in blocks of 16 tokens, as vLLM divides it. Segments of prompts that no sequence uses
@@ -82,17 +85,21 @@ internal sealed class KvCache(int blocks)
     public static int Lacking(Sequence sequence, int tokens) =>
         Math.Max(0, BlocksFor(tokens) - (sequence.SharedTokens / BlockTokens) - sequence.Blocks);
 
-    /// <summary>Makes the computed segments of a prompt available to other sequences. If the sequence is finished, its
-    /// output belongs to the last segment of a conversation.</summary>
+    /// <summary>Makes the computed segments of a prompt available to other sequences, and when the sequence is
+    /// finished also those that reach into its output.</summary>
     public void Share(Sequence sequence, bool isFinished)
     {
         Request request = sequence.Request;
-        int complete = request.Prefix.Length - (request.KeepsOutput && !isFinished ? 1 : 0);
-        while (sequence.Segments < complete)
+        int computed = request.Prompt + (isFinished ? request.Output : 0);
+        while (sequence.Segments < request.Prefix.Length)
         {
             PrefixSegment segment = request.Prefix[sequence.Segments];
-            bool isLast = sequence.Segments == request.Prefix.Length - 1;
-            int end = sequence.SharedTokens + segment.Tokens + (isLast && request.KeepsOutput ? request.Output : 0);
+            int end = sequence.SharedTokens + segment.Tokens;
+            if (end > computed)
+            {
+                return;
+            }
+
             int size = (end / BlockTokens) - (sequence.SharedTokens / BlockTokens);
             if (!_segments.TryGetValue(segment.Id, out CachedSegment? cached))
             {
@@ -105,6 +112,7 @@ internal sealed class KvCache(int blocks)
             // The sequence's own copy becomes the cached one, or is given back if there is one already.
             Used -= size;
             sequence.Blocks -= size;
+            cached.Version = Math.Max(cached.Version, segment.Version);
             Use(cached);
             sequence.Segments++;
             sequence.SharedTokens = end;
@@ -142,7 +150,8 @@ internal sealed class KvCache(int blocks)
         int idle = 0;
         foreach (PrefixSegment segment in request.Prefix)
         {
-            if (!_segments.TryGetValue(segment.Id, out CachedSegment? cached))
+            if (!_segments.TryGetValue(segment.Id, out CachedSegment? cached) || cached.Version < segment.Version
+                || tokens + segment.Tokens > request.Prompt)
             {
                 break;
             }
@@ -184,6 +193,8 @@ internal sealed class KvCache(int blocks)
 internal sealed class CachedSegment
 {
     public long Id { get; set; }
+
+    public int Version { get; set; }
 
     public int Blocks { get; set; }
 

@@ -30,8 +30,8 @@ internal sealed record InstancePlan(
     /// </summary>
     public bool CanHold(Request request) => request.Prompt + request.Output <= Context;
 
-    /// <summary>Whether it can hold a request, and has the model that the request asks for, if any.</summary>
-    public bool CanServe(Request request) => CanHold(request) && (request.Model ?? Model) == Model;
+    /// <summary>Whether it can hold a request, and has a model that may answer it.</summary>
+    public bool CanServe(Request request) => CanHold(request) && request.Allows(Model);
 
     /// <summary>Estimates the latency of a request from the load, as if all outputs were as long as its own is expected
     /// to be. Lengths are in tokens.</summary>

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Serving.Engine;
+using TaskSwarm.Serving.Sessions;
 
 namespace TaskSwarm.Serving.Requests;
 
@@ -8,27 +9,38 @@ namespace TaskSwarm.Serving.Requests;
 /// end.</summary>
 /// <param name="Number">Its index in the scenario, and the number of its task.</param>
 /// <param name="Stream">Index of the entry of <c>requests</c> that it belongs to.</param>
-/// <param name="Arrival">When it arrives; in a conversation, after the first turn: see <see cref="Turns"/>.</param>
+/// <param name="Arrival">When its session arrives.</param>
 /// <param name="Prompt">Tokens of its prompt, at least 1.</param>
 /// <param name="Output">Tokens of its output, at least 1.</param>
 internal sealed record Request(int Number, int Stream, SimTime Arrival, int Prompt, int Output)
 {
-    /// <summary>The segments of the prompt that other requests may share, from its first token on.</summary>
+    /// <summary>The segments of the prompt that other requests may share, from its first token on. Where a later
+    /// prompt repeats the answer, they go on into the output.</summary>
     public ImmutableArray<PrefixSegment> Prefix { get; init; } = [];
 
-    /// <summary>The index of the model that it asks for, and which alone may answer it; null for any.</summary>
-    public int? Model { get; init; }
+    /// <summary>The indices of the models that alone may answer it; empty for any.</summary>
+    public ImmutableArray<int> Models { get; init; } = [];
 
-    /// <summary>Whether the last segment is the prompt's end and the next turn of the conversation goes on after its
-    /// output.</summary>
-    public bool KeepsOutput { get; init; }
+    /// <summary>The requests of its session that come before it, as the numbers before its own.</summary>
+    public int Place { get; init; }
 
-    /// <summary>Turns of the conversation that follow, as the next numbers.</summary>
-    public int Turns { get; init; }
-
-    /// <summary>Time from the answer to the turn before until this one.</summary>
-    public SimDuration Pause { get; init; }
+    /// <summary>Its part in a job; null for an independent request, and for a turn of a conversation.</summary>
+    public CallRole? Role { get; init; }
 
     /// <summary>Determines which models answer correctly; see <see cref="ServingPlan.IsRight"/>.</summary>
     public ulong AnswerSeed { get; init; }
+
+    /// <summary>The number of its session, which is that of the session's first request.</summary>
+    public int Session => Number - Place;
+
+    /// <summary>The index of its step in the <see cref="SessionGraph"/>.</summary>
+    public int Step => Role?.Step ?? Place;
+
+    /// <inheritdoc cref="SessionStep.Entry"/>
+    public int Entry => Role?.Entry ?? 0;
+
+    /// <summary>Whether it is sent at its <see cref="Arrival"/>, whatever has happened before.</summary>
+    public bool IsUnconditional => Place == 0 && Role is null;
+
+    public bool Allows(int model) => Models.IsEmpty || Models.Contains(model);
 }

@@ -64,7 +64,7 @@ internal sealed class RequestReader(
         return taken.ConvertAll(r => new Request(r.Line, stream, ArrivalOf(r), Math.Max(1, r.Prompt), r.Output)
         {
             Prefix = r.Blocks is null ? [] : PrefixOf(r.Blocks, r.Prompt),
-            Model = r.Model is not null && models.TryGetValue(r.Model, out int model) ? model : null,
+            Models = r.Model is not null && models.TryGetValue(r.Model, out int model) ? [model] : [],
             AnswerSeed = StableHash.Mix(StableHash.Combine(scenario.Seed, (ulong)r.Line)),
         });
     }

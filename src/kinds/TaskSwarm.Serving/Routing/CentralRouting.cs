@@ -15,16 +15,12 @@ namespace TaskSwarm.Serving.Routing;
 /// </summary>
 internal sealed class CentralRouting(
     ServingPlan plan, IAllocator? allocator, FleetView fleet, ContractNetInitiator contractNet,
-    List<(long Tokens, long Count)> outputs) : IAllocationProtocol
+    ExpectedOutputs outputs) : IAllocationProtocol
 {
     private bool _isDeciding;
 
     /// <summary>Whether a strategy decides; otherwise requests are allocated by calls for proposals.</summary>
     public bool IsUsed => allocator is not null;
-
-    /// <summary>The mean output of earlier requests of the same stream, tokens.</summary>
-    public double ExpectedOutput(Request request) =>
-        (double)outputs[request.Stream].Tokens / outputs[request.Stream].Count;
 
     public bool IsReady(AgentContext context) => !_isDeciding;
 
@@ -100,12 +96,12 @@ internal sealed class CentralRouting(
     private IEnumerable<AllocationProblem> ProblemsOf(SimTime now, Request[] waiting, RandomStream random)
     {
         AllocationProblem Of(Request[] requests, IEnumerable<int> candidates) => fleet.ProblemOf(
-            now, requests, ExpectedOutput, candidates.Where(i => !contractNet.IsFailed(new AgentId(i))));
+            now, requests, outputs.Of, candidates.Where(i => !contractNet.IsFailed(new AgentId(i))));
 
         IEnumerable<int> all = Enumerable.Range(0, plan.Instances.Count);
         return allocator is RoutingRule rule
             ? waiting.Select(r => Of(
-                [r], plan.UsesIndex ? rule.Candidates(fleet.SortsFor(r, ExpectedOutput(r)), random) : all))
+                [r], plan.UsesIndex ? rule.Candidates(fleet.SortsFor(r, outputs.Of(r)), random) : all))
             : [Of(waiting, all)];
     }
 

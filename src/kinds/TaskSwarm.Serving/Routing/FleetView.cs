@@ -28,6 +28,9 @@ internal sealed class FleetView(ServingPlan plan, int router)
     private readonly AgentId _self = new(plan.Instances.Count + router);
     private readonly SortedDictionary<int, double> _dearerThan = [];
 
+    /// <summary>For each open call of a job with a budget, the models that it can afford.</summary>
+    private readonly SortedDictionary<int, List<int>> _affordable = [];
+
     /// <summary>For each request with an open call or a pending move, the instance that is expected to get it.
     /// </summary>
     private readonly SortedDictionary<int, int> _favourites = [];
@@ -101,8 +104,22 @@ internal sealed class FleetView(ServingPlan plan, int router)
 
     public bool IsEscalated(int request) => _dearerThan.ContainsKey(request);
 
-    /// <summary>Allows all models for a request again.</summary>
-    public void Forget(int request) => _dearerThan.Remove(request);
+    /// <summary>Allows the cheaper models for a request again.</summary>
+    public void EndEscalation(int request) => _dearerThan.Remove(request);
+
+    /// <summary>Excludes all but some models for a request, whose job cannot afford the others.</summary>
+    public void Restrict(int request, IEnumerable<int> models) => _affordable[request] = [.. models];
+
+    /// <summary>Whether a request allows a model, and can afford it.</summary>
+    public bool Admits(Request request, int model) =>
+        request.Allows(model) && _affordable.GetValueOrDefault(request.Number)?.Contains(model) != false;
+
+    /// <summary>Forgets a request that is closed.</summary>
+    public void Forget(int request)
+    {
+        _dearerThan.Remove(request);
+        _affordable.Remove(request);
+    }
 
     /// <summary>The ready instances that may answer a request, by sort; no sort is empty.</summary>
     public List<ReadyInstances> SortsFor(Request request, double expectedOutput)
@@ -269,7 +286,7 @@ internal sealed class FleetView(ServingPlan plan, int router)
 
     /// <summary>Whether the strategy allows a request on an instance; the same for all instances of a sort.</summary>
     private bool IsAllowed(InstancePlan its, Request request, double output) =>
-        plan.Fits(its, request, output) && plan.IsGoodEnough(its.Model, request, output)
+        plan.Fits(its, request, output) && Admits(request, its.Model) && plan.IsGoodEnough(its.Model, request, output)
         && plan.PriceOf(its).Level > _dearerThan.GetValueOrDefault(request.Number, -1);
 
     /// <summary>The cost of a request on an instance, and its expected latency in microseconds: infinite if the

@@ -19,7 +19,7 @@ namespace TaskSwarm.Serving.Routing;
 /// </para>
 /// </remarks>
 internal sealed class QueueMoves(
-    ServingPlan plan, FleetView fleet, ContractNetInitiator contractNet, CentralRouting routing)
+    ServingPlan plan, FleetView fleet, ContractNetInitiator contractNet, ExpectedOutputs outputs)
 {
     /// <summary>The most that the wait may be after a move, as a share of the wait before. Estimates are rough, and
     /// requests would otherwise go back and forth.</summary>
@@ -109,13 +109,15 @@ internal sealed class QueueMoves(
         int routers = plan.Routing.Routers;
         EngineLoad ahead = fleet.LoadOf(source, context.Now);
         Dictionary<int, EngineLoad> targets = [];
-        HashSet<(int Stream, int? Model, int Sorts)> staying = [];
+        HashSet<(int Stream, int Entry, int Model, int Sorts)> staying = [];
         for (int place = queue.Count - 1; place >= 0 && ahead.Waiting > 0; place--)
         {
             Request request = plan.Requests[queue[place]];
             ahead = ahead.Without(request.Prompt, routers);
-            List<ReadyInstances> sorts = fleet.SortsFor(request, routing.ExpectedOutput(request));
-            if (staying.Contains((request.Stream, request.Model, sorts.Count)))
+            List<ReadyInstances> sorts = fleet.SortsFor(request, outputs.Of(request));
+            int model = request.Models.FirstOrDefault(-1);
+            (int, int, int, int) likeIt = (request.Stream, request.Entry, model, sorts.Count);
+            if (staying.Contains(likeIt))
             {
                 continue;
             }
@@ -123,7 +125,7 @@ internal sealed class QueueMoves(
             if (BetterFor(context.Now, request, source, ahead, sorts, targets) is not Bid better)
             {
                 // Those like it that are further ahead would gain even less.
-                staying.Add((request.Stream, request.Model, sorts.Count));
+                staying.Add(likeIt);
                 continue;
             }
 
@@ -139,7 +141,7 @@ internal sealed class QueueMoves(
         SimTime now, Request request, int source, EngineLoad ahead, List<ReadyInstances> sorts,
         Dictionary<int, EngineLoad> targets)
     {
-        double output = routing.ExpectedOutput(request);
+        double output = outputs.Of(request);
         (double cost, LatencyEstimate stay) = fleet.Estimate(source, ahead, request, output);
 
         // The estimate includes one trip to the holder; a move takes two more.

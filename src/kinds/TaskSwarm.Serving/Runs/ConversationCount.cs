@@ -24,7 +24,7 @@ internal readonly record struct ConversationCount(int Begun, int Broken, int Uns
     public static ConversationCount Of(
         ServingPlan plan, SimTime end, IEnumerable<int> answered, IEnumerable<int> unanswered)
     {
-        HashSet<int> streams = [.. plan.Requests.Where(request => request.Turns > 0).Select(request => request.Stream)];
+        HashSet<int> streams = [.. plan.Requests.Where(r => r is { Role: null, Place: > 0 }).Select(r => r.Stream)];
         if (streams.Count == 0)
         {
             return default;
@@ -33,9 +33,10 @@ internal readonly record struct ConversationCount(int Begun, int Broken, int Uns
         HashSet<int> done = [.. answered];
         HashSet<int> sent = [.. done, .. unanswered];
         Request[] begun = [.. plan.ArrivingBefore(end).Where(first => streams.Contains(first.Stream))];
+        int FurtherTurns(Request first) => plan.GraphOf(first.Number).Steps.Length - 1;
         return new ConversationCount(
-            begun.Length, begun.Count(first => !done.Contains(first.Number + first.Turns)),
-            begun.Sum(first => Enumerable.Range(first.Number + 1, first.Turns).Count(turn => !sent.Contains(turn))));
+            begun.Length, begun.Count(first => !done.Contains(first.Number + FurtherTurns(first))),
+            begun.Sum(first => Enumerable.Range(first.Number + 1, FurtherTurns(first)).Count(n => !sent.Contains(n))));
     }
 
     public void Report(MetricSet metrics)

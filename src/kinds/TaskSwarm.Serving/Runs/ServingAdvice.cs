@@ -28,12 +28,19 @@ internal sealed class ServingAdvice(ServingPlan plan, IReadOnlyList<AnsweredRequ
     public IEnumerable<string> Paragraphs()
     {
         AnsweredRequest[][] streams =
-            [.. answered.GroupBy(answer => RequestOf(answer).Stream).OrderBy(s => s.Key).Select(s => s.ToArray())];
+        [
+            .. answered.GroupBy(answer => (RequestOf(answer).Stream, RequestOf(answer).Entry)).OrderBy(s => s.Key)
+                .Select(s => s.ToArray()),
+        ];
         Func<AnsweredRequest[], string?>[] remarks = [BelowQuality, UnusedQuality, LateBySetting];
         return remarks.SelectMany(remark => streams.Select(remark).OfType<string>().Take(MaxStreams));
     }
 
     private Request RequestOf(AnsweredRequest answer) => plan.Requests[answer.Request];
+
+    /// <summary>The name of a request's stream, and that of its step if it has one.</summary>
+    private string SourceOf(Request request) => plan.StreamOf(request).Name
+        + (plan.StreamOf(request).Steps is [_, ..] steps ? $"/{steps[request.Entry].Name.Value}" : "");
 
     private string? BelowQuality(AnsweredRequest[] answers)
     {
@@ -41,7 +48,7 @@ internal sealed class ServingAdvice(ServingPlan plan, IReadOnlyList<AnsweredRequ
         int below = answers.Count(answer => !plan.ReachesQuality(answer.Model, request));
         return below == 0
             ? null
-            : Invariant($"{below:N0} of {answers.Length:N0} answers to {plan.StreamOf(request).Name} came from models ")
+            : Invariant($"{below:N0} of {answers.Length:N0} answers to {SourceOf(request)} came from models ")
                 + Invariant($"below requests[{request.Stream}].quality: no model that reaches it could take them.");
     }
 
@@ -52,14 +59,14 @@ internal sealed class ServingAdvice(ServingPlan plan, IReadOnlyList<AnsweredRequ
         int best = plan.Sorts.Select(sort => sort.Model).MaxBy(model => plan.QualityOf(model, request));
         double quality = plan.QualityOf(best, request);
         double mean = answers.Average(answer => plan.QualityOf(answer.Model, request));
-        if (!Weighs || request.Model is not null || stream.Worth > 0 || stream.Quality.Value > 0
+        if (!Weighs || !request.Models.IsEmpty || stream.Worth > 0 || stream.Quality.Value > 0
             || quality - mean < NotableShare)
         {
             return null;
         }
 
-        return Invariant($"The models that answered {stream.Name} are right in {100 * mean:0} % of such requests, ")
-            + Invariant($"and {plan.Models[best].Name} in {100 * quality:0} %. Quality counts only if ")
+        return Invariant($"The models that answered {SourceOf(request)} are right in {100 * mean:0} % of such ")
+            + Invariant($"requests, and {plan.Models[best].Name} in {100 * quality:0} %. Quality counts only if ")
             + Invariant($"requests[{request.Stream}] states the worth of a right answer or a required quality.");
     }
 
@@ -84,7 +91,7 @@ internal sealed class ServingAdvice(ServingPlan plan, IReadOnlyList<AnsweredRequ
             .Select(spare => WhyUnused(spare, used, request, output)).FirstOrDefault();
         return cause is null
             ? null
-            : Invariant($"{late.Length:N0} answers to {plan.StreamOf(request).Name} were late, ") + cause;
+            : Invariant($"{late.Length:N0} answers to {SourceOf(request)} were late, ") + cause;
     }
 
     /// <summary>Whether most answers of a model were on time, if it gave any.</summary>

@@ -43,7 +43,9 @@ internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : 
 
     private SimTime _last;
     private SimTime _changed;
-    private int _laterTurns;
+
+    /// <summary>The later turns and the calls of jobs that were sent, and not cancelled.</summary>
+    private int _conditional;
     private int _done;
     private int _late;
     private double _dollars;
@@ -83,6 +85,7 @@ internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : 
                 Complete(_requests.Of(done.Task, done.By.Index), done.By.Index);
                 break;
             case TaskFailed or TaskExpired or TaskCancelled:
+                _conditional -= record.Event is TaskCancelled ? 1 : 0;
                 _open.Remove(((TaskEvent)record.Event).Task.Number);
                 break;
             case EngineWorked work:
@@ -103,7 +106,7 @@ internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : 
     public override IEnumerable<AuditFinding> Conclude(RunResult result)
     {
         List<AuditFinding> lost = [];
-        int arrived = _laterTurns;
+        int arrived = _conditional;
         foreach (Request request in plan.ArrivingBefore(result.Metrics.At))
         {
             arrived++;
@@ -156,10 +159,14 @@ internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : 
 
     private void Arrive(Request request, SimTime arrival)
     {
-        _open[request.Number] = (arrival, (arrival + written.Requests[request.Stream].Deadline) ?? SimTime.Never);
-        if (plan.IsLaterTurn(request.Number))
+        // A job keeps the deadline with which it arrived, also in a fork.
+        SimTime from = request.Role is null ? arrival : request.Arrival;
+        bool isOfFormerJob = request.Role is not null && from < _changed;
+        SimDuration? limit = isOfFormerJob ? null : written.Requests[request.Stream].Deadline;
+        _open[request.Number] = (arrival, (from + limit) ?? SimTime.Never);
+        if (!request.IsUnconditional)
         {
-            _laterTurns++;
+            _conditional++;
         }
         else if (arrival != request.Arrival)
         {

@@ -36,6 +36,10 @@ internal sealed class ServingLog(ServingPlan plan, string title, SimTime end)
     /// <summary>The work on dropped requests, for pictures: a crash keeps an engine from stating all of it.</summary>
     private readonly List<InstanceSpan> _dropped = [];
     private readonly RequestsInEngines _requests = new(plan);
+    private readonly SessionLog _sessions = new(plan);
+
+    /// <summary>The calls that their sessions no longer needed. They are neither on time nor late.</summary>
+    private readonly SortedSet<int> _cancelled = [];
 
     /// <summary>What work drew more before a fork than after it. Work is reported late, so it is settled last.
     /// </summary>
@@ -46,7 +50,7 @@ internal sealed class ServingLog(ServingPlan plan, string title, SimTime end)
 
     private SimTime _last;
     private double _cost;
-    private long _laterTurns;
+    private long _conditional;
     private long _prompts;
     private long _cached;
     private long _preemptions;
@@ -54,7 +58,7 @@ internal sealed class ServingLog(ServingPlan plan, string title, SimTime end)
 
     public IReadOnlyList<string> Advice => [.. new ServingAdvice(plan, _answered).Paragraphs()];
 
-    public IReadOnlyList<string> Troubles => ConversationsBefore(end).Troubles;
+    public IReadOnlyList<string> Troubles => [.. _sessions.TroublesBefore(end), .. ConversationsBefore(end).Troubles];
 
     private ServingPlan Plan => plan;
 
@@ -79,11 +83,16 @@ internal sealed class ServingLog(ServingPlan plan, string title, SimTime end)
     public void OnEvent(in EventRecord record)
     {
         _last = record.Time;
+        if (plan.Graphs.Count > 0)
+        {
+            _sessions.OnEvent(record);
+        }
+
         int agent = record.Agent.Index;
         switch (record.Event)
         {
             case TaskAnnounced announced:
-                _laterTurns += plan.IsLaterTurn(announced.Task.Number) ? 1 : 0;
+                _conditional += plan.Requests[announced.Task.Number].IsUnconditional ? 0 : 1;
                 _open[announced.Task.Number] = announced.Release;
                 break;
             case TaskStarted started:
@@ -104,7 +113,11 @@ internal sealed class ServingLog(ServingPlan plan, string title, SimTime end)
             case TaskCompleted done:
                 Complete(done);
                 break;
-            case TaskFailed or TaskExpired or TaskCancelled:
+            case TaskCancelled cancelled:
+                _cancelled.Add(cancelled.Task.Number);
+                _givenUp.TryAdd(cancelled.Task.Number, record.Time);
+                break;
+            case TaskFailed or TaskExpired:
                 _givenUp.TryAdd(((TaskEvent)record.Event).Task.Number, record.Time);
                 break;
             case EngineWorked work:
@@ -134,7 +147,7 @@ internal sealed class ServingLog(ServingPlan plan, string title, SimTime end)
     public void Report(MetricSet metrics)
     {
         ReportLatency(metrics);
-        long arrived = plan.ArrivingBefore(metrics.At).Count() + _laterTurns;
+        long arrived = plan.ArrivingBefore(metrics.At).Count() + _conditional - _cancelled.Count;
         metrics.Set(ServingMetrics.RequestsWithinLevelShare, (double)_answered.Count(a => a.IsWithinLevel) / arrived);
         metrics.Set(CommonMetrics.RequestsLate, _answered.Count(a => !a.IsWithinLevel));
         int good = _answered.Count(a => a.IsWithinLevel);
@@ -155,6 +168,7 @@ internal sealed class ServingLog(ServingPlan plan, string title, SimTime end)
         }
 
         ConversationsBefore(metrics.At).Report(metrics);
+        _sessions.Report(metrics, cost);
         ReportStreams(metrics);
         ReportInstances(metrics);
     }
@@ -231,7 +245,7 @@ internal sealed class ServingLog(ServingPlan plan, string title, SimTime end)
     {
         string StreamOf(int request) => plan.StreamOf(plan.Requests[request]).Name;
         IEnumerable<int> unanswered = plan.ArrivingBefore(metrics.At).Select(request => request.Number)
-            .Concat(_open.Keys).Except(_answered.Select(a => a.Request));
+            .Concat(_open.Keys).Except(_answered.Select(a => a.Request)).Except(_cancelled);
         ServingMetrics.ByStream.Report(metrics,
         [
             .. _answered.Select(a => (StreamOf(a.Request), (a.End - a.Arrival).Seconds, a.IsWithinLevel)),

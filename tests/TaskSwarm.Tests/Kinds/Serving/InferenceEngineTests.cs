@@ -104,12 +104,8 @@ public sealed class InferenceEngineTests
     public void The_next_turn_of_a_conversation_finds_its_context_cached()
     {
         var engine = new InferenceEngine(new EngineLimits(8, 2048, 100), Time);
-        Request first = EngineRun.Request(0, 0, 320, 80) with { Prefix = [new(5, 320)], KeepsOutput = true };
-        Request second = EngineRun.Request(1, 10, 500, 10) with
-        {
-            Prefix = [new(5, 400), new(6, 100)],
-            KeepsOutput = true,
-        };
+        Request first = EngineRun.Request(0, 0, 320, 80) with { Prefix = [new(5, 400)] };
+        Request second = EngineRun.Request(1, 10, 500, 10) with { Prefix = [new(5, 400), new(6, 110)] };
 
         ServedRequest[] served = [.. EngineRun.Serve(engine, [first, second])];
 

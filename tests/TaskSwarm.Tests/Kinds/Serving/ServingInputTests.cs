@@ -4,6 +4,7 @@ using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Serving.Engine;
 using TaskSwarm.Serving.Requests;
+using TaskSwarm.Serving.Sessions;
 using Xunit;
 
 namespace TaskSwarm.Tests.Kinds.Serving;
@@ -188,7 +189,7 @@ public sealed class ServingInputTests
     [InlineData("Timestamp,Model,Request tokens,Response tokens\n5,large,7,1")]
     public void A_request_for_a_model_that_no_instance_runs_is_open_to_all(string trace)
     {
-        Read(trace, "").ShouldHaveSingleItem().Model.ShouldBeNull();
+        Read(trace, "").ShouldHaveSingleItem().Models.ShouldBeEmpty();
         Load(trace, "").Notes.ShouldContain(note => note.Contains("no instance runs large"));
     }
 
@@ -211,12 +212,13 @@ public sealed class ServingInputTests
     public void Drawn_requests_have_the_declared_means()
     {
         var arrivals = new ArrivalsSection(
-            100.Milliseconds(), 20_000, SimDuration.Zero, 3, 500, 100, 0.5, 2, 5.Seconds());
+            100.Milliseconds(), 20_000, SimDuration.Zero, 3, 500, 100, 0.5, 2, 5.Seconds(), SystemPrompt: 0);
 
-        Request[] requests =
+        DrawnSession[] sessions =
             [.. ArrivalGenerator.Draw(arrivals, 0, 1_000_000, new RandomStream(1, "requests", "test"))];
 
-        Request[] first = [.. requests.Where((r, i) => i == 0 || requests[i - 1].Turns == 0)];
+        Request[] requests = [.. sessions.SelectMany(session => session.Calls)];
+        Request[] first = [.. sessions.Select(session => session.Calls[0])];
         first.Length.ShouldBe(20_000);
         (requests.Length / 20_000.0).ShouldBe(2, 0.05);
         first.Average(r => r.Prompt).ShouldBe(500, 10);

@@ -17,7 +17,7 @@ situations:
     taskswarm: 1
     kind: serving
     name: fleet
-    x-for: (?!learning|outcomes)
+    x-for: (?!learning|outcomes|requests...steps)
     x-fork: 1s
     duration: 20s
     network: { latency: 1ms }
@@ -39,6 +39,24 @@ situations:
     x-for: requests...trace
     x-try: { "requests[].trace.file": other-trace.jsonl }
     requests: [{ name: logged, trace: { file: trace.jsonl } }]
+  - <<: *base
+    name: steps
+    x-for: requests...steps
+    x-try: { "requests[].steps[].only": [small], "requests[].steps[].task": code, "requests[].steps[].after": [],
+             "requests[].steps[].checker.of": vote, "requests[].steps[].loop.from": vote,
+             "requests[].steps[].checker.falseAccept": 100%,
+             "requests[].steps[].checker.falseReject": 100% }
+    requests:
+      - name: agent
+        arrivals: { every: 300ms, count: 8 }
+        steps:
+          - { name: vote, votes: 2, prompt: 100, output: 5 }
+          - { name: plan, after: [vote], prompt: 100, output: 5 }
+          - { name: check, after: [plan], prompt: 100, output: 2, checker: { of: plan, retries: 1 } }
+          - { name: think, after: [check], continues: plan, prompt: 100, output: 5 }
+          - { name: act, after: [think], takes: 300ms, capacity: 1,
+              loop: { from: think, mean: 2, max: 4, continues: think } }
+          - { name: work, after: [act], only: [large], task: prose, count: 3, first: 2, prompt: 100, output: 5 }
   - <<: *base
     name: scaling
     x-fork: 300ms
