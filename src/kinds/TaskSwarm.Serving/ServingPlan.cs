@@ -36,6 +36,8 @@ internal sealed record ServingPlan(
     /// <summary>The largest fleet in which a router considers all instances for each request.</summary>
     public const int SmallFleet = 32;
 
+    private readonly bool _hasJobs = Requests.Any(request => request.Role is not null);
+
     /// <summary>The first instance of each sort. Instances of a sort serve requests alike.</summary>
     public IReadOnlyList<InstancePlan> Sorts { get; private init; } = [.. Instances.DistinctBy(SortKey)];
 
@@ -72,6 +74,9 @@ internal sealed record ServingPlan(
 
     /// <summary>Whether instances bid for requests; otherwise routers decide by what they last heard.</summary>
     public bool IsByBids => Allocation.Strategy.Family == StrategyFamily.ContractNet;
+
+    /// <summary>Whether engines admit requests by their <see cref="SessionTargets"/>, not as they come.</summary>
+    public bool RanksCalls => IsByBids && _hasJobs;
 
     /// <summary>Whether a strategy plans batches of requests, not each by itself.</summary>
     public bool PlansBatches => !IsByBids && !RoutingRule.All.Contains(Allocation.Strategy);

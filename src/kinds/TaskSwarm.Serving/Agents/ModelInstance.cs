@@ -257,7 +257,8 @@ internal sealed class ModelInstance : Agent, IParticipantHost, IMeteredAgent
 
         if (isServed)
         {
-            _engine.Add(request, context.Now);
+            SimTime target = held.Task.Release + new SimDuration(-1000L * held.Task.Priority);
+            _engine.Add(request, context.Now, _plan.RanksCalls ? target : null);
             _reportsLeft = IdleReports;
             if (!_reports)
             {

@@ -402,6 +402,7 @@ internal sealed class Router : Dispatcher, IInitiatorHost
             // For metrics; nobody decides by it, since it reveals the length of the output.
             Due = send.Release + _plan.StreamOf(request).LevelFor(request.Output),
             Deadline = send.Deadline,
+            Priority = send.Priority,
         };
         ContractNet.Announce(context, task);
         Note(AllocationChange.NewTasks);

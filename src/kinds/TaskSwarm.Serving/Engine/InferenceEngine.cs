@@ -72,10 +72,12 @@ internal sealed class InferenceEngine(EngineLimits limits, StepTime initial)
     /// <summary>End of the last step; only while not busy.</summary>
     public SimTime IdleSince => Ceiling(_startPicos);
 
-    public void Add(Request request, SimTime now)
+    /// <summary>Adds a request. With a target, it is admitted before those with later ones, as by vLLM's priorities.
+    /// </summary>
+    public void Add(Request request, SimTime now, SimTime? target = null)
     {
         Advance(now);
-        var sequence = new Sequence(request) { EarliestStep = _step };
+        var sequence = new Sequence(request) { EarliestStep = _step, Target = target };
         _waiting.Add(sequence);
         if (!IsBusy)
         {
@@ -86,9 +88,9 @@ internal sealed class InferenceEngine(EngineLimits limits, StepTime initial)
         }
 
         sequence.EarliestStep += limits.IsAsynchronous ? 2 : 1;
-        if (_waiting.Count == 1)
+        if (_waiting.Count == 1 || target is not null)
         {
-            // Behind others that wait, it changes nothing.
+            // Behind others that wait and that it cannot pass, it changes nothing.
             _planned = (int)Math.Min(_planned, sequence.EarliestStep - _step);
         }
     }
@@ -307,7 +309,7 @@ internal sealed class InferenceEngine(EngineLimits limits, StepTime initial)
         return _running.Count == before;
     }
 
-    /// <summary>Admits requests in order of arrival while budget, places and memory allow.</summary>
+    /// <summary>Admits requests while budget, places and memory allow.</summary>
     private void Admit(ref int budget)
     {
         if (_running.Count == 0 && _waiting.Count > 0)
@@ -317,10 +319,9 @@ internal sealed class InferenceEngine(EngineLimits limits, StepTime initial)
         }
 
         while (_waiting.Count > 0 && _running.Count < limits.Sequences && budget > 0
-            && _waiting[0].EarliestStep <= _step && _cache.TryAdmit(_waiting[0]))
+            && _waiting[0].EarliestStep <= _step && NextWaiting() is var sequence && _cache.TryAdmit(sequence))
         {
-            Sequence sequence = _waiting[0];
-            _waiting.RemoveAt(0);
+            _waiting.Remove(sequence);
             _running.Add(sequence);
             sequence.Scheduled = Math.Min(sequence.Left, budget);
             budget -= sequence.Scheduled;
@@ -332,6 +333,12 @@ internal sealed class InferenceEngine(EngineLimits limits, StepTime initial)
         }
     }
 
+    /// <summary>The first of the queue, or with targets the earliest one that may enter. Preempted ones come first.
+    /// </summary>
+    private Sequence NextWaiting() => _waiting[0] is { Target: not null, Preemptions: 0 }
+        ? _waiting.Where(s => s.EarliestStep <= _step).MinBy(s => s.Target ?? SimTime.Never)!
+        : _waiting[0];
+
     /// <summary>The steps until a sequence ends, a request may enter, or memory runs out.</summary>
     private int StepsAlike()
     {
@@ -341,9 +348,10 @@ internal sealed class InferenceEngine(EngineLimits limits, StepTime initial)
             steps = Math.Min(steps, sequence.Request.Output - sequence.Generated);
         }
 
-        if (_waiting.Count > 0 && _waiting[0].EarliestStep > _step)
+        IEnumerable<Sequence> rivals = _waiting is [{ Target: not null }, ..] ? _waiting : _waiting.Take(1);
+        foreach (Sequence next in rivals.Where(s => s.EarliestStep > _step))
         {
-            steps = (int)Math.Min(steps, _waiting[0].EarliestStep - _step);
+            steps = (int)Math.Min(steps, next.EarliestStep - _step);
         }
 
         int fitting = 1;
@@ -366,6 +374,9 @@ internal sealed class Sequence(Request request)
 
     /// <summary>The first step for which it can be planned.</summary>
     public long EarliestStep { get; set; }
+
+    /// <summary>Orders the queue, the earliest first; null for the order of arrival.</summary>
+    public SimTime? Target { get; set; }
 
     /// <summary>Tokens of its output so far.</summary>
     public int Generated { get; set; }

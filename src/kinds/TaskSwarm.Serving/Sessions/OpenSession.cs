@@ -21,6 +21,12 @@ internal sealed class OpenSession
     /// <summary>The steps with a wrong answer that no checker has sent back.</summary>
     public List<int> Wrong { get; init; } = [];
 
+    /// <summary>The work of its answered calls; see <see cref="SessionTargets"/>.</summary>
+    public double Work { get; set; }
+
+    /// <summary>For each of them, its entry and the work until then.</summary>
+    public List<(int Entry, double Work)> WorkAtAnswers { get; init; } = [];
+
     public SessionAccount Account { get; init; } = new();
 
     public bool IsFree(int step) => Awaited[step] == 0;

@@ -26,6 +26,7 @@ internal sealed class SessionScheduler(
     private readonly SortedSet<(int Session, int Step)> _votes = [];
     private readonly ToolQueues _tools = new();
     private readonly SessionBudgets _budgets = new(plan, fleet, outputs);
+    private readonly SessionTargets _targets = new(plan, outputs);
 
     [Transient]
     private readonly Queue<SessionAction> _actions = [];
@@ -102,6 +103,7 @@ internal sealed class SessionScheduler(
                 request.Number, plan.Models[model].Price.OfThousand(request.Prompt, cached: 0, request.Output));
         }
 
+        _targets.NoteAnswer(session, request);
         session.Steps[request.Step].Answers.Add((plan.IsRight(model, request), plan.QualityOf(model, request)));
         Review(now, session, request.Step);
     }
@@ -325,6 +327,7 @@ internal sealed class SessionScheduler(
         }
         else
         {
+            _targets.NoteDone(session);
             Finish(now, session, name => new SessionDone(session.Number, name, session.Wrong.Count == 0));
         }
     }
@@ -384,8 +387,9 @@ internal sealed class SessionScheduler(
             foreach (Request request in _ready)
             {
                 SimTime own = (release + plan.StreamOf(request).Deadline) ?? SimTime.Never;
-                _actions.Enqueue(
-                    new SessionAction.Send(request.Number, release, request.Role is null ? own : session.Deadline));
+                _actions.Enqueue(new SessionAction.Send(
+                    request.Number, release, request.Role is null ? own : session.Deadline,
+                    _targets.PriorityOf(session, request, release)));
             }
         }
 
@@ -414,7 +418,7 @@ internal sealed class SessionScheduler(
 internal closed record SessionAction
 {
     /// <summary>Announces a request as a task.</summary>
-    public sealed record Send(int Request, SimTime Release, SimTime Deadline) : SessionAction;
+    public sealed record Send(int Request, SimTime Release, SimTime Deadline, int Priority) : SessionAction;
 
     /// <summary>Cancels a request that is no longer needed.</summary>
     public sealed record Cancel(int Request) : SessionAction;
