@@ -40,7 +40,8 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
     private readonly ServingSections _sections = scenario.Sections;
 
     /// <summary>The requests of each stream with a trace, once read: a training takes them many times.</summary>
-    private readonly IReadOnlyList<Request>?[] _traces = new IReadOnlyList<Request>?[scenario.Sections.Requests.Count];
+    private readonly IReadOnlyList<DrawnSession>?[] _traces =
+        new IReadOnlyList<DrawnSession>?[scenario.Sections.Requests.Count];
 
     /// <summary>The pipeline of each stream with steps.</summary>
     private readonly Dictionary<int, Pipeline> _pipelines = [];
@@ -181,8 +182,9 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
     private void WarnOfRequestsAfterEnd(Request[] requests)
     {
         SimTime end = scenario.End;
-        string noun = _pipelines.Count == 0 ? "requests" : "sessions";
-        Request[] counted = _pipelines.Count == 0 ? requests : Array.FindAll(requests, request => request.Place == 0);
+        bool hasJobs = Array.Exists(requests, request => request.Role is not null);
+        string noun = hasJobs ? "sessions" : "requests";
+        Request[] counted = hasJobs ? Array.FindAll(requests, request => request.Place == 0) : requests;
         int late = counted.Count(request => request.Arrival > end);
         if (late > 0)
         {
@@ -363,11 +365,8 @@ internal sealed class ServingPlanBuilder(ScenarioReading<ServingSections> scenar
         return drawn;
     }
 
-    private IEnumerable<DrawnSession>? ReadTrace(TraceSection trace, int stream, int longest)
-    {
-        _traces[stream] ??= new RequestReader(scenario, trace, longest, ServedModels()).Read(stream);
-        return _traces[stream]?.Select(DrawnSession.Of);
-    }
+    private IReadOnlyList<DrawnSession>? ReadTrace(TraceSection trace, int stream, int longest) => _traces[stream]
+        ??= new RequestReader(scenario, trace, longest, ServedModels()).Read(stream, _sections.Requests[stream].Name);
 
     /// <summary>Draws the sessions of a stream with steps, and takes their sizes from <paramref name="room"/>. Steps
     /// have random numbers of their own, so other steps meet the same arrivals.</summary>

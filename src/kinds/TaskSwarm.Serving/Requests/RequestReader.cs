@@ -4,6 +4,8 @@ using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
 using TaskSwarm.Serving.Engine;
+using TaskSwarm.Serving.Sessions;
+using TaskSwarm.Serving.Traces;
 using static System.FormattableString;
 
 namespace TaskSwarm.Serving.Requests;
@@ -43,11 +45,14 @@ internal sealed class RequestReader(
     private string PartName => section.File
         + Invariant($" (from {section.From.Micros} for {section.For?.Micros} most {section.Most} of {section.Block})");
 
-    /// <summary>The requests in order of arrival, without numbers; null if problems were reported.</summary>
-    public IReadOnlyList<Request>? Read(int stream)
+    /// <summary>The sessions of a stream in order of arrival; null if problems were reported.</summary>
+    public IReadOnlyList<DrawnSession>? Read(int stream, string name)
     {
         List<TracedRequest> taken = Take();
-        _problems.AddRange(taken.Where(r => r.Prompt >= longest).Take(InstanceLimits.MaxErrors).Select(r => new Problem(
+        IEnumerable<(int Line, int Prompt, string? Model)> calls = taken.SelectMany(
+            r => r.Steps?.Select(step => step.Call).OfType<TracedCall>().Select(c => (c.Line, c.Prompt, c.Model))
+                ?? [(r.Line, r.Prompt, r.Model)]);
+        _problems.AddRange(calls.Where(r => r.Prompt >= longest).Take(InstanceLimits.MaxErrors).Select(r => new Problem(
             new SourcePlace(section.File, r.Line, 1), "request", Invariant($"a prompt of {r.Prompt} tokens"),
             Invariant($"less than {longest}, the longest context that an instance holds"))));
         if (_problems.Count > 0)
@@ -60,21 +65,33 @@ internal sealed class RequestReader(
             return null;
         }
 
-        TellOfUnknownModels(taken);
-        return taken.ConvertAll(r => new Request(r.Line, stream, ArrivalOf(r), Math.Max(1, r.Prompt), r.Output)
+        TellOfUnknownModels(calls.Select(call => call.Model));
+        return [.. taken.Select((item, i) => SessionOf(item, stream, name, i + 1))];
+    }
+
+    private DrawnSession SessionOf(TracedRequest item, int stream, string name, int number)
+    {
+        Request RequestOf(TracedCall call) => new(0, stream, ArrivalOf(item), Math.Max(1, call.Prompt), call.Output)
         {
-            Prefix = r.Blocks is null ? [] : PrefixOf(r.Blocks, r.Prompt),
-            Models = r.Model is not null && models.TryGetValue(r.Model, out int model) ? [model] : [],
-            AnswerSeed = StableHash.Mix(StableHash.Combine(scenario.Seed, (ulong)r.Line)),
-        });
+            Prefix = call.Prefix,
+            Models = call.Model is not null && models.TryGetValue(call.Model, out int model) ? [model] : [],
+            AnswerSeed = StableHash.Mix(StableHash.Combine(scenario.Seed, (ulong)call.Line)),
+        };
+
+        if (item.Steps is { } steps)
+        {
+            return TracedSessions.Of(Invariant($"{name}-{number}"), steps, RequestOf);
+        }
+
+        ImmutableArray<PrefixSegment> prefix = TraceFile.PrefixOf(item.Blocks ?? [], item.Prompt, section.Block);
+        return DrawnSession.Of(RequestOf(new TracedCall(item.Line, item.Prompt, item.Output, item.Model, prefix)));
     }
 
     /// <summary>A trace is often replayed on other models than those that it was recorded with.</summary>
-    private void TellOfUnknownModels(List<TracedRequest> taken)
+    private void TellOfUnknownModels(IEnumerable<string?> asked)
     {
         const int MaxNamed = 5;
-        string[] unknown =
-            [.. taken.Select(r => r.Model).OfType<string>().Distinct().Where(name => !models.ContainsKey(name))];
+        string[] unknown = [.. asked.OfType<string>().Distinct().Where(name => !models.ContainsKey(name))];
         if (unknown.Length > 0)
         {
             string names = string.Join(", ", unknown.Take(MaxNamed)) + (unknown.Length > MaxNamed ? ", ..." : "");
@@ -84,10 +101,6 @@ internal sealed class RequestReader(
 
     private SimTime ArrivalOf(TracedRequest request) =>
         SimTime.FromSeconds(new SimDuration(request.Micros).Seconds / section.Load);
-
-    /// <summary>The blocks of a prompt, the last of which may be partial.</summary>
-    private ImmutableArray<PrefixSegment> PrefixOf(long[] blocks, int prompt) =>
-        [.. blocks.Select((id, i) => new PrefixSegment(id, Math.Min(section.Block, prompt - (i * section.Block))))];
 
     private List<TracedRequest> Take()
     {
@@ -149,6 +162,11 @@ internal sealed class RequestReader(
         var file = new TraceFile(section, text, isHuge, _problems);
         var part = new TracePart(section.From, section.For, section.Most ?? most, mayStopEarly: isHuge);
         List<TracedRequest> taken = part.Of(file.Requests, () => _problems.Count == 0);
+        if (file.HasSessions && file.Dependency is null)
+        {
+            taken = SelectSessions(file, part, taken);
+        }
+
         if (file.Dependency is { } dependency && _problems.Count > 0)
         {
             // What else it lacks, such as timestamps, is no use to mend.
@@ -184,5 +202,26 @@ internal sealed class RequestReader(
         }
 
         return taken;
+    }
+
+    /// <summary>Reads a trace again, as one of agents. Older versions replayed such traces as independent requests,
+    /// whatever their dependencies, and their runs can still be read.</summary>
+    private List<TracedRequest> SelectSessions(TraceFile file, TracePart part, List<TracedRequest> independent)
+    {
+        bool wasReadable = _problems.Count == 0;
+        _problems.Clear();
+        List<TracedRequest> sessions = file.Sessions(note => scenario.Note($"{section.File}: {note}"));
+        if (_problems.Count == 0 || !wasReadable)
+        {
+            return part.Of(() => sessions, () => true);
+        }
+
+        foreach (Problem problem in _problems)
+        {
+            scenario.Lack(problem);
+        }
+
+        _problems.Clear();
+        return independent;
     }
 }

@@ -90,10 +90,12 @@ internal sealed record StreamSection(
 internal sealed record TraceSection(
     [Field(
         "CSV file with TIMESTAMP, ContextTokens and GeneratedTokens (Azure) or in BurstGPT's format, or JSON lines "
-        + "with timestamp in ms, input_length, output_length and hash_ids (Mooncake); plain or compressed (.gz)")]
+        + "with timestamp in ms, input_length, output_length and hash_ids (Mooncake), or a trace of agents "
+        + "(OpenTelemetry, Dynamo, LLMServingSim); plain or compressed (.gz)")]
     string File,
     [Field("prompt tokens per entry of hash_ids", Min = 1, Max = 1_000_000, Default = 512)] int Block,
-    [Field("maximum number of requests (default: all)", Min = 1, Max = RequestReader.MaxRequests)] int? Most,
+    [Field("maximum number of requests or sessions (default: all)", Min = 1, Max = RequestReader.MaxRequests)]
+    int? Most,
     [Duration("start time in the trace", Max = "3650d", Default = "0s")] SimDuration From,
     [Duration("length of the excerpt (default: the whole trace)", Above = "0s", Max = "3650d")] SimDuration? For,
     [Field("factor on the load: gaps between arrivals are divided by it", Above = 0, Max = 1e6, Default = 1)]

@@ -3,34 +3,40 @@ using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Serving.Requests;
 
-/// <summary>Finds the first sign that the requests of a trace wait for each other. Replayed at their recorded times,
-/// they would start before the answers that they need.</summary>
+/// <summary>Finds signs that the requests of a trace wait for each other. Replayed at their recorded times, they would
+/// start before the answers that they need. So they are read as sessions, or else refused.</summary>
 internal sealed class TraceDependencies
 {
-    private const string Expected = "independent requests, since none can be made to wait for another's answer";
+    private const string Expected = "independent requests, or a trace of agents in one of the formats that are read";
+    private const string Waits = "a request that waits for another";
     private const string Pause = "a pause after an earlier answer";
-    private const string Remedy = "describe conversations by arrivals with turns, or a graph of calls as a workflow; "
+    private const string Remedy = "write JSON lines with request_id and wait_for, or with session_id for turns; "
         + "to replay only the load, give each request a row with its timestamp, and delete such fields";
 
-    /// <summary>The fields that link requests, as Dynamo, Mooncake, LLMServingSim, OpenTelemetry and the traces of
-    /// Alibaba's Bailian call them, each with what it shows.</summary>
-    private static readonly Dictionary<string, string> Links = new (string Keys, string Meaning)[]
+    /// <summary>The fields that link requests in no format that is read, such as that of Alibaba's Bailian.</summary>
+    private static readonly string[] Unread = ["depends_on", "parent_id", "parent_request_id", "parent_chat_id"];
+
+    /// <summary>The fields that link requests, each with what it shows.</summary>
+    private static readonly Dictionary<string, string> Links = new (string[] Keys, string Meaning)[]
     {
-        ("wait_for dependencies depends_on parent_id parent_request_id parent_chat_id",
-            "a request that waits for another"),
-        ("delay delay_ms tool_wait_ms", Pause),
-        ("sub_requests", "a session of LLMServingSim, whose calls wait for each other"),
-        ("resourceSpans resource_spans spans parentSpanId parent_span_id",
-            "spans of OpenTelemetry, whose calls wait for each other"),
-    }.SelectMany(link => link.Keys.Split(' '), (link, key) => (key, link.Meaning)).ToDictionary();
+        ([.. Unread, "wait_for", "dependencies", "parentSpanId", "parent_span_id"], Waits),
+        (["delay", "delay_ms", "tool_wait_ms"], Pause),
+    }.SelectMany(link => link.Keys, (link, key) => (key, link.Meaning)).ToDictionary();
+
+    /// <summary>The fields that only the formats of OpenTelemetry, Dynamo and LLMServingSim have.</summary>
+    private static readonly string[] OfAgents =
+        ["resourceSpans", "resource_spans", "spans", "attributes", "not_before_ms", "sub_requests", "arrival_time_ns"];
 
     /// <summary>The fields whose equal values make requests the turns of one conversation.</summary>
     private static readonly string[] Sessions = ["session_id", "conversation_id"];
 
     private readonly HashSet<(string Key, string Id)> _sessions = [];
 
-    /// <summary>The first sign; null if there is none so far.</summary>
+    /// <summary>The first dependency that cannot be replayed; null if there is none so far.</summary>
     public Problem? Found { get; private set; }
+
+    /// <summary>Whether there has been one that can be.</summary>
+    public bool HasSessions { get; private set; }
 
     /// <summary>The fields that can link the rows of a table.</summary>
     public static IEnumerable<string> Columns(bool withSessions) => Links.Keys.Concat(withSessions ? Sessions : []);
@@ -45,13 +51,15 @@ internal sealed class TraceDependencies
 
         foreach ((string key, JsonPart value) in item.Members)
         {
+            HasSessions |= OfAgents.Contains(key) && !item["timestamp"].Exists;
+
             // A request that lists what it waits for, if only nothing, is no turn of its session.
             bool isTurn = Sessions.Contains(key) && !item["wait_for"].Or(item["dependencies"]).IsList;
             if ((isTurn || Links.ContainsKey(key)) && value.Exists && (!value.IsList || value[0].Exists)
                 && SignIn(key, value.IsList ? key : value.Value.ToString()) is { } sign)
             {
-                Found = new Problem(value.Place, key, sign, Expected, Remedy);
-                return;
+                HasSessions = true;
+                Found ??= Unread.Contains(key) ? new Problem(value.Place, key, sign, Expected, Remedy) : null;
             }
         }
     }

@@ -1,8 +1,11 @@
+using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
+using TaskSwarm.Serving.Engine;
+using TaskSwarm.Serving.Traces;
 using static System.FormattableString;
 
 namespace TaskSwarm.Serving.Requests;
@@ -17,7 +20,8 @@ namespace TaskSwarm.Serving.Requests;
 /// <param name="problems">Receives errors.</param>
 internal sealed class TraceFile(TraceSection section, Func<TextReader> text, bool isHuge, List<Problem> problems)
 {
-    private const int MaxTokens = 1_000_000_000;
+    public const int MaxTokens = 1_000_000_000;
+
     private const string Model = "model";
 
     private static readonly string[] BurstGpt = ["Timestamp", "Request tokens", "Response tokens"];
@@ -37,8 +41,11 @@ internal sealed class TraceFile(TraceSection section, Func<TextReader> text, boo
     private double? _firstTimestamp;
     private TraceDependencies _dependencies = new();
 
-    /// <summary>The first sign that the requests which were read wait for each other; null if there is none.</summary>
+    /// <summary>The first dependency that was read and cannot be replayed; null if there is none.</summary>
     public Problem? Dependency => _dependencies.Found;
+
+    /// <summary>Whether what was read has to be read again by <see cref="Sessions"/>.</summary>
+    public bool HasSessions => _dependencies.HasSessions;
 
     /// <summary>Whether JSON lines that were read count Unix seconds: they begin in the years 2001 to 2096, which as
     /// milliseconds would be the twelfth day or later.</summary>
@@ -48,14 +55,66 @@ internal sealed class TraceFile(TraceSection section, Func<TextReader> text, boo
     public IEnumerable<TracedRequest> Requests()
     {
         _dependencies = new TraceDependencies();
-        return Lines().FirstOrDefault().Text.AsSpan().Trim() switch
-        {
-            ['{', .., '}'] => OfLines(),
-            ['{', ..] => OfDocument(),
-            ['['] or ['[', '{' or ' ', ..] when !isHuge => OfList(),
-            _ => OfTable(),
-        };
+        return Objects()?.Select(one => OfObject(one.Item, one.Line)) ?? OfTable();
     }
+
+    /// <summary>Reads the whole file as a trace of agents, and tells what was inferred.</summary>
+    public List<TracedRequest> Sessions(Action<string> note)
+    {
+        var spans = new AgentSpans();
+        var rows = new AgentRows(this, section, problems);
+        foreach ((JsonPart item, int line) in Objects()!)
+        {
+            if (!spans.TryAdd(item))
+            {
+                _dependencies.Check(item);
+                rows.Add(item, line);
+            }
+        }
+
+        List<List<LinkedStep>> all = [.. spans.Sessions(), .. rows.Sessions()];
+        List<List<LinkedStep>> sessions = all.FindAll(steps => steps.Exists(step => step.Call is not null));
+        if (problems.Count == 0)
+        {
+            int calls = sessions.Sum(steps => steps.Count(step => step.Call is { Output: > 0 }));
+            int tools = sessions.Sum(steps => steps.Count(step => step.Takes is not null));
+            note($"{Counted.Of(sessions.Count, "session")} with {Counted.Of(calls, "call")}"
+                + (tools > 0 ? $" and {Counted.Of(tools, "tool")}" : ""));
+            foreach (string inferred in spans.Notes)
+            {
+                note(inferred);
+            }
+        }
+
+        return [.. sessions.Select((steps, i) => LinkedStep.SessionOf(i + 1, steps))];
+    }
+
+    /// <summary>The name of the model that a request asks for; null for any.</summary>
+    public string? ModelOf(JsonPart item) =>
+        item[Model] is { Exists: true } named ? Shared(named.Value.ToString()) : null;
+
+    /// <summary>Mooncake counts milliseconds from its start; other recorders write Unix time in any unit.</summary>
+    public SimTime InstantOf(JsonPart time)
+    {
+        double timestamp = time.Number(0, 1e19);
+        _firstTimestamp ??= timestamp;
+        return HasUnixSeconds || timestamp >= 1e12
+            ? ClockCell.Counted(timestamp)!.Value
+            : SimTime.FromSeconds(timestamp / 1000);
+    }
+
+    /// <summary>The blocks of a prompt as segments of so many tokens; the last may be partial.</summary>
+    public static ImmutableArray<PrefixSegment> PrefixOf(long[] blocks, int prompt, int block) =>
+        [.. blocks.Select((id, i) => new PrefixSegment(id, Math.Min(block, prompt - (i * block))))];
+
+    /// <summary>The objects of a JSON file with their lines; null for a table.</summary>
+    private IEnumerable<(JsonPart Item, int Line)>? Objects() => Lines().FirstOrDefault().Text.AsSpan().Trim() switch
+    {
+        ['{', .., '}'] => OfLines(Lines()),
+        ['{', ..] => OfDocument(),
+        ['['] or ['[', '{' or ' ', ..] when !isHuge => OfList(),
+        _ => null,
+    };
 
     private TracedRequest OfRow(TableRow row)
     {
@@ -87,74 +146,68 @@ internal sealed class TraceFile(TraceSection section, Func<TextReader> text, boo
         return table.Including(links.Append(Model)).Rows.Select(OfRow);
     }
 
-    /// <summary>An object of many lines is no trace that can be read, but may be one of spans.</summary>
-    private IEnumerable<TracedRequest> OfDocument()
+    /// <summary>An object of many lines may be one of spans. Anything else is taken for lines, of which the first is
+    /// damaged.</summary>
+    private IEnumerable<(JsonPart Item, int Line)> OfDocument()
     {
         using TextReader reader = text();
-        if (!isHuge && new JsonInstance(section.File).OpenObject(reader.ReadToEnd()) is { } root)
-        {
-            _dependencies.Check(root);
-        }
-
-        return OfLines();
+        string whole = isHuge ? "" : reader.ReadToEnd();
+        return OfLines(new JsonInstance(section.File).OpenObject(whole) is null ? Lines() : [(1, whole)]);
     }
 
-    private IEnumerable<TracedRequest> OfLines() =>
-        Lines().TakeWhile(_ => problems.Count < InstanceLimits.MaxErrors).Select(OfLine);
-
-    private TracedRequest OfLine((int Number, string Text) line)
+    private IEnumerable<(JsonPart Item, int Line)> OfLines(IEnumerable<(int Number, string Text)> lines)
     {
-        var json = new JsonInstance(section.File) { FirstLine = line.Number };
-        TracedRequest request = json.OpenObject(line.Text) is { } root ? OfObject(root, line.Number) : default;
-        problems.AddRange(json.Problems);
-        return request;
+        foreach ((int number, string line) in lines.TakeWhile(_ => problems.Count < InstanceLimits.MaxErrors))
+        {
+            var json = new JsonInstance(section.File) { FirstLine = number };
+            if (json.OpenObject(line) is { } root)
+            {
+                yield return (root, number);
+            }
+
+            problems.AddRange(json.Problems);
+        }
     }
 
     /// <summary>The objects of one list, numbered as if each had a line.</summary>
-    private List<TracedRequest> OfList()
+    private IEnumerable<(JsonPart Item, int Line)> OfList()
     {
         using TextReader reader = text();
         var json = new JsonInstance(section.File);
-        List<TracedRequest> requests =
-            [.. json.OpenList(reader.ReadToEnd(), RequestReader.MaxRequests).Select((row, i) => OfObject(row, i + 1))];
+        foreach ((int i, JsonPart item) in json.OpenList(reader.ReadToEnd(), RequestReader.MaxRequests).Index())
+        {
+            yield return (item, i + 1);
+        }
+
         problems.AddRange(json.Problems);
-        return requests;
     }
 
     private TracedRequest OfObject(JsonPart item, int line)
     {
         _dependencies.Check(item);
-        SimTime arrival = InstantOf(item["timestamp"].Number(0, 1e19));
+        SimTime arrival = InstantOf(item["timestamp"]);
         int prompt = (int)item["input_length"].Number(0, MaxTokens);
         int output = (int)item["output_length"].Number(0, MaxTokens);
-        string? model = item[Model] is { Exists: true } named ? Shared(named.Value.ToString()) : null;
-        return new TracedRequest(line, arrival.Micros, prompt, output, BlocksOf(item, prompt), model);
+        long[]? blocks = BlocksOf(item, prompt, section.Block);
+        return new TracedRequest(line, arrival.Micros, prompt, output, blocks, ModelOf(item));
     }
 
-    /// <summary>Mooncake counts milliseconds from its start; other recorders write Unix time in any unit.</summary>
-    private SimTime InstantOf(double timestamp)
-    {
-        _firstTimestamp ??= timestamp;
-        return HasUnixSeconds || timestamp >= 1e12
-            ? ClockCell.Counted(timestamp)!.Value
-            : SimTime.FromSeconds(timestamp / 1000);
-    }
-
-    private long[]? BlocksOf(JsonPart item, int prompt)
+    /// <summary>The ids of the blocks of a prompt, each of so many tokens; null if there are none.</summary>
+    public static long[]? BlocksOf(JsonPart item, int prompt, int block)
     {
         if (item["hash_ids"] is not { Exists: true } ids)
         {
             return null;
         }
 
-        int blocks = (prompt + section.Block - 1) / section.Block;
+        int blocks = (prompt + block - 1) / block;
         long[] numbers = [.. ids.Items.Select(id => IdOf(id.Value)).OfType<long>()];
         if (ids.IsList && ids.Value.GetArrayLength() == blocks && numbers.Length == blocks)
         {
             return numbers;
         }
 
-        ids.Refuse(Invariant($"{blocks} whole numbers, one for each {section.Block} tokens of the prompt (see block)"));
+        ids.Refuse(Invariant($"{blocks} whole numbers, one for each {block} tokens of the prompt (see block)"));
         return null;
     }
 
@@ -179,4 +232,9 @@ internal sealed class TraceFile(TraceSection section, Func<TextReader> text, boo
 /// <param name="Blocks">The ids of the blocks of its prompt; null if the trace has none.</param>
 /// <param name="Model">The name of the model that it asks for; null for any.</param>
 internal readonly record struct TracedRequest(
-    int Line, long Micros, int Prompt, int Output, long[]? Blocks = null, string? Model = null);
+    int Line, long Micros, int Prompt, int Output, long[]? Blocks = null, string? Model = null)
+{
+    /// <summary>The steps of a session, for which it stands as a whole; null for a request. Its line is then its place
+    /// among the sessions, and its output is 0 only if all its calls have failed.</summary>
+    public TracedStep[]? Steps { get; init; }
+}

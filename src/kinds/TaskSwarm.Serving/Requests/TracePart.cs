@@ -1,4 +1,6 @@
+using System.Text.Json;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Serving.Traces;
 
 namespace TaskSwarm.Serving.Requests;
 
@@ -13,6 +15,9 @@ internal sealed class TracePart(SimDuration from, SimDuration? length, int most,
 {
     /// <summary>So many requests after the part must be in order too.</summary>
     public const int Margin = 100_000;
+
+    /// <summary>Stands in place of the prompt of a session, whose steps follow as JSON.</summary>
+    private const int SessionMark = -1;
 
     /// <summary>The line at which reading stopped early; null if all were read.</summary>
     public int? LastLineRead { get; private set; }
@@ -53,12 +58,17 @@ internal sealed class TracePart(SimDuration from, SimDuration? length, int most,
 
             writer.Write7BitEncodedInt(request.Line - before.Line);
             writer.Write7BitEncodedInt64(request.Micros - before.Micros);
-            writer.Write7BitEncodedInt(request.Prompt);
+            writer.Write7BitEncodedInt(request.Steps is null ? request.Prompt : SessionMark);
             writer.Write7BitEncodedInt(request.Output);
             writer.Write7BitEncodedInt(request.Blocks?.Length ?? 0);
             foreach (long block in request.Blocks ?? [])
             {
                 writer.Write7BitEncodedInt64(block);
+            }
+
+            if (request.Steps is not null)
+            {
+                writer.Write(JsonSerializer.Serialize(request.Steps));
             }
 
             before = request;
@@ -92,9 +102,13 @@ internal sealed class TracePart(SimDuration from, SimDuration? length, int most,
                         ? [.. Enumerable.Range(0, blocks).Select(_ => reader.Read7BitEncodedInt64())]
                         : null,
                     model);
+                if (request.Prompt == SessionMark)
+                {
+                    request = request with { Steps = JsonSerializer.Deserialize<TracedStep[]>(reader.ReadString()) };
+                }
             }
         }
-        catch (Exception e) when (e is IOException or FormatException)
+        catch (Exception e) when (e is IOException or FormatException or JsonException)
         {
             throw new InvalidDataException("what is stored of it is damaged", e);
         }

@@ -84,6 +84,9 @@ internal closed record StepWork
     /// <param name="Takes">Its time.</param>
     /// <param name="Capacity">Most uses at once by the steps of one entry, in all sessions; null for no limit.</param>
     public sealed record Tool(string Name, SimDuration Takes, int? Capacity) : StepWork;
+
+    /// <summary>Nothing: the step ends after its <see cref="SessionStep.Delay"/>.</summary>
+    public sealed record Wait : StepWork;
 }
 
 /// <summary>The check at the end of an attempt. The next attempt waits for it, and is skipped if it passes.</summary>

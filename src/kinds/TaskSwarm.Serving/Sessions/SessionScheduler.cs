@@ -160,9 +160,9 @@ internal sealed class SessionScheduler(
         foreach (int step in steps.TakeWhile(_ => _open.ContainsKey(session.Number)))
         {
             session.Steps[step] = new OpenStep();
-            if (StepOf(session, step).Delay is { Micros: > 0 } delay)
+            if (StepOf(session, step).Delay.Micros > 0 || StepOf(session, step).Work is StepWork.Wait)
             {
-                Wait(session, step, now + delay);
+                Wait(session, step, now + StepOf(session, step).Delay);
             }
             else
             {
@@ -193,6 +193,9 @@ internal sealed class SessionScheduler(
         {
             case StepWork.Calls calls:
                 BeginCalls(now, session, step, calls);
+                break;
+            case StepWork.Wait:
+                End(now, session, step, isRight: true);
                 break;
             case StepWork.Tool tool:
                 session.Steps[step].AskedAt = now;

@@ -145,12 +145,9 @@ public sealed class ServingInputTests
     [InlineData("", "'wait_for': ['a'], 'timestamp': 9", "wait_for")]
     [InlineData("", "'wait_for': ['a']", "wait_for")]
     [InlineData("", "'dependencies': [{ 'request_id': 'a' }]", "dependencies")]
-    [InlineData("", "'tool_wait_ms': 20, 'timestamp': 9", "tool_wait_ms")]
-    [InlineData("", "'sub_requests': [{ 'input_toks': 4 }]", "sub_requests")]
-    [InlineData("", "'resourceSpans': [{}]", "resourceSpans")]
-    [InlineData("'session_id': 7,", "'session_id': 7, 'timestamp': 9", "session_id")]
+    [InlineData("", "'depends_on': ['a']", "depends_on")]
     [InlineData("'parent_chat_id': -1,", "'parent_chat_id': 0, 'timestamp': 9", "parent_chat_id")]
-    public void Requests_that_wait_for_each_other_are_refused_once(string first, string second, string field)
+    public void Dependencies_that_cannot_be_replayed_are_refused_once(string first, string second, string field)
     {
         Problem refusal = Load(TwoRequests(first, second), "").Problems.ShouldHaveSingleItem();
 
@@ -158,10 +155,9 @@ public sealed class ServingInputTests
     }
 
     [Theory]
-    [InlineData("{\n\"spans\": [{ \"name\": \"chat\" }]\n}", 2, "spans")]
     [InlineData("timestamp,input_tokens,output_tokens,wait_for\n0,5,5,\n1,5,5,a", 3, "wait_for")]
     [InlineData("timestamp,input_tokens,output_tokens,Session ID\n0,5,5,a\n1,5,5,b\n2,5,5,a", 4, "session_id")]
-    public void Documents_and_tables_of_dependent_requests_are_refused_too(string trace, int line, string field)
+    public void Tables_of_dependent_requests_are_refused_too(string trace, int line, string field)
     {
         Problem refusal = Load(trace, "").Problems.ShouldHaveSingleItem();
 

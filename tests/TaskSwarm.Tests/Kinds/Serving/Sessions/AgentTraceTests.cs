@@ -1,0 +1,183 @@
+using Shouldly;
+using TaskSwarm.Kernel.Audits;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Serving.Requests;
+using TaskSwarm.Serving.Traces;
+using Xunit;
+
+namespace TaskSwarm.Tests.Kinds.Serving.Sessions;
+
+/// <summary>Replays traces on a server that needs 10 ms for a token at any load. A call that meets another takes up to
+/// 20 ms longer.</summary>
+public sealed class AgentTraceTests
+{
+    private const string Diamond = """
+        {'request_id':'merge','wait_for':['left','right'],'delay':100,'tool_wait_ms':400,I1024,O50,'hash_ids':[1,4]}
+        {'request_id':'plan','session_id':'s','timestamp':0,I512,O100,'hash_ids':[1]}
+        {'request_id':'left','timestamp':100,'wait_for':['plan'],'tool_wait_ms':500,I1024,O200,'hash_ids':[1,2]}
+        {'request_id':'right','timestamp':100,'wait_for':['plan'],'delay':250,I1024,O300,'hash_ids':[1,3]}
+        """;
+
+    private const string Turns = """
+        {'session_id':'s','timestamp':0,I512,O100}
+        {'session_id':'s','timestamp':2000,I1024,O100}
+        {'session_id':'s','delay':3000,I1536,O100}
+        """;
+
+    private const string SecondVersion = """
+        {'schema':'dynamo.agentic_mooncake','version':2,'block_size':256}
+        {'request_id':'a','play_id':'p',I512,O100,'hash_ids':[1,2],'not_before_ms':0,'dependencies':[]}
+        {'request_id':'b',I512,O200,'dependencies':[{'request_id':'a','trigger':'dispatch','delay_ms':300}]}
+        {'request_id':'c',I512,O50,'dependencies':[{'request_id':'a','delay_ms':500},{'request_id':'b','delay_ms':100}]}
+        """;
+
+    private const string Chain = """
+        {'arrival_time_ns':0,'sub_requests':[{'input_toks':400,'output_toks':100,'tool_duration_ns':1500000000},
+         {'input_toks':600,'output_toks':50,'tool_duration_ns':9000000000}]}
+        """;
+
+    [Theory]
+    [InlineData(Diamond, 1 + 0.25 + 3 + 0.5 + 0.5, 0.003502)]
+    [InlineData(Turns, 1 + 2 + 1 + 3 + 1, 0.003672)]
+    [InlineData(SecondVersion, 0.3 + 2 + 0.1 + 0.5, 0.002236)]
+    [InlineData(Chain, 1 + 1.5 + 0.5, 0.0013)]
+    [InlineData("{'request_id':'a',I5,O100}\n{'wait_for':['a'],'not_before_ms':7000,I5,O100}", 7 + 1, 0.00041)]
+    [InlineData("{'request_id':'a',I5,O0}\n{'wait_for':['a'],'delay':500,I5,O100}", 0.5 + 1, 0.000205)]
+    public void A_request_starts_when_those_that_it_waits_for_are_answered(string trace, double seconds, double usd)
+    {
+        RunResult run = Run(trace);
+
+        run.Metric("sessions.total").ShouldBe(1);
+        run.Latency().ShouldBeInRange(seconds, seconds + 0.021);
+        run.Metric("cost.usd").ShouldBe(usd, 1e-6);
+    }
+
+    [Fact]
+    public void An_answer_that_the_next_prompt_repeats_is_cached() => Run("""
+        {'session_id':'s','timestamp':0,I512,O512,'hash_ids':[1]}
+        {'session_id':'s','timestamp':8000,I1536,O10,'hash_ids':[1,2,3]}
+        """).Metric("prompts.cached.share").ShouldBe(1024 / 2048.0);
+
+    [Fact]
+    public void Listed_tokens_show_shared_prefixes()
+    {
+        string call = $"{{'input_toks':600,'output_toks':1,'input_tok_ids':[{string.Join(',', new int[600])}]}}";
+
+        RunResult run = Run($"{{'arrival_time_ns':0,'sub_requests':[{call},{call}]}}");
+
+        // The last token is computed in any case, and with it the rest of its block of 16.
+        run.Metric("prompts.cached.share").ShouldBe(592 / 1200.0);
+    }
+
+    /// <summary>Two tools follow a call, and the agent's own span repeats the sums.</summary>
+    [Fact]
+    public void Spans_wait_for_their_siblings_that_had_ended()
+    {
+        string[] spans =
+        [
+            Otlp("a", "root", 0, 400, "chat", 500, 100), Otlp("b", "root", 400, 1400, "execute_tool"),
+            Otlp("c", "root", 400, 2400, "execute_tool"), Otlp("d", "root", 2500, 3000, "chat", 900, 150),
+            Otlp("root", "", 0, 3000, "invoke_agent", 1400, 250),
+        ];
+
+        RunResult run = Run($"{{'resourceSpans':[{{'scopeSpans':[{{'spans':[\n{string.Join(",\n", spans)}]}}]}}]}}");
+
+        run.Latency().ShouldBe(1 + 2 + 0.1 + 1.5, 1e-3);
+        run.Metric("cost.usd").ShouldBe(0.0019, 1e-9);
+    }
+
+    /// <summary>Each tool is an agent with two calls. The first call of one is slow here, and the second of the other.
+    /// </summary>
+    [Fact]
+    public void Agents_that_work_side_by_side_do_not_wait_for_each_other()
+    {
+        string[] spans =
+        [
+            Otlp("x", "", 0, 200, "execute_tool"), Otlp("y", "", 0, 200, "execute_tool"),
+            Otlp("x1", "x", 0, 100, "chat", 5, 300), Otlp("x2", "x", 100, 200, "chat", 5, 100),
+            Otlp("y1", "y", 0, 100, "chat", 5, 100), Otlp("y2", "y", 100, 200, "chat", 5, 300),
+        ];
+
+        Run(string.Join('\n', spans)).Latency().ShouldBeInRange(4, 4.05);
+    }
+
+    [Fact]
+    public void A_flat_list_tells_what_was_inferred()
+    {
+        static string Span(string id, int second, string more) => $$$"""
+            {'trace_id':'t','span_id':'{{{id}}}','start_time':'2026-02-25T10:00:0{{{second}}}',
+             'end_time':'2026-02-25T10:00:0{{{second}}}.5','attributes':{'gen_ai.operation.name':'chat',{{{more}}}}}
+            """;
+        const string counted = "'gen_ai.response.id':'r','gen_ai.usage.prompt_tokens':7,'gen_ai.usage.output_tokens':9";
+        const string texts = "'gen_ai.input.messages':'Good morning','gen_ai.output.text':'Hello'";
+        string trace = $"{{'spans':[\n{Span("a", 0, counted)},{Span("b", 0, counted)},{Span("c", 1, texts)}]}}";
+
+        Run(trace).Metric("cost.usd").ShouldBe((7 + 3 + (2 * (9 + 2))) / 1e6, 1e-12);
+        Load(trace).Notes.ShouldContain("trace.txt: 1 session with 2 calls");
+        Load(trace).Notes.ShouldContain("trace.txt: calls that are logged twice, and count once: 1");
+        Load(trace).Notes.ShouldContain("trace.txt: calls whose tokens are estimated from their texts: 1");
+    }
+
+    [Theory]
+    [InlineData("'wait_for':['a']", "trace.txt:1:1: wait_for: found a cycle, in which \"a\" waits for itself")]
+    [InlineData("'wait_for':['nobody']", "trace.txt:2:1: wait_for: found \"nobody\"; expected the request_id of")]
+    public void A_wrong_dependency_is_told_with_its_line(string link, string expected) => Load($$"""
+        {'request_id':'a','timestamp':0,'wait_for':['b'],I5,O5}
+        {'request_id':'b','timestamp':0,{{link}},I5,O5}
+        """).Problems.ShouldHaveSingleItem().ToString().ShouldStartWith(expected);
+
+    [Fact]
+    public void The_stored_part_of_a_large_trace_keeps_its_sessions()
+    {
+        TracedStep[] steps =
+            [new("a", [], 5, new TracedCall(3, 600, 7, "m", [new(-4, 512)])), new("b", [0], 0, null, 9)];
+
+        TracedStep[] read = TracePart.Unpack(TracePart.Pack([new(1, 20, 0, 1) { Steps = steps }])).Single().Steps!;
+
+        (read[0].Delay, read[0].Call!.Prompt, read[0].Call!.Prefix.Single().Id).ShouldBe((5, 600, -4));
+        (read[1].Name, read[1].After.Single(), read[1].Takes).ShouldBe(("b", 0, 9));
+    }
+
+    private static string Otlp(
+        string id, string parent, int fromMs, int untilMs, string operation, int input = 0, int output = 0) => $$$"""
+        {'traceId':'t','spanId':'{{{id}}}','parentSpanId':'{{{parent}}}',
+        'startTimeUnixNano':'{{{1_800_000_000_000 + fromMs}}}000000',
+        'endTimeUnixNano':'{{{1_800_000_000_000 + untilMs}}}000000',
+        'attributes':[{'key':'gen_ai.operation.name','value':{'stringValue':'{{{operation}}}'}},
+        {'key':'gen_ai.usage.input_tokens','value':{'intValue':'{{{input}}}'}},
+        {'key':'gen_ai.usage.output_tokens','value':{'intValue':'{{{output}}}'}}]}
+        """.ReplaceLineEndings("");
+
+    private static RunResult Run(string trace)
+    {
+        ScenarioResult loaded = Load(trace);
+        loaded.Problems.ShouldBeEmpty();
+        RunResult run = SequentialHost.Run(loaded.Simulation!);
+        run.Failure.ShouldBeNull();
+        AuditReport.Of(run)!.Findings.ShouldBeEmpty();
+        return run;
+    }
+
+    /// <summary>In a trace, I and O stand for the fields of the lengths, and single quotes for double ones.</summary>
+    private static ScenarioResult Load(string trace) => Shipped.Loader.LoadText(
+        "replay.yaml",
+        """
+        taskswarm: 1
+        kind: serving
+        name: replay
+        duration: 10min
+        network: { latency: 1us }
+        models: [{ name: m, architecture: Llama-3.1-8B, price: { input: 1, output: 2, cached: 0.1 } }]
+        instances:
+          - { name: gpu, model: m, accelerator: H100,
+              step: { fixed: 10, weights: 0, compute: 0, token: 0, context: 0, attention: 0 } }
+        requests: [{ name: call, trace: { file: trace.txt } }]
+        """,
+        ScenarioOverrides.None,
+        new Dictionary<string, string>
+        {
+            ["trace.txt"] = trace.Replace(",I", ",'input_length':", StringComparison.Ordinal)
+                .Replace(",O", ",'output_length':", StringComparison.Ordinal).Replace('\'', '"'),
+        });
+}
