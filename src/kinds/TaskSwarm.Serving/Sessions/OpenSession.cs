@@ -24,8 +24,8 @@ internal sealed class OpenSession
     /// <summary>The work of its answered calls; see <see cref="SessionTargets"/>.</summary>
     public double Work { get; set; }
 
-    /// <summary>For each of them, its entry and the work until then.</summary>
-    public List<(int Entry, double Work)> WorkAtAnswers { get; init; } = [];
+    /// <summary>Each time that it has sent calls, their entry and its work until then.</summary>
+    public List<(int Entry, double Work)> WorkAtCalls { get; init; } = [];
 
     public SessionAccount Account { get; init; } = new();
 

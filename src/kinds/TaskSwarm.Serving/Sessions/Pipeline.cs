@@ -5,7 +5,12 @@ namespace TaskSwarm.Serving.Sessions;
 /// <summary>The <c>steps</c> of a stream, checked, from which its sessions are drawn.</summary>
 /// <param name="Entries">The steps, in the order of the file.</param>
 /// <param name="Parts">All of them, each after those that it waits for.</param>
-internal sealed record Pipeline(IReadOnlyList<PipelineEntry> Entries, IReadOnlyList<PipelinePart> Parts);
+internal sealed record Pipeline(IReadOnlyList<PipelineEntry> Entries, IReadOnlyList<PipelinePart> Parts)
+{
+    /// <summary>The entries whose prompts and answers later prompts repeat.</summary>
+    public IReadOnlySet<int> Continued { get; } =
+        Entries.SelectMany(entry => new[] { entry.Continues, entry.Carried }).OfType<int>().ToHashSet();
+}
 
 /// <summary>An entry of <c>steps</c>, with indices for its names.</summary>
 /// <param name="Section">The entry as it is written.</param>

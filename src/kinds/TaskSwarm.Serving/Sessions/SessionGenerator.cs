@@ -176,7 +176,6 @@ internal sealed class SessionGenerator(
         PipelineEntry entry = pipeline.Entries[index];
         ImmutableArray<PrefixSegment>[] earlier = _carried.GetValueOrDefault(index)
             ?? (entry.Continues is int continued ? _contexts[continued] : [_arrivals.PrefixOf(stream)]);
-        bool isContinued = pipeline.Entries.Any(later => later.Continues == index || later.Carried == index);
         var contexts = new ImmutableArray<PrefixSegment>[entry.Models.Count];
         var calls = new List<Request>();
         int asked = 0;
@@ -188,7 +187,7 @@ internal sealed class SessionGenerator(
             var own = new PrefixSegment((long)(random.NextUInt64() >> 1), asked + output, Version: _steps.Count + 1);
             ImmutableArray<PrefixSegment> before = earlier[i % earlier.Length];
             int prompt = (int)Math.Min(LongestPrompt, before.Sum(segment => (long)segment.Tokens) + asked);
-            contexts[i] = isContinued ? before.Add(own) : before;
+            contexts[i] = pipeline.Continued.Contains(index) ? before.Add(own) : before;
             calls.Add(new Request(0, stream, SimTime.Zero, prompt, output) { Prefix = contexts[i], Models = models });
         }
 

@@ -387,12 +387,12 @@ internal sealed class SessionScheduler(
         if (_open.ContainsKey(session.Number))
         {
             _budgets.Share(session, _ready);
+            int priority = _targets.PriorityOf(session, _ready, release);
             foreach (Request request in _ready)
             {
                 SimTime own = (release + plan.StreamOf(request).Deadline) ?? SimTime.Never;
                 _actions.Enqueue(new SessionAction.Send(
-                    request.Number, release, request.Role is null ? own : session.Deadline,
-                    _targets.PriorityOf(session, request, release)));
+                    request.Number, release, request.Role is null ? own : session.Deadline, priority));
             }
         }
 

@@ -13,41 +13,41 @@ namespace TaskSwarm.Serving.Sessions;
 internal sealed class SessionTargets(ServingPlan plan, ExpectedOutputs outputs)
 {
     /// <summary>The multiple.</summary>
-    private static readonly double Stretch = double.Parse(Environment.GetEnvironmentVariable("STRETCH") ?? "3");
+    private const double Stretch = 3;
 
-    /// <summary>By stream and entry of its steps, the work that finished sessions have had after such a call.</summary>
+    /// <summary>By stream and entry of its steps, the work that finished sessions had left at such a call.</summary>
     private readonly SortedDictionary<(int Stream, int Entry), (double Seconds, long Calls)> _left = [];
 
-    /// <summary>The priority of a request's task: the milliseconds by which its release is past its target.</summary>
-    public int PriorityOf(OpenSession session, Request request, SimTime release)
+    /// <summary>The priority of the tasks of some requests that a session sends together: the milliseconds by which
+    /// their release is past their target.</summary>
+    public int PriorityOf(OpenSession session, IReadOnlyList<Request> requests, SimTime release)
     {
-        if (!plan.RanksCalls || Stretch < 0)
+        if (!plan.RanksCalls || requests is not [Request first, ..])
         {
             return 0;
         }
 
         // A conversation waits for a person, so each of its turns stands by itself.
-        (double seconds, long calls) = _left.GetValueOrDefault((request.Stream, request.Entry));
-        double own = WorkOf(request, outputs.Of(request));
-        double slack = request.Role is null
-            ? Stretch * own
-            : (request.Arrival - release).Seconds + (Stretch * (session.Work + own + (seconds / Math.Max(1, calls))));
+        double left = requests.Sum(request => WorkOf(request, outputs.Of(request)));
+        double slack = Stretch * left;
+        if (first.Role is not null)
+        {
+            (double seconds, long calls) = _left.GetValueOrDefault((first.Stream, first.Entry));
+            left = Math.Max(left, seconds / Math.Max(1, calls));
+            slack = (first.Arrival - release).Seconds + (Stretch * (session.Work + left));
+            session.WorkAtCalls.Add((first.Entry, session.Work));
+        }
+
         return (int)Math.Clamp(-1000 * slack, -int.MaxValue, int.MaxValue);
     }
 
-    public void NoteAnswer(OpenSession session, Request request)
-    {
-        if (plan.RanksCalls && request.Role is not null)
-        {
-            session.Work += WorkOf(request, request.Output);
-            session.WorkAtAnswers.Add((request.Entry, session.Work));
-        }
-    }
+    public void NoteAnswer(OpenSession session, Request request) =>
+        session.Work += plan.RanksCalls ? WorkOf(request, request.Output) : 0;
 
     /// <summary>Learns from a session that is done.</summary>
     public void NoteDone(OpenSession session)
     {
-        foreach ((int entry, double work) in session.WorkAtAnswers)
+        foreach ((int entry, double work) in session.WorkAtCalls)
         {
             (int, int) step = (plan.Requests[session.Number].Stream, entry);
             (double seconds, long calls) = _left.GetValueOrDefault(step);
