@@ -29,6 +29,6 @@ requests:
         continues: merge
         prompt: 100
         output: 20
-        checker: { of: work, falseAccept: 10%, falseReject: 5% }
+        checker: { of: work, falseAccept: 10%, falseReject: 5%, retries: 9 }
 faults:
   - { at: 60s, crash: small-1, repair: 10s }

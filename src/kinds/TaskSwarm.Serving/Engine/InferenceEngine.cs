@@ -348,10 +348,14 @@ internal sealed class InferenceEngine(EngineLimits limits, StepTime initial)
             steps = Math.Min(steps, sequence.Request.Output - sequence.Generated);
         }
 
-        IEnumerable<Sequence> rivals = _waiting is [{ Target: not null }, ..] ? _waiting : _waiting.Take(1);
-        foreach (Sequence next in rivals.Where(s => s.EarliestStep > _step))
+        foreach (Sequence next in _waiting)
         {
-            steps = (int)Math.Min(steps, next.EarliestStep - _step);
+            steps = next.EarliestStep > _step ? (int)Math.Min(steps, next.EarliestStep - _step) : steps;
+            if (next.Target is null)
+            {
+                // Nobody behind it can pass it.
+                break;
+            }
         }
 
         int fitting = 1;

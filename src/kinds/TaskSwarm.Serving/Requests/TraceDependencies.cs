@@ -25,7 +25,10 @@ internal sealed class TraceDependencies
 
     /// <summary>The fields that only the formats of OpenTelemetry, Dynamo and LLMServingSim have.</summary>
     private static readonly string[] OfAgents =
-        ["resourceSpans", "resource_spans", "spans", "attributes", "not_before_ms", "sub_requests", "arrival_time_ns"];
+    [
+        "resourceSpans", "resource_spans", "spans", "spanId", "span_id", "not_before_ms", "sub_requests",
+        "arrival_time_ns",
+    ];
 
     /// <summary>The fields whose equal values make requests the turns of one conversation.</summary>
     private static readonly string[] Sessions = ["session_id", "conversation_id"];

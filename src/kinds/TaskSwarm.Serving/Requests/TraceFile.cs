@@ -73,13 +73,18 @@ internal sealed class TraceFile(TraceSection section, Func<TextReader> text, boo
         }
 
         List<List<LinkedStep>> all = [.. spans.Sessions(), .. rows.Sessions()];
-        List<List<LinkedStep>> sessions = all.FindAll(steps => steps.Exists(step => step.Call is not null));
+        List<List<LinkedStep>> sessions = all.FindAll(steps => steps.Exists(step => step.Call is { Output: > 0 }));
         if (problems.Count == 0)
         {
             int calls = sessions.Sum(steps => steps.Count(step => step.Call is { Output: > 0 }));
             int tools = sessions.Sum(steps => steps.Count(step => step.Takes is not null));
             note($"{Counted.Of(sessions.Count, "session")} with {Counted.Of(calls, "call")}"
                 + (tools > 0 ? $" and {Counted.Of(tools, "tool")}" : ""));
+            if (all.Sum(steps => steps.Count(step => step.Call is { Output: 0 })) is > 0 and int failed)
+            {
+                note(Invariant($"skipped failed requests, which have no output tokens: {failed}"));
+            }
+
             foreach (string inferred in spans.Notes)
             {
                 note(inferred);
@@ -235,6 +240,6 @@ internal readonly record struct TracedRequest(
     int Line, long Micros, int Prompt, int Output, long[]? Blocks = null, string? Model = null)
 {
     /// <summary>The steps of a session, for which it stands as a whole; null for a request. Its line is then its place
-    /// among the sessions, and its output is 0 only if all its calls have failed.</summary>
+    /// among the sessions, and its lengths mean nothing.</summary>
     public TracedStep[]? Steps { get; init; }
 }

@@ -11,6 +11,7 @@ using TaskSwarm.Kernel.Time;
 using TaskSwarm.Serving.Agents;
 using TaskSwarm.Serving.Fleet;
 using TaskSwarm.Serving.Requests;
+using TaskSwarm.Serving.Sessions;
 using static System.FormattableString;
 
 namespace TaskSwarm.Serving.Runs;
@@ -38,6 +39,9 @@ internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : 
     private readonly SortedDictionary<int, SimTime> _rentedSince = [];
     private readonly SortedDictionary<int, double> _rentedSeconds = [];
     private readonly SortedSet<int> _ready = [];
+
+    /// <summary>The jobs that are done or have failed.</summary>
+    private readonly SortedSet<int> _ended = [];
     private readonly RequestsInEngines _requests = new(plan);
     private readonly LostAgents _lost = new();
 
@@ -88,6 +92,12 @@ internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : 
                 _conditional -= record.Event is TaskCancelled ? 1 : 0;
                 _open.Remove(((TaskEvent)record.Event).Task.Number);
                 break;
+            case SessionDone session:
+                End(session.Session, session.SessionName);
+                break;
+            case SessionFailed session:
+                End(session.Session, session.SessionName);
+                break;
             case EngineWorked work:
                 _workedSeconds += (work.Until - work.From).Seconds;
                 break;
@@ -114,6 +124,15 @@ internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : 
             {
                 lost.Add(new(AuditFinding.Tasks, plan.NameOf(request), "is missing from the result", request.Arrival));
             }
+        }
+
+        if (result.Ending.Data is ServingEnding.RequestsClosed)
+        {
+            lost.AddRange(
+                from first in plan.SessionsBefore(result.Metrics.At)
+                where first.Role is not null && !_ended.Contains(first.Number)
+                select new AuditFinding(
+                    AuditFinding.Tasks, plan.GraphOf(first.Number).Name!, "has never ended", first.Arrival));
         }
 
         double seconds = 0;
@@ -156,6 +175,14 @@ internal sealed class ServingAudit(ServingSections written, ServingPlan plan) : 
         + (_rentedSince.TryGetValue(instance, out SimTime since) ? (until - since).Seconds : 0);
 
     private void Find(string rule, Request request, string text) => Find(rule, plan.NameOf(request), text, _last);
+
+    private void End(int session, string name)
+    {
+        if (!_ended.Add(session))
+        {
+            Find(AuditFinding.Tasks, name, "ends a second time", _last);
+        }
+    }
 
     private void Arrive(Request request, SimTime arrival)
     {

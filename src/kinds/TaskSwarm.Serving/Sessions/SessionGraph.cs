@@ -18,7 +18,7 @@ internal readonly record struct DrawnSession(ImmutableArray<Request> Calls, Sess
 /// </summary>
 internal sealed class SessionGraph
 {
-    private readonly int[][] _successors;
+    private readonly List<int>?[] _successors;
 
     /// <param name="name">See <see cref="Name"/>.</param>
     /// <param name="steps">See <see cref="Steps"/>.</param>
@@ -26,10 +26,14 @@ internal sealed class SessionGraph
     {
         Name = name;
         Steps = steps;
-        ILookup<int, int> successors = steps.Index()
-            .SelectMany(step => step.Item.After, (step, before) => (Before: before, step.Index))
-            .ToLookup(edge => edge.Before, edge => edge.Index);
-        _successors = [.. Enumerable.Range(0, steps.Length).Select(step => successors[step].ToArray())];
+        _successors = new List<int>?[steps.Length];
+        for (int step = 0; step < steps.Length; step++)
+        {
+            foreach (int before in steps[step].After)
+            {
+                (_successors[before] ??= []).Add(step);
+            }
+        }
     }
 
     /// <summary>The graph of an independent request.</summary>
@@ -50,7 +54,7 @@ internal sealed class SessionGraph
         ]);
 
     /// <summary>The steps that wait for a step, in ascending order.</summary>
-    public IReadOnlyList<int> SuccessorsOf(int step) => _successors[step];
+    public IReadOnlyList<int> SuccessorsOf(int step) => _successors[step] ?? [];
 }
 
 /// <summary>A step of a session.</summary>

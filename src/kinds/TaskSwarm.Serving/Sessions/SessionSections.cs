@@ -91,8 +91,8 @@ internal sealed record SessionStepSection(
 [Section("a checker")]
 internal sealed record StepCheckerSection(
     [Name("the step whose answers it judges; the steps between the two are repeated too")] Located<string> Of,
-    [Field("share of wrong answers that pass", Unit = "%", Default = 0)] double FalseAccept,
-    [Field("share of right answers that fail", Unit = "%", Default = 0)] double FalseReject,
+    [Field("share of attempts with a wrong answer that pass", Unit = "%", Default = 0)] double FalseAccept,
+    [Field("share of right attempts that fail", Unit = "%", Default = 0)] double FalseReject,
     [Field("further attempts, after which the session fails", Min = 0, Max = 1000, Default = 3)] int Retries);
 
 [Section("a loop")]

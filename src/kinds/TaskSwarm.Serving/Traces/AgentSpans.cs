@@ -39,7 +39,7 @@ internal sealed class AgentSpans
     public bool TryAdd(JsonPart item)
     {
         JsonPart resources = item["resourceSpans"].Or(item["resource_spans"]);
-        bool isSpan = item["spanId"].Or(item["span_id"]).Exists && item["attributes"].Exists;
+        bool isSpan = item["spanId"].Or(item["span_id"]).Exists && !item["input_length"].Exists;
         IEnumerable<JsonPart> lists = resources.Items
             .SelectMany(resource => resource["scopeSpans"].Or(resource["scope_spans"]).Items).Append(item);
         foreach (JsonPart span in isSpan ? [item] : lists.SelectMany(list => list["spans"].Items))

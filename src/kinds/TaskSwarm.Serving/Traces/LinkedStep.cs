@@ -81,10 +81,7 @@ internal sealed class LinkedStep(string name)
             steps.Add(start with { Call = step.Call is { Output: > 0 } ? step.Call : null, Takes = step.Takes });
         }
 
-        return new TracedRequest(number, arrival, Prompt: 0, Output: steps.Exists(s => s.Call is not null) ? 1 : 0)
-        {
-            Steps = [.. steps],
-        };
+        return new TracedRequest(number, arrival, Prompt: 0, Output: 1) { Steps = [.. steps] };
 
         TracedStep After(List<TracedStep> waits)
         {
@@ -106,7 +103,7 @@ internal sealed class LinkedStep(string name)
             }
 
             int asked = before.Prompt / first.Tokens;
-            int answered = (before.Prompt + before.Output) / first.Tokens;
+            int answered = Math.Min(after.Prefix.Length, (before.Prompt + before.Output) / first.Tokens);
             if (asked > 0 && answered > asked && before.Prefix.Take(asked).SequenceEqual(after.Prefix.Take(asked)))
             {
                 earlier.Call = before with { Prefix = after.Prefix[..answered] };

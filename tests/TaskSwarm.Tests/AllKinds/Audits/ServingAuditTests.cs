@@ -2,6 +2,8 @@ using Shouldly;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Serving.Agents;
+using TaskSwarm.Serving.Sessions;
+using TaskSwarm.Tests.Kinds.Serving.Sessions;
 using Xunit;
 
 namespace TaskSwarm.Tests.AllKinds.Audits;
@@ -53,6 +55,13 @@ public sealed class ServingAuditTests
     public void A_request_that_is_done_twice_is_found() =>
         Forgery.OfEvents<TaskCompleted>(Fleet, done => done with { Task = new TaskId(0) })
             .ShouldBe(["tasks: q-1 counts as done, but was not waiting for an answer"]);
+
+    [Fact]
+    public void A_session_that_ends_twice_or_never_is_found() => Forgery
+        .OfEvents<SessionDone>(
+            SessionRuns.Text("{ name: a, only: fast, prompt: 1, output: 1 }", "count: 2"),
+            done => done with { Session = 0, SessionName = "agent-1" })
+        .ShouldBe(["tasks: agent-1 ends a second time", "tasks: agent-2 has never ended"], ignoreOrder: true);
 
     [Fact]
     public void An_answer_without_a_model_is_found() =>

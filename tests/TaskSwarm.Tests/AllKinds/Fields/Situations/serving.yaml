@@ -42,12 +42,13 @@ situations:
   - <<: *base
     name: steps
     x-for: requests...steps
-    x-try: { "requests[].steps[].only": [small], "requests[].steps[].task": code, "requests[].steps[].after": [],
+    x-try: { "requests[].steps[].only": [large], "requests[].steps[].task": code, "requests[].steps[].after": [],
              "requests[].steps[].checker.of": vote, "requests[].steps[].loop.from": vote,
              "requests[].steps[].checker.falseAccept": 100%,
              "requests[].steps[].checker.falseReject": 100% }
     requests:
       - name: agent
+        worth: 1
         arrivals: { every: 300ms, count: 8 }
         steps:
           - { name: vote, votes: 2, prompt: 100, output: 5 }
@@ -56,7 +57,7 @@ situations:
           - { name: think, after: [check], continues: plan, prompt: 100, output: 5 }
           - { name: act, after: [think], takes: 300ms, capacity: 1,
               loop: { from: think, mean: 2, max: 4, continues: think } }
-          - { name: work, after: [act], only: [large], task: prose, count: 3, first: 2, prompt: 100, output: 5 }
+          - { name: work, after: [act], only: [small], task: prose, count: 3, first: 2, prompt: 100, output: 5 }
   - <<: *base
     name: scaling
     x-fork: 300ms
