@@ -183,6 +183,10 @@ internal sealed class RunAccount
                 award.IsByInterim = true;
             }
         }
+        else if (record.Event is TaskTransferred transfer)
+        {
+            Find(transfer.Task)?.OnTransfer(transfer);
+        }
         else if (record.Event is PartAnnounced part)
         {
             OnPart(record, part);

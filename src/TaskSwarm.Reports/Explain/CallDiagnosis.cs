@@ -13,6 +13,9 @@ namespace TaskSwarm.Reports.Explain;
 /// <summary>A cause, and a clause for it that continues <c>because</c>.</summary>
 internal readonly record struct Diagnosis(Cause Cause, Sentence Clause)
 {
+    /// <summary>Whether it names the queue at a dock, a plug or another shared place.</summary>
+    public bool IsAtPlace { get; init; }
+
     /// <summary>The time that it has cost; null if that is unknown.</summary>
     public SimDuration? Took { get; init; }
 }

@@ -173,6 +173,9 @@ internal sealed record AwardRecord(int Attempt, SimTime At, AgentId Winner, doub
     /// <summary>The market that has led to it, if its bids are known from an event instead of messages.</summary>
     public TaskSale? Sale { get; init; }
 
+    /// <summary>Why it has taken the task from the earlier holder; null if the task had none.</summary>
+    public Reason? Cause { get; init; }
+
     /// <summary>The round that its first message names; a repetition after a restart names none.</summary>
     public int? Round { get; set; }
 

@@ -82,7 +82,10 @@ internal sealed class PartDiagnosis(RunMetadata facts, RunTimes times)
             TimeUse.Traffic => new(Cause.Traffic, $"traffic held {name} up"),
             TimeUse.Break => new(Cause.Shift, $"the driver of {name} had a break until {longest.Until}"),
             TimeUse.Charging => new(Cause.SetUp, $"{name} had to charge until {longest.Until}"),
-            TimeUse.Queue => new(Cause.Queue, $"{name} queued at {longest.Place} until {longest.Until}"),
+            TimeUse.Queue => new(Cause.Queue, $"{name} queued at {longest.Place} until {longest.Until}")
+            {
+                IsAtPlace = true,
+            },
             TimeUse.Loading => new(Cause.SetUp, $"{name} was loaded until {longest.Until}"),
             TimeUse.FurtherOrders => new(Cause.Plan, $"{name} waited for further orders until {longest.Until}"),
             TimeUse.ShortRide => new(Cause.Plan, $"{name} waited until {longest.Until}, to keep a ride short"),

@@ -40,7 +40,7 @@ internal sealed class TaskDiagnosis(RunMetadata facts, RunTimes times)
         }
 
         TimeDivision time = _delays.Divide(task);
-        Diagnosis[] causes = _delays.OfLateness(task, time);
+        Diagnosis[] causes = WithQueue(task, _delays.OfLateness(task, time));
         bool isPickupLate = times.HasStops && task.EndedAt <= task.Due && task.LateStopAt < task.EndedAt;
         Sentence how = task.Missed is { } missed
             ? (Sentence)$"but {missed.Text}"
@@ -53,6 +53,14 @@ internal sealed class TaskDiagnosis(RunMetadata facts, RunTimes times)
             Parts = time.Describe(),
         };
     }
+
+    /// <summary>Adds the queue that the summary names, which may have held the vehicle up before it had the task.
+    /// </summary>
+    private Diagnosis[] WithQueue(TaskLife task, Diagnosis[] causes) =>
+        facts.Audit?.Causes.FirstOrDefault(cause => cause.Task == task.Id) is { IsQueue: true } queue
+        && !causes.Any(cause => cause.IsAtPlace)
+            ? [.. causes, new Diagnosis(Cause.Audit, $"{queue.Text}")]
+            : causes;
 
     private Conclusion Punctual(TaskLife task, AgentId agent, Sentence by)
     {

@@ -46,6 +46,7 @@ internal sealed partial class TaskLife(TaskId id, IScenarioFacts? scenario)
 {
     private Dictionary<AgentId, MissedLevel>? _misses;
     private TaskSale? _lastSale;
+    private Reason? _causeOfNextAward;
 
     /// <summary>Whether the next award goes to an earlier holder that is still at work.</summary>
     private bool _isResuming;
@@ -221,7 +222,9 @@ internal sealed partial class TaskLife(TaskId id, IScenarioFacts? scenario)
                     Initiator = record.Agent,
                     Number = awarded.Task,
                     Sale = _lastSale?.At == record.Time && _lastSale.Bids[0].Agent == awarded.Winner ? _lastSale : null,
+                    Cause = _causeOfNextAward,
                 });
+                _causeOfNextAward = null;
                 Change(record.Time, TaskChangeKind.Awarded, awarded.Winner);
                 NoteResumption(Awards[^1]);
                 break;
@@ -299,6 +302,8 @@ internal sealed partial class TaskLife(TaskId id, IScenarioFacts? scenario)
             LateStopAt = at;
         }
     }
+
+    public void OnTransfer(TaskTransferred transfer) => _causeOfNextAward = transfer.Cause;
 
     /// <summary>Notes the bids for the award that follows at the same instant.</summary>
     public void OnSale(TaskSale sale) => _lastSale = sale;

@@ -201,7 +201,12 @@ internal sealed class TaskTimeline(RunMetadata facts, TaskLife task, RunAccount 
     {
         if (round is null)
         {
-            return award is { IsDirect: true, Sale: null } ? ", without a call" : "";
+            return award switch
+            {
+                { Sale: not null } => "",
+                { Cause: Reason cause } => $": {cause}",
+                _ => award.IsDirect ? ", without a call" : "",
+            };
         }
 
         IReadOnlyList<Exchange> bids = task.BidsFor(award);

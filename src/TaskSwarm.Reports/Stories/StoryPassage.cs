@@ -88,8 +88,9 @@ internal sealed class StoryPassage(SentenceValueFormatter writer, bool isNarrowe
         { Event: TaskAwarded, Circumstances.Holder: null } => told.Name,
         { Event: TaskAwarded } => $"{told.Name} again",
 
-        // A note has its values in its text, so only its verb tells its sort.
-        { Event: INotableEvent, Parts: [_, _, { Value: string note }, ..] } => told.Name + note.Split(' ')[0],
+        // A note has its numbers in its text, so the flags of its event tell its sort.
+        { Event: INotableEvent and var noted } => told.Name + string.Concat(
+            RecordProperty.Of(noted).Select(field => field.Value(noted)).Where(static value => value is bool or Enum)),
         _ => told.Name + NarratedEvent.TextOf(told.Parts.Where(static part => part.Value is null)),
     };
 

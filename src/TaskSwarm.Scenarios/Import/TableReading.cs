@@ -80,9 +80,6 @@ public sealed class TableReading
     /// <summary>The reader of the column with a meaning; null if the table has none.</summary>
     public ColumnReader? this[string key] => Array.Find(Readers, reader => reader.Column.Key == key);
 
-    /// <summary>The first ten of a list, for a sentence.</summary>
-    public static string Some<T>(IEnumerable<T> all) => Listing.Some(all);
-
     /// <summary>Whether the user has named the column of a meaning, or left it out.</summary>
     public bool IsChosen(string key) => Resolved.IsChosen(key);
 

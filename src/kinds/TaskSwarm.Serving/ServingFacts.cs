@@ -55,8 +55,8 @@ internal sealed class ServingFacts(ServingPlan plan, SimTime end) : IScenarioFac
         }
 
         var each = new SimDuration((rest.Micros + further - 1) / further);
-        string first = $"its first token came after {wait} (limit {level.FirstToken})";
-        string others = $"it took {each} per token (limit {level.PerToken})";
+        string first = $"its first token came after {wait.InWords()} (limit {level.FirstToken.InWords()})";
+        string others = $"it took {each.InWords()} per token (limit {level.PerToken.InWords()})";
         string what = (waited, slowed) switch
         {
             (_, 0) => first,

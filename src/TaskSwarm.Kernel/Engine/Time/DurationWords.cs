@@ -7,11 +7,16 @@ namespace TaskSwarm.Kernel.Time;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class DurationWords
 {
-    /// <summary>Formats a duration that is not negative: <c>4.25 s</c>, <c>25 min</c>, <c>3 h 24 min</c>. Minutes are
-    /// rounded up, so that a duration suggested to the user is never too short.</summary>
+    /// <summary>Formats a duration that is not negative: <c>20 ms</c>, <c>4.25 s</c>, <c>25 min</c>, <c>3 h 24 min</c>.
+    /// Minutes are rounded up, so that a duration suggested to the user is never too short.</summary>
     public static string InWords(this SimDuration duration)
     {
         long minutes = (long)Math.Ceiling(duration.Seconds / 60);
+        if (duration.Seconds is > 0 and < 1)
+        {
+            return Invariant($"{1000 * duration.Seconds:0.###} ms");
+        }
+
         if (duration.Seconds < 120)
         {
             return Invariant($"{duration.Seconds:0.###} s");

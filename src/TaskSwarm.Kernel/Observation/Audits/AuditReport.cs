@@ -114,4 +114,8 @@ internal sealed record AuditReport(
 
 /// <summary>An explanation of why a task was not done, and of what would help.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct TaskCause(TaskId Task, string Text);
+public readonly record struct TaskCause(TaskId Task, string Text)
+{
+    /// <summary>Whether it names a queue for which the summary says that it has made the task late.</summary>
+    public bool IsQueue { get; init; }
+}

@@ -64,17 +64,21 @@ internal sealed class LateStops(FleetPlan plan) : RunAudit
         foreach (TaskRecord task in result.Ledger.Tasks.Where(task => task.State == TaskState.Done))
         {
             int order = task.Id.Number;
-            string after = _heldUp.TryGetValue(order, out (int Vehicle, QueueJoined Wait) held)
+            bool hasQueued = _heldUp.TryGetValue(order, out (int Vehicle, QueueJoined Wait) held);
+            string after = hasQueued
                 ? $", after {plan.Fleet[held.Vehicle].Name} had queued at {held.Wait.Place} for "
                     + FleetAudit.Span(Length(held.Wait))
                 : "";
             if (_rides.Excess.TryGetValue(order, out long excess))
             {
-                yield return new TaskCause(task.Id, $"its ride was {FleetAudit.Span(excess)} too long{after}");
+                yield return new TaskCause(task.Id, $"its ride was {FleetAudit.Span(excess)} too long{after}")
+                {
+                    IsQueue = hasQueued,
+                };
             }
-            else if (_orders.Contains(order) && (task.EndedAt <= task.Due || after != ""))
+            else if (_orders.Contains(order) && (task.EndedAt <= task.Due || hasQueued))
             {
-                yield return new TaskCause(task.Id, $"a stop was served after its window{after}");
+                yield return new TaskCause(task.Id, $"a stop was served after its window{after}") { IsQueue = hasQueued };
             }
         }
     }

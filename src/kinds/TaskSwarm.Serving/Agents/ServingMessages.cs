@@ -60,10 +60,10 @@ internal sealed record RequestAnswered(
     TaskId Task, SimTime FirstToken, SimTime End, int Cached, int Preemptions, bool IsAccepted)
     : DomainEvent, IExplainedEvent
 {
-    public EventExplanation? Explain() => new(
-        ExplanationKind.Work, Task,
-        (IsAccepted ? "has answered it" : "has answered it doubtfully, so a dearer model is asked")
-            + $", with its first token at {FirstToken}");
+    public EventExplanation? Explain() => EventExplanation.Of(
+        ExplanationKind.Work, Task, $"has answered {Task}{Doubt}, with its first token at {FirstToken}");
+
+    private string Doubt => IsAccepted ? "" : " doubtfully, so a dearer model is asked";
 }
 
 /// <summary>An instance has given up or lost a request of which it had computed a part.</summary>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using TaskSwarm.Kernel;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
 using static System.FormattableString;
@@ -154,7 +155,7 @@ internal sealed class OutcomeRows(string file, IReadOnlyList<string> wanted, Tab
             IEnumerable<string> tasks = _tasks.Where(task => _varying[title].Contains(task.Value)).Select(t => t.Key);
             mapper.Assume(
                 title, "it is ignored, since it differs between the models of a task",
-                $"make it the same for {TableReading.Some(tasks.Select(InstanceText.Quoted))}");
+                $"make it the same for {Listing.Some(tasks.Select(InstanceText.Quoted))}");
         }
     }
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
@@ -94,7 +95,7 @@ internal sealed class RequestReader(
         string[] unknown = [.. asked.OfType<string>().Distinct().Where(name => !models.ContainsKey(name))];
         if (unknown.Length > 0)
         {
-            string names = string.Join(", ", unknown.Take(MaxNamed)) + (unknown.Length > MaxNamed ? ", ..." : "");
+            string names = Listing.Some(unknown, MaxNamed);
             scenario.Note($"{section.File}: no instance runs {names}, so any model may answer such requests");
         }
     }

@@ -53,9 +53,9 @@ internal sealed record AnswerGiven(TaskId Task, SimTime Since, bool IsRight, str
     : DomainEvent, IExplainedEvent
 {
     /// <summary>A wrong ballot is no failure, since it may be outvoted.</summary>
-    public EventExplanation? Explain() => new(
+    public EventExplanation? Explain() => EventExplanation.Of(
         IsRight || Ballot.Length > 0 ? ExplanationKind.Work : ExplanationKind.Failure, Task,
-        IsRight ? "has answered it rightly" : "has answered it wrongly");
+        $"has answered {Task} {(IsRight ? "rightly" : "wrongly")}");
 
-    public WorkInterval? Work() => new(Since, Task: Task) { Activity = "answer" };
+    public WorkInterval? Work() => new(Since, Task: Task) { Activity = "answering" };
 }

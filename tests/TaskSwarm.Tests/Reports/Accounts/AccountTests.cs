@@ -226,6 +226,19 @@ public sealed class AccountTests : DispatcherTest
     }
 
     [Fact]
+    [Trait("Category", "Long")]
+    public void Each_order_that_the_summary_puts_down_to_a_queue_has_that_cause_in_explain()
+    {
+        Printed("run", WorkingCopy.PathOf("scenarios/logistics/minibuses.yaml"), "--host", "sequential")
+            .ShouldContain("the queue at yard made arrival-28 and 4 more late");
+
+        foreach (int late in new[] { 28, 32, 37, 50, 52 })
+        {
+            Printed("explain", "last", $"arrival-{late}", "--format", "json").ShouldContain("queued at yard");
+        }
+    }
+
+    [Fact]
     public void A_plot_ends_a_transfer_with_the_run()
     {
         RunResult result = Live(Transfer.Replace("duration: 1h", "duration: 50s", StringComparison.Ordinal)).Result;
@@ -306,6 +319,6 @@ public sealed class AccountTests : DispatcherTest
 
     internal sealed record Cats(int Count) : ReasonData
     {
-        public override string Text => FormattableString.Invariant($"keeps {Count} cats out of the workshop");
+        public override FormattableString Words => $"keeps {Count} cats out of the workshop";
     }
 }
