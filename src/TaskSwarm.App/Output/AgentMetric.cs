@@ -3,7 +3,8 @@ using TaskSwarm.Kernel.Metrics;
 
 namespace TaskSwarm.App.Output;
 
-/// <summary>The value of a metric whose part is an agent.</summary>
+/// <summary>The value of a metric that is declared as <c>group.*.figure</c>, and whose part is an agent. Others that
+/// name an agent, such as what it would have achieved alone, are not about its work in the run.</summary>
 internal sealed record AgentMetric(MetricDefinition Metric, double Value)
 {
     private static readonly char[] Digits = [.. "0123456789"];
@@ -24,7 +25,7 @@ internal sealed record AgentMetric(MetricDefinition Metric, double Value)
         IEnumerable<AgentMetric> own =
             from pair in metrics
             let metric = vocabulary.Find(pair.Key) ?? UndeclaredMetric.OfAgent(pair.Key, names)
-            where metric is not null && names.Contains(metric.Part)
+            where metric?.Template.Split('.') is [_, "*", _, ..] && names.Contains(metric.Part)
             select new AgentMetric(metric, pair.Value);
         return own.OrderBy(m => m.Agent.TrimEnd(Digits), StringComparer.Ordinal).ThenBy(m => m.Agent.Length)
             .ThenBy(m => m.Agent, StringComparer.Ordinal).ToLookup(m => m.Agent);

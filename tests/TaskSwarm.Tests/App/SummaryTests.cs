@@ -46,6 +46,13 @@ public sealed class SummaryTests : CommandLineTest
         .ShouldBeEmpty();
 
     [Fact]
+    public void What_a_model_would_achieve_alone_is_no_column_of_its_team() => AgentMetric
+        .Of(
+            new Dictionary<string, double> { ["outcomes.alone.a.correct.share"] = 1, ["team.a.place"] = 1 },
+            Shipped.Kind("serving").Vocabulary, ["a"])["a"]
+        .Select(own => own.Pattern).ShouldBe(["team.NAME.place"]);
+
+    [Fact]
     public void An_undeclared_metric_belongs_to_the_agent_that_its_key_names()
     {
         var metrics = new Dictionary<string, double> { ["picker.a.1.walked.km"] = 2 };
