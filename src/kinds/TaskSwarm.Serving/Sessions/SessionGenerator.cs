@@ -154,7 +154,7 @@ internal sealed class SessionGenerator(
                 step.Entry,
                 _calls.GetRange(calls.First, calls.Count)
                     .ConvertAll(call => call with { Prefix = [.. call.Prefix.Select(Renew)] })),
-            StepWork.Wait wait => wait,
+            StepWork.Pause pause => pause,
         };
     }
 

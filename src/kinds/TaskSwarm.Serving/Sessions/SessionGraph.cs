@@ -90,7 +90,7 @@ internal closed record StepWork
     public sealed record Tool(string Name, SimDuration Takes, int? Capacity) : StepWork;
 
     /// <summary>Nothing: the step ends after its <see cref="SessionStep.Delay"/>.</summary>
-    public sealed record Wait : StepWork;
+    public sealed record Pause : StepWork;
 }
 
 /// <summary>The check at the end of an attempt. The next attempt waits for it, and is skipped if it passes.</summary>

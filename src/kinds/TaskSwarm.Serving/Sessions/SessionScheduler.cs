@@ -160,7 +160,7 @@ internal sealed class SessionScheduler(
         foreach (int step in steps.TakeWhile(_ => _open.ContainsKey(session.Number)))
         {
             session.Steps[step] = new OpenStep();
-            if (StepOf(session, step).Delay.Micros > 0 || StepOf(session, step).Work is StepWork.Wait)
+            if (StepOf(session, step).Delay.Micros > 0 || StepOf(session, step).Work is StepWork.Pause)
             {
                 Wait(session, step, now + StepOf(session, step).Delay);
             }
@@ -194,7 +194,7 @@ internal sealed class SessionScheduler(
             case StepWork.Calls calls:
                 BeginCalls(now, session, step, calls);
                 break;
-            case StepWork.Wait:
+            case StepWork.Pause:
                 End(now, session, step, isRight: true);
                 break;
             case StepWork.Tool tool:
