@@ -4,6 +4,7 @@ using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Reports;
+using TaskSwarm.Store;
 
 namespace TaskSwarm.App.Runs;
 
@@ -96,7 +97,7 @@ internal static class RunSummary
     {
         Simulation simulation = report.Result.Simulation;
         Shortfall shortfall = report.Shortfall;
-        string outcome = report.Outcome;
+        bool isCompleted = report.State == RunState.Completed;
         string task = SummaryFacts.TaskWord(report.Result);
         TaskLedger ledger = report.Result.Ledger;
         string reason = simulation.Vocabulary.Describe(report.Result.Ending, ledger.IsAllDone);
@@ -104,8 +105,8 @@ internal static class RunSummary
         var clock = SimTimeFormatter.Of(simulation);
         string lack = shortfall.IsNone ? "" : shortfall.TextWith(task);
         bool hasFailed = Shortfall.IsFailure(report.Result);
-        bool isShort = hasFailed || (outcome == "completed" && lack.Length > 0);
-        string verdict = VerdictOf(outcome, hasFailed, lack, reason, late);
+        bool isShort = hasFailed || (isCompleted && lack.Length > 0);
+        string verdict = VerdictOf(report.State, hasFailed, lack, reason, late);
         screen.Line(simulation.Name + verdict, report.ExitCode switch
         {
             ExitCode.Done => isShort || late.Length > 0 ? Ink.Warning : Ink.Good,
@@ -122,7 +123,7 @@ internal static class RunSummary
         WriteLate(screen, report.Result);
         string[] delays = report.Delays;
         WriteWarnings(screen, delays, delays.Length, "other delays");
-        if (isShort || (late.Length > 0 && outcome == "completed"))
+        if (isShort || (late.Length > 0 && isCompleted))
         {
             bool isCutOff = shortfall.Undone.Any(undone => undone.Why.IsOutOfTime);
             string remedy = isCutOff ? " (run --duration TIME allows more)" : "";
@@ -131,9 +132,9 @@ internal static class RunSummary
     }
 
     /// <summary>What follows the scenario's name. <paramref name="lack"/> is empty if nothing is undone.</summary>
-    private static string VerdictOf(string outcome, bool hasFailed, string lack, string reason, string late)
+    private static string VerdictOf(RunState state, bool hasFailed, string lack, string reason, string late)
     {
-        bool isCompleted = outcome == "completed";
+        bool isCompleted = state == RunState.Completed;
         string andLate = late.Length > 0 ? "; " + late : "";
         if (hasFailed)
         {
@@ -150,6 +151,7 @@ internal static class RunSummary
             return $" completed, with {late}";
         }
 
+        string outcome = state.Word();
         return reason == outcome ? $" {outcome}{andLate}" : $" {outcome}: {reason}{andLate}";
     }
 

@@ -3,7 +3,6 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Runs;
-using static System.FormattableString;
 
 namespace TaskSwarm.Kernel.Audits;
 
@@ -40,8 +39,7 @@ public sealed class LostAgents
             return null;
         }
 
-        string names = string.Join(", ", needed.Take(MaxNamed).Select(agent => result.AgentNames[agent.Index]));
-        string more = needed.Count > MaxNamed ? Invariant($" and {needed.Count - MaxNamed} more") : "";
-        return $"every able agent is lost for good ({names}{more})";
+        string names = Listing.Some(needed.Select(agent => result.AgentNames[agent.Index]), MaxNamed);
+        return $"every able agent is lost for good ({names})";
     }
 }

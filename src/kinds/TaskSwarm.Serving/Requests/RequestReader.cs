@@ -206,23 +206,19 @@ internal sealed class RequestReader(
     }
 
     /// <summary>Reads a trace again, as one of agents. Older versions replayed such traces as independent requests,
-    /// whatever their dependencies, and their runs can still be read.</summary>
+    /// whatever their dependencies. Their runs, which are stored without a plan, can still be read.</summary>
     private List<TracedRequest> SelectSessions(TraceFile file, TracePart part, List<TracedRequest> independent)
     {
-        bool wasReadable = _problems.Count == 0;
+        if (scenario.PlanOnce(section.File, () => nameof(SessionGraph)) is null)
+        {
+            scenario.Lack(new Problem(
+                new SourcePlace(section.File, 0, 0), "file", "a run that took dependent requests for independent ones",
+                "a new run, which replays the dependencies"));
+            return independent;
+        }
+
         _problems.Clear();
         List<TracedRequest> sessions = file.Sessions(note => scenario.Note($"{section.File}: {note}"));
-        if (_problems.Count == 0 || !wasReadable)
-        {
-            return part.Of(() => sessions, () => true);
-        }
-
-        foreach (Problem problem in _problems)
-        {
-            scenario.Lack(problem);
-        }
-
-        _problems.Clear();
-        return independent;
+        return part.Of(() => sessions, () => true);
     }
 }

@@ -37,6 +37,18 @@ public sealed class AgentTraceTests
          {'input_toks':600,'output_toks':50,'tool_duration_ns':9000000000}]}
         """;
 
+    [Fact]
+    public void An_older_run_that_ignored_the_dependencies_is_read_with_its_independent_requests()
+    {
+        const string Timed = "{'session_id':'s','timestamp':0,I5,O9}\n{'session_id':'s','timestamp':2000,I5,O9}";
+
+        ScenarioResult old = Load(Timed, ScenarioOverrides.Stored);
+
+        old.Simulation.ShouldBeNull();
+        SequentialHost.Run(old.ForReading!).Ledger.Tasks.Select(task => (task.Name, task.Release.Seconds))
+            .ShouldBe([("call-1", 0), ("call-2", 2)]);
+    }
+
     [Theory]
     [InlineData(Diamond, 1 + 0.25 + 3 + 0.5 + 0.5, 0.003502)]
     [InlineData(Turns, 1 + 2 + 1 + 3 + 1, 0.003672)]
@@ -160,7 +172,7 @@ public sealed class AgentTraceTests
     }
 
     /// <summary>In a trace, I and O stand for the fields of the lengths, and single quotes for double ones.</summary>
-    private static ScenarioResult Load(string trace) => Shipped.Loader.LoadText(
+    private static ScenarioResult Load(string trace, ScenarioOverrides? overrides = null) => Shipped.Loader.LoadText(
         "replay.yaml",
         """
         taskswarm: 1
@@ -174,7 +186,7 @@ public sealed class AgentTraceTests
               step: { fixed: 10, weights: 0, compute: 0, token: 0, context: 0, attention: 0 } }
         requests: [{ name: call, trace: { file: trace.txt } }]
         """,
-        ScenarioOverrides.None,
+        overrides ?? ScenarioOverrides.None,
         new Dictionary<string, string>
         {
             ["trace.txt"] = trace.Replace(",I", ",'input_length':", StringComparison.Ordinal)
