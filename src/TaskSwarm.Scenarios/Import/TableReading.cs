@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using TaskSwarm.Kernel;
 using TaskSwarm.Scenarios.Import.Inference;
 using TaskSwarm.Scenarios.Import.Mappings;
 using static System.FormattableString;

@@ -1,9 +1,7 @@
-using System.CommandLine;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Shouldly;
-using TaskSwarm.App;
 using TaskSwarm.App.Clusters;
 using TaskSwarm.App.Interface;
 using TaskSwarm.App.Runs;

@@ -78,7 +78,10 @@ internal sealed class LateStops(FleetPlan plan) : RunAudit
             }
             else if (_orders.Contains(order) && (task.EndedAt <= task.Due || hasQueued))
             {
-                yield return new TaskCause(task.Id, $"a stop was served after its window{after}") { IsQueue = hasQueued };
+                yield return new TaskCause(task.Id, $"a stop was served after its window{after}")
+                {
+                    IsQueue = hasQueued,
+                };
             }
         }
     }

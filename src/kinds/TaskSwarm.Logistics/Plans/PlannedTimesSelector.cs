@@ -2,7 +2,6 @@ using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Logistics.Agents;
 using TaskSwarm.Scenarios.Format;
-using TaskSwarm.Scenarios.Import;
 
 namespace TaskSwarm.Logistics.Plans;
 

@@ -1,7 +1,6 @@
 using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Format;
-using TaskSwarm.Scenarios.Import;
 using TaskSwarm.Streets;
 
 namespace TaskSwarm.Logistics.Travel;

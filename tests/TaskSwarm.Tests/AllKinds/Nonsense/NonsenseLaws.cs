@@ -109,9 +109,9 @@ public sealed class NonsenseLaws(NonsenseBuild nonsense) : IClassFixture<Nonsens
     {
         if (sense is JsonObject fields && garbled is JsonObject others && fields.Count == others.Count)
         {
-            foreach (var (field, other) in fields.Zip(others).Where(pair => !OfExecution.Contains(pair.First.Key)))
+            foreach (int i in Enumerable.Range(0, fields.Count).Where(i => !OfExecution.Contains(fields.GetAt(i).Key)))
             {
-                Compare(field.Value, other.Value, origin);
+                Compare(fields[i], others[i], origin);
             }
         }
         else if (sense is JsonArray items && garbled is JsonArray more && items.Count == more.Count)
@@ -130,7 +130,8 @@ public sealed class NonsenseLaws(NonsenseBuild nonsense) : IClassFixture<Nonsens
 
     private void Check(string[] scenario)
     {
-        using var garbled = Observe(nonsense.CopyOf(Print), Path.Combine(_folder, "copy"), scenario).GetEnumerator();
+        using IEnumerator<(string Origin, JsonNode? Json)> garbled =
+            Observe(nonsense.CopyOf(Print), Path.Combine(_folder, "copy"), scenario).GetEnumerator();
         foreach ((string origin, JsonNode? json) in Observe(Print, _folder, scenario))
         {
             garbled.MoveNext().ShouldBeTrue(origin);

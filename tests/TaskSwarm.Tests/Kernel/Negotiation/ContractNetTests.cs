@@ -383,7 +383,7 @@ public sealed class ContractNetTests
                 caller.Net.Announce(c, Market.Job());
                 Market.Caller.At(c, 0.25, (me, later) =>
                 {
-                    me.Net.Transfer(later, new TaskId(0), new Bid(Stage.Id(2), 3), reason: null);
+                    me.Net.Transfer(later, new TaskId(0), new Bid(Stage.Id(2), 3), "traded", isReturned: true);
                     me.Net.IsCalling.ShouldBeFalse();
                 });
             },
@@ -440,7 +440,7 @@ public sealed class ContractNetTests
 
     [Fact]
     public void A_task_that_is_not_open_cannot_be_transferred() =>
-        Market.Of((caller, c) => caller.Net.Transfer(c, new TaskId(8), new Bid(Stage.Id(0), 3), reason: null)).Run()
+        Market.Of((caller, c) => caller.Net.Transfer(c, new TaskId(8), new Bid(Stage.Id(0), 3), "traded")).Run()
             .Result.Failure!.Message.ShouldContain("caller transfers task 8, which is not open");
 
     [Fact]

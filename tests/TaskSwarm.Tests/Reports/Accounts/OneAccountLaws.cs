@@ -157,7 +157,7 @@ public sealed partial class OneAccountLaws : DispatcherTest
     }
 
     /// <summary>The page's stories, whose texts are those of <c>explain</c>; first those of undone tasks.</summary>
-    private static Dictionary<string, Story> StoriesOf(IRunHistory history, RunResult result)
+    private static Dictionary<string, Story> StoriesOf(StoredHistory history, RunResult result)
     {
         TaskRecord[] tasks =
         [
