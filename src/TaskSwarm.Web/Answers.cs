@@ -61,15 +61,16 @@ internal sealed record Difference(FirstDifference? Event, IEnumerable<MetricPair
         static double? Finite(double? value) => value is double number && double.IsFinite(number) ? number : null;
         MetricLabel LabelOf(string key) => MetricLabel.Of(difference.First.Simulation.Vocabulary, key);
         var goals = new MetricCatalog(difference.First.Simulation.MetricGoals);
+        HashSet<string> ofAgents = difference.MetricsOfAgents();
         return new Difference(
             difference.Event is EventDifference e
                 ? new FirstDifference(
                     e.At.Seconds, (e.First ?? e.Second)!.Agent, e.First?.Text, e.Second?.Text, e.First?.Sentence,
-                    e.Second?.Sentence)
+                    e.Second?.Sentence, [e.First?.IsCrash == true, e.Second?.IsCrash == true])
                 : null,
             difference.AllMetrics.Select(m => new MetricPair(
                 m.Name, LabelOf(m.Name).Title, LabelOf(m.Name).Unit, Finite(m.First), Finite(m.Second),
-                goals.Better(m.Name))));
+                goals.Better(m.Name), ofAgents.Contains(m.Name))));
     }
 }
 
@@ -88,9 +89,10 @@ internal sealed record VersionNote(string Message, string Command)
 
 /// <summary>The first event that differs between two runs; null where a run has none.</summary>
 internal sealed record FirstDifference(
-    double At, string Agent, string? First, string? Second, string? FirstSentence, string? SecondSentence);
+    double At, string Agent, string? First, string? Second, string? FirstSentence, string? SecondSentence,
+    bool[] AreCrashes);
 
 /// <summary>A metric of two runs; null where a run has none. <c>Better</c> is the direction of improvement, if it is
 /// known: <c>lower</c> or <c>higher</c>.</summary>
 internal sealed record MetricPair(
-    string Name, string Label, string Unit, double? First, double? Second, string? Better);
+    string Name, string Label, string Unit, double? First, double? Second, string? Better, bool IsOfAgent);

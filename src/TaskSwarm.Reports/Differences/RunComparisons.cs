@@ -3,6 +3,7 @@ using TaskSwarm.Hosting.Stories;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Reports.Explain;
@@ -97,7 +98,9 @@ internal sealed class EventComparison(RunMetadata first, RunMetadata second)
             sentence.AppendFormatted(part.Value is SimTime ? part.Value : part.Text);
         }
 
-        return new(facts.NameOf(record.Agent), new EventText(facts).Exactly(record.Event), sentence);
+        return new(
+            facts.NameOf(record.Agent), new EventText(facts).Exactly(record.Event), sentence,
+            record.Event is AgentCrashed);
     }
 
     private static bool AreEqual(in EventRecord a, in EventRecord b) =>

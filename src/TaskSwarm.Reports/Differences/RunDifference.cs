@@ -70,6 +70,19 @@ internal sealed record RunDifference(
     private static double? ValueOf(RunMetadata run, string name) =>
         run.Metrics.TryGetValue(name, out double v) ? v : null;
 
+    /// <summary>The keys of the metrics that measure a single agent of the first run.</summary>
+    public HashSet<string> MetricsOfAgents()
+    {
+        var agents = First.AgentNames.ToHashSet(StringComparer.Ordinal);
+        return
+        [
+            .. from pair in AllMetrics
+               let metric = First.Simulation.Vocabulary.Find(pair.Name) ?? UndeclaredMetric.OfAgent(pair.Name, agents)
+               where metric is not null && agents.Contains(metric.Part)
+               select pair.Name,
+        ];
+    }
+
     /// <summary>One sentence on how the results differ: in what was done, and in the kind's first goals.</summary>
     public string Headline()
     {
@@ -157,7 +170,7 @@ internal sealed record EventDifference(
     SimTime At, AgentId Agent, CommittedEvent? First, CommittedEvent? Second, IReadOnlyList<FieldDifference> Fields);
 
 /// <summary>An event with all its fields and as a sentence.</summary>
-internal sealed record CommittedEvent(string Agent, string Text, Sentence Words)
+internal sealed record CommittedEvent(string Agent, string Text, Sentence Words, bool IsCrash)
 {
     public string Sentence => Words.ToText();
 }

@@ -26,7 +26,26 @@ internal sealed class MessageWords(MessageTrace trace, string? subject)
     /// has to contain the <see cref="TaskId"/>.</summary>
     public static TaskId[] TasksIn(IMessage message) => [.. TasksIn(message, MaxDepth).Distinct()];
 
-    public string Of(IMessage message) => message switch
+    public string Of(IMessage message) =>
+        DetailsOf(message) is [_, ..] details ? $"{BriefOf(message)}: {details}" : BriefOf(message);
+
+    /// <summary>Without reasons, results and fields.</summary>
+    public string BriefOf(IMessage message) => WordsOf(message) ?? (HasInnerUnits(message)
+        ? Shorten($"{NameOf(message)} {string.Join(", ", TasksIn(message).Select(trace.NameOf))}".Trim())
+        : NameOf(message));
+
+    private string? DetailsOf(IMessage message) => message switch
+    {
+        Refuse refusal => $"{refusal.UnmetConstraint?.Detail ?? refusal.Reason}",
+        RejectProposal no => Readable.Words(no.Reason.ToString()),
+        InformResult done => done.Value.Shortened(),
+        InformFailure failure => Wording.TextOf(failure.Reason.Phrase(null)),
+        Cancel cancel => Wording.TextOf(cancel.Reason.Phrase(null)),
+        _ => WordsOf(message) is null && !HasInnerUnits(message) ? Shorten(FieldsOf(message, MaxDepth)) : null,
+    };
+
+    /// <summary>Null for a message of an unknown type.</summary>
+    private string? WordsOf(IMessage message) => message switch
     {
         CallForProposals call => $"call for {call.Task.Name}",
         InterimCall call => $"call for {call.Task.Name}",
@@ -34,14 +53,13 @@ internal sealed class MessageWords(MessageTrace trace, string? subject)
         Propose bid => $"bid of {Readable.Digits(bid.Cost)} for {TaskOf(bid)}",
         InterimBid { Cost: double cost } bid => $"bid of {Readable.Digits(cost)} for {trace.NameOf(bid.Task)}",
         InterimBid refusal => $"no bid for {trace.NameOf(refusal.Task)}",
-        Refuse refusal => $"no bid for {TaskOf(refusal)}: {refusal.UnmetConstraint?.Detail ?? refusal.Reason}",
+        Refuse refusal => $"no bid for {TaskOf(refusal)}",
         AcceptProposal { Round: 0 } award => $"award of {award.Task.Name}, after a plan or a re-auction",
         AcceptProposal award => $"award of {award.Task.Name}",
-        RejectProposal no => $"rejection for {TaskOf(no)}: {Readable.Words(no.Reason.ToString())}",
-        InformResult done => $"{TaskOf(done)} is done: {done.Value.Shortened()}",
+        RejectProposal no => $"rejection for {TaskOf(no)}",
         InformDone done => $"{TaskOf(done)} is done",
-        InformFailure failure => $"gives {TaskOf(failure)} back: {Wording.TextOf(failure.Reason.Phrase(null))}",
-        Cancel cancel => $"withdraws {TaskOf(cancel)}: {Wording.TextOf(cancel.Reason.Phrase(null))}",
+        InformFailure failure => $"gives {TaskOf(failure)} back",
+        Cancel cancel => $"withdraws {TaskOf(cancel)}",
         CancelAnswer answer => $"{(answer.GivenUp ? "has given up" : "keeps")} {TaskOf(answer)}",
         Acknowledge receipt => $"acknowledges the report on {TaskOf(receipt)}",
         RelayedResult relayed => $"relays the {(relayed.IsReceipt ? "receipt" : "report")} of {TaskOf(relayed.Result)}",
@@ -50,9 +68,7 @@ internal sealed class MessageWords(MessageTrace trace, string? subject)
         VoteRequest request => $"asks for a vote, to succeed {trace.Facts.NameOf(request.Leader)}",
         VoteCast vote => vote.IsFor ? "votes yes" : "votes no",
         JournalClaim claim => $"asks the journal for the lead in term {Readable.Count(claim.Term)}",
-        _ when HasInnerUnits(message) =>
-            Shorten($"{NameOf(message)} {string.Join(", ", TasksIn(message).Select(trace.NameOf))}".Trim()),
-        _ => Shorten($"{NameOf(message)}: {FieldsOf(message, MaxDepth)}".TrimEnd(':', ' ')),
+        _ => null,
     };
 
     private static IEnumerable<TaskId> TasksIn(object? value, int depth) => value switch

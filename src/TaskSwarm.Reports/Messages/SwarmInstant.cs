@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 
@@ -14,6 +15,20 @@ internal sealed record TaskBelief(string Task, int Holder, bool IsDone, int[] Ho
     public bool IsWrong => !IsDone && (DoneBy is not [] || !Holders.SequenceEqual([Holder]));
 }
 
+/// <summary>A message on its way: as its <see cref="SequenceLine"/>, but with a brief text, and with the names of the
+/// tasks that it is about.</summary>
+internal sealed record FlyingMessage(
+    double At, int From, int To, string Text, string Kind, double? Received, string[] Tasks)
+{
+    public static FlyingMessage Of(TracedMessage message, MessageTrace trace)
+    {
+        var line = SequenceLine.Of(message, trace);
+        return new(
+            line.At, line.From, line.To, new MessageWords(trace, null).BriefOf(message.Content), line.Kind,
+            line.Received, message.Content is IHeartbeatMessage ? [] : [.. message.Tasks.Select(trace.NameOf)]);
+    }
+}
+
 /// <summary>The network at an instant, and what one agent believes then.</summary>
 /// <param name="Since">The second from which messages count.</param>
 /// <param name="Flying">Some of the messages that are on their way.</param>
@@ -21,7 +36,7 @@ internal sealed record TaskBelief(string Task, int Holder, bool IsDone, int[] Ho
 /// <param name="Contacts">Those of the one agent.</param>
 /// <param name="Tasks">Those of the one agent; the wrong and the open ones first.</param>
 internal sealed record SwarmInstant(
-    double Since, SequenceLine[] Flying, int[] Leaders, ContactBelief[] Contacts, TaskBelief[] Tasks)
+    double Since, FlyingMessage[] Flying, int[] Leaders, ContactBelief[] Contacts, TaskBelief[] Tasks)
 {
     private const int MaxListed = 200;
 
@@ -31,9 +46,9 @@ internal sealed record SwarmInstant(
         AgentKnowledge own = all.Where((_, number) => trace.Facts.AgentNames[number] == agent).FirstOrDefault()
             ?? new AgentKnowledge(AgentId.None);
         SimDuration shortest = trace.Facts.Simulation.Network.Lookahead;
-        IEnumerable<SequenceLine> flying = trace.Messages.TakeWhile(message => message.Sent <= at)
+        IEnumerable<FlyingMessage> flying = trace.Messages.TakeWhile(message => message.Sent <= at)
             .Where(message => at < (message.Received == SimTime.Never ? message.Sent + shortest : message.Received))
-            .Select(message => SequenceLine.Of(message, trace));
+            .Select(message => FlyingMessage.Of(message, trace));
         IEnumerable<ContactBelief> contacts = own.Suspects.Union(own.Heard.Keys).Select(other => new ContactBelief(
             other.Index, own.Heard.TryGetValue(other, out SimTime heard) ? heard.Seconds : null,
             own.Suspects.Contains(other)));

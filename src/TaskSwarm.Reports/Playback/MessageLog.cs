@@ -29,6 +29,7 @@ internal sealed class MessageLog(NetworkModel network, MessageFates fates)
 
     private readonly WordTable _kinds = new(byte.MaxValue);
     private readonly Dictionary<string, string> _names = [];
+    private readonly Dictionary<string, string?> _roles = [];
     private readonly MessageMatcher _open = new(network, fates);
     private readonly long _intervalMicros = LatenciesPerInterval * MessageFates.UsualDelayOn(network).Micros;
     private readonly Thinned<MatchedMessage> _awards = new(MaxKept);
@@ -39,6 +40,9 @@ internal sealed class MessageLog(NetworkModel network, MessageFates fates)
 
     /// <summary>Names of the messages' types, and what was transferred, by <see cref="MatchedMessage.Kind"/>.</summary>
     public IReadOnlyList<string> Kinds => _kinds.Words;
+
+    /// <summary>The role of each of <see cref="Kinds"/> in the contract net; null for none.</summary>
+    public IEnumerable<string?> Roles => Kinds.Select(kind => _roles.GetValueOrDefault(kind));
 
     public long Total => _awards.Total + _others.Total + _skipped;
 
@@ -117,7 +121,21 @@ internal sealed class MessageLog(NetworkModel network, MessageFates fates)
         }
     }
 
-    private byte KindOf(INegotiationMessage message) => (byte)_kinds.Of(message is DataTransfer data
-        ? data.Content
-        : _names.GetOrAdd(FormerRecord.NameOf(message), Readable.Words));
+    private static string? RoleOf(INegotiationMessage message) => message switch
+    {
+        CallForProposals => "call",
+        Refuse => "refusal",
+        AcceptProposal => "award",
+        RejectProposal => "rejection",
+        _ => null,
+    };
+
+    private byte KindOf(INegotiationMessage message)
+    {
+        string kind = message is DataTransfer data
+            ? data.Content
+            : _names.GetOrAdd(FormerRecord.NameOf(message), Readable.Words);
+        _roles.TryAdd(kind, RoleOf(message));
+        return (byte)_kinds.Of(kind);
+    }
 }

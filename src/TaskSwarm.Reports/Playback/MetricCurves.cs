@@ -1,6 +1,7 @@
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 
@@ -104,8 +105,9 @@ internal sealed class MetricCurves(Simulation simulation)
         {
             string column = FormattableString.Invariant($"curve.{i}");
             file.Add(column, points.Select(p => (float)p.Metrics.GetValueOrDefault(name, double.NaN)));
-            var label = MetricLabel.Of(simulation.Vocabulary, name);
-            yield return new PlaybackMetric(name, label.Title, label.Unit, column);
+            MetricDefinition metric = simulation.Vocabulary.DefinitionOf(name);
+            yield return new PlaybackMetric(
+                name, MetricLabel.Of(metric).Title, metric.Unit, column, metric.Template, metric.Part);
         }
     }
 

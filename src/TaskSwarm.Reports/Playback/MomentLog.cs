@@ -17,7 +17,11 @@ namespace TaskSwarm.Reports.Playback;
 /// <summary>An event that is marked on the bar of time; its agent is -1 for none. Among the kinds, a task is taken back
 /// from its agent (<c>return</c>), finds none (<c>wait</c>), or is given up (<c>loss</c>). The text, if any, is the
 /// cause, the delay of a late task, or a note that continues the agent's name.</summary>
-internal sealed record TimelineMark(SimTime At, string Kind, int Agent, TaskId? Task, string Text);
+internal sealed record TimelineMark(SimTime At, string Kind, int Agent, TaskId? Task, string Text)
+{
+    /// <summary>The text without the details that differ from task to task, such as how many agents refused.</summary>
+    public string Brief { get; init; } = Text;
+}
 
 /// <summary>Faults, losses, late tasks, awards, and what a kind finds notable.</summary>
 /// <param name="account">The account of the run; it reads each event first.</param>
@@ -91,6 +95,13 @@ internal sealed class MomentLog(RunAccount account, SimTimeFormatter clock)
         return new(at, isFalseAlarm ? "suspicion" : "detection", failed.Index, null, "");
     }
 
-    private TimelineMark Setback(SimTime at, string kind, TaskId task, Reason reason, AgentId? holder) =>
-        new(at, kind, holder?.Index ?? -1, task, clock.TextOf(reason.Phrase(holder is null ? null : AgentsName)));
+    private TimelineMark Setback(SimTime at, string kind, TaskId task, Reason reason, AgentId? holder)
+    {
+        string TextOf(Reason why) => clock.TextOf(why.Phrase(holder is null ? null : AgentsName));
+        bool needsDetails = reason.Code is ReasonCode.Other or ReasonCode.InputNotDone;
+        return new(at, kind, holder?.Index ?? -1, task, TextOf(reason))
+        {
+            Brief = TextOf(needsDetails ? reason : new Reason(reason.Code)),
+        };
+    }
 }

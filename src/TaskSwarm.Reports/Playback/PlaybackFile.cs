@@ -134,6 +134,9 @@ internal sealed record PlaybackHeader(
     /// <summary>Null if the agents are too many to be shown singly.</summary>
     public PlaybackMechanics? Mechanics { get; init; }
 
+    /// <summary>The role of each of <see cref="MessageKinds"/> in the contract net; null for none.</summary>
+    public IReadOnlyList<string?> MessageRoles { get; init; } = [];
+
     public IReadOnlyList<PlaybackFailure> Failures { get; init; } = [];
 
     /// <summary>Empty unless the run has ended on a cluster.</summary>
@@ -174,7 +177,14 @@ internal sealed record PlaybackArea(
     public bool HoldsAt(double seconds) => During is not [var from, var until] || (from <= seconds && seconds < until);
 }
 
-internal sealed record PlaybackMetric(string Name, string Label, string Unit, string Column);
+/// <summary>A metric with the column of its curve. Its template is its declared key, with a star in place of its part.
+/// </summary>
+internal sealed record PlaybackMetric(
+    string Name, string Label, string Unit, string Column, string Template, string Part)
+{
+    /// <summary>The heading under which it is listed: by convention, the first word of its key.</summary>
+    public string Group => Name.Split('.')[0];
+}
 
 internal sealed record PlaybackDensity(int Width, int Height, int Most);
 

@@ -82,6 +82,7 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunMetadata facts, Pla
             run.Messages.Total, metrics, figures, density, Columns: [])
         {
             Mechanics = _isCrowd ? null : run.Supervision.Take(run.Account, now, limits.Faults),
+            MessageRoles = [.. run.Messages.Roles],
             Failures = _isCrowd ? [] : new SupervisorDecisions(simulation, run.Account).Take(limits.Awards),
             Placements = [.. (state.Placements ?? []).Select(PlacementOf)],
         });
@@ -221,6 +222,7 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunMetadata facts, Pla
         _file.Add("moment.agent", moments.Select(m => Math.Max(-1, m.Agent)));
         _file.Add("moment.task", moments.Select(m => m.Task is TaskId task ? NumberOf(task.Number) : -1));
         _file.Add("moment.text", moments.Select(m => (uint)texts.Of(m.Text)));
+        _file.Add("moment.brief", moments.Select(m => (uint)texts.Of(m.Brief)));
     }
 
     private TimelineMark MarkOf(LinkCut cut)

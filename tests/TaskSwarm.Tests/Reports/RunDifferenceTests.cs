@@ -47,6 +47,7 @@ public sealed class RunDifferenceTests
         parting.Agent.ShouldBe(Workshop.Worker(1));
         parting.First.ShouldBeNull();
         parting.Second.ShouldNotBeNull().Text.ShouldStartWith("AgentCrashed Cause=burnt out");
+        parting.Second.IsCrash.ShouldBeTrue();
         RunDifference.Between(fork, parent).Event.ShouldNotBeNull().Second.ShouldBeNull();
     }
 

@@ -5,9 +5,11 @@ using System.Text;
 using System.Text.Json.Nodes;
 using Shouldly;
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Reports.Playback;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Store;
 using TaskSwarm.Tests.Reports.Export;
+using TaskSwarm.Tests.Reports.Playback;
 using TaskSwarm.Web;
 using Xunit;
 
@@ -50,6 +52,40 @@ public sealed class PageServerTests(StoredRun run) : IClassFixture<StoredRun>, I
         {
             (await StatusOf(file)).ShouldBe(HttpStatusCode.OK);
         }
+    }
+
+    [Fact]
+    public async Task A_playback_declares_the_parts_of_metrics_and_the_roles_of_messages()
+    {
+        PlaybackHeader header =
+            new PlaybackReader(await _http.GetByteArrayAsync($"api/runs/{Run}/playback?width=800&height=600")).Header;
+
+        PlaybackMetric driven = header.Metrics.Single(metric => metric.Name == "vehicle.van-2.distance.km");
+        (driven.Group, driven.Template, driven.Part).ShouldBe(("vehicle", "vehicle.*.distance.km", "van-2"));
+        var roles = header.MessageKinds.Zip(header.MessageRoles).ToDictionary();
+        (roles["call for proposals"], roles["propose"], roles["accept proposal"]).ShouldBe(("call", null, "award"));
+    }
+
+    [Fact]
+    public async Task A_difference_says_which_metrics_are_of_single_agents()
+    {
+        var isOfAgent = (await GetAsync($"api/runs/{Run}/difference?to={Run}"))["metrics"]!.AsArray()
+            .ToDictionary(metric => metric!["name"]!.GetValue<string>(), metric => (bool)metric!["isOfAgent"]!);
+
+        (isOfAgent["vehicle.van-2.distance.km"], isOfAgent["distance.km"]).ShouldBe((true, false));
+    }
+
+    [Fact]
+    public async Task A_message_in_flight_has_its_task_and_no_details()
+    {
+        JsonNode refusal = (await GetAsync($"api/runs/{Run}/messages?at=1200"))["lines"]!.AsArray()
+            .First(line => line!["text"]!.GetValue<string>().StartsWith("no bid for ", StringComparison.Ordinal))!;
+        string task = refusal["text"]!.GetValue<string>().Split(' ', ':')[3];
+
+        JsonNode instant = await GetAsync($"api/runs/{Run}/instant?at={refusal["at"]!.ToJsonString()}");
+
+        instant["flying"]!.AsArray().Select(one => ((string?)one!["text"], one["tasks"]!.ToJsonString()))
+            .ShouldContain(($"no bid for {task}", $"[\"{task}\"]"));
     }
 
     [Fact]

@@ -49,3 +49,11 @@ test('Curves begin with the key figures that change', () => {
   });
   assert.deepEqual(page.chooseFirst(run), ['model.accuracy', 'faults', 'model.loss']);
 });
+
+test('Other curves are chosen by their declared keys and groups, not by their words', () => {
+  const metrics = [['a.distance', 'a'], ['kernel.events', 'kernel'], ['place.gate.utilisation', 'place'], ['z', 'z']]
+    .map(([name, group]) => ({ name, group, template: name.replace('gate', '*'), column: 'moving' }));
+  assert.deepEqual(
+    page.chooseFirst(runWith({ moving: [1, 2] }, { metrics, figures: [] })),
+    ['place.gate.utilisation', 'a.distance', 'z', 'kernel.events']);
+});

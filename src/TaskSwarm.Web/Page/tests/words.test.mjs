@@ -6,17 +6,19 @@ import { importSources } from './sources.mjs';
 
 const page = await importSources('run/forks', 'common/format', 'panels/links', 'run/states', 'run/troubles');
 
-/** What went wrong in a run of 10,000 s with the moments [time, kind, agent, task, text]. */
+/** What went wrong in a run of 10,000 s with the moments [time, kind, agent, task, text, brief]. */
 function troublesWith(moments) {
-  const columns = ['time', 'kind', 'agent', 'task', 'text'].map((name) => `moment.${name}`);
+  const cellsOf = ([time, , agent, task], row) =>
+    ({ time, kind: row, agent, task, text: row, brief: moments.length + row });
   const run = {
     header: {
       run: { noun: 'order' },
       end: 10_000, agents: ['van', 'bike', 'car'], tasks: [...'abcdef'],
-      momentKinds: moments.map((moment) => moment[1]), texts: moments.map((moment) => moment[4]),
+      momentKinds: moments.map((moment) => moment[1]),
+      texts: [...moments.map((moment) => moment[4]), ...moments.map((moment) => moment[5] ?? moment[4])],
     },
     seconds: (tick) => tick,
-    column: (name) => moments.map((moment, row) => /kind|text/.test(name) ? row : moment[columns.indexOf(name)]),
+    column: (name) => moments.map((moment, row) => cellsOf(moment, row)[name.replace('moment.', '')]),
   };
   return page.troublesOf(run).map((trouble) => page.tellTrouble(trouble));
 }
@@ -33,9 +35,16 @@ test('Tasks are told together only for one reason and one agent, and each is cou
 });
 
 test('A task that goes on waiting is told once, and details that differ are left out', () => {
-  const wait = (time, task, refused) => [time, 'wait', -1, task, `nobody made a bid (${refused} refused)`];
+  const wait = (time, task, refused) =>
+    [time, 'wait', -1, task, `nobody made a bid (${refused} refused)`, 'nobody made a bid'];
   assert.deepEqual(
     troublesWith([wait(1, 0, 3), wait(2, 1, 4), wait(5000, 0, 5)]), ['a and b still waiting: nobody made a bid']);
+});
+
+test('The reasons of a user are told whole, whatever their words', () => {
+  assert.deepEqual(
+    troublesWith([[1, 'loss', -1, 0, 'jam (north)'], [1, 'loss', -1, 1, 'jam (south)']]),
+    ['a not done: jam (north)', 'b not done: jam (south)']);
 });
 
 test('One name is never left out for "and 1 more"', () => {

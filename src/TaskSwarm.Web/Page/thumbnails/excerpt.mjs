@@ -101,9 +101,9 @@ function worldOf(run, from, to) {
     cut.steps('change');
   }
 
-  const { space, box, marks, scenery, agentCount, squads, changeKinds, momentKinds, messageKinds } = header;
+  const { space, box, marks, scenery, agentCount, squads, changeKinds, momentKinds, messageRoles } = header;
   return encode({
-    space, box, marks, agentCount, squads, changeKinds, momentKinds, messageKinds,
+    space, box, marks, agentCount, squads, changeKinds, momentKinds, messageRoles,
     tick: cut.tick, begin: 0, end: to - from, planned: to - from, texts: [],
     scenery: scenery && { ...scenery, picture: null },
     areas: header.areas.map((area) => ({ ...area, during: area.during?.map((time) => time - from) })),

@@ -6,6 +6,7 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Reports.Playback;
@@ -83,6 +84,22 @@ public sealed class PlaybackTests(StoredRun stored) : IClassFixture<StoredRun>
                 Math.Max(Math.Abs(gap.X), Math.Abs(gap.Y)).ShouldBeLessThanOrEqualTo(tolerance);
             }
         });
+
+    [Theory]
+    [InlineData(ReasonCode.NoBids, "3 refused", "nobody made a bid")]
+    [InlineData(ReasonCode.InputNotDone, "cut", "waited for cut, which was not done")]
+    [InlineData(ReasonCode.Other, "jam (north)", "jam (north)")]
+    public void The_brief_text_of_a_setback_lacks_only_the_details_of_its_code(
+        ReasonCode code, string detail, string brief)
+    {
+        PlaybackBuilder run = Walk([Vec3.Zero], WorldSpec.Unbounded);
+        var failed = new TaskFailed(new TaskId(0), new Reason(code, detail));
+        run.Add(new WindowRecord(
+            new Window(1, Stage.At(0), Stage.At(1)), 0, [new EventRecord(Stage.At(0), new(0), 0, failed)], [], []));
+
+        var read = new PlaybackReader(PlaybackReader.Write(run, FactsOf(run)));
+        read.Header.Texts[(int)read.Column<uint>("moment.brief").Single()].ShouldBe(brief);
+    }
 
     [Fact]
     public void On_a_torus_an_agent_jumps_from_one_side_to_the_other()

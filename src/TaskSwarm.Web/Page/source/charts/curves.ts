@@ -25,12 +25,12 @@ const SECONDS = [...[-6, -5, -4, -3, -2, -1].flatMap((power) => [1, 2, 5].map((s
 /** Steps of an axis that shows counts. */
 const WHOLE = [0, 1, 2, 3, 4, 5, 6, 7].flatMap((power) => [1, 2, 5].map((step) => step * 10 ** power));
 
-/** Metrics that only runs have in which something is learned. */
-const LEARNING = /^(learning\.|model\.(accuracy|loss))/;
+/** Metrics that only runs have in which something is learned, beside the group `learning`. */
+const OF_MODELS = ['model.accuracy', 'model.accuracy.mean', 'model.loss'];
 
 /** The chart on which a run opens: curves if it learns or nobody works, else who does what. */
 export function firstChart(run: Playback): 'gantt' | 'curves' {
-  const learns = run.header.metrics.some(({ name }) => LEARNING.test(name));
+  const learns = run.header.metrics.some(({ name, group }) => group === 'learning' || OF_MODELS.includes(name));
   return learns || (run.taskCount === 0 && !barsOf(run).load.some((seconds) => seconds > 0)) ? 'curves' : 'gantt';
 }
 

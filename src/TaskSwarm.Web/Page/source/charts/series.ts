@@ -2,15 +2,32 @@ import type { Playback } from '../run/playback';
 
 const FIRST_CHARTS = 4;
 
-/** What people look at next, in any kind of scenario: for each pattern the first metric that moves in this run. */
+/** What people look at next, by declared keys: of each list the first metric that moves in this run. */
 const NEXT_CHOICE = [
-  /^learning\.return\.mean/, /rmse.*mean|accuracy$|\.error|disagreement|order\.phi\.corr$/, /loss$/,
-  /^tasks\.success\.rate$/, /tardiness\.total/, /first\.token.*p95/, /^objective|^best\.known\.gap/, /^energy/,
-  /^cost\.(total|usd)|^worth|profit/, /deadline\.misses/, /distance/, /makespan/, /utilisation/, /rounds|exchanges/,
+  ['learning.return.mean'],
+  [
+    'consensus.disagreement', 'consensus.factor.error.percent', 'formation.error.largest.m', 'formation.error.mean.m',
+    'formation.rmse.formed.m.mean', 'formation.rmse.m.mean', 'formation.shape.rmse.m.mean', 'gossip.disagreement',
+    'model.accuracy', 'order.phi.corr', 'serving.accuracy',
+  ],
+  ['learning.loss', 'model.loss'],
+  ['tasks.success.rate'],
+  ['tasks.tardiness.total.seconds'],
+  ['best.known.gap.percent'],
+  ['energy.kj', 'energy.kwh'],
+  ['assignment.profit', 'cost.total', 'cost.usd'],
+  ['jobs.deadline.misses', 'tasks.deadline.misses'],
+  ['distance.km', 'distance.max.km', 'traffic.distance.km'],
+  ['crew.makespan.seconds', 'tasks.makespan.seconds'],
+  ['crew.utilisation.max', 'crew.utilisation.mean', 'instances.utilisation', 'load.utilisation', 'place.*.utilisation'],
+  [
+    'auction.rounds', 'cbba.rounds', 'fusion.rounds', 'gossip.exchanges', 'learning.rounds', 'negotiation.rounds',
+    'reauction.rounds',
+  ],
 ];
 
-/** Metrics of every run, which say less about what it is for. */
-const COMMON = /^(failures|kernel|negotiation|network|tasks)\./;
+/** Groups of metrics that every run has, which say less about what it is for. */
+const COMMON = ['failures', 'kernel', 'negotiation', 'network', 'tasks'];
 
 /** A metric or a key figure over time. */
 export interface Series {
@@ -64,7 +81,9 @@ export function chooseFirst(run: Playback): string[] {
   });
   const names = moving.map(({ name }) => name);
   const figures = moving.filter(({ isFigure }) => isFigure).map(({ name }) => name);
-  const next = NEXT_CHOICE.flatMap((pattern) => names.find((name) => pattern.test(name)) ?? []);
-  const others = [...names].sort((a, b) => Number(COMMON.test(a)) - Number(COMMON.test(b)));
+  const metrics = names.flatMap((name) => run.header.metrics.find((metric) => metric.name === name) ?? []);
+  const next = NEXT_CHOICE.flatMap((keys) => metrics.find(({ template }) => keys.includes(template))?.name ?? []);
+  const others = [...metrics].sort((a, b) => Number(COMMON.includes(a.group)) - Number(COMMON.includes(b.group)))
+    .map(({ name }) => name);
   return [...new Set([...figures, ...next, ...others])].slice(0, Math.max(FIRST_CHARTS, figures.length));
 }

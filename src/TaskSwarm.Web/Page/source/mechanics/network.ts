@@ -35,7 +35,7 @@ export class NetworkPanel implements Panel {
       ...cutsAt(run, time).map((cut) => tellCut(run, cut)),
     ];
     const flying = (session.isPlaying ? [] : instant?.flying ?? [])
-      .map((one) => `${tellEnds(run, one)}: ${one.text.split(/[:;]/)[0]}${one.kind === 'lost' ? '; lost' : ''}`);
+      .map((one) => `${tellEnds(run, one)}: ${one.text}${one.kind === 'lost' ? '; lost' : ''}`);
     const changes = changesOf(run);
     const first = Math.max(changes.filter(({ at }) => at <= time).length - MOST_LINES / 2, 0);
     renew(this.element, [

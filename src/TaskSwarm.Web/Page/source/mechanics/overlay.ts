@@ -116,7 +116,7 @@ class Drawing {
         const here = between(start, end, 0.4 + 0.4 * (this.view.time - at) / ((received ?? Infinity) - at));
         this.parts.push(line(start, here, 'flight'), kind === 'lost' ? cross(here) : circle(here, 4, 'message'));
         if (flying.length <= MOST_TEXTS) {
-          this.addText({ x: here.x, y: here.y + RING }, text.split(/[:;]/)[0], 'message');
+          this.addText({ x: here.x, y: here.y + RING }, text, 'message');
         }
       }
     }
@@ -181,10 +181,10 @@ class Drawing {
   }
 }
 
-/** The messages in flight; with a selected task, only those that name it. */
+/** The messages in flight; with a selected task, only those about it. */
 function flyingFor(run: Playback, selected: Item | null, { flying }: Instant): SequenceLine[] {
   const name = selected?.kind === 'task' ? run.header.tasks[selected.index] : null;
-  return flying.filter(({ text }) => name === null || ` ${text} `.replace(/[,;:] /g, ' ').includes(` ${name} `));
+  return flying.filter(({ tasks }) => name === null || tasks.includes(name));
 }
 
 function cross({ x, y }: Point): SVGElement {

@@ -3,7 +3,7 @@
 import { formatNumber } from '../common/format';
 import type { Sequence, SequenceLine } from '../run/mechanics';
 import { momentsOf } from '../run/moments';
-import { Fate, lastUpTo, type Playback } from '../run/playback';
+import { Fate, lastUpTo, type MessageRole, type Playback } from '../run/playback';
 import { tellMoment } from '../run/troubles';
 import type { Item } from '../world/view';
 
@@ -11,11 +11,8 @@ import type { Item } from '../world/view';
 const SIDE = 150;
 const MOST_NOTES = 200;
 
-const WORDS: Record<string, string> = {
-  'call for proposals': 'call for',
-  'refuse': 'no bid for',
-  'accept proposal': 'award of',
-  'reject proposal': 'rejection for',
+const WORDS: Record<MessageRole, string> = {
+  call: 'call for', refusal: 'no bid for', award: 'award of', rejection: 'rejection for',
 };
 
 const OF_AGENTS = new Set(['crash', 'recovery', 'stop', 'detection', 'suspicion', 'lead']);
@@ -31,16 +28,17 @@ export function storedSequence(run: Playback, subject: Item | null, time: number
   const times = rows.map((row) => run.seconds(cell('sent', row)));
   const first = Math.max(lastUpTo(times, 0, times.length, time) - SIDE, 0);
   const lines = rows.slice(first, first + 2 * SIDE).map((row): SequenceLine => {
-    const type = run.header.messageKinds[cell('kind', row)];
+    const role = run.header.messageRoles[cell('kind', row)];
+    const words = role === null ? run.header.messageKinds[cell('kind', row)] : WORDS[role];
     const bid = cell('bid', row);
-    const what = Number.isFinite(bid) ? `bid of ${formatNumber(bid)} for` : WORDS[type] ?? type;
+    const what = Number.isFinite(bid) ? `bid of ${formatNumber(bid)} for` : words;
     const text = `${what} ${run.header.tasks[cell('task', row)] ?? ''}`.trim();
     const ends = { at: run.seconds(cell('sent', row)), from: cell('from', row), to: cell('to', row) };
     const fate = run.fateOf(row);
     const told = fate === Fate.OnItsWay ? `${text}; still on its way at the end` : text;
     return fate === Fate.Lost
       ? { ...ends, text: `${text}; lost`, kind: 'lost' }
-      : { ...ends, text: told, kind: type === 'accept proposal' ? 'award' : 'message' };
+      : { ...ends, text: told, kind: role === 'award' ? 'award' : 'message' };
   });
   const until = times[first + 2 * SIDE] ?? null;
   return { from: first === 0 ? 0 : times[first], until, lines, folded: 0, foldedLost: 0 };

@@ -2,14 +2,18 @@ import { create } from '../common/dom';
 import { formatCount, formatNumber } from '../common/format';
 import { circle, draw, line, type Point } from '../common/svg';
 import { formatValue } from '../common/values';
-import { lastUpTo, type Playback } from '../run/playback';
+import { lastUpTo, type Metric, type Playback } from '../run/playback';
 import type { Change, Panel, Session } from '../run/session';
 import { gridStep } from '../world/view';
 import { drawFlows, waysOf } from './flows';
 import { focusOf, inRun } from './parts';
 
-/** The metrics of the team so far, of each model alone, and of hindsight. */
-const SHARE = /^outcomes\.(answered|hindsight|alone\.(.+))\.correct\.share$/;
+/** The declared keys of the accuracy and the price: of the team so far, of hindsight, and of each model alone. */
+const RIVALS = [
+  { kind: 'answered', share: 'outcomes.answered.correct.share', price: 'outcomes.answered.cost.per.task.usd' },
+  { kind: 'hindsight', share: 'outcomes.hindsight.correct.share', price: 'outcomes.hindsight.cost.per.task.usd' },
+  { kind: 'model', share: 'outcomes.alone.*.correct.share', price: 'outcomes.alone.*.cost.per.task.usd' },
+];
 
 /** In pixels. */
 const HEIGHT = 230;
@@ -27,7 +31,11 @@ interface Rival {
 }
 
 export function isTeam(run: Playback): boolean {
-  return run.header.metrics.some(({ name }) => SHARE.test(name));
+  return run.header.metrics.some((metric) => RIVALS.some(({ share }) => hasKey(metric, share)));
+}
+
+function hasKey({ name, template }: Metric, key: string): boolean {
+  return key === name || key === template;
 }
 
 /** How the tasks of a team of models have gone from model to model, and its quality over its price. */
@@ -71,20 +79,14 @@ function show(figure: HTMLElement, caption: string, parts: SVGElement[]): void {
 function rivalsOf(run: Playback, time: number): Rival[] {
   const { metrics, tick, end } = run.header;
   const times = run.column('curve.time');
-  const valueOf = (wanted: string, at: number): number => {
-    const values = run.column(metrics.find(({ name }) => name === wanted)?.column ?? '');
+  const valueOf = (key: string, part: string, at: number): number => {
+    const values = run.column(metrics.find((metric) => hasKey(metric, key) && metric.part === part)?.column ?? '');
     return [...values.slice(0, lastUpTo(times, 0, times.length, at / tick) + 1)].filter(Number.isFinite).at(-1) ?? NaN;
   };
-  return metrics.flatMap(({ name }): Rival[] => {
-    const [, key, model] = SHARE.exec(name) ?? [];
-    const own = key === 'answered';
-    return key === undefined ? [] : [{
-      name: own ? 'team' : model ?? key,
-      kind: model === undefined ? key : 'model',
-      share: valueOf(name, own ? time : end),
-      price: valueOf(`outcomes.${key}.cost.per.task.usd`, own ? time : end) || 0,
-    }];
-  }).filter(({ share }) => share >= 0).sort((a, b) => a.kind.localeCompare(b.kind) || b.share - a.share);
+  return RIVALS.flatMap(({ kind, share, price }) => metrics.filter((one) => hasKey(one, share)).map(({ part }) => {
+    const [name, at] = kind === 'answered' ? ['team', time] : [part, end];
+    return { name, kind, share: valueOf(share, part, at), price: valueOf(price, part, at) || 0 };
+  })).filter(({ share }) => share >= 0).sort((a, b) => a.kind.localeCompare(b.kind) || b.share - a.share);
 }
 
 function drawRivals(rivals: Rival[], width: number): SVGElement[] {

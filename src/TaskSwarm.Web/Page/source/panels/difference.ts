@@ -12,9 +12,6 @@ import { formatValue } from '../common/values';
 
 type Metric = Difference['metrics'][number];
 
-/** The first event that differs as the program sends it; `first` and `second` have its name and fields. */
-type Parting = NonNullable<Difference['event']> & { firstSentence?: string | null; secondSentence?: string | null };
-
 /** Changes below this share of the value are rounding. */
 const LEAST_CHANGE = 1e-9;
 const PAUSE = 5000;
@@ -122,10 +119,9 @@ export class DifferencePanel implements Panel {
         'p', {}, this.session.isLive ? 'The two runs are alike so far.' : 'The two runs are alike from start to end.')];
     }
 
-    const { at, first, second, firstSentence, secondSentence }: Parting = event;
-    const isCrash = [first, second].map((record) => record?.includes('AgentCrashed'));
-    const sentences = [firstSentence ?? first, secondSentence ?? second]
-      .map((sentence, run) => isCrash[run] ? sentence : this.tellCrashes(run, at) ?? sentence);
+    const { at, first, second, firstSentence, secondSentence, areCrashes } = event;
+    const sentences = [firstSentence, secondSentence]
+      .map((sentence, run) => areCrashes[run] ? sentence : this.tellCrashes(run, at) ?? sentence);
     const told = sentences.map((sentence, run) => create(
       'dd', { class: sentence === null ? 'faint' : null },
       ...(sentence === null ? ['this does not happen'] : linkedText(this.session, run, sentence))));
@@ -153,12 +149,10 @@ export class DifferencePanel implements Panel {
     const equal = metrics.filter((metric) => changeOf(metric) === 0);
     const isShared = ({ first, second }: Metric) => first !== null && second !== null;
     // The key figures come first, then what is better or worse, and last the figures of single agents.
-    const { figures, metrics: curves, agents } = this.session.runs[0]!.header;
+    const { figures, metrics: curves } = this.session.runs[0]!.header;
     const keys = figures.map(({ values }) => curves.find(({ column }) => column === values)?.name);
-    const names = new Set(agents);
-    const weight = ({ name, better }: Metric) => name.split('.').some((part) => names.has(part))
-      ? -1
-      : 2 * Number(keys.includes(name)) + Number(better != null);
+    const weight = ({ name, better, isOfAgent }: Metric) =>
+      isOfAgent ? -1 : 2 * Number(keys.includes(name)) + Number(better != null);
     differing.sort((a, b) => Number(isShared(b)) - Number(isShared(a)) || weight(b) - weight(a)
       || Math.abs(changeOf(b)) - Math.abs(changeOf(a)) || a.name.localeCompare(b.name));
     const head = create('thead', {}, create(

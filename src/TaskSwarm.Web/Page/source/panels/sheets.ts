@@ -2,7 +2,7 @@ import { DOWN_KIND } from '../charts/activities';
 import { barsOf, isWork } from '../charts/bars';
 import { marksOf } from '../run/moments';
 import type { Playback } from '../run/playback';
-import { stateWord } from '../run/states';
+import { stateAfter, TASK_WORDS } from '../run/states';
 import { agentName, listedAgents } from '../run/subjects';
 
 /** A text, a number in the unit of its column, or nothing. */
@@ -29,12 +29,13 @@ export function taskSheet(run: Playback): Sheet {
     const ended = last?.kind === 'completed' ? last.since : null;
     const dueAt = Number.isFinite(run.seconds(due[task]!)) ? run.seconds(due[task]!) : null;
     const late = Number(run.column('task.late')[task]!.toPrecision(7)) || null;
-    const state = late !== null ? 'late' : stateWord(last?.kind ?? 'announced');
+    const state = stateAfter(last?.kind ?? 'announced');
     return [
-      name, state, last === null || last.agent < 0 ? null : agentName(run, last.agent),
+      name, late === null ? TASK_WORDS[state] : 'late',
+      last === null || last.agent < 0 ? null : agentName(run, last.agent),
       when(steps.indexOf('announced')), when(steps.lastIndexOf('started')), ended, dueAt, late,
       steps.filter((step) => step === 'reannounced').length,
-      state === 'not done' ? reasons.get(task) ?? null : null,
+      state === 'lost' ? reasons.get(task) ?? null : null,
     ];
   });
   return {

@@ -52,8 +52,7 @@ function describeRun(playback: Playback, prefix: string): HTMLElement {
 function listMetrics(run: Playback): HTMLElement[] {
   const groups = new Map<string, Header['metrics']>();
   for (const metric of run.header.metrics) {
-    const group = metric.name.split('.')[0]!;
-    groups.set(group, [...groups.get(group) ?? [], metric]);
+    groups.set(metric.group, [...groups.get(metric.group) ?? [], metric]);
   }
 
   const place = (group: string) => group === 'tasks' ? -2 : COMMON.indexOf(group);

@@ -38,11 +38,17 @@ export interface Difference {
   /** Set if two versions of the program have made the runs; `command` repeats the earlier one. */
   versionWarning?: { message: string; command: string } | null;
   /** The first event that differs; null if none does. */
-  event: { at: number; agent: string; first: string | null; second: string | null } | null;
+  event: {
+    at: number; agent: string;
+    /** The name and fields of each run's event; null for a run that has none. */
+    first: string | null; second: string | null;
+    firstSentence: string | null; secondSentence: string | null;
+    areCrashes: [first: boolean, second: boolean];
+  } | null;
   /** `better` says which direction is an improvement, if the program knows it. */
   metrics: {
     name: string; label: string; unit: string; first: number | null; second: number | null;
-    better?: 'lower' | 'higher' | null;
+    better?: 'lower' | 'higher' | null; isOfAgent: boolean;
   }[];
 }
 

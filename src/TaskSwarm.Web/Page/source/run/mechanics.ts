@@ -83,7 +83,8 @@ export interface TaskBelief {
 /** The network at an instant, and what one agent believes then. */
 export interface Instant {
   since: number;
-  flying: SequenceLine[];
+  /** With brief texts, and the names of the tasks that they are about. */
+  flying: (SequenceLine & { tasks: string[] })[];
   /** Whom each agent follows; -1 for nobody. */
   leaders: number[];
   contacts: Contact[];

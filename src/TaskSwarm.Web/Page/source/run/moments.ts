@@ -1,4 +1,4 @@
-import type { Playback } from './playback';
+import type { Column, Playback } from './playback';
 import { agentName } from './subjects';
 
 /** An event that matters to whoever watches: a fault, its end, a setback of a task, or an award. */
@@ -12,6 +12,8 @@ export interface Moment {
   task: number;
   /** The reason, in plain words. */
   text: string;
+  /** The same without the details that differ from task to task, such as how many agents refused. */
+  brief: string;
 }
 
 /** What is marked on the bar of time and told in words. Awards are too many, the others follow from these. */
@@ -27,10 +29,12 @@ export function momentsOf(run: Playback): Moment[] {
   const kinds = run.column('moment.kind');
   const agents = run.column<Int32Array>('moment.agent');
   const tasks = run.column<Int32Array>('moment.task');
-  const texts = run.column('moment.text');
+  const [texts, briefs] = [run.column('moment.text'), run.column('moment.brief')];
+  const textOf = (column: Column, row: number) =>
+    (header.texts[column[row]!] ?? '').replace('{agent}', () => agentName(run, agents[row]!));
   const all = Array.from(run.column<Uint32Array>('moment.time'), (time, row) => ({
     time: run.seconds(time), kind: header.momentKinds[kinds[row]!]!, agent: agents[row]!, task: tasks[row]!,
-    text: (header.texts[texts[row]!] ?? '').replace('{agent}', () => agentName(run, agents[row]!)),
+    text: textOf(texts, row), brief: textOf(briefs, row),
   }));
   // An agent that crashes for good stops at the same instant: one moment is enough.
   return all.filter(({ time, kind, agent }, row) => kind !== 'stop' || !all.slice(Math.max(row - 8, 0), row)

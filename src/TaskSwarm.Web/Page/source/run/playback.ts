@@ -37,6 +37,22 @@ export interface Figure {
   final?: string | null;
 }
 
+export interface Metric {
+  /** Its key. */
+  name: string;
+  label: string;
+  unit: string;
+  column: string;
+  /** The key as it is declared, with a star in place of `part`. */
+  template: string;
+  /** What it measures, such as an agent; empty for the whole run. */
+  part: string;
+  /** The heading under which it is listed, such as `tasks`. */
+  group: string;
+}
+
+export type MessageRole = 'call' | 'refusal' | 'award' | 'rejection';
+
 export interface Header {
   run: {
     id: string;
@@ -114,11 +130,13 @@ export interface Header {
   barKinds: string[];
   momentKinds: string[];
   messageKinds: string[];
-  /** Texts of moments, by `moment.text`. */
+  /** The role of each of `messageKinds` in the contract net, if it has one. */
+  messageRoles: (MessageRole | null)[];
+  /** Texts of moments, by `moment.text` and `moment.brief`. */
   texts: string[];
   /** Messages of the run; the columns hold at most a part of them. */
   messageTotal: number;
-  metrics: { name: string; label: string; unit: string; column: string }[];
+  metrics: Metric[];
   figures: Figure[];
   mechanics?: Mechanics | null;
   failures?: Failure[];

@@ -34,9 +34,6 @@ const TOGETHER_OTHERWISE = 1e-3;
 
 const MOST_NAMES = 3;
 
-/** Details of a reason, such as how many refused, differ from task to task. */
-const DETAILS = / \(.*\)$/;
-
 const known = new WeakMap<Playback, Map<Moment, Moment[]>>();
 
 /** What went wrong in a run, by time. */
@@ -56,8 +53,8 @@ export function groupsOf(run: Playback): Map<Moment, Moment[]> {
   const open = new Map<string, Moment[]>();
   const lastOfTask = new Map<number, string>();
   for (const mark of marksOf(run)) {
-    const { time, kind, task, text } = mark;
-    const key = kind === 'late' ? kind : `${kind} ${text.replace(DETAILS, '')}`;
+    const { time, kind, task, brief } = mark;
+    const key = kind === 'late' ? kind : `${kind} ${brief}`;
     if (kind === 'wait' && lastOfTask.get(task) === key) {
       continue;
     }
@@ -78,11 +75,11 @@ export function groupsOf(run: Playback): Map<Moment, Moment[]> {
 
 /** Moments of one group as one trouble. */
 export function troubleOf(run: Playback, group: Moment[]): Trouble {
-  const { time: at, kind, text } = group[0]!;
+  const { time: at, kind, text, brief } = group[0]!;
   const tasks = [...new Set(group.flatMap(({ task }) => run.header.tasks[task] ?? []))];
   const agents = [...new Set(group.map(({ agent }) => agentName(run, agent)))];
   const isAlike = group.every((mark) => mark.text === text);
-  const reason = kind === 'late' ? (group.length > 1 ? '' : text) : isAlike ? text : text.replace(DETAILS, '');
+  const reason = kind === 'late' ? (group.length > 1 ? '' : text) : isAlike ? text : brief;
   return OF_TASKS.has(kind) ? { at, kind, reason, names: tasks, tasks: [], noun: run.header.run.noun }
     : { at, kind, reason, names: agents, tasks };
 }

@@ -105,7 +105,6 @@ export class Pulses {
     const from = this.run.column<Int32Array>('message.from');
     const to = this.run.column<Int32Array>('message.to');
     const kinds = this.run.column('message.kind');
-    const isAward = header.messageKinds.map((kind) => /award|accept/i.test(kind));
     let awards = this.pulses.filter(({ kind }) => kind === 'award').length;
     let others = this.pulses.filter(({ kind }) => kind === 'message' || kind === 'lost').length;
     const last = lastUpTo(times, 0, times.length, time / header.tick);
@@ -120,7 +119,7 @@ export class Pulses {
         continue;
       }
 
-      const sort = isAward[kinds[row]] ? 'award' : 'message';
+      const sort = header.messageRoles[kinds[row]] === 'award' ? 'award' : 'message';
       const kind = this.run.fateOf(row) === Fate.Lost ? 'lost' : sort;
       if (kind === 'award' ? awards++ < AWARDS_MOST : others++ < MESSAGES_MOST) {
         this.pulses.push({ kind, from: from[row]!, to: to[row]!, start: now });
