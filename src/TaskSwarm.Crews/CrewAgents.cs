@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Numerics;
 using TaskSwarm.Crews.Agents;
 using TaskSwarm.Crews.Forks;
@@ -280,32 +281,21 @@ internal sealed class CrewScenarioFacts(CrewPlan plan)
     internal static UnmetConstraint? Why(CrewPlan plan, int place, int index)
     {
         AllocationProblem whole = plan.Whole;
-        if (whole.CanDo(place, index))
-        {
-            return null;
-        }
-
         AllocationAgent agent = whole.Agents[place];
         AllocationTask task = whole.Tasks[index];
         ulong missing = task.Skills & ~agent.Skills;
-        if (missing != 0 && (!task.IsCoalition || missing == task.Skills))
+        return whole.IneligibilityOf(place, index) switch
         {
-            string names = string.Join(task.IsCoalition ? " or " : " and ", plan.SkillsOf(missing));
-            return new(Obstacle.Skill, new CrewReason.LacksSkills(names, BitOperations.PopCount(missing) > 1));
-        }
-
-        if (!double.IsFinite(whole.Duration[place, index]))
-        {
-            return new UnmetConstraint(Obstacle.Skill, new CrewReason.NotEligible());
-        }
-
-        if (agent.Memory < task.Memory)
-        {
-            return new UnmetConstraint(Obstacle.Room, new CrewReason.TooLittleMemory());
-        }
-
-        return agent.Slots < task.Slots
-            ? new UnmetConstraint(Obstacle.Room, new CrewReason.TooFewSlots(agent.Slots, task.Slots))
-            : new UnmetConstraint(Obstacle.Room, new CrewReason.BudgetTooSmall(agent.Budget, whole.Need[place, index]));
+            Ineligibility.None => null,
+            Ineligibility.Skills => new(Obstacle.Skill, new CrewReason.LacksSkills(
+                string.Join(task.IsCoalition ? " or " : " and ", plan.SkillsOf(missing)),
+                BitOperations.PopCount(missing) > 1)),
+            Ineligibility.Excluded => new(Obstacle.Skill, new CrewReason.NotEligible()),
+            Ineligibility.Memory => new(Obstacle.Room, new CrewReason.TooLittleMemory()),
+            Ineligibility.Slots => new(Obstacle.Room, new CrewReason.TooFewSlots(agent.Slots, task.Slots)),
+            Ineligibility.Budget =>
+                new(Obstacle.Room, new CrewReason.BudgetTooSmall(agent.Budget, whole.Need[place, index])),
+            var other => throw new UnreachableException($"no reason is given for {other}"),
+        };
     }
 }

@@ -15,6 +15,7 @@ namespace TaskSwarm.Crews.Runs;
 internal sealed class CrewAudit(CrewTaskTable tasks) : RunAudit
 {
     private const string Shifts = "shifts";
+    private const int MaxReasons = 3;
 
     private readonly List<WorkCommitted> _work = [];
     private readonly Dictionary<int, int> _parts = [];
@@ -57,7 +58,7 @@ internal sealed class CrewAudit(CrewTaskTable tasks) : RunAudit
     /// <summary>Explains why tasks were not done, in more detail than the dispatcher, which only knows that it found no
     /// agent.</summary>
     public override IEnumerable<TaskCause> Causes(RunResult result) =>
-        MissingSkills(result).Concat(Plan.HasPeers || _lost.IsEmpty ? [] : Stranded(result))
+        MissingSkills(result).Concat(Ineligible(result)).Concat(Plan.HasPeers || _lost.IsEmpty ? [] : Stranded(result))
             .Concat(GivenUpDespiteDoneInput(result));
 
     /// <summary>The causes for tasks that the dispatcher gave up for a missing input, although that input was done and
@@ -128,6 +129,20 @@ internal sealed class CrewAudit(CrewTaskTable tasks) : RunAudit
         select new TaskCause(task.Id, "every agent lacks the skill " + (missing != 0
             ? string.Join(" and ", Plan.SkillsOf(missing))
             : string.Join(" or ", Plan.SkillsOf(whole.Skills))));
+
+    /// <summary>The causes for tasks for which no agent is eligible. A central plan asks nobody, so no refusal tells
+    /// them.</summary>
+    private IEnumerable<TaskCause> Ineligible(RunResult result) =>
+        from task in result.Ledger.Tasks
+        where task.State is not (TaskState.Done or TaskState.Cancelled)
+        let whole = tasks.WholeOf(task.Id.Number)
+        let agents = Plan.Whole.Agents.Index()
+        where agents.All(agent => !Plan.Whole.CanDo(agent.Index, whole))
+        let byReason = agents.GroupBy(agent => CrewScenarioFacts.Why(Plan, agent.Index, whole)!.Detail).ToArray()
+        select new TaskCause(task.Id, byReason is [var all]
+            ? $"every agent {all.Key.Text}"
+            : "no agent can do it: " + string.Join("; ", byReason.Take(MaxReasons).Select(
+                static same => $"{same.First().Item.Name} {same.Key.Text}")));
 
     private IEnumerable<AuditFinding> CheckLedger(TaskLedger ledger)
     {

@@ -55,15 +55,25 @@ public sealed class AllocationProblem
     public bool HasPrecedence => Tasks.Any(t => t.Inputs.Count > 0);
 
     /// <summary>Whether an agent is eligible for a task by duration, skills, slots, memory and budget alone.</summary>
-    public bool CanDo(int agent, int task)
+    public bool CanDo(int agent, int task) => IneligibilityOf(agent, task) == Ineligibility.None;
+
+    /// <summary>The one rule of eligibility, for bids and central plans alike.</summary>
+    internal Ineligibility IneligibilityOf(int agent, int task)
     {
         AllocationAgent a = Agents[agent];
         AllocationTask t = Tasks[task];
         bool skilled = t.IsCoalition
             ? t.Skills == 0 || (a.Skills & t.Skills) != 0
             : (a.Skills & t.Skills) == t.Skills;
-        return skilled && a.Slots >= t.Slots && a.Memory >= t.Memory && Need[agent, task] <= a.Limit
-            && double.IsFinite(Duration[agent, task]);
+        return skilled switch
+        {
+            false => Ineligibility.Skills,
+            _ when !double.IsFinite(Duration[agent, task]) => Ineligibility.Excluded,
+            _ when a.Memory < t.Memory => Ineligibility.Memory,
+            _ when a.Slots < t.Slots => Ineligibility.Slots,
+            _ when Need[agent, task] > a.Limit => Ineligibility.Budget,
+            _ => Ineligibility.None,
+        };
     }
 
     /// <summary>A duration for planning: whole microseconds, rounded up, at most <see cref="SimDuration.LongestRun"/>.
@@ -340,4 +350,15 @@ internal static class PlacementBid
 
     internal static double Decayed(AllocationTask task, long start) =>
         StableMath.Exp(-task.Decay * (Math.Max(0, start - task.Release.Micros) / 1e6));
+}
+
+/// <summary>Why an agent cannot take part in a task, even with nothing else to do.</summary>
+internal enum Ineligibility
+{
+    None,
+    Skills,
+    Excluded,
+    Memory,
+    Slots,
+    Budget,
 }
