@@ -1,5 +1,4 @@
 using TaskSwarm.Kernel.Metrics;
-using TaskSwarm.Scenarios.Format;
 using static TaskSwarm.Kernel.Metrics.MetricDirection;
 
 namespace TaskSwarm.Crews.Runs;
@@ -131,12 +130,13 @@ internal static class CrewMetrics
     internal static readonly MetricDefinition ReauctionSilent =
         new("reauction.silent", "missing replies in re-auctions");
 
-    /// <summary>The mean response time, shown in a summary only if the objective's text (which stored runs keep) names
-    /// it. Omitted for runs with jobs, which show the jobs' time instead.</summary>
+    /// <summary>The mean response time, shown in a summary only if it is a term of the objective. Omitted for runs
+    /// with jobs, which show the jobs' time instead.</summary>
     internal static MetricDefinition ResponseIfObjective => CommonMetrics.TasksResponseSeconds.Mean with
     {
-        AppliesTo = static run =>
-            run.Objective?.Contains(ObjectiveWords.ResponseTime, StringComparison.Ordinal) == true,
+        AppliesTo = static run => run is { Objective: not null, Facts: CrewScenarioFacts facts }
+            && CrewObjectiveTerms.Of(facts.Tasks).Any(
+                static term => term.Metric == CommonMetrics.TasksResponseSeconds.Mean.Key),
         Matters = static (_, metrics) => metrics.Find(CrewKindMetrics.JobsTotal) is null,
     };
 

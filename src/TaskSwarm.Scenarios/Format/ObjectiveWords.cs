@@ -11,9 +11,6 @@ public static class ObjectiveWords
     /// <summary>A term with less than this share of the greatest weight only breaks ties.</summary>
     public const double LeastShare = 1e-5;
 
-    /// <summary>The name of that term.</summary>
-    public const string ResponseTime = "response time";
-
     /// <summary>Such as <c>tardiness + 0.01 x makespan</c>.</summary>
     /// <param name="weights">The objective.</param>
     /// <param name="hasDue">Whether any task has a due time.</param>
@@ -24,7 +21,7 @@ public static class ObjectiveWords
         (string Name, double Weight)[] terms =
         [
             (isWeighted ? "weighted tardiness" : "tardiness", weights.Tardiness), ("cost", weights.Cost),
-            ("makespan", weights.Makespan), (ResponseTime, weights.Response), ("imbalance", weights.Imbalance),
+            ("makespan", weights.Makespan), ("response time", weights.Response), ("imbalance", weights.Imbalance),
             ("lost worth", weights.Worth), ("distance", weights.Distance),
         ];
         terms = [.. terms.Skip(hasDue || terms.Count(term => term.Weight > 0) == 1 ? 0 : 1)];
