@@ -29,6 +29,7 @@ internal sealed class Explainer
     private readonly Dictionary<AgentId, AgentHistory> _agents;
     private readonly Dictionary<TaskId, Payload> _inputs = [];
     private readonly PartTrees _trees;
+    private readonly Dictionary<int, (SimTime At, string Name, Reason Why)> _failedJobs = [];
 
     /// <summary>The tasks called in a round of an auction: an answer concerns them all, since it may leave some
     /// out.</summary>
@@ -117,6 +118,11 @@ internal sealed class Explainer
 
         IReadOnlyList<HistoryEntry> history = new TaskTimeline(_facts, life, _account).Entries(_faults.Of(life));
         Conclusion conclusion = new TaskDiagnosis(_facts, _times).Conclude(life);
+        if (FailureOfJob(task) is { } failure)
+        {
+            conclusion = conclusion with { Sentence = $"{failure}. {conclusion.Sentence}" };
+        }
+
         return new Explanation(name, history, conclusion)
         {
             Shown = FoldedAttempts.Of(_facts, history, conclusion),
@@ -124,6 +130,13 @@ internal sealed class Explainer
             Calls = new TaskCalls(_facts, life, _account),
         };
     }
+
+    /// <summary>That the job of a task was given up, and why; null if it was not.</summary>
+    private Sentence? FailureOfJob(TaskId task) =>
+        _facts.Simulation.Facts is IJobs jobs
+        && _failedJobs.TryGetValue(jobs.JobOf(task), out (SimTime At, string Name, Reason Why) job)
+            ? (Sentence)$"{job.Name} was given up at {job.At}: {job.Why}"
+            : null;
 
     /// <summary>Whether the last plan may have led to a step: none has come between them.</summary>
     private bool FollowsPlan(TaskEvent step)
@@ -152,6 +165,11 @@ internal sealed class Explainer
             && _account.Find(moved.Task)?.Awards.Count > 1)
         {
             Note(moved.Task, _decision);
+        }
+
+        if ((_facts.Simulation.Facts as IJobs)?.GivenUpBy(record.Event) is var (job, jobName, why))
+        {
+            _failedJobs[job] = (record.Time, jobName, why);
         }
 
         _times.OnEvent(record);
@@ -280,7 +298,7 @@ internal sealed class Explainer
         TaskSpec? spec = _facts.Simulation.Facts?.Unannounced(_ => false).FirstOrDefault(t => t.Id == task.Id);
         Sentence why = spec?.Release > _facts.SimulatedTime
             ? (Sentence)$"it is released only at {spec.Release}"
-            : $"it was not released, or what it needs was not there";
+            : FailureOfJob(task.Id) ?? $"it was not released, or what it needs was not there";
         if (_account.WhyUndone(_facts, task.Id) is { IsAudited: true } found)
         {
             why = $"{found.Why}";

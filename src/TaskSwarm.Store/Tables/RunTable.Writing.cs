@@ -187,7 +187,7 @@ internal static partial class RunTable
             string names = string.Join(", ", forks.Take(5)) + (forks.Count > 5 ? $" and {forks.Count - 5} more" : "");
             throw new StoreException(
                 $"Run {id} cannot be deleted: {names} {(forks.Count == 1 ? "forks" : "fork")} from it "
-                + "and would lose the shared epochs. Delete the forks first.");
+                + "and would lose their common history. Delete the forks first.");
         }
     }
 

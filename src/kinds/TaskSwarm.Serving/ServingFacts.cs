@@ -6,11 +6,12 @@ using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Serving.Agents;
 using TaskSwarm.Serving.Requests;
+using TaskSwarm.Serving.Sessions;
 
 namespace TaskSwarm.Serving;
 
 /// <summary>The requests by name, for explanations.</summary>
-internal sealed class ServingFacts(ServingPlan plan, SimTime end) : IScenarioFacts, IServiceLevels
+internal sealed class ServingFacts(ServingPlan plan, SimTime end) : IScenarioFacts, IServiceLevels, IJobs
 {
     public ServingPlan Plan => plan;
 
@@ -25,6 +26,11 @@ internal sealed class ServingFacts(ServingPlan plan, SimTime end) : IScenarioFac
         (uint)task.Number < (uint)plan.Requests.Count ? plan.NameOf(plan.Requests[task.Number]) : null;
 
     public UnmetConstraint? WhyUnable(AgentId agent, TaskId task) => null;
+
+    public int JobOf(TaskId task) => plan.Requests.ElementAtOrDefault(task.Number)?.Session ?? task.Number;
+
+    public (int Job, string Name, Reason Why)? GivenUpBy(DomainEvent told) =>
+        told is SessionFailed failed ? (failed.Session, failed.SessionName, failed.Reason) : null;
 
     public IEnumerable<TaskSpec> Unannounced(Predicate<TaskId> isAnnounced) => plan.ArrivingBefore(end)
         .Where(request => !isAnnounced(new TaskId(request.Number)))

@@ -262,6 +262,64 @@ public sealed class LatenessTests : DispatcherTest
         _out.ToString().ShouldContain($"b: every agent lacks the skill {missing}");
     }
 
+    [Theory]
+    [InlineData("contract-net", "", "every agent has a budget of 1, but the task needs 2")]
+    [InlineData("mip", "", "every agent has a budget of 1, but the task needs 2")]
+    [InlineData("contract-net", ", only: [bob]", "no agent can do it: ann is not among those that can do it; bob has")]
+    public void The_summary_says_why_no_agent_is_eligible(string strategy, string only, string cause)
+    {
+        RunKind($$"""
+            kind: assignment
+            duration: 1h
+            allocation: { strategy: {{strategy}} }
+            agents: [{ name: ann, budget: 1 }, { name: bob, budget: 1 }]
+            tasks: [{ name: a, duration: 1min, need: 1 }, { name: b, duration: 1min, need: 2{{only}} }]
+            """);
+
+        _out.ToString().ShouldContain($"b: {cause}");
+    }
+
+    /// <summary>The tool takes 10 s for one session at a time, so only two end within 25 s.</summary>
+    [Theory]
+    [InlineData("job-4")]
+    [InlineData("job-4/say")]
+    public void Explain_says_why_a_session_was_given_up(string name)
+    {
+        RunKind("""
+            kind: serving
+            duration: 30min
+            models: [{ name: m, architecture: Llama-3.1-8B }]
+            instances: [{ name: gpu, model: m, accelerator: H100 }]
+            requests:
+              - name: job
+                deadline: 25s
+                arrivals: { every: 1ms, count: 5, spread: 0 }
+                steps:
+                  - { name: plan, prompt: 1000, output: 20 }
+                  - { name: db, after: plan, takes: 10s, capacity: 1 }
+                  - { name: say, after: db, prompt: 1000, output: 20 }
+            """);
+
+        Explain(name).ShouldMatch(@"job-4 was given up at 25[.\d]* s: the deadline passed");
+    }
+
+    [Fact]
+    public void A_team_without_its_cheapest_model_names_the_budget()
+    {
+        Save("team.csv", "task,tiny,large\n" + string.Concat(Enumerable.Range(1, 50).Select(n => $"{n},{n % 2},1\n")));
+        Save("prices.csv", "model,price_per_answer\ntiny,0.001\nlarge,0.02\n");
+
+        RunKind("""
+            kind: serving
+            duration: 1h
+            outcomes: { table: team.csv, prices: prices.csv, budget: 0.003, every: 1s }
+            faults: [{ at: 0s, crash: tiny, permanent: true }]
+            """);
+
+        Regex.Replace(_out.ToString(), @"\s+", " ")
+            .ShouldContain("the budget has too little left), and the other models were down");
+    }
+
     [Fact]
     [Trait("Category", "Long")]
     public void A_comparison_names_the_van_that_took_over_from_the_first_winner()
