@@ -58,7 +58,7 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunMetadata facts, Pla
         WriteUndone(state);
         WordTable momentKinds = new(byte.MaxValue);
         WordTable texts = new(int.MaxValue, "");
-        WriteMoments(momentKinds, texts);
+        WriteMoments(momentKinds, texts, state);
         WriteMessages();
         if (run.Instants is { } instants && instants.Count <= limits.Instants)
         {
@@ -209,11 +209,18 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunMetadata facts, Pla
         _file.Add($"{name}.to", pairs.Select(pair => pair.To));
     }
 
-    private void WriteMoments(WordTable words, WordTable texts)
+    private void WriteMoments(WordTable words, WordTable texts, PlaybackState state)
     {
+        // The audit may know better than the leader why a task was given up.
+        var audited = (state.Shortfall?.Undone ?? []).Where(undone => undone.Why.IsAudited)
+            .SelectMany(undone => undone.Tasks, (undone, task) => (task.Id, undone.Reason)).ToDictionary();
+        TimelineMark WithCause(TimelineMark mark) =>
+            mark is { Kind: "loss", Task: TaskId task } && audited.TryGetValue(task, out string? cause)
+                ? mark with { Text = cause, Brief = cause }
+                : mark;
         TimelineMark[] moments =
         [
-            .. run.Moments.Take(limits).Concat(run.Messages.Lost(now, limits.Faults / 4).Select(Loss))
+            .. run.Moments.Take(limits).Select(WithCause).Concat(run.Messages.Lost(now, limits.Faults / 4).Select(Loss))
                 .Concat(SupervisionLog.CutsOf(run.Simulation, now).Take(limits.Faults).Select(MarkOf))
                 .OrderBy(m => m.At),
         ];

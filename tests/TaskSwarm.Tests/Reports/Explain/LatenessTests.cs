@@ -266,17 +266,23 @@ public sealed class LatenessTests : DispatcherTest
     [InlineData("contract-net", "", "every agent has a budget of 1, but the task needs 2")]
     [InlineData("mip", "", "every agent has a budget of 1, but the task needs 2")]
     [InlineData("contract-net", ", only: [bob]", "no agent can do it: ann is not among those that can do it; bob has")]
-    public void The_summary_says_why_no_agent_is_eligible(string strategy, string only, string cause)
+    public async Task Summary_and_page_say_why_no_agent_is_eligible(string strategy, string only, string cause)
     {
         RunKind($$"""
             kind: assignment
-            duration: 1h
+            duration: 24h
             allocation: { strategy: {{strategy}} }
             agents: [{ name: ann, budget: 1 }, { name: bob, budget: 1 }]
-            tasks: [{ name: a, duration: 1min, need: 1 }, { name: b, duration: 1min, need: 2{{only}} }]
+            tasks: [{ name: b, duration: 1min, need: 2{{only}} }]
             """);
 
         _out.ToString().ShouldContain($"b: {cause}");
+        await using RunStore store =
+            await RunStore.OpenAsync(StoreAddress.Parse("sqlite:" + PathOf("runs.db")), new StoreOptions());
+        var archive = new RunArchive(store, Shipped.Loader, new RunService(Serilog.Core.Logger.None));
+        using var playback = new RunPlayback(archive, (await archive.FindAsync("last")).Record.Id);
+        var page = new PlaybackReader(await playback.ReadAsync(new PlaybackLimits()));
+        page.Header.Texts[(int)page.Column<uint>("moment.text")[^1]].ShouldStartWith(cause);
     }
 
     /// <summary>The tool takes 10 s for one session at a time, so only two end within 25 s.</summary>
