@@ -27,8 +27,7 @@ public sealed partial class ReleasedFileTests : IDisposable
         [.. Released.Files("", "commands.txt").Except(Released.Files("tables", "commands.txt"))];
 
     private static IEnumerable<string> ScenarioFiles => Released.Files("scenarios", "*.yaml")
-        .Concat(Released.Files("new", "*.yaml"))
-        .Where(file => !PublicFiles.NeedsMnist(Released.PathOf(file)) && !NamesDataByPath(Released.PathOf(file)));
+        .Concat(Released.Files("new", "*.yaml")).Where(file => !PublicFiles.NeedsMnist(Released.PathOf(file)));
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
@@ -100,11 +99,6 @@ public sealed partial class ReleasedFileTests : IDisposable
     private void Continue(string file)
     {
         string[] command = [.. CommandOf(file), "--format", "csv"];
-        if (NamesDataByPath(command[1]))
-        {
-            command[1] = WithDataSets(command[1]);
-        }
-
         Needs.Scenario(command[1]);
         string copy = Path.Combine(_folder, "results.jsonl");
         File.Copy(Released.PathOf(file), copy);
@@ -118,17 +112,6 @@ public sealed partial class ReleasedFileTests : IDisposable
         continued.Error.ShouldNotContain("damaged");
         runs.ShouldAllBe(run => continued.Output.Contains(Digest().Match(run).Value));
         File.ReadLines(copy).Skip(1).Take(runs.Length).ShouldBe(runs);
-    }
-
-    /// <summary>Whether a scenario needs the changelog's step for data sets, after which it is a shipped one.</summary>
-    private static bool NamesDataByPath(string file) =>
-        File.Exists(file) && DataSetPath().IsMatch(File.ReadAllText(file));
-
-    private string WithDataSets(string file)
-    {
-        string changed = Path.Combine(_folder, Path.GetFileName(file));
-        File.WriteAllText(changed, DataSetPath().Replace(File.ReadAllText(file), "dataset:$1"));
-        return changed;
     }
 
     /// <summary>Whether a shipped scenario has the same text, and needs no file beside it that might differ.</summary>
@@ -155,9 +138,6 @@ public sealed partial class ReleasedFileTests : IDisposable
 
     [GeneratedRegex(@"^[^#\n]*\.(?:onnx|npz|csv|json|txt)\b", RegexOptions.Multiline)]
     private static partial Regex NamedFile();
-
-    [GeneratedRegex(@"(?:instances|traces|on-hold)/(l?[cr]101|azure-\w+|silero)\S*\.(?:txt|gz|onnx)")]
-    private static partial Regex DataSetPath();
 
     [GeneratedRegex("(?<=\"digest\":\")[0-9a-f]+")]
     private static partial Regex Digest();

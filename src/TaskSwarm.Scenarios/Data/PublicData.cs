@@ -33,6 +33,9 @@ internal sealed record PublicData(
     /// <summary>What a scenario writes for it in place of a file.</summary>
     public string Reference => "dataset:" + Name;
 
+    /// <summary>The released scenario that named it by a path, and that path; null if there is none.</summary>
+    public (string Scenario, string Path)? Former { get; init; }
+
     /// <summary>The importer that makes lists of a scenario from it; null if there is none.</summary>
     public string? Format { get; init; }
 

@@ -16,7 +16,10 @@ internal static class PublicDataSets
             [
                 "https://www.sintef.no/globalassets/project/top/vrptw/solomon/solomon-100.zip",
                 GitHub + "iRB-Lab/py-ga-VRPTW/bf8061949cbad5015532b207af99cbe40d4076de/data/text/C101.txt",
-            ]),
+            ])
+        {
+            Former = ("c101", "instances/c101.txt"),
+        },
         new("ft06", $"a job shop, by Fisher and Thompson (Industrial Scheduling, 1963); {NoLicence}",
             ["ft06.txt", "ft06"], "d237dd862b93cb8117c8f63d514aca53250f76844e2b6c2afb3882f2badb4da2",
             [GitHub + "tamy0612/JSPLIB/eea2b60dd7e2f5c907ff7302662c61812eb7efdf/instances/ft06"])
@@ -51,6 +54,7 @@ internal static class PublicDataSets
                     + "silero_vad_16k_op15.onnx",
             ])
         {
+            Former = ("on-hold", "on-hold/silero_vad_16k_op15.onnx"),
             IsBinary = true,
         },
         Uchoa("X-n101-k25", "96dfaf206b8d3c2c95c71b4b0896d5ff6b26762cd98f26ddf03ba1ed4b340ea9"),
@@ -67,9 +71,12 @@ internal static class PublicDataSets
     /// <summary>The data set that a scenario names in place of a file; null if it names a file.</summary>
     public static PublicData? InPlaceOf(string path) => All.FirstOrDefault(set => set.Reference == path);
 
+    /// <summary>The data set that a released scenario named by a path; null for none.</summary>
+    public static PublicData? FormerlyAt(string path) => All.FirstOrDefault(set => set.Former?.Path == path);
+
     /// <summary>The data sets that the text of a shipped scenario names, without loading it.</summary>
     public static IEnumerable<PublicData> NamedIn(string scenario) => All.Where(set =>
-        new[] { set.Reference, $"{{ {DataSetLists.Key}: {set.Name} }}" }
+        new[] { set.Reference, set.Former?.Path, $"{{ {DataSetLists.Key}: {set.Name} }}" }.OfType<string>()
             .Any(mention => scenario.Contains(mention, StringComparison.Ordinal)));
 
     private static PublicData LiLim(string name, string sha256) => new(
@@ -79,7 +86,10 @@ internal static class PublicDataSets
             "https://www.sintef.no/contentassets/1338af68996841d3922bc8e87adc430c/pdp_100.zip",
             GitHub + "rogalski-wmii-uni-lodz-pl/vrp-benchmarks/862f79812f621750135406ce4b5bf3f8b6c3f778/instances/"
                 + $"LiLim/{name}.txt",
-        ]);
+        ])
+    {
+        Former = (name, $"instances/{name}.txt"),
+    };
 
     private static PublicData Uchoa(string name, string sha256) => new(
         name, $"deliveries by vehicles of limited capacity, by Uchoa et al. (EJOR 257, 2017); {NoLicence}",
@@ -108,6 +118,7 @@ internal static class PublicDataSets
                 + $"AzureLLMInferenceTrace_{file}.csv",
         ])
     {
+        Former = ($"azure-{name}", $"traces/azure-{name}.csv.gz"),
         Lines = requests + 1,
     };
 }

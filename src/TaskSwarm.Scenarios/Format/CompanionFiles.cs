@@ -175,9 +175,32 @@ internal sealed class CompanionFiles(string scenario, IDictionary<string, string
 
     /// <summary>The content of the data set that is named in place of a file; null for a file.</summary>
     /// <exception cref="FileRefusedException">The data set is not installed.</exception>
-    private byte[]? DataSetAt(string path) => PublicDataSets.InPlaceOf(path) is { } data
+    private byte[]? DataSetAt(string path) => (PublicDataSets.InPlaceOf(path) ?? OfReleasedScenario(path)) is { } data
         ? data.Open() ?? throw new FileRefusedException(data.Missing(new SourcePlace(scenario, 0, 0), path))
         : null;
+
+    /// <summary>Released scenarios named their data sets by paths without a file. In any other scenario, such a file is
+    /// the user's own. A stored <c>--results</c> file can be continued only with the scenario's unchanged text.
+    /// </summary>
+    /// <exception cref="FileRefusedException">It is missing.</exception>
+    private PublicData? OfReleasedScenario(string path)
+    {
+        if (PublicDataSets.FormerlyAt(path) is not { } data || File.Exists(Resolve(path)))
+        {
+            return null;
+        }
+
+        if (Path.GetFileNameWithoutExtension(scenario) != data.Former?.Scenario
+            || (Shares?.IsForeign(path) != true && File.Exists(path)))
+        {
+            throw new FileRefusedException(new Problem(
+                new SourcePlace(scenario, 0, 0), path, "no such file",
+                $"a path from the scenario's folder, or {data.Reference} for the public data set"));
+        }
+
+        notes.Add($"{path}: there is no such file, and the shipped scenario of this name means {data.Reference}");
+        return data;
+    }
 
     // A pipe without a writer blocks for ever, and its data can be read only once, but a comparison reads the files for
     // every run. The operating system reports a length of 0 for pipes and devices.

@@ -135,13 +135,12 @@ public sealed class DataSetTests : CommandLineTest
 
         loaded.Problems.ShouldBeEmpty();
         loaded.Document.ShouldNotContain("dataSet", Case.Sensitive);
-        bool isInLists = PublicDataSets.Named(name)!.Format is not null;
-        (isInLists || loaded.Companions.ContainsKey("dataset:" + name)).ShouldBeTrue();
+        (PublicDataSets.Named(name)!.Former is null || loaded.Companions.ContainsKey("dataset:" + name)).ShouldBeTrue();
     }
 
     [Theory]
-    [InlineData("mine.yaml", "instances/lc101.txt", "no such file")]
-    [InlineData("lc101.yaml", "instances/lc101.txt", "no such file")]
+    [InlineData("mine.yaml", "instances/lc101.txt", "or dataset:lc101 for the public data set")]
+    [InlineData("lc101.yaml", "changed/instances/lc101.txt", "no such file")]
     public void A_missing_file_is_not_replaced_by_the_data_set_of_its_name(string file, string path, string message) =>
         Shipped.Loader.LoadText(
                 Path.Combine(_folder, file),
