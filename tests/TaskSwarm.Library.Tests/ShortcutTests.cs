@@ -67,7 +67,7 @@ public sealed class ShortcutTests
         var swarm = new Swarm(seed: 1, 10.Milliseconds());
         swarm.AddTasks(Chores, swarm.Add("worker", 2, _ => new Bidder(null, bids: false)));
         (await swarm.RunAsync(1.Hours())).Summary
-            .ShouldMatch(@"not done  4 failed, .*nobody made a bid.* \(chore-1, chore-2, chore-3, \.\.\.\)");
+            .ShouldMatch(@"not done  4 failed, .*nobody made a bid.* \(chore-1, chore-2, chore-3 and 1 more\)");
     }
 
     private sealed class Bidder(ContractNetOptions? options, bool bids) : Participant(options)

@@ -37,7 +37,7 @@ public sealed class ServingAuditTests
     [InlineData("model: m,", "model: m, pricePerHour: 3,", "totals: cost.usd is 0.006, but")]
     [InlineData("firstToken: 2s", "firstToken: 1ms", "totals: requests.within.level.share is 1, but the events give 0")]
     [InlineData("firstToken: 2s", "perToken: 1ms", "totals: requests.late is 0, but the events give 2")]
-    [InlineData("firstToken: 2s", "deadline: 100ms", "service levels: q-1 counts as done 0.")]
+    [InlineData("firstToken: 2s", "deadline: 100ms", "service levels: q-1 counts as done 60")]
     [InlineData("from: 1s", "from: 0s", "service levels: q-1 is timed from 1 s after its arrival")]
     [InlineData(
         "firstToken: 2s", "\n  - { name: lost, arrivals: { every: 1ms, count: 1, prompt: 9, output: 9 } }",
