@@ -127,7 +127,7 @@ public sealed class TaskLedger : IRunMonitor, IRunLedger
         return Tasks
             .Where(t => t.State is not (TaskState.Done or TaskState.Cancelled) && (isOver || t.IsFinal))
             .GroupBy(t => WhyUndone(t, busy.Contains(t.Holder)))
-            .OrderByDescending(static g => g.Count()).ThenBy(static g => g.Key.Text, StringComparer.Ordinal);
+            .OrderByDescending(static g => g.Count());
     }
 
     /// <summary>Adds the tasks that were never announced when a run ends, so that the ledger's totals match the

@@ -16,7 +16,7 @@ public sealed partial class NonsenseBuild() : AssemblyLoadContext("nonsense"), I
 
     /// <summary>These name random streams and tasks.</summary>
     private static readonly string[] Names =
-        ["vehicles {0}", "arrivals {0}", "images of ", "check ", "round {0} shard {1}"];
+        ["vehicles {0}", "arrivals {0}", "failure {0}", "images of ", "check ", "round {0} shard {1}"];
 
     private readonly string _folder = Directory.CreateTempSubdirectory("taskswarm-nonsense-").FullName;
 
