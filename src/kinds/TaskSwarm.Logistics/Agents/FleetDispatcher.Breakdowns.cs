@@ -56,6 +56,9 @@ internal partial class FleetDispatcher
             case StrandedLoad load when ContractNet.Find(new TaskId(load.Request)) is { } task:
                 Recall(context, load, task);
                 break;
+            case LateRequestTag late:
+                OfferLate(context, late.Task);
+                break;
             default:
                 base.OnOtherTimer(context, tag);
                 break;

@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -61,6 +62,12 @@ internal partial class FleetDispatcher
     {
         bool isFirstRefusal = _requests.Widen(task.Id.Number, CallTerms.AdditionalTours);
         bool isPlanning = context.Now.Micros < _plan.PlanningEndMicros;
+        if (isPlanning && AllowLateness(context, task).WindowEnd > task.WindowEnd)
+        {
+            // Until then it would take the places of requests that can be on time.
+            context.Schedule(new SimTime(_plan.PlanningEndMicros) - context.Now, new LateRequestTag(task.Id));
+        }
+
         if (isFirstRefusal || isPlanning || !_plan.ServesLate || MayBeServedAfterRepair(context, task))
         {
             return task;
@@ -70,6 +77,18 @@ internal partial class FleetDispatcher
         long wholeMillis = (from - task.WindowStart).Micros / 1000;
         SimTime end = from + LeastExtension + SimDuration.FromMillis(wholeMillis / ExtensionDivisor);
         return end.Micros <= TimeWindow.Latest ? task with { WindowEnd = end } : task;
+    }
+
+    /// <summary>At the end of planning, offers a request that cannot be on time for late service. Its next retry may be
+    /// minutes away.</summary>
+    private void OfferLate(AgentContext context, TaskId task)
+    {
+        if (ContractNet.Find(task) is not null && ContractNet.HolderOf(task) == AgentId.None
+            && !_requests.IsUntaken(task.Number))
+        {
+            _requests.LeaveUntaken(task.Number);
+            ContractNet.Reannounce(context, task, ReasonCode.NoBids);
+        }
     }
 
     /// <summary>If no vehicle can meet a request's time window any more, extends the window so that the next free
@@ -122,4 +141,6 @@ internal partial class FleetDispatcher
     /// otherwise the request unchanged.</summary>
     private TransportRequest Late(TransportRequest request) =>
         _plan.ServesLate ? UnservedOrderDiagnosis.Later(request, TimeWindow.Latest) : request;
+
+    private sealed record LateRequestTag(TaskId Task) : IMessage;
 }

@@ -86,7 +86,7 @@ public sealed class CentralLogisticsTests
             """));
 
         result.Ledger.Done.ShouldBe(1);
-        events.Of<StopServed>().ShouldHaveSingleItem().LateMicros.ShouldBeGreaterThan(20 * SomeLogistics.Minute);
+        events.Of<StopServed>().ShouldHaveSingleItem().LateMicros.ShouldBe(20 * SomeLogistics.Minute);
     }
 
     [Fact]

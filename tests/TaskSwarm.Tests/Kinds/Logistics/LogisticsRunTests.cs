@@ -130,7 +130,7 @@ public sealed class LogisticsRunTests
             """));
 
         result.Ledger.Done.ShouldBe(1);
-        events.Of<StopServed>().ShouldHaveSingleItem().LateMicros.ShouldBeGreaterThan(20 * SomeLogistics.Minute);
+        events.Of<StopServed>().ShouldHaveSingleItem().LateMicros.ShouldBe(20 * SomeLogistics.Minute);
     }
 
     [Fact]
