@@ -1,16 +1,20 @@
 using System.ComponentModel;
+using System.Text;
 using TaskSwarm.Scenarios.Format;
 using static System.FormattableString;
 
 namespace TaskSwarm.Scenarios.Import;
 
-/// <summary>Reads users' files whole, compressed (<see cref="PackedFile"/>) or not, in any usual encoding
+/// <summary>Reads users' files, compressed (<see cref="PackedFile"/>) or not, in any usual encoding
 /// (<see cref="TextBytes"/>).</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class InstanceFile
 {
     /// <summary>A byte of text takes at least three in memory: itself, and its character.</summary>
     private const int BytesInMemory = 3;
+
+    /// <summary>The start of a file that tells its format and its encoding.</summary>
+    private const int HeadBytes = 1 << 16;
 
     /// <summary>The bytes that the process may use.</summary>
     private static long Memory => GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
@@ -37,6 +41,23 @@ public static class InstanceFile
     public static byte[]? ReadBytes(string path, out Problem? error, int most = ScenarioLimits.FileBytes) =>
         Read(path, "an instance file", most, unzips: false, out error);
 
+    /// <summary>Checks a regular file that is too large to be held, and returns what opens its text; null and an error
+    /// if it is unreadable or has more than <paramref name="most"/> bytes. Its start decides its encoding.</summary>
+    public static Func<TextReader>? OpenText(string path, out Problem? error, int most)
+    {
+        try
+        {
+            error = PackedFile.HasAtMost(path, most) ? null : TooLarge(path, most);
+            Encoding encoding = TextBytes.EncodingOfStart(PackedFile.Head(path, HeadBytes));
+            return error is null ? () => PackedFile.OpenText(path, encoding) : null;
+        }
+        catch (Exception e) when (PackedFile.IsUnreadable(e))
+        {
+            error = Unreadable(path, "an instance file", e);
+            return null;
+        }
+    }
+
     internal static Problem TooLargeForMemory(string path) => new(
         new SourcePlace(path, 0, 0), "file", Invariant($"more than fits into {Memory >> 20} MB of memory"),
         "a smaller file", "leave out rows or long columns, or give the process more memory");
@@ -51,8 +72,6 @@ public static class InstanceFile
     private static byte[]? Read(string path, string what, int most, bool unzips, out Problem? error)
     {
         ArgumentNullException.ThrowIfNull(path);
-        string found;
-        string expected;
         try
         {
             int room = unzips ? (int)Math.Min(most, Memory / BytesInMemory) : most;
@@ -62,33 +81,37 @@ public static class InstanceFile
                 return bytes;
             }
 
-            if (room < most)
-            {
-                error = TooLargeForMemory(path);
-                return null;
-            }
-
-            found = "more";
-            expected = Invariant($"at most {most} bytes of text");
-            FileFormat? format = FileFormat.OfFile(path) is { Importer: not null } instance
-                ? instance
-                : FileFormat.OfBinary(PackedFile.HeadOrNothing(path, 1 << 16));
-            found += format is null ? "" : $", in {format.Name}";
+            error = room < most ? TooLargeForMemory(path) : TooLarge(path, most);
         }
         catch (Exception e) when (PackedFile.IsUnreadable(e) || e is NotSupportedException)
         {
-            (found, expected) = e switch
-            {
-                FileNotFoundException or DirectoryNotFoundException => ("no such file", $"the path of {what}"),
-                InvalidDataException { InnerException: null } => (e.Message, "one file in it: unpack the one to read"),
-                InvalidDataException => (e.Message, $"a complete {(PackedFile.IsZip(path) ? "zip" : "gzip")} file"),
-                IOException => ($"a read error ({e.Message})", "a readable file"),
-                _ => ("something that cannot be read", "a readable file"),
-            };
+            error = Unreadable(path, what, e);
         }
 
-        error = new Problem(new SourcePlace(path, 0, 0), "file", found, expected, WindowsPath.HintOn(path));
         return null;
+    }
+
+    private static Problem TooLarge(string path, int most)
+    {
+        FileFormat? format = FileFormat.OfFile(path) is { Importer: not null } instance
+            ? instance
+            : FileFormat.OfBinary(PackedFile.HeadOrNothing(path, HeadBytes));
+        return new Problem(
+            new SourcePlace(path, 0, 0), "file", format is null ? "more" : $"more, in {format.Name}",
+            Invariant($"at most {most} bytes of text"), WindowsPath.HintOn(path));
+    }
+
+    private static Problem Unreadable(string path, string what, Exception e)
+    {
+        (string found, string expected) = e switch
+        {
+            FileNotFoundException or DirectoryNotFoundException => ("no such file", $"the path of {what}"),
+            InvalidDataException { InnerException: null } => (e.Message, "one file in it: unpack the one to read"),
+            InvalidDataException => (e.Message, $"a complete {(PackedFile.IsZip(path) ? "zip" : "gzip")} file"),
+            IOException => ($"a read error ({e.Message})", "a readable file"),
+            _ => ("something that cannot be read", "a readable file"),
+        };
+        return new Problem(new SourcePlace(path, 0, 0), "file", found, expected, WindowsPath.HintOn(path));
     }
 
     /// <summary>The name of an instance: its file name without folders and extensions.</summary>

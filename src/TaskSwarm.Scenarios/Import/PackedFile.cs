@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.ComponentModel;
 using System.IO.Compression;
+using System.Text;
 using TaskSwarm.Kernel;
 using TaskSwarm.Scenarios.Format;
 using static System.FormattableString;
@@ -51,10 +52,37 @@ public static class PackedFile
     {
         ArgumentNullException.ThrowIfNull(read);
         using FileStream file = Open(path);
-        using ZipArchive? zip = IsZip(path) ? Unpacking("zip", () => new ZipArchive(file)) : null;
-        Stream Unzipped() => IsGzip(file) ? new GZipStream(file, CompressionMode.Decompress) : file;
-        using Stream content = zip is not null ? Unpacking("zip", OnlyFileOf(zip).Open) : Unzipped();
+        using Stream content = ContentOf(file, path);
         return read(content);
+    }
+
+    /// <summary>Opens the uncompressed text of a regular file.</summary>
+    /// <inheritdoc cref="Read" path="/exception"/>
+    internal static TextReader OpenText(string path, Encoding encoding)
+    {
+        FileStream file = Open(path);
+        return new FileReader(file, ContentOf(file, path), encoding);
+    }
+
+    /// <summary>Whether the uncompressed content of a regular file has at most so many bytes. Keeps none of them.
+    /// </summary>
+    /// <inheritdoc cref="Read" path="/exception"/>
+    internal static bool HasAtMost(string path, int max)
+    {
+        using FileStream file = Open(path);
+        using Stream content = ContentOf(file, path);
+        if (content == file)
+        {
+            return file.Length <= max;
+        }
+
+        return Unpacking(IsZip(path) ? "zip" : "gzip", () =>
+        {
+            long length = Copy(content, Stream.Null, max + 1L);
+            return length > max || IsZip(path) || IsWhole(file, length)
+                ? length <= max
+                : throw new EndOfStreamException();
+        });
     }
 
     /// <summary>The first bytes of the uncompressed content of a regular file, up to a number.</summary>
@@ -109,6 +137,17 @@ public static class PackedFile
     /// </summary>
     private static FileStream Open(string path) =>
         new(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
+
+    /// <summary>An archive that is only read holds nothing but its file.</summary>
+    private static Stream ContentOf(FileStream file, string path)
+    {
+        if (IsZip(path))
+        {
+            return Unpacking("zip", OnlyFileOf(Unpacking("zip", () => new ZipArchive(file))).Open);
+        }
+
+        return IsGzip(file) ? new GZipStream(file, CompressionMode.Decompress) : file;
+    }
 
     /// <summary>Checks the magic number, since browsers unpack a download and keep its name.</summary>
     private static bool IsGzip(FileStream file)
@@ -165,20 +204,23 @@ public static class PackedFile
 
         using var content = new GZipStream(packed, CompressionMode.Decompress, leaveOpen: true);
         byte[]? bytes = ToEnd(content, max);
-
-        // A truncated file uncompresses without an error, and would silently lose its last lines.
-        return bytes is null || !packed.CanSeek || StatedLength(packed) == bytes.Length
-            || HasWholeMembers(packed, bytes.Length, max) ? bytes : throw new EndOfStreamException();
+        return bytes is null || !packed.CanSeek || IsWhole(packed, bytes.Length)
+            ? bytes
+            : throw new EndOfStreamException();
     }
+
+    /// <summary>A truncated gzip file uncompresses without an error, and would silently lose its last lines.</summary>
+    private static bool IsWhole(FileStream packed, long length) =>
+        StatedLength(packed) == length || HasWholeMembers(packed, length);
 
     /// <summary>Whether a file of several members, which states only the length of its last, is complete. Only then
     /// does one more member, appended to it, unpack as itself.</summary>
-    private static bool HasWholeMembers(FileStream packed, int length, int max)
+    private static bool HasWholeMembers(FileStream packed, long length)
     {
         ReadOnlySpan<byte> mark = "the end of the file"u8;
         using var longer = new MemoryStream();
         packed.Position = 0;
-        bool isCopied = packed.Length > 0 && TryCopy(packed, longer, 2L * max);
+        bool isCopied = packed.Length > 0 && TryCopy(packed, longer, Array.MaxLength / 2);
         using (var member = new GZipStream(longer, CompressionMode.Compress, leaveOpen: true))
         {
             member.Write(mark);
@@ -186,8 +228,8 @@ public static class PackedFile
 
         longer.Position = 0;
         using var content = new GZipStream(longer, CompressionMode.Decompress);
-        return isCopied && ToEnd(content, length + mark.Length) is { } all && all.Length == length + mark.Length
-            && all.AsSpan().EndsWith(mark);
+        return isCopied && Copy(content, Stream.Null, length) == length
+            && ToEnd(content, mark.Length) is { } rest && mark.SequenceEqual(rest);
     }
 
     /// <summary>Reads to the end, since pipes, compressed files and some devices have no known length; null if there
@@ -210,15 +252,19 @@ public static class PackedFile
     }
 
     /// <summary>Copies a stream; false as soon as it has too many bytes.</summary>
-    private static bool TryCopy(Stream from, Stream to, long max)
+    private static bool TryCopy(Stream from, Stream to, long max) => Copy(from, to, max + 1) <= max;
+
+    /// <summary>Copies up to a number of bytes, and returns how many there were.</summary>
+    private static long Copy(Stream from, Stream to, long most)
     {
         byte[] chunk = new byte[65536];
-        for (; max >= 0 && from.Read(chunk) is int read and > 0; max -= read)
+        long left = most;
+        for (; left > 0 && from.Read(chunk, 0, (int)Math.Min(left, chunk.Length)) is int read and > 0; left -= read)
         {
             to.Write(chunk, 0, read);
         }
 
-        return max >= 0;
+        return most - left;
     }
 
     /// <summary>Whether a gzip file whose trailer exceeds the limit really has that many bytes, and is not merely
@@ -238,5 +284,16 @@ public static class PackedFile
         Span<byte> size = stackalloc byte[sizeof(uint)];
         int read = RandomAccess.Read(packed.SafeFileHandle, size, Math.Max(0, packed.Length - size.Length));
         return read < size.Length ? -1 : BinaryPrimitives.ReadUInt32LittleEndian(size);
+    }
+
+    /// <summary>Reads the content of a file, and closes the file with it.</summary>
+    private sealed class FileReader(FileStream file, Stream content, Encoding encoding)
+        : StreamReader(content, encoding, detectEncodingFromByteOrderMarks: false, bufferSize: 65536)
+    {
+        protected override void Dispose(bool disposing)
+        {
+            base.Dispose(disposing);
+            file.Dispose();
+        }
     }
 }

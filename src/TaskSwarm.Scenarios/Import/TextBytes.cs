@@ -135,6 +135,10 @@ public static class TextBytes
         return second == 0 && 2 * first > pairs ? Encoding.BigEndianUnicode : null;
     }
 
+    /// <summary>The encoding of a file by its first bytes, which may end within a character.</summary>
+    internal static Encoding EncodingOfStart(ReadOnlySpan<byte> head) =>
+        EncodingOf(head[..(head.LastIndexOfAnyInRange((byte)0, (byte)127) + 1)]);
+
     private static Encoding EncodingOf(ReadOnlySpan<byte> bytes) =>
         WideEncodingOf(bytes) ?? (Utf8.IsValid(bytes) ? Encoding.UTF8 : CodePage.Western.Encoding);
 

@@ -31,20 +31,27 @@ internal sealed class RequestReader(
     /// <summary>Bytes of the largest trace that travels whole.</summary>
     public const int SmallBytes = 16 * 1024 * 1024;
 
-    /// <summary>Bytes of the largest trace: what an array holds.</summary>
+    /// <summary>Bytes of the largest trace.</summary>
     private const int MaxBytes = 2_000_000_000;
 
-    /// <summary>Up to so many bytes, a trace is read to its end, whatever part is taken.</summary>
-    private const int ThoroughBytes = 128 * 1024 * 1024;
+    /// <summary>Up to so many characters, a trace is read to its end, whatever part is taken.</summary>
+    private const int ThoroughChars = 128 * 1024 * 1024;
 
     /// <summary>Requests that were taken at most by the versions that stored large traces whole.</summary>
     private const int FormerMax = 1_000_000;
 
     private readonly List<Problem> _problems = [];
+    private bool _hasSessions;
 
     /// <summary>The name under which the part of a large trace is kept.</summary>
     private string PartName => section.File
         + Invariant($" (from {section.From.Micros} for {section.For?.Micros} most {section.Most} of {section.Block})");
+
+    /// <summary>The same for a trace of agents, whose part ends with the run.</summary>
+    private string SessionsName => Invariant($"{PartName} until {ReachMicros}");
+
+    /// <summary>The time of the trace that the run can replay.</summary>
+    private long ReachMicros => double.ConvertToInteger<long>(Math.Ceiling(scenario.End.Micros * section.Load));
 
     /// <summary>The sessions of a stream in order of arrival; null if problems were reported.</summary>
     public IReadOnlyList<DrawnSession>? Read(int stream, string name)
@@ -66,7 +73,7 @@ internal sealed class RequestReader(
             return null;
         }
 
-        TellOfUnknownModels(calls.Select(call => call.Model));
+        TellOfUnknownModels(calls.Select(call => (call.Line, call.Model)));
         return [.. taken.Select((item, i) => SessionOf(item, stream, name, i + 1))];
     }
 
@@ -89,14 +96,16 @@ internal sealed class RequestReader(
     }
 
     /// <summary>A trace is often replayed on other models than those that it was recorded with.</summary>
-    private void TellOfUnknownModels(IEnumerable<string?> asked)
+    private void TellOfUnknownModels(IEnumerable<(int Line, string? Model)> asked)
     {
         const int MaxNamed = 5;
-        string[] unknown = [.. asked.OfType<string>().Distinct().Where(name => !models.ContainsKey(name))];
+        (int Line, string? Model)[] unknown =
+            [.. asked.Where(call => call.Model is { } name && !models.ContainsKey(name)).DistinctBy(c => c.Model)];
         if (unknown.Length > 0)
         {
-            string names = Listing.Some(unknown, MaxNamed);
-            scenario.Note($"{section.File}: no instance runs {names}, so any model may answer such requests");
+            string names = Listing.Some(unknown.Select(c => Invariant($"{c.Model} (line {c.Line})")), MaxNamed);
+            scenario.Note($"{section.File}: no instance runs {names}, so any model may answer such requests; "
+                + "give a model that name to choose it");
         }
     }
 
@@ -106,25 +115,34 @@ internal sealed class RequestReader(
     private List<TracedRequest> Take()
     {
         // A stored part comes first, as the file may have changed since. No file is read with a limit of 0.
-        if (scenario.ReadText(PartName, out _, most: 0) is null)
+        bool IsStored(string name) => scenario.ReadText(name, out _, most: 0) is not null;
+        if (Array.Find([PartName, SessionsName], IsStored) is { } kept)
         {
-            if (scenario.ReadText(section.File, out Problem? error, SmallBytes)?.TrimStart('\uFEFF') is { } text)
-            {
-                return Select(() => new StringReader(text), text.Length > SmallBytes ? FormerMax : MaxRequests, false);
-            }
-
-            if (!HasContent(scenario.Resolve(section.File)))
-            {
-                _problems.Add(error!);
-                return [];
-            }
+            return Stored(kept);
         }
 
+        if (scenario.ReadText(section.File, out Problem? error, SmallBytes)?.TrimStart('\uFEFF') is { } text)
+        {
+            return Select(() => new StringReader(text), text.Length > SmallBytes ? FormerMax : MaxRequests, false);
+        }
+
+        string path = scenario.Resolve(section.File);
+        if (!HasContent(path) || InstanceFile.OpenText(path, out error, MaxBytes) is not { } open)
+        {
+            _problems.Add(error!);
+            return [];
+        }
+
+        List<TracedRequest> taken = TakeFromLarge(open);
+        _ = scenario.ReadBytes(_hasSessions ? SessionsName : PartName, _ => TracePart.Pack(taken));
+        return taken;
+    }
+
+    private List<TracedRequest> Stored(string name)
+    {
         try
         {
-            List<TracedRequest>? taken = null;
-            byte[] packed = scenario.ReadBytes(PartName, _ => TracePart.Pack(taken = TakeFromLarge()));
-            return taken ?? TracePart.Unpack(packed);
+            return TracePart.Unpack(scenario.ReadBytes(name, _ => []));
         }
         catch (InvalidDataException e)
         {
@@ -138,15 +156,9 @@ internal sealed class RequestReader(
         && (File.ResolveLinkTarget(path, returnFinalTarget: true) ?? new FileInfo(path))
             is FileInfo { Exists: true, Length: > 0 };
 
-    private List<TracedRequest> TakeFromLarge()
+    private List<TracedRequest> TakeFromLarge(Func<TextReader> open)
     {
-        if (InstanceFile.ReadContent(scenario.Resolve(section.File), out Problem? error, MaxBytes) is not { } bytes)
-        {
-            _problems.Add(error!);
-            return [];
-        }
-
-        List<TracedRequest> taken = Select(() => TextBytes.Reader(bytes), MaxRequests, bytes.Length > ThoroughBytes);
+        List<TracedRequest> taken = Select(open, MaxRequests, isLarge: true);
         int late = taken.Count(r => ArrivalOf(r) >= scenario.End);
         if (late > taken.Count / 2 && section is { For: null, Most: null })
         {
@@ -158,14 +170,22 @@ internal sealed class RequestReader(
         return taken;
     }
 
-    private List<TracedRequest> Select(Func<TextReader> text, int most, bool isHuge)
+    private List<TracedRequest> Select(Func<TextReader> text, int most, bool isLarge)
     {
-        var file = new TraceFile(section, text, isHuge, _problems);
+        var file = new TraceFile(section, text, _problems);
+        bool isHuge = isLarge && IsLonger(text, ThoroughChars);
         var part = new TracePart(section.From, section.For, section.Most ?? most, mayStopEarly: isHuge);
-        List<TracedRequest> taken = part.Of(file.Requests, () => _problems.Count == 0);
-        if (file.HasSessions && file.Dependency is null)
+        List<TracedRequest> taken =
+            part.Of(() => file.Requests().TakeWhile(_ => !ReplaysSessions(file)), () => _problems.Count == 0);
+        if (ReplaysSessions(file))
         {
-            taken = SelectSessions(file, part, taken);
+            taken = SelectSessions(file, part, isLarge);
+        }
+        else if (file is { HasSessions: true, Dependency: null })
+        {
+            scenario.Lack(new Problem(
+                new SourcePlace(section.File, 0, 0), "file", "a run that took dependent requests for independent ones",
+                "a new run, which replays the dependencies"));
         }
 
         if (file.Dependency is { } dependency && _problems.Count > 0)
@@ -205,20 +225,54 @@ internal sealed class RequestReader(
         return taken;
     }
 
-    /// <summary>Reads a trace again, as one of agents. Older versions replayed such traces as independent requests,
-    /// whatever their dependencies. Their runs, which are stored without a plan, can still be read.</summary>
-    private List<TracedRequest> SelectSessions(TraceFile file, TracePart part, List<TracedRequest> independent)
+    /// <summary>Whether a text has more than so many characters.</summary>
+    private static bool IsLonger(Func<TextReader> text, long most)
     {
-        if (scenario.PlanOnce(section.File, () => nameof(SessionGraph)) is null)
+        using TextReader reader = text();
+        char[] chunk = new char[1 << 16];
+        while (most >= 0 && reader.Read(chunk) is > 0 and int read)
         {
-            scenario.Lack(new Problem(
-                new SourcePlace(section.File, 0, 0), "file", "a run that took dependent requests for independent ones",
-                "a new run, which replays the dependencies"));
-            return independent;
+            most -= read;
+        }
+
+        return most < 0;
+    }
+
+    /// <summary>Older versions replayed traces of agents as independent requests, whatever their dependencies. Their
+    /// runs, which are stored without a plan, can still be read.</summary>
+    private bool ReplaysSessions(TraceFile file) => file is { HasSessions: true, Dependency: null }
+        && scenario.PlanOnce(section.File, () => nameof(SessionGraph)) is not null;
+
+    /// <summary>Reads a trace again, as one of agents. Of a large one, only the sessions that the run has time for.
+    /// </summary>
+    private List<TracedRequest> SelectSessions(TraceFile file, TracePart part, bool isLarge)
+    {
+        var notes = new List<string>();
+        HashSet<int> Choose(SessionIndex index)
+        {
+            long length = Math.Min(section.For?.Micros ?? long.MaxValue, ReachMicros);
+            HashSet<int> chosen = index.Select(section.From.Micros, length, section.Most ?? MaxRequests, out int later);
+            if (later > 0 && length == ReachMicros && section.Most is null)
+            {
+                notes.Add(Invariant($"sessions that arrive after the end of the run, and are left out: {later}"));
+            }
+
+            return chosen;
         }
 
         _problems.Clear();
-        List<TracedRequest> sessions = file.Sessions(note => scenario.Note($"{section.File}: {note}"));
-        return part.Of(() => sessions, () => true);
+        _hasSessions = true;
+        List<TracedRequest> sessions = file.Sessions(isLarge ? Choose : null, notes.Add);
+        List<TracedRequest> taken = part.Of(() => sessions, () => true);
+        int calls = taken.Sum(session => session.Steps!.Count(step => step.Call is not null));
+        int tools = taken.Sum(session => session.Steps!.Count(step => step.Takes is not null));
+        string found = $"{Counted.Of(taken.Count, "session")} with {Counted.Of(calls, "call")}"
+            + (tools > 0 ? $" and {Counted.Of(tools, "tool")}" : "");
+        foreach (string note in _problems.Count == 0 ? notes.Prepend(found) : [])
+        {
+            scenario.Note($"{section.File}: {note}");
+        }
+
+        return taken;
     }
 }

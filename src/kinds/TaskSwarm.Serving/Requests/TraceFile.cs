@@ -16,13 +16,15 @@ namespace TaskSwarm.Serving.Requests;
 /// </summary>
 /// <param name="section">The trace.</param>
 /// <param name="text">Opens its text.</param>
-/// <param name="isHuge">Whether that is too long to be parsed at once, as a JSON list would have to be.</param>
 /// <param name="problems">Receives errors.</param>
-internal sealed class TraceFile(TraceSection section, Func<TextReader> text, bool isHuge, List<Problem> problems)
+internal sealed class TraceFile(TraceSection section, Func<TextReader> text, List<Problem> problems)
 {
     public const int MaxTokens = 1_000_000_000;
 
     private const string Model = "model";
+
+    /// <summary>The start of a file that tells its format.</summary>
+    private const int HeadChars = 1 << 16;
 
     private static readonly string[] BurstGpt = ["Timestamp", "Request tokens", "Response tokens"];
 
@@ -58,14 +60,20 @@ internal sealed class TraceFile(TraceSection section, Func<TextReader> text, boo
         return Objects()?.Select(one => OfObject(one.Item, one.Line)) ?? OfTable();
     }
 
-    /// <summary>Reads the whole file as a trace of agents, and tells what was inferred.</summary>
-    public List<TracedRequest> Sessions(Action<string> note)
+    /// <summary>Reads the file as a trace of agents, and tells what was inferred.</summary>
+    /// <param name="choose">Chooses the entries that are read, which takes a reading of its own; null for all.</param>
+    /// <param name="note">Receives a clause.</param>
+    public List<TracedRequest> Sessions(Func<SessionIndex, HashSet<int>>? choose, Action<string> note)
     {
         var spans = new AgentSpans();
         var rows = new AgentRows(this, section, problems);
-        foreach ((JsonPart item, int line) in Objects()!)
+        foreach ((JsonPart item, int line, bool isSpan) in choose is null ? Entries() : Chosen(rows, choose))
         {
-            if (!spans.TryAdd(item))
+            if (isSpan)
+            {
+                spans.Add(item);
+            }
+            else
             {
                 _dependencies.Check(item);
                 rows.Add(item, line);
@@ -73,25 +81,21 @@ internal sealed class TraceFile(TraceSection section, Func<TextReader> text, boo
         }
 
         List<List<LinkedStep>> all = [.. spans.Sessions(), .. rows.Sessions()];
-        List<List<LinkedStep>> sessions = all.FindAll(steps => steps.Exists(step => step.Call is { Output: > 0 }));
-        if (problems.Count == 0)
+        if (all.Sum(steps => steps.Count(step => step.Call is { Output: 0 })) is > 0 and int failed)
         {
-            int calls = sessions.Sum(steps => steps.Count(step => step.Call is { Output: > 0 }));
-            int tools = sessions.Sum(steps => steps.Count(step => step.Takes is not null));
-            note($"{Counted.Of(sessions.Count, "session")} with {Counted.Of(calls, "call")}"
-                + (tools > 0 ? $" and {Counted.Of(tools, "tool")}" : ""));
-            if (all.Sum(steps => steps.Count(step => step.Call is { Output: 0 })) is > 0 and int failed)
-            {
-                note(Invariant($"skipped failed requests, which have no output tokens: {failed}"));
-            }
-
-            foreach (string inferred in spans.Notes)
-            {
-                note(inferred);
-            }
+            note(Invariant($"skipped failed requests, which have no output tokens: {failed}"));
         }
 
-        return [.. sessions.Select((steps, i) => LinkedStep.SessionOf(i + 1, steps))];
+        foreach (string inferred in spans.Notes)
+        {
+            note(inferred);
+        }
+
+        return
+        [
+            .. all.Where(steps => steps.Exists(step => step.Call is { Output: > 0 }))
+                .Select((steps, i) => LinkedStep.SessionOf(i + 1, steps)),
+        ];
     }
 
     /// <summary>The name of the model that a request asks for; null for any.</summary>
@@ -113,13 +117,39 @@ internal sealed class TraceFile(TraceSection section, Func<TextReader> text, boo
         [.. blocks.Select((id, i) => new PrefixSegment(id, Math.Min(block, prompt - (i * block))))];
 
     /// <summary>The objects of a JSON file with their lines; null for a table.</summary>
-    private IEnumerable<(JsonPart Item, int Line)>? Objects() => Lines().FirstOrDefault().Text.AsSpan().Trim() switch
+    private IEnumerable<(JsonPart Item, int Line)>? Objects()
     {
-        ['{', .., '}'] => OfLines(Lines()),
-        ['{', ..] => OfDocument(),
-        ['['] or ['[', '{' or ' ', ..] when !isHuge => OfList(),
-        _ => null,
-    };
+        using TextReader reader = text();
+        char[] chars = new char[HeadChars];
+        string head = new(chars, 0, reader.ReadBlock(chars));
+        string first = LinesOf(() => new StringReader(head)).FirstOrDefault().Text ?? "";
+        bool isCut = head.Length == HeadChars && head.EndsWith(first, StringComparison.Ordinal);
+        return first.AsSpan().Trim() switch
+        {
+            ['{', .., '}'] when !isCut => Parse(LinesOf(text).Select(line => (line.Number, line.Number, line.Text))),
+            ['{', ..] or ['['] or ['[', '{' or ' ', ..] => Parse(Items()),
+            _ => null,
+        };
+    }
+
+    /// <summary>The rows and the spans of a trace of agents.</summary>
+    private IEnumerable<(JsonPart Item, int Line, bool IsSpan)> Entries() => Objects()!.SelectMany(
+        one => AgentSpans.In(one.Item)?.Select(span => (span, one.Line, true))
+            ?? [(one.Item, one.Line, AgentSpans.IsSpan(one.Item))]);
+
+    private IEnumerable<(JsonPart Item, int Line, bool IsSpan)> Chosen(
+        AgentRows rows, Func<SessionIndex, HashSet<int>> choose)
+    {
+        var index = new SessionIndex();
+        foreach ((JsonPart item, _, bool isSpan) in Entries())
+        {
+            index.Add(isSpan ? AgentSpans.Survey(item) : rows.Survey(item));
+        }
+
+        HashSet<int> chosen = problems.Count == 0 ? choose(index) : [];
+        return Entries().Take(chosen.DefaultIfEmpty(-1).Max() + 1)
+            .Where((entry, i) => chosen.Contains(i) || AgentRows.IsHeader(entry.Item));
+    }
 
     private TracedRequest OfRow(TableRow row)
     {
@@ -136,8 +166,8 @@ internal sealed class TraceFile(TraceSection section, Func<TextReader> text, boo
     }
 
     /// <summary>The lines that are neither blank nor comments, with their numbers.</summary>
-    private IEnumerable<(int Number, string Text)> Lines() =>
-        TextBytes.Lines(text).Where(line => line.Text.AsSpan().TrimStart() is not ['/', '/', ..]);
+    private static IEnumerable<(int Number, string Text)> LinesOf(Func<TextReader> open) =>
+        TextBytes.Lines(open).Where(line => line.Text.AsSpan().TrimStart() is not ['/', '/', ..]);
 
     private IEnumerable<TracedRequest> OfTable()
     {
@@ -151,40 +181,50 @@ internal sealed class TraceFile(TraceSection section, Func<TextReader> text, boo
         return table.Including(links.Append(Model)).Rows.Select(OfRow);
     }
 
-    /// <summary>An object of many lines may be one of spans. Anything else is taken for lines, of which the first is
-    /// damaged.</summary>
-    private IEnumerable<(JsonPart Item, int Line)> OfDocument()
+    /// <summary>The items of JSON that is not divided into short lines. No two have one number, and those of a list
+    /// are numbered as if each had a line.</summary>
+    private IEnumerable<(int Number, int Line, string Text)> Items()
     {
         using TextReader reader = text();
-        string whole = isHuge ? "" : reader.ReadToEnd();
-        return OfLines(new JsonInstance(section.File).OpenObject(whole) is null ? Lines() : [(1, whole)]);
+        var items = new JsonItems(reader, RequestReader.SmallBytes);
+        for (int number = 0; NextOf(items) is (int line, string item);)
+        {
+            number = Math.Max(number + 1, items.IsInList ? 0 : line);
+            yield return (number, line, item);
+        }
     }
 
-    private IEnumerable<(JsonPart Item, int Line)> OfLines(IEnumerable<(int Number, string Text)> lines)
+    private (int Line, string Text)? NextOf(JsonItems items)
     {
-        foreach ((int number, string line) in lines.TakeWhile(_ => problems.Count < InstanceLimits.MaxErrors))
+        try
         {
-            var json = new JsonInstance(section.File) { FirstLine = number };
-            if (json.OpenObject(line) is { } root)
+            return items.Next();
+        }
+        catch (JsonException e)
+        {
+            SourcePlace place = new(section.File, 1 + (int)(e.LineNumber ?? 0), 1 + (int)(e.BytePositionInLine ?? 0));
+            problems.Add(new Problem(place, "file", JsonInstance.CauseOf(e), "complete JSON, or an object a line"));
+            return null;
+        }
+    }
+
+    private IEnumerable<(JsonPart Item, int Line)> Parse(IEnumerable<(int Number, int Line, string Text)> items)
+    {
+        foreach ((int number, int line, string item) in items.TakeWhile(_ => problems.Count < InstanceLimits.MaxErrors))
+        {
+            var json = new JsonInstance(section.File) { FirstLine = line };
+            try
             {
-                yield return (root, number);
+                if (json.OpenObject(item) is { } root)
+                {
+                    yield return (root, number);
+                }
             }
-
-            problems.AddRange(json.Problems);
+            finally
+            {
+                problems.AddRange(json.Problems);
+            }
         }
-    }
-
-    /// <summary>The objects of one list, numbered as if each had a line.</summary>
-    private IEnumerable<(JsonPart Item, int Line)> OfList()
-    {
-        using TextReader reader = text();
-        var json = new JsonInstance(section.File);
-        foreach ((int i, JsonPart item) in json.OpenList(reader.ReadToEnd(), RequestReader.MaxRequests).Index())
-        {
-            yield return (item, i + 1);
-        }
-
-        problems.AddRange(json.Problems);
     }
 
     private TracedRequest OfObject(JsonPart item, int line)

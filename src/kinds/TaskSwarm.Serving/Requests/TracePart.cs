@@ -1,5 +1,8 @@
+using System.Collections.Immutable;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Serving.Engine;
 using TaskSwarm.Serving.Traces;
 
 namespace TaskSwarm.Serving.Requests;
@@ -18,6 +21,9 @@ internal sealed class TracePart(SimDuration from, SimDuration? length, int most,
 
     /// <summary>Stands in place of the prompt of a session, whose steps follow as JSON.</summary>
     private const int SessionMark = -1;
+
+    private static readonly JsonSerializerOptions Short =
+        new() { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingDefault };
 
     /// <summary>The line at which reading stopped early; null if all were read.</summary>
     public int? LastLineRead { get; private set; }
@@ -68,7 +74,7 @@ internal sealed class TracePart(SimDuration from, SimDuration? length, int most,
 
             if (request.Steps is not null)
             {
-                writer.Write(JsonSerializer.Serialize(request.Steps));
+                writer.Write(JsonSerializer.Serialize(WithoutRepeats(request.Steps), Short));
             }
 
             before = request;
@@ -104,7 +110,8 @@ internal sealed class TracePart(SimDuration from, SimDuration? length, int most,
                     model);
                 if (request.Prompt == SessionMark)
                 {
-                    request = request with { Steps = JsonSerializer.Deserialize<TracedStep[]>(reader.ReadString()) };
+                    TracedStep[] steps = JsonSerializer.Deserialize<TracedStep[]>(reader.ReadString())!;
+                    request = request with { Steps = [.. WithRepeats(steps)] };
                 }
             }
         }
@@ -114,6 +121,37 @@ internal sealed class TracePart(SimDuration from, SimDuration? length, int most,
         }
 
         return part;
+    }
+
+    /// <summary>Each turn of an agent repeats the prompt before it, which need not be stored again.</summary>
+    private static IEnumerable<TracedStep> WithoutRepeats(TracedStep[] steps)
+    {
+        ImmutableArray<PrefixSegment> before = [];
+        foreach (TracedStep step in steps)
+        {
+            ImmutableArray<PrefixSegment> own = step.Call?.Prefix ?? before;
+            int same = own.AsSpan().CommonPrefixLength(before.AsSpan());
+            before = own;
+            yield return step.Call is { } call
+                ? step with { Call = call with { Repeated = same, Prefix = own[same..] } }
+                : step;
+        }
+    }
+
+    private static IEnumerable<TracedStep> WithRepeats(TracedStep[] steps)
+    {
+        ImmutableArray<PrefixSegment> before = [];
+        foreach (TracedStep step in steps)
+        {
+            if (step.Call is not { } call)
+            {
+                yield return step;
+                continue;
+            }
+
+            before = [.. before.Take(call.Repeated), .. call.Prefix];
+            yield return step with { Call = call with { Repeated = 0, Prefix = before } };
+        }
     }
 
     /// <summary>Reads the trace once. An <paramref name="origin"/> of null becomes the time of its first

@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
-using TaskSwarm.Serving.Engine;
 using TaskSwarm.Serving.Requests;
 using static System.FormattableString;
 
@@ -21,18 +19,43 @@ internal sealed class AgentRows(TraceFile file, TraceSection section, List<Probl
     private const double MaxMillis = 365 * 86_400_000.0;
 
     private readonly List<Row> _rows = [];
+    private readonly PromptTree _prompts = new();
     private int _block = section.Block;
 
     /// <summary>Whether rows list what they wait for. Otherwise those of a session are its turns.</summary>
     private bool _hasLists;
 
+    public static bool IsHeader(JsonPart item) => item["schema"].Exists && item["block_size"].Exists;
+
+    /// <summary>Looks at a row that may be left out.</summary>
+    public TraceEntry Survey(JsonPart item)
+    {
+        if (IsChain(item))
+        {
+            return new TraceEntry(ArrivalOf(item), IsCall: true, []);
+        }
+
+        bool hasList = HasList(item);
+        _hasLists |= hasList;
+        JsonPart time = item["not_before_ms"].Or(TimeOf(item));
+        IEnumerable<JsonPart> ids = item["dependencies"].Items.Select(one => one["request_id"])
+            .Concat(item["wait_for"].Items).Append(item["request_id"]);
+        string? KeyOf(string sort, JsonPart name) => WordOf(name) is { } word ? $"{sort} {word}" : null;
+        return new TraceEntry(
+            time.Exists ? file.InstantOf(time).Micros : null, OutputOf(item).Optional != 0 && !IsHeader(item),
+            [
+                .. ids.Select(id => KeyOf("request", id)), KeyOf("play", item["play_id"]),
+                hasList ? null : KeyOf("session", SessionOf(item)),
+            ]);
+    }
+
     public void Add(JsonPart item, int line)
     {
-        if (item["schema"].Exists && item["block_size"].Exists)
+        if (IsHeader(item))
         {
             _block = Math.Max(1, item["block_size"].Whole(1, TraceFile.MaxTokens));
         }
-        else if (item["arrival_time_ns"].Exists || item["sub_requests"].Exists)
+        else if (IsChain(item))
         {
             AddChain(item, line);
         }
@@ -64,8 +87,31 @@ internal sealed class AgentRows(TraceFile file, TraceSection section, List<Probl
         }
 
         List<Row> sorted = Sort();
-        return problems.Count > 0 ? [] : [.. sorted.GroupBy(row => row.Root(), row => row.Step, (_, s) => s.ToList())];
+        if (problems.Count > 0)
+        {
+            return [];
+        }
+
+        sorted.ForEach(NoteAnswersInPrompt);
+        foreach (Row row in sorted)
+        {
+            row.Step.Call = row.Step.Call! with { Prefix = PromptTree.SegmentsOf(row.Blocks, row.Shared, _block) };
+        }
+
+        return [.. sorted.GroupBy(row => row.Root(), row => row.Step, (_, steps) => steps.ToList())];
     }
+
+    private static bool IsChain(JsonPart item) => item["arrival_time_ns"].Exists || item["sub_requests"].Exists;
+
+    private static bool HasList(JsonPart row) => row["wait_for"].Or(row["dependencies"]).Exists;
+
+    private static long ArrivalOf(JsonPart chain) => (long)(chain["arrival_time_ns"].Number(0, 1e19) / 1000);
+
+    private static JsonPart TimeOf(JsonPart row) => row["timestamp"].Or(row["created_time"]);
+
+    private static JsonPart SessionOf(JsonPart row) => row["session_id"].Or(row["conversation_id"]);
+
+    private static JsonPart OutputOf(JsonPart row) => row["output_length"].Or(row["output_tokens"]);
 
     private static long? Micros(JsonPart millis) => millis.Exists ? (long)(1000 * millis.Number(0, MaxMillis)) : null;
 
@@ -74,26 +120,28 @@ internal sealed class AgentRows(TraceFile file, TraceSection section, List<Probl
     private void AddRow(JsonPart item, int line)
     {
         int prompt = (int)item["input_length"].Or(item["input_tokens"]).Number(0, TraceFile.MaxTokens);
-        int output = (int)item["output_length"].Or(item["output_tokens"]).Number(0, TraceFile.MaxTokens);
+        int output = (int)OutputOf(item).Number(0, TraceFile.MaxTokens);
         long[] blocks = TraceFile.BlocksOf(item, prompt, _block) ?? [];
         string? id = WordOf(item["request_id"]);
         var step = new LinkedStep(id ?? Invariant($"line-{line}"))
         {
-            Call = new TracedCall(line, prompt, output, file.ModelOf(item), TraceFile.PrefixOf(blocks, prompt, _block)),
+            Call = new TracedCall(line, prompt, output, file.ModelOf(item), []),
             NotBefore = item["not_before_ms"].Exists ? file.InstantOf(item["not_before_ms"]).Micros : null,
         };
-        JsonPart time = item["timestamp"].Or(item["created_time"]);
+        JsonPart time = TimeOf(item);
         long? delay = Micros(item["delay"].Or(item["delay_ms"]));
         long? tools = Micros(item["tool_wait_ms"]);
         var row = new Row(step, line)
         {
             Id = id,
-            Session = WordOf(item["session_id"].Or(item["conversation_id"])),
+            Blocks = _prompts.Add(blocks, _block),
+            Shared = prompt,
+            Session = WordOf(SessionOf(item)),
             Play = WordOf(item["play_id"]),
             Timestamp = time.Exists ? file.InstantOf(time).Micros : null,
             Pause = delay is null && tools is null ? null : (delay ?? 0) + (tools ?? 0),
         };
-        _hasLists |= item["wait_for"].Or(item["dependencies"]).Exists;
+        _hasLists |= HasList(item);
         row.Named.AddRange(item["wait_for"].OptionalList(int.MaxValue)
             .Select(awaited => ("wait_for", awaited.Word(), row.Pause ?? 0, false)));
         row.Named.AddRange(item["dependencies"].OptionalList(int.MaxValue).Select(one => (
@@ -105,18 +153,21 @@ internal sealed class AgentRows(TraceFile file, TraceSection section, List<Probl
     /// <summary>In LLMServingSim, the time of a tool comes after its call.</summary>
     private void AddChain(JsonPart item, int line)
     {
-        long arrival = (long)(item["arrival_time_ns"].Number(0, 1e19) / 1000);
+        long arrival = ArrivalOf(item);
         JsonPart[] calls = item["sub_requests"].Exists ? item["sub_requests"].List(int.MaxValue) : [item];
         long tool = 0;
         foreach ((int i, JsonPart call) in calls.Index())
         {
             int prompt = call["input_toks"].Whole(0, TraceFile.MaxTokens);
             int output = call["output_toks"].Whole(0, TraceFile.MaxTokens);
-            var step = new LinkedStep(Invariant($"call-{i + 1}"))
+            var step = new LinkedStep(Invariant($"call-{i + 1}")) { Call = new(line, prompt, output, null, []) };
+            JsonPart tokens = call["input_tok_ids"];
+            var row = new Row(step, line)
             {
-                Call = new TracedCall(line, prompt, output, null, PrefixOf(call["input_tok_ids"], prompt)),
+                Timestamp = arrival,
+                Blocks = _prompts.Add(BlocksOf(tokens.Items.Take(prompt)), _block),
+                Shared = tokens.IsList ? Math.Min(prompt, tokens.Value.GetArrayLength()) : 0,
             };
-            var row = new Row(step, line) { Timestamp = arrival };
             if (i > 0)
             {
                 row.WaitFor(_rows[^1], tool);
@@ -127,18 +178,41 @@ internal sealed class AgentRows(TraceFile file, TraceSection section, List<Probl
         }
     }
 
-    /// <summary>The blocks of a prompt whose tokens are listed.</summary>
-    private ImmutableArray<PrefixSegment> PrefixOf(JsonPart tokens, int prompt)
+    /// <summary>The ids of the blocks of a prompt whose tokens are listed.</summary>
+    private long[] BlocksOf(IEnumerable<JsonPart> tokens)
     {
-        var segments = new List<PrefixSegment>();
+        var ids = new List<long>();
         ulong hash = StableHash.Seed;
-        foreach (JsonPart[] block in tokens.Items.Take(prompt).Chunk(_block))
+        foreach (JsonPart[] block in tokens.Chunk(_block))
         {
             hash = block.Aggregate(hash, (sum, token) => StableHash.Combine(sum, (ulong)token.Whole(0, int.MaxValue)));
-            segments.Add(new PrefixSegment((long)hash, block.Length));
+            ids.Add((long)hash);
         }
 
-        return [.. segments];
+        return [.. ids];
+    }
+
+    /// <summary>A prompt that begins with an answered one, and has room for its answer, is taken to repeat that answer.
+    /// The earlier call then leaves those blocks in the cache too.</summary>
+    private void NoteAnswersInPrompt(Row row)
+    {
+        foreach ((Row earlier, StepLink link) in row.Awaited.Zip(row.Step.Links))
+        {
+            TracedCall before = earlier.Step.Call!;
+            if (link.IsFromBeginning || earlier.Blocks is not { } its || row.Blocks is not { } own
+                || row.Shared < before.Prompt + before.Output)
+            {
+                continue;
+            }
+
+            int asked = before.Prompt / _block;
+            int answered = (before.Prompt + before.Output) / _block;
+            if (asked > 0 && asked <= its.Depth && answered > asked && answered <= own.Depth
+                && _prompts.Cut(its, asked) == _prompts.Cut(own, asked))
+            {
+                (earlier.Blocks, earlier.Shared) = (_prompts.Cut(own, answered), answered * _block);
+            }
+        }
     }
 
     /// <summary>Finds what a row waits for, given the latest row of each play, or of each session with turns.</summary>
@@ -227,6 +301,11 @@ internal sealed class AgentRows(TraceFile file, TraceSection section, List<Probl
         public int Line => line;
 
         public string? Id { get; init; }
+
+        /// <summary>The end of what other prompts may share with it, and the tokens up to there.</summary>
+        public PromptTree.Node? Blocks { get; set; }
+
+        public int Shared { get; set; }
 
         public string? Session { get; init; }
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json;
 using TaskSwarm.Scenarios.Import;
 using TaskSwarm.Serving.Requests;
 using static System.FormattableString;
@@ -35,19 +36,51 @@ internal sealed class AgentSpans
         (_uncounted, Invariant($"calls without tokens or texts, which only take their recorded time: {_uncounted}")),
     }.Where(note => note.Count > 0).Select(note => note.Text);
 
-    /// <summary>Adds the spans of a document, or a single span. Returns false if it is neither.</summary>
-    public bool TryAdd(JsonPart item)
+    /// <summary>The spans of a document; null for any other item.</summary>
+    public static IEnumerable<JsonPart>? In(JsonPart item)
     {
         JsonPart resources = item["resourceSpans"].Or(item["resource_spans"]);
-        bool isSpan = item["spanId"].Or(item["span_id"]).Exists && !item["input_length"].Exists;
-        IEnumerable<JsonPart> lists = resources.Items
-            .SelectMany(resource => resource["scopeSpans"].Or(resource["scope_spans"]).Items).Append(item);
-        foreach (JsonPart span in isSpan ? [item] : lists.SelectMany(list => list["spans"].Items))
+        return resources.IsList || item["spans"].IsList
+            ? resources.Items.SelectMany(resource => resource["scopeSpans"].Or(resource["scope_spans"]).Items)
+                .Append(item).SelectMany(list => list["spans"].Items)
+            : null;
+    }
+
+    public static bool IsSpan(JsonPart item) =>
+        item["spanId"].Or(item["span_id"]).Exists && !item["input_length"].Exists;
+
+    /// <summary>Looks at a span that may be left out.</summary>
+    public static TraceEntry Survey(JsonPart span)
+    {
+        bool isCall = IsCall(span);
+        return new TraceEntry(isCall || IsTool(span) ? TimeOf(span, "start") : null, isCall, [TraceOf(span)]);
+    }
+
+    public void Add(JsonPart item)
+    {
+        long start = TimeOf(item, "start");
+        var span = new Span(
+            TraceOf(item), item["spanId"].Or(item["span_id"]).Word(),
+            item["parentSpanId"].Or(item["parent_span_id"]).Value.ToString(), start,
+            Math.Max(start, TimeOf(item, "end")));
+        if (Attribute(item, "response.id").Text is { } response && IsCall(item)
+            && !_responses.Add((span.Trace, response, start)))
         {
-            Add(span);
+            _repeated++;
+            return;
         }
 
-        return isSpan || resources.IsList || item["spans"].IsList;
+        if (IsCall(item))
+        {
+            span.Name = "chat";
+            span.Call = CallOf(item);
+        }
+        else if (IsTool(item))
+        {
+            span.Name = Attribute(item, "tool.name").Text ?? "tool";
+        }
+
+        _spans.Add(span);
     }
 
     /// <summary>The steps of each session, each after those that it waits for.</summary>
@@ -74,10 +107,13 @@ internal sealed class AgentSpans
     {
         string key = "gen_ai." + name;
         JsonPart attributes = span["attributes"];
-        return attributes.Items.Where(attribute => attribute["key"].Text == key)
+        return attributes.Items.Where(attribute => HasKey(attribute.Value, key))
             .SelectMany(attribute => attribute["value"].Members, (_, typed) => typed.Value)
             .FirstOrDefault(attributes[key]);
     }
+
+    private static bool HasKey(JsonElement attribute, string key) =>
+        JsonInstance.Find(attribute, "key") is { ValueKind: JsonValueKind.String } name && name.ValueEquals(key);
 
     private static List<LinkedStep> SessionOf(IEnumerable<Span> trace)
     {
@@ -158,32 +194,9 @@ internal sealed class AgentSpans
         return [.. latest.SelectMany(one => one.Last)];
     }
 
-    private void Add(JsonPart item)
-    {
-        long start = TimeOf(item, "start");
-        var span = new Span(
-            item["traceId"].Or(item["trace_id"]).Value.ToString(), item["spanId"].Or(item["span_id"]).Word(),
-            item["parentSpanId"].Or(item["parent_span_id"]).Value.ToString(), start,
-            Math.Max(start, TimeOf(item, "end")));
-        if (Attribute(item, "response.id").Text is { } response && IsCall(item)
-            && !_responses.Add((span.Trace, response, start)))
-        {
-            _repeated++;
-            return;
-        }
+    private static string TraceOf(JsonPart span) => span["traceId"].Or(span["trace_id"]).Value.ToString();
 
-        if (IsCall(item))
-        {
-            span.Name = "chat";
-            span.Call = CallOf(item);
-        }
-        else if (Attribute(item, "operation.name").Text == "execute_tool")
-        {
-            span.Name = Attribute(item, "tool.name").Text ?? "tool";
-        }
-
-        _spans.Add(span);
-    }
+    private static bool IsTool(JsonPart span) => Attribute(span, "operation.name").Text == "execute_tool";
 
     /// <summary>Older recorders name no operation. An agent's span may repeat the sums of its calls.</summary>
     private static bool IsCall(JsonPart span) => Attribute(span, "operation.name").Text is { } operation

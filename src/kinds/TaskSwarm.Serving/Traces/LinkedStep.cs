@@ -11,7 +11,12 @@ namespace TaskSwarm.Serving.Traces;
 /// <param name="Model">The name of the model that it asks for; null for any.</param>
 /// <param name="Prefix">See <see cref="Request.Prefix"/>.</param>
 internal sealed record TracedCall(
-    int Line, int Prompt, int Output, string? Model, ImmutableArray<PrefixSegment> Prefix);
+    int Line, int Prompt, int Output, string? Model, ImmutableArray<PrefixSegment> Prefix)
+{
+    /// <summary>In a stored part, how many segments of the call before it come before its <see cref="Prefix"/>.
+    /// </summary>
+    public int Repeated { get; init; }
+}
 
 /// <summary>A call, a tool, or with neither a mere wait. Stored runs keep the names of the members, as JSON.</summary>
 /// <param name="Name">Its name within the session.</param>
@@ -51,11 +56,6 @@ internal sealed class LinkedStep(string name)
         long arrival = linked.Where(step => step.Links.Count == 0).Min(step => step.NotBefore) ?? 0;
         HashSet<LinkedStep> watched =
             [.. linked.SelectMany(step => step.Links).Where(link => link.IsFromBeginning).Select(link => link.To)];
-        foreach (LinkedStep step in linked)
-        {
-            step.NoteAnswersInPrompt();
-        }
-
         var steps = new List<TracedStep>();
         var indices = new Dictionary<(LinkedStep Step, bool IsBeginning), int>();
         foreach (LinkedStep step in linked)
@@ -87,27 +87,6 @@ internal sealed class LinkedStep(string name)
         {
             steps.AddRange(waits);
             return new TracedStep(waits[0].Name, [.. Enumerable.Range(steps.Count - waits.Count, waits.Count)], 0);
-        }
-    }
-
-    /// <summary>A prompt that begins with an awaited one, and has room for its answer, is taken to repeat that answer.
-    /// The earlier call then leaves those blocks in the cache too.</summary>
-    private void NoteAnswersInPrompt()
-    {
-        foreach (LinkedStep earlier in Links.Where(link => !link.IsFromBeginning).Select(link => link.To))
-        {
-            if (earlier.Call is not { } before || Call is not { Prefix: [PrefixSegment first, ..] } after
-                || after.Prompt < before.Prompt + before.Output)
-            {
-                continue;
-            }
-
-            int asked = before.Prompt / first.Tokens;
-            int answered = Math.Min(after.Prefix.Length, (before.Prompt + before.Output) / first.Tokens);
-            if (asked > 0 && answered > asked && before.Prefix.Take(asked).SequenceEqual(after.Prefix.Take(asked)))
-            {
-                earlier.Call = before with { Prefix = after.Prefix[..answered] };
-            }
         }
     }
 }

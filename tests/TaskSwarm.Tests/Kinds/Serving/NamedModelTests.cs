@@ -63,7 +63,7 @@ public sealed class NamedModelTests
             }
 
             var section = new TraceSection("trace.csv", 512, null, default, null, 1);
-            new TraceFile(section, Open, isHuge: false, []).Requests().ShouldHaveSingleItem();
+            new TraceFile(section, Open, []).Requests().ShouldHaveSingleItem();
             return count;
         }
 
