@@ -3,8 +3,7 @@ using TaskSwarm.Kernel.Metrics;
 
 namespace TaskSwarm.App.Output;
 
-/// <summary>The value of a metric that is declared as <c>group.*.figure</c>, and whose part is an agent. Others that
-/// name an agent, such as what it would have achieved alone, are not about its work in the run.</summary>
+/// <summary>The value of a metric that <see cref="MetricDefinition.IsOfAgent"/>.</summary>
 internal sealed record AgentMetric(MetricDefinition Metric, double Value)
 {
     private static readonly char[] Digits = [.. "0123456789"];
@@ -24,8 +23,8 @@ internal sealed record AgentMetric(MetricDefinition Metric, double Value)
         var names = agents.ToHashSet(StringComparer.Ordinal);
         IEnumerable<AgentMetric> own =
             from pair in metrics
-            let metric = vocabulary.Find(pair.Key) ?? UndeclaredMetric.OfAgent(pair.Key, names)
-            where metric?.Template.Split('.') is [_, "*", _, ..] && names.Contains(metric.Part)
+            let metric = vocabulary.FindOfAgent(pair.Key, names)
+            where metric is not null
             select new AgentMetric(metric, pair.Value);
         return own.OrderBy(m => m.Agent.TrimEnd(Digits), StringComparer.Ordinal).ThenBy(m => m.Agent.Length)
             .ThenBy(m => m.Agent, StringComparer.Ordinal).ToLookup(m => m.Agent);

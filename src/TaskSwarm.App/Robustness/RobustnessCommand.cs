@@ -158,7 +158,7 @@ internal sealed class RobustnessCommand(Terminal terminal, ScenarioCatalog catal
 
             // A run has shown the notes on its scenario, with rows that its stored form lacks.
             terminal.Error.WriteLines(day.Sheet is null ? day.Scenario.Loaded.Notes : []);
-            terminal.Error.WriteLines(RemarksOn(file, plan.Scenario));
+            terminal.Error.WriteLines(RemarksOn(file, plan.Scenario, scenario));
             if (plan.Driver.Stops is [])
             {
                 throw new UsageException($"{source.Name} serves no order, so nothing can be late");
@@ -183,13 +183,13 @@ internal sealed class RobustnessCommand(Terminal terminal, ScenarioCatalog catal
 
     /// <summary>The assumptions about the file of a plan, and the notes on it but that it was taken over whole.
     /// </summary>
-    private static IEnumerable<string> RemarksOn(string file, PortableScenario following)
+    private static IEnumerable<string> RemarksOn(string file, PortableScenario following, PortableScenario without)
     {
         IEnumerable<string> assumptions = following.Simulation.Assumptions
             .Where(assumption => assumption.File == Path.GetFileName(file))
             .Select(assumption => assumption.ToWarning());
         IEnumerable<string> notes = following.Loaded.Notes.Except(following.Loaded.NotesOn(NoteTopic.Confirmation))
-            .Where(note => note.StartsWith(file, StringComparison.Ordinal));
+            .Except(without.Loaded.Notes);
         return assumptions.Union(notes);
     }
 

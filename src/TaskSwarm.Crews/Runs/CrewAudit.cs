@@ -59,7 +59,7 @@ internal sealed class CrewAudit(CrewTaskTable tasks) : RunAudit
     /// agent.</summary>
     public override IEnumerable<TaskCause> Causes(RunResult result) =>
         MissingSkills(result).Concat(Ineligible(result)).Concat(Plan.HasPeers || _lost.IsEmpty ? [] : Stranded(result))
-            .Concat(GivenUpDespiteDoneInput(result));
+            .Concat(GivenUpDespiteDoneInput(result)).DistinctBy(static cause => cause.Task);
 
     /// <summary>The causes for tasks that the dispatcher gave up for a missing input, although that input was done and
     /// the dispatcher had not heard of it.</summary>

@@ -9,9 +9,6 @@ namespace TaskSwarm.Hosting.Runs;
 /// <summary>Warnings that a user needs to interpret a run's metrics, shown in its summary or in a comparison.</summary>
 internal static class RunWarnings
 {
-    /// <summary>Separates an advice paragraph from its details; see <see cref="IAdviceSource.Advice"/>.</summary>
-    private const string Details = "\nIn detail:\n";
-
     /// <summary>The mean network queueing delay from which negotiations slow down: a fifth of the usual bid timeout.
     /// </summary>
     private const double LongWaitSeconds = 0.1;
@@ -30,7 +27,7 @@ internal static class RunWarnings
     public static string[] Advice(RunResult result, bool hasDetails) =>
     [
         .. from paragraph in result.Readers.OfType<IAdviceSource>().SelectMany(static reader => reader.Advice)
-           let parts = paragraph.Split(Details)
+           let parts = paragraph.Split(IAdviceSource.Details)
            let shown = (hasDetails ? string.Join('\n', parts) : parts[0]).TrimStart('\n')
            where shown.Length > 0
            select shown,

@@ -74,13 +74,8 @@ internal sealed record RunDifference(
     public HashSet<string> MetricsOfAgents()
     {
         var agents = First.AgentNames.ToHashSet(StringComparer.Ordinal);
-        return
-        [
-            .. from pair in AllMetrics
-               let metric = First.Simulation.Vocabulary.Find(pair.Name) ?? UndeclaredMetric.OfAgent(pair.Name, agents)
-               where metric is not null && agents.Contains(metric.Part)
-               select pair.Name,
-        ];
+        KindVocabulary vocabulary = First.Simulation.Vocabulary;
+        return [.. AllMetrics.Select(pair => pair.Name).Where(key => vocabulary.FindOfAgent(key, agents) is not null)];
     }
 
     /// <summary>One sentence on how the results differ: in what was done, and in the kind's first goals.</summary>

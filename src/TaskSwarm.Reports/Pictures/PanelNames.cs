@@ -10,9 +10,8 @@ internal static partial class PanelNames
         ? char.ToUpperInvariant(first) + rest
         : panel.Title;
 
-    /// <summary>The first clause of the title, such as <c>position-error</c>. What follows it may differ between the
-    /// runs of a scenario.</summary>
-    public static string Of(PlotPanel panel) => NameFrom(TitleOf(panel).Split(',', ';')[0]);
+    /// <summary>The same in all runs of a scenario, such as <c>position-error</c>.</summary>
+    public static string Of(PlotPanel panel) => NameFrom(panel.Subject ?? TitleOf(panel));
 
     /// <summary>The panels of a name; else those with such words in their names, or of the type <c>map</c> or
     /// <c>gantt</c>.</summary>

@@ -4,6 +4,7 @@ using System.Runtime.InteropServices;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Reports.Playback;
@@ -182,8 +183,8 @@ internal sealed record PlaybackArea(
 internal sealed record PlaybackMetric(
     string Name, string Label, string Unit, string Column, string Template, string Part)
 {
-    /// <summary>The heading under which it is listed: by convention, the first word of its key.</summary>
-    public string Group => Name.Split('.')[0];
+    /// <inheritdoc cref="UndeclaredMetric.GroupOf"/>
+    public string Group => UndeclaredMetric.GroupOf(Name);
 }
 
 internal sealed record PlaybackDensity(int Width, int Height, int Most);

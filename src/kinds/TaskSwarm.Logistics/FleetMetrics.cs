@@ -127,17 +127,22 @@ internal static class FleetMetrics
 
     public static readonly MetricDefinition VehiclesWorkingHours = new("vehicles.working.hours", "working time", "h");
 
-    public static readonly MetricDefinition VehicleCost = new("vehicle.*.cost", "cost");
-    public static readonly MetricDefinition VehicleDistanceKm = new("vehicle.*.distance.km", "distance", "km");
-    public static readonly MetricDefinition VehicleHours = new("vehicle.*.hours", "time in use", "h");
+    public static readonly MetricDefinition VehicleCost =
+        new("vehicle.*.cost", "cost") { IsOfAgent = true };
+    public static readonly MetricDefinition VehicleDistanceKm =
+        new("vehicle.*.distance.km", "distance", "km") { IsOfAgent = true };
+    public static readonly MetricDefinition VehicleHours =
+        new("vehicle.*.hours", "time in use", "h") { IsOfAgent = true };
 
     public static readonly MetricDefinition VehicleLoadShare =
         new("vehicle.*.load.share", "peak load", MetricDefinition.Share)
         {
+            IsOfAgent = true,
             ShareRange = (0, double.PositiveInfinity),
         };
 
-    public static readonly MetricDefinition VehicleStops = new("vehicle.*.stops", "stops");
+    public static readonly MetricDefinition VehicleStops =
+        new("vehicle.*.stops", "stops") { IsOfAgent = true };
 
     public static KindVocabulary Vocabulary => field ??= new()
     {

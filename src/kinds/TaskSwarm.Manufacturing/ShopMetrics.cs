@@ -41,19 +41,19 @@ internal static class ShopMetrics
     public static readonly MetricDefinition OperationsScrapped = new("operations.scrapped", "operations scrapped");
 
     public static readonly MetricDefinition MachineBlockedShare =
-        new("machine.*.blocked.share", "blocked", MetricDefinition.Share);
+        new("machine.*.blocked.share", "blocked", MetricDefinition.Share) { IsOfAgent = true };
 
     public static readonly MetricDefinition MachineBusyShare =
-        new("machine.*.busy.share", "busy", MetricDefinition.Share);
+        new("machine.*.busy.share", "busy", MetricDefinition.Share) { IsOfAgent = true };
 
     public static readonly MetricDefinition MachineDownShare =
-        new("machine.*.down.share", "down", MetricDefinition.Share);
+        new("machine.*.down.share", "down", MetricDefinition.Share) { IsOfAgent = true };
 
     public static readonly MetricDefinition MachineSetupShare =
-        new("machine.*.setup.share", "in set-up", MetricDefinition.Share);
+        new("machine.*.setup.share", "in set-up", MetricDefinition.Share) { IsOfAgent = true };
 
     public static readonly MetricDefinition MachineStarvedShare =
-        new("machine.*.starved.share", "idle", MetricDefinition.Share);
+        new("machine.*.starved.share", "idle", MetricDefinition.Share) { IsOfAgent = true };
 
     public static readonly GroupFigures ByProduct = new("product", "jobs.product", "flow", "time in the shop");
 

@@ -36,6 +36,10 @@ public sealed record MetricDefinition(string Key, string Label, string Unit = ""
     /// <summary>The names that replace the star in <see cref="Key"/>, if they are the same in all scenarios.</summary>
     public IReadOnlyList<string> Parts { get; init; } = [];
 
+    /// <summary>Whether the star stands for an agent, and the metric is about its work in the run. Tables then have a
+    /// row for each agent.</summary>
+    public bool IsOfAgent { get; init; }
+
     /// <summary>Whether a summary shows a value, given all metrics of the run; null for always.</summary>
     public Func<double, MetricSet, bool>? Matters { get; init; }
 

@@ -55,13 +55,16 @@ internal static class UndeclaredMetric
         {
             if (agents.Contains(key[start..end]))
             {
-                return new MetricDefinition($"{key[..start]}*{key[end..]}", WordsOf(key[(end + 1)..]), Of(key).Unit)
-                    .Of(key[start..end]);
+                MetricDefinition all = new($"{key[..start]}*{key[end..]}", WordsOf(key[(end + 1)..]), Of(key).Unit);
+                return all.Of(key[start..end]) with { IsOfAgent = true };
             }
         }
 
         return null;
     }
+
+    /// <summary>The heading under which any metric is listed: the first word of its key.</summary>
+    public static string GroupOf(string key) => key.Split('.')[0];
 
     private static string WordsOf(string key)
     {
@@ -70,7 +73,7 @@ internal static class UndeclaredMetric
             return $"{WordsOf(key[..^statistic.Length])} {word}";
         }
 
-        string group = key.Split('.')[0];
+        string group = GroupOf(key);
         string rest = key[group.Length..];
         (string ending, string unit) = UnitOf(rest);
 

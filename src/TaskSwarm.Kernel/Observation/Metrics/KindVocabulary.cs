@@ -74,6 +74,11 @@ public sealed record KindVocabulary
     /// <summary>The definition of a key: the declared one, or else the one that its words imply.</summary>
     internal MetricDefinition DefinitionOf(string key) => Find(key) ?? UndeclaredMetric.Of(key);
 
+    /// <summary>The definition of a key that is about one of some agents; null for any other key.</summary>
+    internal MetricDefinition? FindOfAgent(string key, IReadOnlySet<string> agents) =>
+        (Find(key) ?? UndeclaredMetric.OfAgent(key, agents)) is { IsOfAgent: true } metric
+        && agents.Contains(metric.Part) ? metric : null;
+
     /// <summary>The word for a task in the run with these metrics.</summary>
     internal string TaskNounIn(MetricSet metrics) => Rules.TaskNoun(metrics) ?? TaskNoun;
 

@@ -13,7 +13,13 @@ namespace TaskSwarm.Kernel.Runs;
 public sealed record RunPlot(string Title, IReadOnlyList<PlotPanel> Panels);
 
 /// <summary>One panel of a plot, below its title.</summary>
-public abstract record PlotPanel(string Title);
+public abstract record PlotPanel(string Title)
+{
+    /// <summary>What it shows, if its title has figures that differ between the runs of a scenario; else null.
+    /// </summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public string? Subject { get; init; }
+}
 
 /// <summary>A map seen from above, in metres or the scenario's unit of length, both axes at the same scale.</summary>
 /// <param name="Title">The heading above the panel.</param>
@@ -62,6 +68,9 @@ public sealed record GanttPanel(
 {
     /// <summary>Whether the bars are stacked durations, so that the axis does not show clock times.</summary>
     public bool ShowsDurations { get; init; }
+
+    /// <summary>Where a line marks the critical path.</summary>
+    internal IReadOnlyList<GanttBar> CriticalPath { get; init; } = [];
 }
 
 /// <summary>A time-space diagram: where vehicles are along a road, over time.</summary>

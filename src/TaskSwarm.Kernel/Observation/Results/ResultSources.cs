@@ -45,9 +45,12 @@ public sealed record RunFile(string? Agent, ReadOnlyMemory<byte> Content);
 [EditorBrowsable(EditorBrowsableState.Never)]
 public interface IAdviceSource
 {
-    /// <summary>Advice for the user, one paragraph per item, shown below the run's summary. Text after a line
-    /// <c>In detail:</c> is shown only with <c>--all</c>.</summary>
+    /// <summary>Advice for the user, one paragraph per item, shown below the run's summary. Text after
+    /// <see cref="Details"/> is shown only with <c>--all</c>.</summary>
     IReadOnlyList<string> Advice { get; }
+
+    /// <summary>A mark that is never shown. Stored runs have it in their advice.</summary>
+    const string Details = "\nIn detail:\n";
 }
 
 /// <summary>A run reader that exports the executed plan in the format of a public checker.</summary>

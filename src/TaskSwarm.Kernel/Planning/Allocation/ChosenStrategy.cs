@@ -15,10 +15,14 @@ internal readonly record struct LoadContext(Crowding Crowding, bool IsGraph, boo
     public const int Count = 12;
 
     /// <summary>From 0 to below <see cref="Count"/>.</summary>
-    public int Index => ((int)Crowding * 4) + (IsGraph ? 2 : 0) + (IsHeavy ? 1 : 0);
+    public int Index => (4 * (int)Crowding) + (2 * Convert.ToInt32(IsGraph)) + Convert.ToInt32(IsHeavy);
 
-    public override string ToString() =>
-        Crowding.ToString().ToLowerInvariant() + (IsGraph ? " graph" : "") + (IsHeavy ? " heavy" : "");
+    public override string ToString()
+    {
+        string graph = IsGraph ? " graph" : "";
+        string heavy = IsHeavy ? " heavy" : "";
+        return Crowding.ToString().ToLowerInvariant() + graph + heavy;
+    }
 }
 
 internal enum Crowding

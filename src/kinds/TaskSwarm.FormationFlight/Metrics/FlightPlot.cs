@@ -132,6 +132,7 @@ internal static class FlightPlot
             Invariant($"{name} from the side, at {time:0} s"), [],
             [.. Seen(slots, MarkKind.Slot), .. Seen(drones, MarkKind.End)])
         {
+            Subject = $"{name} from the side",
             SideAxis = across.X > 0.999 ? "east" : "across",
         };
     }

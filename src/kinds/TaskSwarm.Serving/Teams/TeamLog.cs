@@ -72,7 +72,7 @@ internal sealed class TeamLog(TeamPlan plan, TeamBaselines baselines) : IRunRead
                 lines.Add($"The checker has passed {Counted.Of(_done - Right, "wrong answer")}.");
             }
 
-            return [$"{string.Join('\n', lines)}\nIn detail:\n{string.Join('\n', comparison.Details())}"];
+            return [string.Join('\n', lines) + IAdviceSource.Details + string.Join('\n', comparison.Details())];
         }
     }
 

@@ -44,14 +44,16 @@ internal static class TeamMetrics
     public static readonly MetricDefinition Tasks = new("outcomes.tasks", "tasks scored");
 
     public static readonly MetricDefinition TeamAskedShare =
-        new("team.*.asked.share", "tasks tried", MetricDefinition.Share);
+        new("team.*.asked.share", "tasks tried", MetricDefinition.Share) { IsOfAgent = true };
 
-    public static readonly MetricDefinition TeamPlace = new("team.*.place", "order of asking");
+    public static readonly MetricDefinition TeamPlace =
+        new("team.*.place", "order of asking") { IsOfAgent = true };
 
     public static readonly MetricDefinition TeamRightShare =
-        new("team.*.right.share", "tasks solved", MetricDefinition.Share);
+        new("team.*.right.share", "tasks solved", MetricDefinition.Share) { IsOfAgent = true };
 
-    public static readonly MetricDefinition TeamUsd = new("team.*.usd", "spent", "USD");
+    public static readonly MetricDefinition TeamUsd =
+        new("team.*.usd", "spent", "USD") { IsOfAgent = true };
 
     public static readonly MetricDefinition AloneCorrectShare =
         new("outcomes.alone.*.correct.share", "accuracy alone", MetricDefinition.Share);
