@@ -4,6 +4,7 @@ using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Reports.Differences;
 using TaskSwarm.Reports.Explain;
+using TaskSwarm.Reports.Explain.Jobs;
 using TaskSwarm.Reports.Playback;
 
 namespace TaskSwarm.Web;
@@ -30,10 +31,16 @@ internal sealed record Story(
         explanation.Subject,
         explanation.Lines.Select(line => new StoryLine(
             line.At.Seconds, Word(line.Kind), line.Agent == AgentId.None ? null : facts.NameOf(line.Agent),
-            line.Sentence.ToText(isPlain: true))),
-        Word(explanation.Conclusion.Outcome), explanation.Conclusion.Sentence.ToText(isPlain: true),
+            line.Sentence.ToPageText())),
+        Word(explanation.Conclusion.Outcome), explanation.Conclusion.Sentence.ToPageText(),
         explanation.Conclusion.Parts, explanation.Tree is PartTree tree ? StoryTree.Of(tree) : null,
-        explanation.Calls?.List() ?? []);
+        explanation.Calls?.List() ?? [])
+    {
+        Job = explanation.Job is JobTrace job ? StoryJob.Of(facts, job) : null,
+    };
+
+    /// <summary>The job of which a task is a step; else null.</summary>
+    public StoryJob? Job { get; private init; }
 
     /// <summary>An enumeration's value as the page writes it, such as <c>not-done</c>.</summary>
     private static string Word(Enum value) => JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());
@@ -45,10 +52,36 @@ internal sealed record StoryLine(double At, string Kind, string? Agent, string T
 internal sealed record StoryTree(string? Parent, IEnumerable<StoryTreeLine> Lines)
 {
     public static StoryTree Of(PartTree tree) => new(tree.Parent, tree.Lines().Select(
-        line => new StoryTreeLine(line.Depth, line.Task, line.State.ToText(isPlain: true), line.Values)));
+        line => new StoryTreeLine(line.Depth, line.Task, line.State.ToPageText(), line.Values)));
 }
 
 internal sealed record StoryTreeLine(int Depth, string? Task, string State, string Values);
+
+/// <summary>A job as a waterfall, with times in seconds of the run.</summary>
+internal sealed record StoryJob(
+    string Outcome, double From, double Until, IEnumerable<StoryTime> Parts, IEnumerable<StorySpan> Spans, int LeftOut)
+{
+    private const int MaxSpans = 100;
+
+    public static StoryJob Of(RunMetadata facts, JobTrace job) => new(
+        JobExplanation.OutcomeOf(facts, job).ToPageText(), job.Arrival.Seconds, job.Until.Seconds,
+        job.Parts.Select(part => new StoryTime(part.Use.Word(), part.Use.Label(), part.Took.Seconds)),
+        JobTrace.Longest(job.Spans, MaxSpans).Select(span => new StorySpan(
+            span.Name, job.StepOf(span), JobExplanation.RemarkOn(facts, span), span.Intervals.Select(IntervalOf),
+            span.Critical is [var first, ..] ? [first.From.Seconds, span.Critical[^1].Until.Seconds] : null)),
+        Math.Max(0, job.Spans.Count - MaxSpans));
+
+    private static StoryInterval IntervalOf(JobInterval interval) =>
+        new(interval.Use.Word(), interval.From.Seconds, interval.Until.Seconds);
+}
+
+internal sealed record StoryTime(string Use, string Label, double Seconds);
+
+/// <summary>A step of a job; <c>Critical</c> has the ends of its share of the critical path, if it has one.</summary>
+internal sealed record StorySpan(
+    string Name, string Step, string Remark, IEnumerable<StoryInterval> Intervals, double[]? Critical);
+
+internal sealed record StoryInterval(string Use, double From, double Until);
 
 /// <summary>How two runs differ.</summary>
 internal sealed record Difference(FirstDifference? Event, IEnumerable<MetricPair> Metrics)
@@ -65,8 +98,9 @@ internal sealed record Difference(FirstDifference? Event, IEnumerable<MetricPair
         return new Difference(
             difference.Event is EventDifference e
                 ? new FirstDifference(
-                    e.At.Seconds, (e.First ?? e.Second)!.Agent, e.First?.Text, e.Second?.Text, e.First?.Sentence,
-                    e.Second?.Sentence, [e.First?.IsCrash == true, e.Second?.IsCrash == true])
+                    e.At.Seconds, (e.First ?? e.Second)!.Agent, e.First?.Text, e.Second?.Text,
+                    e.First?.Words.ToPageText(), e.Second?.Words.ToPageText(),
+                    [e.First?.IsCrash == true, e.Second?.IsCrash == true])
                 : null,
             difference.AllMetrics.Select(m => new MetricPair(
                 m.Name, LabelOf(m.Name).Title, LabelOf(m.Name).Unit, Finite(m.First), Finite(m.Second),

@@ -86,7 +86,8 @@ internal sealed class WatchedRuns(RunArchive archive, ScenarioCatalog catalog, B
         }
 
         var text = new EventText(facts) { TaskName = task => facts.AnnouncedName(task) ?? facts.NameOf(task) };
-        var sentences = new EventSentenceBuilder(facts) { FalseAlarms = run.Playback.FalseAlarms };
+        var writer = new SentenceValueFormatter(facts) { KeepsSeconds = true, MarksInstants = true };
+        var sentences = new EventSentenceBuilder(writer) { FalseAlarms = run.Playback.FalseAlarms };
         return events.ConvertAll(
             e => new EventLine(e.Time.Seconds, facts.NameOf(e.Agent), text.Briefly(e.Event), sentences.Of(e)));
     }
@@ -232,18 +233,4 @@ internal sealed class WatchedRuns(RunArchive archive, ScenarioCatalog catalog, B
     }
 
     private sealed record OpenRun(PersistedRun Run, EventPages Events, RunPlayback Playback);
-}
-
-/// <summary>A part of a run's history, which stops being read when nobody waits for it any more.</summary>
-internal sealed record RunSoFar(IRunHistory Run, RunMetadata Facts, CancellationToken Cancellation) : IRunHistory
-{
-    /// <summary>The interval within which its windows end.</summary>
-    public (SimTime From, SimTime Until) Part { get; init; } = (SimTime.Zero, SimTime.Never);
-
-    public IEnumerable<WindowRecord> Windows(SimTime from, SimTime to) =>
-        Run.Windows(SimTime.Max(from, Part.From), to).TakeWhile(window =>
-        {
-            Cancellation.ThrowIfCancellationRequested();
-            return window.Window.End <= Part.Until;
-        });
 }

@@ -39,6 +39,20 @@ public sealed class WordsTests(WatchedStore store) : PageTest(store)
     }
 
     [SkippableFact]
+    public async Task A_call_shows_its_session_as_a_waterfall_whose_steps_can_be_selected()
+    {
+        IPage page = await ShowAsync(await Store.RunOfAsync("serving/agent-team"), "task=job-1/merge");
+        ILocator steps = page.GetByLabel("Steps of the session");
+
+        await Expect(steps.Locator("tr[aria-current] th")).ToHaveTextAsync("merge");
+        await Expect(steps.GetByRole(AriaRole.List)).ToContainTextAsync("tools 2 s");
+        await Expect(steps.Locator("p .link.time")).ToHaveCountAsync(1);
+        await steps.GetByRole(AriaRole.Button, new() { Name = "plan", Exact = true }).ClickAsync();
+
+        await Expect(page.Locator(".story-head h2")).ToHaveTextAsync("job-1/plan");
+    }
+
+    [SkippableFact]
     public async Task Only_a_task_with_a_due_time_is_done_in_time()
     {
         string run = await Store.RunOfAsync("workflow/montage");

@@ -11,7 +11,7 @@ namespace TaskSwarm.App.Runs;
 internal sealed class ExplainCommand(Terminal terminal, ScenarioCatalog catalog)
 {
     private readonly Argument<string> _run = StoreOption.Run();
-    private readonly Argument<string?> _task = Options.Optional("TASK", "Name of the task, order or agent");
+    private readonly Argument<string?> _task = Options.Optional("TASK", "Name of the task, order, session or agent");
     private readonly Option<string?> _agent = Options.Text("--agent", "ID", "Explain an agent instead of a task");
     private readonly Option<string?> _format = Options.Format("the explanation");
     private readonly StoreOption _store = new(terminal, catalog);

@@ -93,7 +93,7 @@ internal static class NextSteps
     }
 
     /// <summary>What is most worth explaining: the agent that threw, a task that is not done, a late one, or the one
-    /// that took longest; without tasks, an agent.</summary>
+    /// that took longest; without tasks, an agent. Where tasks are steps of jobs, it is a job.</summary>
     private static string[] Subject(RunReport report)
     {
         static TaskRecord? Longest(IEnumerable<TaskRecord> tasks) => tasks.MaxBy(t => t.EndedAt - t.Release);
@@ -102,6 +102,11 @@ internal static class NextSteps
         if (result.Failure is RunFailure failure && result.AgentNames.Contains(failure.Agent))
         {
             return ["--agent", failure.Agent];
+        }
+
+        if (result.Simulation.Facts is IJobs jobs && WorstJob(jobs, report) is int job)
+        {
+            return [jobs.GraphOf(job).Name];
         }
 
         TaskRecord? task = report.Shortfall.Undone is [var undone, ..]
@@ -113,5 +118,19 @@ internal static class NextSteps
         }
 
         return result.AgentNames is [string first, ..] ? ["--agent", first] : [];
+    }
+
+    /// <summary>The job of an undone task, or else the one whose tasks took longest together. Only events tell its
+    /// steps.</summary>
+    private static int? WorstJob(IJobs jobs, RunReport report)
+    {
+        if (report.Shortfall.Undone is [var undone, ..])
+        {
+            return report.HasEvents ? jobs.JobOf(undone.Tasks[0].Id) : null;
+        }
+
+        return report.Result.Ledger.Tasks.Where(task => report.HasEvents && jobs.JobOf(task.Id) is not null)
+            .GroupBy(task => jobs.JobOf(task.Id))
+            .MaxBy(tasks => tasks.Max(task => task.EndedAt) - tasks.Min(task => task.Release))?.Key;
     }
 }

@@ -3,6 +3,7 @@ using System.Globalization;
 using TaskSwarm.App.Output;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Reports.Explain;
 using TaskSwarm.Reports.Pictures;
 using TaskSwarm.Scenarios;
 using TaskSwarm.Scenarios.Import;
@@ -28,13 +29,16 @@ internal sealed class PlotCommand(Terminal terminal, ScenarioCatalog catalog)
     private readonly Option<string?> _panels = Options.Text(
         "--panels", "NAME,...", "Panels to draw: words of their titles, 'map' or 'gantt' (default: all)");
 
+    private readonly Option<string?> _session = Options.Text(
+        "--session", "NAME", "Draw one session of model calls as a waterfall");
+
     private readonly StoreOption _store = new(terminal, catalog);
 
     public Command Build() => new DocumentedCommand(
         "plot", "Draw stored runs as PNG or SVG", "plot last --out run.png", "plot k7f2 p3ab --out both.svg",
-        "plot last --panels map --size 800x600 --out map.png")
+        "plot last --panels map --size 800x600 --out map.png", "plot last --session job-7")
     {
-        _runs, _out, _size, _panels, _store,
+        _runs, _out, _size, _panels, _session, _store,
     }.Does(Plot);
 
     private static PlotSize? ReadSize(string text)
@@ -76,6 +80,15 @@ internal sealed class PlotCommand(Terminal terminal, ScenarioCatalog catalog)
             : name;
     }
 
+    private static Figure WaterfallOf(RunArchive archive, PersistedRun run, string name, CancellationToken interrupts)
+    {
+        StoredHistory history = run.Gap is string gap ? throw new RunArchiveException(gap) : new(archive, run);
+        return Explainer.Task(new RunSoFar(history, history.Facts, interrupts), name).Job is { } job
+            ? Waterfall.Of(history.Facts, job)
+            : throw new UsageException(
+                $"--session: run {run.Record.Id} has no session {name}; expected one with steps, such as job-7");
+    }
+
     private int Plot(ParseResult parsed)
     {
         string[] ids = Options.Words(parsed, _runs);
@@ -83,6 +96,11 @@ internal sealed class PlotCommand(Terminal terminal, ScenarioCatalog catalog)
         if (ids.Length > MaxRuns)
         {
             throw new UsageException($"plot: expected at most {MaxRuns} runs side by side");
+        }
+
+        if (parsed.GetValue(_session) is not null && file?.EndsWithIgnoringCase(".csv") == true)
+        {
+            throw new UsageException($"--out {file}: a session has no curves; use explain with --format json");
         }
 
         if (ids.Length > 1 && file?.EndsWithIgnoringCase(".csv") == true)
@@ -96,8 +114,11 @@ internal sealed class PlotCommand(Terminal terminal, ScenarioCatalog catalog)
             PersistedRun[] runs = Array.ConvertAll(ids, id => Open(archive, id));
             file ??= string.Join('-', runs.Select(run => run.Record.Id)) + ".png";
             OutputFile.RequirePlot(file, "--out");
+            Figure Draw(PersistedRun run, CancellationToken interrupts) => parsed.GetValue(_session) is string session
+                ? WaterfallOf(archive, run, session, interrupts)
+                : FigureOf(archive, run, interrupts);
             return OutputFile.Interruptible(terminal, file, interrupts => Write(
-                parsed, file, Array.ConvertAll(runs, run => FigureOf(archive, run, interrupts) with
+                parsed, file, Array.ConvertAll(runs, run => Draw(run, interrupts) with
                 {
                     Subtitle = runs.Length > 1 ? SubtitleOf(run) : "",
                 })));

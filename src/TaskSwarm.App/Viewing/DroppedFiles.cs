@@ -177,8 +177,9 @@ internal sealed partial class DroppedFiles(ScenarioCatalog catalog, DirectoryInf
             .Concat(attempt.Loaded?.Simulation?.Briefing?.Invoke().Lines ?? []).Distinct();
     }
 
-    private DropProblem Shown(Problem problem) =>
-        new(WithoutFolder(problem.Place.File), problem.Place.Line, WithoutFolder(problem.ToString()));
+    private DropProblem Shown(Problem problem) => new(
+        WithoutFolder(problem.Place.File), problem.Place.Line, WithoutFolder(problem.ToString()),
+        WithoutFolder(problem.Message()));
 
     private string WithoutFolder(string text) =>
         text.Replace(folder.FullName + Path.DirectorySeparatorChar, "", StringComparison.Ordinal);

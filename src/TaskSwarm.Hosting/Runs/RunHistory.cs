@@ -154,3 +154,17 @@ internal sealed class StoredHistory(RunArchive archive, PersistedRun run) : IRun
         return at;
     }
 }
+
+/// <summary>A part of a run's history, which stops being read when nobody waits for it any more.</summary>
+internal sealed record RunSoFar(IRunHistory Run, RunMetadata Facts, CancellationToken Cancellation) : IRunHistory
+{
+    /// <summary>The interval within which its windows end.</summary>
+    public (SimTime From, SimTime Until) Part { get; init; } = (SimTime.Zero, SimTime.Never);
+
+    public IEnumerable<WindowRecord> Windows(SimTime from, SimTime to) =>
+        Run.Windows(SimTime.Max(from, Part.From), to).TakeWhile(window =>
+        {
+            Cancellation.ThrowIfCancellationRequested();
+            return window.Window.End <= Part.Until;
+        });
+}

@@ -33,6 +33,9 @@ internal sealed partial class SentenceValueFormatter(
     /// itself.</summary>
     public bool KeepsSeconds { get; init; }
 
+    /// <summary>Whether instants are those of <see cref="PageInstant"/>.</summary>
+    public bool MarksInstants { get; init; }
+
     /// <summary>Records the name of a task, since not every scenario lists its tasks in advance.</summary>
     public void Learn(TaskId task, string name) => _announced[task] = name;
 
@@ -41,8 +44,13 @@ internal sealed partial class SentenceValueFormatter(
     public string NameOf(TaskId task) =>
         _announced.GetValueOrDefault(task) ?? taskName(task) ?? simulation.Facts?.NameOf(task) ?? task.ToString();
 
-    public string TextOf(SimTime time) =>
-        KeepsSeconds || time == SimTime.Never ? time.ToString() : _clock.LabelOf(time);
+    public string TextOf(SimTime time) => this switch
+    {
+        _ when time == SimTime.Never => time.ToString(),
+        { MarksInstants: true } => PageInstant.TextOf(time),
+        { KeepsSeconds: true } => time.ToString(),
+        _ => _clock.LabelOf(time),
+    };
 
     /// <summary>The parts of a sentence, whose arguments may be clauses with arguments of their own.</summary>
     /// <param name="sentence">The sentence.</param>

@@ -38,6 +38,7 @@ internal sealed class RunAccount
         _history = new StoredEventReconciler(simulation);
         Leaders = new LeaderLog(simulation, _history.Kind);
         Fates = new MessageFates(simulation, Outages);
+        Jobs = new JobLog(simulation.Facts as IJobs);
     }
 
     /// <summary>The lives by the tasks' numbers, ascending. A part has one, under its first number.</summary>
@@ -57,6 +58,8 @@ internal sealed class RunAccount
     public LeaderLog Leaders { get; }
 
     public MessageFates Fates { get; }
+
+    public JobLog Jobs { get; }
 
     private Dictionary<string, AgentId> AgentsByName => field ??= _simulation.Agents.Index()
         .ToDictionary(agent => agent.Item.Name, agent => new AgentId(agent.Index), StringComparer.Ordinal);
@@ -82,6 +85,7 @@ internal sealed class RunAccount
         {
             Outages.OnEvent(record);
             Leaders.OnEvent(record);
+            Jobs.OnEvent(record);
             FollowTasks(record);
         }
 

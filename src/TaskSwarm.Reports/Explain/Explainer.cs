@@ -9,6 +9,7 @@ using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports.Accounts;
+using TaskSwarm.Reports.Explain.Jobs;
 using TaskSwarm.Reports.Playback;
 using TaskSwarm.Scenarios.Format;
 using static TaskSwarm.Reports.Explain.ExplanationText;
@@ -29,7 +30,7 @@ internal sealed class Explainer
     private readonly Dictionary<AgentId, AgentHistory> _agents;
     private readonly Dictionary<TaskId, Payload> _inputs = [];
     private readonly PartTrees _trees;
-    private readonly Dictionary<int, (SimTime At, string Name, Reason Why)> _failedJobs = [];
+    private readonly Dictionary<int, JobTrace> _jobs = [];
 
     /// <summary>The tasks called in a round of an auction: an answer concerns them all, since it may leave some
     /// out.</summary>
@@ -67,6 +68,8 @@ internal sealed class Explainer
         _trees = new PartTrees(_facts, _account.Ledger, _inputs);
     }
 
+    private IEnumerable<string> JobNames => _account.Jobs.All.Select(job => job.Name);
+
     public bool WasDown(AgentId agent) => _account.Outages.Find(agent).Count > 0;
 
     public static Explanation Task(IRunHistory run, string task)
@@ -80,6 +83,11 @@ internal sealed class Explainer
             return explainer.Explain(part?.Id ?? explainer._tasks.First(), task);
         }
 
+        if (explainer._account.Jobs.Find(task) is int job)
+        {
+            return JobExplanation.Of(run.Facts, explainer._account, job, explainer.TraceOf(job));
+        }
+
         TaskLife[] lives = [.. explainer._account.Lives.Values.Where(life => life.Name is not null)];
         if (MeantBy(task, lives.Select(life => (life.Name!, life.EndedAt))) is string last)
         {
@@ -87,7 +95,7 @@ internal sealed class Explainer
         }
 
         return run.Facts.Simulation.Facts?.Find(task + "/1") is null
-            ? NoTask(run.Facts, task, lives.Select(life => life.Name!))
+            ? NoTask(run.Facts, task, [.. lives.Select(life => life.Name!), .. explainer.JobNames])
             : Task(run, task + "/1");
     }
 
@@ -128,15 +136,17 @@ internal sealed class Explainer
             Shown = FoldedAttempts.Of(_facts, history, conclusion),
             Tree = _trees.Of(task),
             Calls = new TaskCalls(_facts, life, _account),
+            Job = JobOf(task),
         };
     }
 
+    private JobTrace TraceOf(int job) => _jobs.GetOrAdd(job, _ => JobTraceBuilder.Of(_facts, _times, job));
+
+    private JobTrace? JobOf(TaskId task) => _account.Jobs.JobOf(task) is int job ? TraceOf(job) : null;
+
     /// <summary>That the job of a task was given up, and why; null if it was not.</summary>
     private Sentence? FailureOfJob(TaskId task) =>
-        _facts.Simulation.Facts is IJobs jobs
-        && _failedJobs.TryGetValue(jobs.JobOf(task), out (SimTime At, string Name, Reason Why) job)
-            ? (Sentence)$"{job.Name} was given up at {job.At}: {job.Why}"
-            : null;
+        JobOf(task) is { End: JobChange.Failed } job ? JobExplanation.OutcomeOf(_facts, job) : null;
 
     /// <summary>Whether the last plan may have led to a step: none has come between them.</summary>
     private bool FollowsPlan(TaskEvent step)
@@ -165,11 +175,6 @@ internal sealed class Explainer
             && _account.Find(moved.Task)?.Awards.Count > 1)
         {
             Note(moved.Task, _decision);
-        }
-
-        if ((_facts.Simulation.Facts as IJobs)?.GivenUpBy(record.Event) is var (job, jobName, why))
-        {
-            _failedJobs[job] = (record.Time, jobName, why);
         }
 
         _times.OnEvent(record);

@@ -3,6 +3,7 @@ using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Explain.Jobs;
 using TaskSwarm.Reports.Playback;
 
 namespace TaskSwarm.Reports.Explain;
@@ -19,6 +20,12 @@ internal sealed record Explanation(string Subject, IReadOnlyList<HistoryEntry> L
     /// <summary>Null unless the subject is a task that was announced.</summary>
     public TaskCalls? Calls { get; init; }
 
+    /// <summary>The job that is the subject, or of which the subject is a call; else null.</summary>
+    public JobTrace? Job { get; init; }
+
+    /// <summary>The critical path of a job as lines of text; empty for other subjects.</summary>
+    public string Table { get; init; } = "";
+
     /// <summary>The explanation as text: the conclusion, where the time went, and the history.</summary>
     /// <param name="clock">Labels instants; null for the time since the start of the run.</param>
     public string ToText(SimTimeFormatter? clock = null)
@@ -26,6 +33,7 @@ internal sealed record Explanation(string Subject, IReadOnlyList<HistoryEntry> L
         clock ??= SimTimeFormatter.Elapsed;
         StringBuilder text = new StringBuilder(Conclusion.Sentence.ToRoundedText(clock)).Append('\n');
         AppendParts(text);
+        text.Append(Table.Length > 0 ? "\n" : "").Append(Table);
         AppendTree(text, clock);
         AppendHistory(text, clock);
         return text.ToString();

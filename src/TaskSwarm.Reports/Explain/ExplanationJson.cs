@@ -5,6 +5,7 @@ using TaskSwarm.Hosting.Stories;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Reports.Explain.Jobs;
 
 namespace TaskSwarm.Reports.Explain;
 
@@ -18,6 +19,7 @@ internal sealed class ExplanationJson(RunMetadata facts, SimTimeFormatter clock,
         TimeDivision? time = conclusion.Divide?.Invoke();
         SimTime end = conclusion.At ?? facts.SimulatedTime;
         IEnumerable<object> parts = time?.Parts.Select(p => Part(Word(p.Use), time.WordsFor(p.Use), p.Took.Seconds))
+            ?? explanation.Job?.Parts.Select(p => Part(Word(p.Use), p.Use.Label(), p.Took.Seconds))
             ?? conclusion.AgentTime.Where(p => p.Took.Micros > 0).OrderByDescending(p => p.Took)
                 .Select(p => Part(Word(p.Use), Readable.Words(p.Use.ToString()), p.Took.Seconds));
         return new
@@ -36,8 +38,13 @@ internal sealed class ExplanationJson(RunMetadata facts, SimTimeFormatter clock,
             spans = time is null ? [] : Spans(time).Select(span => SpanOf(time, span.Time, span.Holder)),
             history = explanation.Lines.Select(EntryOf),
             tree = explanation.Tree?.All().Select(NodeOf) ?? [],
+            job = explanation.Job?.Name,
+            steps = explanation.Job?.Spans.Select(StepOf) ?? [],
         };
     }
+
+    private static object IntervalOf(JobInterval interval) =>
+        new { use = Word(interval.Use), fromSeconds = interval.From.Seconds, untilSeconds = interval.Until.Seconds };
 
     private static object Part(string use, string text, double seconds) => new { use, text, seconds };
 
@@ -54,6 +61,17 @@ internal sealed class ExplanationJson(RunMetadata facts, SimTimeFormatter clock,
     };
 
     private static double? SecondsOf(SimTime instant) => instant < SimTime.Never ? instant.Seconds : null;
+
+    private object StepOf(JobSpan span) => new
+    {
+        step = span.Name,
+        state = Word(span.State),
+        agent = NameOf(span.Agent),
+        fromSeconds = span.From.Seconds,
+        untilSeconds = span.Until.Seconds,
+        spans = span.Intervals.Select(IntervalOf),
+        critical = span.Critical.Select(IntervalOf),
+    };
 
     private object CauseOf(Diagnosis cause) => new
     {

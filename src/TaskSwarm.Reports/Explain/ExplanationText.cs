@@ -75,11 +75,11 @@ internal static class ExplanationText
     public static string BidOf(Reply answer) => answer.Offer?.Shortened() ?? Number(answer.Cost);
 
     /// <summary>The components of a bid, in brackets; null if the bidder did not report them.</summary>
-    public static Sentence? Terms(Reply answer)
-    {
-        Sentence[] parts = [.. PartsOf(answer)];
-        return parts.Length == 0 ? null : (Sentence)$" ({parts.Aggregate((list, part) => $"{list}, {part}")})";
-    }
+    public static Sentence? Terms(Reply answer) => ListedTerms(answer) is { } terms ? (Sentence)$" ({terms})" : null;
+
+    /// <summary>The same without brackets.</summary>
+    public static Sentence? ListedTerms(Reply answer) =>
+        PartsOf(answer).DefaultIfEmpty().Aggregate((list, part) => $"{list}, {part}");
 
     /// <summary>The reason for a refusal, with details if available.</summary>
     public static Quote Refusal(Reply answer) =>

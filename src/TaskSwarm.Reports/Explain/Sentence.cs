@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Runtime.CompilerServices;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Hosting.Stories;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 
@@ -34,6 +35,9 @@ internal sealed record Sentence(int LiteralLength, int FormattedCount)
             Term term => isPlain ? term.Plain : term.Technical,
             _ => Convert.ToString(part, CultureInfo.InvariantCulture),
         }));
+
+    /// <summary>For the page: in plain words, and with instants that it can link.</summary>
+    public string ToPageText() => ToText(PageInstant.TextOf, isPlain: true);
 
     /// <summary>For the terminal: in plain words, and with rounded times.</summary>
     public string ToRoundedText(SimTimeFormatter clock) => string.Concat(_parts.Select(

@@ -176,7 +176,9 @@ internal sealed class TaskTimeline(RunMetadata facts, TaskLife task, RunAccount 
         }
 
         Sentence? by = If(award.IsByInterim, $" by the interim leader {facts.Mention(award.Initiator)}");
-        _timeline.Add(award.At, EntryKind.Award, award.Winner, $"{what}{by}{Margin(award, round)}");
+        string joint = round is null && award.Cause is null ? ", " : ": ";
+        Sentence? why = Margin(award, round) is { } margin ? (Sentence)$"{joint}{margin}" : null;
+        _timeline.Add(award.At, EntryKind.Award, award.Winner, $"{what}{by}{why}");
         AddTeam(award);
         AddIfLost($"the assignment to {name}", award.Initiator, award.Winner, award.Message, award.Winner);
         string begins = award.Resumes is null ? "begins" : "goes on where it is";
@@ -196,16 +198,16 @@ internal sealed class TaskTimeline(RunMetadata facts, TaskLife task, RunAccount 
         AddIfLost($"{name} reports it done; the report", award.Winner, award.Initiator, award.Report);
     }
 
-    /// <summary>Why the winner has won, as the end of a sentence with its punctuation; empty if unknown.</summary>
-    public string Margin(AwardRecord award, CallRound? round)
+    /// <summary>Why the winner has won; null if that is unknown.</summary>
+    public Sentence? Margin(AwardRecord award, CallRound? round)
     {
         if (round is null)
         {
             return award switch
             {
-                { Sale: not null } => "",
-                { Cause: Reason cause } => $": {cause}",
-                _ => award.IsDirect ? ", without a call" : "",
+                { Sale: not null } => null,
+                { Cause: Reason cause } => $"{cause}",
+                _ => If(award.IsDirect, $"without a call"),
             };
         }
 
@@ -213,12 +215,12 @@ internal sealed class TaskTimeline(RunMetadata facts, TaskLife task, RunAccount 
         int rank = bids.TakeWhile(b => b.Agent != award.Winner).Count() + 1;
         if (rank > bids.Count)
         {
-            return "";
+            return null;
         }
 
         if (bids[rank - 1].Answer!.HasPart)
         {
-            return ": it has the part already";
+            return $"it has the part already";
         }
 
         bool HasFailed(AgentId agent) => task.Awards.Exists(
@@ -226,38 +228,25 @@ internal sealed class TaskTimeline(RunMetadata facts, TaskLife task, RunAccount 
                 && other.GivenUp is { Data: not TaskReason.StaleBid });
         if (rank > 1 && bids.Take(rank - 1).All(bid => HasFailed(bid.Agent)))
         {
-            return ": whoever bid as well or better has given it back before";
+            return $"whoever bid as well or better has given it back before";
         }
 
         if (round.Market.Length == 0 && !award.IsDirect && Number(bids[rank - 1].Answer!.Cost) is var stated
             && stated != Number(award.Cost))
         {
-            return $": its bid of {stated}, as the initiator has weighed it";
+            return $"its bid of {stated}, as the initiator has weighed it";
         }
 
-        string place;
-        if (rank > 1 && bids[0].Answer!.Cost == bids[rank - 1].Answer!.Cost)
+        double ahead = bids.Count == 1 ? 0 : Math.Abs(bids[1].Answer!.Cost - bids[0].Answer!.Cost);
+        return rank switch
         {
-            place = ": level with the best, whose bidder got something else, costs more or has scarcer skills";
-        }
-        else if (rank == 1)
-        {
-            place = bids.Count == 1 ? ": the only bid" : $": the best of {Readable.Of(bids.Count, "bid")}";
-        }
-        else
-        {
-            place = $": its bid ranked {rank} of {bids.Count}; better bidders won other work or were not eligible";
-        }
-
-        if (rank > 1 || bids.Count == 1)
-        {
-            return place;
-        }
-
-        double ahead = Math.Abs(bids[1].Answer!.Cost - bids[0].Answer!.Cost);
-        return place + (ahead > 0
-            ? $", ahead by {Number(ahead)}"
-            : ", in a tie with the next");
+            > 1 when bids[0].Answer!.Cost == bids[rank - 1].Answer!.Cost =>
+                $"level with the best, whose bidder got something else, costs more or has scarcer skills",
+            > 1 => $"its bid ranked {rank} of {bids.Count}; better bidders won other work or were not eligible",
+            _ when bids.Count == 1 => $"the only bid",
+            _ when ahead > 0 => $"the best of {Readable.Of(bids.Count, "bid")}, ahead by {Number(ahead)}",
+            _ => $"the best of {Readable.Of(bids.Count, "bid")}, in a tie with the next",
+        };
     }
 
     private void AddTeam(AwardRecord award)

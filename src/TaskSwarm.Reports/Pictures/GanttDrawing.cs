@@ -44,7 +44,8 @@ internal sealed class GanttDrawing(
         HashSet<ActivityLook> used = [.. panel.Bars.Where(IsSeen).Select(LookOf)];
         bool needsNames = unexplained.Any(look => look.Type is null);
         return colours.All.Where(used.Contains).Where(look => needsNames || look.Type is not null)
-            .OrderBy(look => look.Type is null).Select(Item);
+            .OrderBy(look => look.Type is null).Select(Item)
+            .Concat(panel.CriticalPath.Take(1).Select(_ => LineItem("critical path", Colors.Black, LinePattern.Solid)));
     }
 
     public override int HeightAt(float width) => (int)HeadAt(width) + Math.Min(MaxHeight, Rows * RowHeight);
@@ -147,6 +148,14 @@ internal sealed class GanttDrawing(
             {
                 DrawLabel(canvas, box, look, bar.Label);
             }
+        }
+
+        using var line = new SKPaint { Color = SKColors.Black, StrokeWidth = LineWidth };
+        foreach (GanttBar bar in panel.CriticalPath)
+        {
+            float y = axes.GetPixelY(bar.Row) + half;
+            canvas.DrawLine(
+                axes.GetPixelX(_time.Scale(bar.FromSeconds)), y, axes.GetPixelX(_time.Scale(bar.ToSeconds)), y, line);
         }
     }
 

@@ -104,7 +104,7 @@ internal sealed class TaskCalls(RunMetadata facts, TaskLife task, RunAccount acc
     private static bool Follows(CallRound round, AwardRecord award) =>
         round.At == award.At && round.Exchanges.All(exchange => exchange.Answered.HeardAt > award.At);
 
-    private static string Plain(Sentence? sentence) => sentence?.ToText(isPlain: true) ?? "";
+    private static string Plain(Sentence? sentence) => sentence?.ToPageText() ?? "";
 
     private static AnswerOutcome OutcomeOf(Exchange exchange, bool counts, AwardRecord? award) => exchange switch
     {
@@ -180,7 +180,7 @@ internal sealed class TaskCalls(RunMetadata facts, TaskLife task, RunAccount acc
             note => note.Kind == EntryKind.Plan && note.At <= award.At && !(note.At < before?.At));
         string why = round is null && plan is not null
             ? $"{facts.NameOf(plan.Agent)} {Plain(plan.Sentence)}"
-            : new TaskTimeline(facts, task, account).Margin(award, round).TrimStart(':', ',', ' ');
+            : Plain(new TaskTimeline(facts, task, account).Margin(award, round));
         return new CallAward(award.At.Seconds, facts.NameOf(award.Winner), why);
     }
 
@@ -206,7 +206,7 @@ internal sealed class TaskCalls(RunMetadata facts, TaskLife task, RunAccount acc
                 Fate($"the bid", exchange.Agent, caller, exchange.Answered),
             AnswerOutcome.Uncounted when exchange.IsLate => Plain(TooLate(exchange)),
             AnswerOutcome.Uncounted => "from an earlier round",
-            _ => Plain(Terms(exchange.Answer!)) is [' ', '(', .. string terms, ')'] ? terms : "",
+            _ => Plain(ListedTerms(exchange.Answer!)),
         };
     }
 }

@@ -16,16 +16,19 @@ public sealed record Problem(SourcePlace Place, string Path, string Found, strin
 
     /// <summary>The message for users: <c>file:line:column: path: found ...; expected ...; hint</c>. A guess at
     /// what was meant comes before what is expected, which may be a long list.</summary>
-    public override string ToString()
+    public override string ToString() => $"{Place}: {Message()}";
+
+    /// <summary>The same without the place.</summary>
+    internal string Message()
     {
         string path = Path.Length == 0 ? "" : Path + ": ";
         if (Hint is [.., '?'] && Hint.StartsWith(Suggestion.Question, StringComparison.Ordinal))
         {
-            return $"{Place}: {path}found {Found} ({Hint}); expected {Expected}";
+            return $"{path}found {Found} ({Hint}); expected {Expected}";
         }
 
         string hint = Hint is null ? "" : "; " + Hint;
-        return $"{Place}: {path}found {Found}; expected {Expected}{hint}";
+        return $"{path}found {Found}; expected {Expected}{hint}";
     }
 }
 

@@ -16,8 +16,8 @@ internal sealed record DropChoice(
     string? Main = null, string? Vehicles = null, string? Depot = null,
     IReadOnlyList<MappingCorrection>? Corrections = null, string? Prices = null, string? Budget = null);
 
-/// <summary>A problem as a sentence, and where it is; line 0 for no line.</summary>
-internal sealed record DropProblem(string File, int Line, string Text);
+/// <summary>A problem as a sentence with its place and without, and where it is; line 0 for no line.</summary>
+internal sealed record DropProblem(string File, int Line, string Text, string Message);
 
 /// <summary>How dropped files are understood.</summary>
 /// <param name="Choice">With what was guessed.</param>

@@ -17,6 +17,9 @@ internal sealed class ServingFacts(ServingPlan plan, SimTime end) : IScenarioFac
 
     public IReadOnlyList<AgentId> Workers => plan.Members;
 
+    public IEnumerable<(int Job, string Name)> Jobs =>
+        plan.Graphs.Where(graph => graph.Value.Name is not null).Select(graph => (graph.Key, graph.Value.Name!));
+
     public TaskId? Find(string taskName) =>
         plan.Requests.FirstOrDefault(r => plan.NameOf(r) == taskName) is { } request
             ? new TaskId(request.Number)
@@ -27,10 +30,20 @@ internal sealed class ServingFacts(ServingPlan plan, SimTime end) : IScenarioFac
 
     public UnmetConstraint? WhyUnable(AgentId agent, TaskId task) => null;
 
-    public int JobOf(TaskId task) => plan.Requests.ElementAtOrDefault(task.Number)?.Session ?? task.Number;
+    public int? JobOf(TaskId task) =>
+        plan.Requests.ElementAtOrDefault(task.Number) is { Role: not null } call ? call.Session : null;
 
-    public (int Job, string Name, Reason Why)? GivenUpBy(DomainEvent told) =>
-        told is SessionFailed failed ? (failed.Session, failed.SessionName, failed.Reason) : null;
+    public JobGraph GraphOf(int job) => plan.GraphOf(job).Describe(plan.Requests[job]);
+
+    public JobChange? ChangeIn(in EventRecord record) => record.Event switch
+    {
+        SessionDone e => new JobChange.Done(e.Session, record.Time, e.IsRight),
+        SessionFailed e => new JobChange.Failed(e.Session, record.Time, e.Reason),
+        ToolQueued e => new JobChange.Tool(e.Session, e.Step, record.Time, SimTime.Never, SimTime.Never),
+        ToolBegun e => new JobChange.Tool(e.Session, e.Step, e.Asked, record.Time, SimTime.Never),
+        ToolUsed e => new JobChange.Tool(e.Session, e.Step, e.Asked, e.Began, record.Time),
+        _ => null,
+    };
 
     public IEnumerable<TaskSpec> Unannounced(Predicate<TaskId> isAnnounced) => plan.ArrivingBefore(end)
         .Where(request => !isAnnounced(new TaskId(request.Number)))

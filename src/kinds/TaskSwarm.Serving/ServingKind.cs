@@ -14,6 +14,7 @@ using TaskSwarm.Serving.Fit;
 using TaskSwarm.Serving.Outcomes;
 using TaskSwarm.Serving.Routing;
 using TaskSwarm.Serving.Runs;
+using TaskSwarm.Serving.Sessions;
 using TaskSwarm.Serving.Teams;
 
 namespace TaskSwarm.Serving;
@@ -175,10 +176,12 @@ internal sealed class ServingKind : IScenarioKind<ServingSections>
         SimTime end = plan.Episodes.Count > 0 ? plan.EarliestEnd + (scenario.End - SimTime.Zero) : simulation.End;
         bool mayDrop = simulation.Faults.Count > 0 || simulation.Network.FixedDelay is null
             || plan.Streams.Any(static stream => stream.Deadline is not null);
+        Type[] ofDrops = mayDrop ? [typeof(RequestDropped)] : [];
+        bool hasTools = plan.Graphs.Values.Any(graph => graph.Steps.Any(step => step.Work is StepWork.Tool));
         return simulation with
         {
             End = end,
-            AddedEvents = mayDrop ? [typeof(RequestDropped)] : [],
+            AddedEvents = hasTools ? [.. ofDrops, typeof(ToolQueued), typeof(ToolBegun)] : ofDrops,
             Forks = new ServingForks(scenario.Sections, plan, end),
             Facts = new ServingFacts(plan, scenario.End),
             CreateReaders = () => plan.Learning is { IsTraining: true } learning

@@ -4,6 +4,7 @@ using Shouldly;
 using SkiaSharp;
 using TaskSwarm.App;
 using TaskSwarm.Tests.Kinds.Logistics;
+using TaskSwarm.Tests.Kinds.Serving.Sessions;
 using Xunit;
 
 namespace TaskSwarm.Tests.App;
@@ -90,7 +91,23 @@ public sealed class PlotCommandTests : DispatcherTest
         (picture.Width, picture.Height).ShouldBe((640, 480));
     }
 
+    [Fact]
+    public void A_session_is_drawn_with_a_row_for_each_step()
+    {
+        string steps = "{ name: think, prompt: 10, output: 100 }, { name: search, after: think, takes: 3s }";
+        Do("run", Save("steps.yaml", SessionRuns.Text(steps)), "--host", "sequential");
+
+        Do("plot", "last", "--session", "agent-1", "--out", PathOf("session.svg"));
+
+        _out.ToString().ShouldMatch(@"explain \w+ agent-1\s");
+        TextsOf("session.svg").ShouldContain("think");
+        TextsOf("session.svg").ShouldContain("search");
+        TextsOf("session.svg").ShouldContain("critical path");
+        TextsOf("session.svg").ShouldContain(text => text.EndsWith("computing 1 s, tools 3 s"));
+    }
+
     [Theory]
+    [InlineData("has no session a; expected one with steps", "--session", "a")]
     [InlineData("unknown panel \"speed\"; expected one of routes, vehicles", "--panels", "map,speed")]
     [InlineData("--size: too small for these panels; expected at least", "--size", "200x100")]
     [InlineData("such as 800 or 800x600", "--size", "big")]

@@ -92,7 +92,7 @@ test('States of tasks have plain names', () => {
 });
 
 test('The changes of a fork are sentences', () => {
-  const tell = (path, after, before = null) => page.tellForkChange({ path, before, after });
+  const tell = (path, after, before = null) => page.tellForkChange({ path, before, after }, (at) => `${at}s`);
   assert.deepEqual([
     tell('faults[]', '{ at: 1h30min, crash: "van, old", permanent: true }'),
     tell('faults[]', '{ at: 60s, cut: { between: [a], and: [b, c] }, for: 90min }'),

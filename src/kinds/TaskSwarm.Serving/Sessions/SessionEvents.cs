@@ -19,6 +19,14 @@ internal sealed record SessionDone(int Session, string SessionName, bool IsRight
 [OfNewScenarios]
 internal sealed record SessionFailed(int Session, string SessionName, Reason Reason) : DomainEvent;
 
+/// <summary>A step joins the queue of its tool. See <see cref="ToolUsed"/>.</summary>
+[OfNewScenarios]
+internal sealed record ToolQueued(int Session, int Step, string StepName) : DomainEvent;
+
+/// <summary>A tool has begun. See <see cref="ToolUsed"/>.</summary>
+[OfNewScenarios]
+internal sealed record ToolBegun(int Session, int Step, string StepName, SimTime Asked) : DomainEvent;
+
 /// <summary>A tool has ended.</summary>
 /// <param name="Session">The number of its session's first request.</param>
 /// <param name="Step">The index of its step in the <see cref="SessionGraph"/>.</param>

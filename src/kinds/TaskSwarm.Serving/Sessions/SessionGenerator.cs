@@ -124,9 +124,10 @@ internal sealed class SessionGenerator(
                 StepCheck? check = step.Check is { } first
                     ? DrawCheck(step.Entry, first with { Start = first.Start + shift, Last = first.Last + shift })
                     : null;
+                int InThisAttempt(int awaited) => awaited < start ? awaited : awaited + shift;
                 _steps.Add(step with
                 {
-                    After = place == 0 ? [_steps.Count - 1] : [.. step.After.Select(i => i < start ? i : i + shift)],
+                    After = place == 0 ? [_steps.Count - 1] : [.. step.After.Select(InThisAttempt)],
                     Work = Repeat(step, start, shift),
                     Check = place == length - 1 ? check! with { Last = last } : check,
                 });

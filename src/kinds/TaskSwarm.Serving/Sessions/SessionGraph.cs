@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Serving.Requests;
 
@@ -55,6 +56,20 @@ internal sealed class SessionGraph
 
     /// <summary>The steps that wait for a step, in ascending order.</summary>
     public IReadOnlyList<int> SuccessorsOf(int step) => _successors[step] ?? [];
+
+    /// <summary>The graph of a job for reports, given its first request. What waits for the last check waits for
+    /// whichever has passed.</summary>
+    public JobGraph Describe(Request first)
+    {
+        ILookup<int?, int> checks = Steps.Index().ToLookup(step => step.Item.Check?.Last, step => step.Index);
+        JobStep Of(SessionStep step) => new(
+            [.. step.After.Union(step.After.SelectMany(before => checks[before]))], step.Delay,
+            step.Work is StepWork.Calls calls
+                ? [.. Enumerable.Range(first.Number + calls.First, calls.Count).Select(number => new TaskId(number))]
+                : [],
+            (step.Work as StepWork.Tool)?.Name);
+        return new JobGraph(Name!, first.Arrival, [.. Steps.Select(Of)]);
+    }
 }
 
 /// <summary>A step of a session.</summary>

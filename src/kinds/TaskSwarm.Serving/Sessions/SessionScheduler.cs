@@ -204,6 +204,10 @@ internal sealed class SessionScheduler(
                 {
                     StartTool(now, session, step);
                 }
+                else
+                {
+                    _actions.Enqueue(new SessionAction.Emit(new ToolQueued(session.Number, step, tool.Name)));
+                }
 
                 break;
         }
@@ -211,8 +215,11 @@ internal sealed class SessionScheduler(
 
     private void StartTool(SimTime now, OpenSession session, int step)
     {
-        session.Steps[step].BeganAt = now;
-        Wait(session, step, now + ((StepWork.Tool)StepOf(session, step).Work).Takes);
+        var tool = (StepWork.Tool)StepOf(session, step).Work;
+        OpenStep open = session.Steps[step];
+        open.BeganAt = now;
+        _actions.Enqueue(new SessionAction.Emit(new ToolBegun(session.Number, step, tool.Name, open.AskedAt)));
+        Wait(session, step, now + tool.Takes);
     }
 
     private void BeginCalls(SimTime now, OpenSession session, int step, StepWork.Calls calls)

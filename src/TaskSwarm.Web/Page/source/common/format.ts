@@ -1,5 +1,8 @@
 import { type Clock, formatTimeOfDay, withDay } from './clock';
 
+/** Follows the seconds of an instant in a text, and tells it from a duration; see `PageInstant.cs`. */
+export const INSTANT_MARK = '\u2063';
+
 /** Seconds from which on an instant has no date: such ones stand for windows that never close. */
 const ENDLESS = 1e10;
 

@@ -45,6 +45,8 @@ export interface Problem {
   /** From 1; 0 for none. */
   line: number;
   text: string;
+  /** The text without its place. */
+  message: string;
 }
 
 export interface Reading {

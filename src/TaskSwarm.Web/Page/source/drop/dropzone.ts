@@ -177,7 +177,7 @@ export class DropZone {
   /** The other readings of a column are in its menus; rows to skip are not. */
   private noteLine(text: string, tables: Table[]): HTMLElement {
     const remedies = text.includes('=skip')
-      ? remediesOf({ file: text.split(': ')[0], line: 0, text }, tables, (one) => this.correct(one)) : [];
+      ? remediesOf({ file: text.split(': ')[0], text }, tables, (one) => this.correct(one)) : [];
     return create('li', { class: text.includes('warning') && 'warning' }, `${text} `, ...remedies);
   }
 

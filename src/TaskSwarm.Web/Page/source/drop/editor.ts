@@ -33,8 +33,8 @@ export class Editor {
   show(problems: Problem[]): void {
     const own = problems.filter(({ file, line }) => file === this.name && line > 0);
     const lines = this.text.value.split('\n');
-    this.marks.replaceChildren(...[...new Map(own.map(({ line, text }) => [line, text]))].map(([line, text]) => {
-      const mark = create('mark', { 'data-line': line }, text.slice(this.name.length).replace(/^[:\d]+ /, ''));
+    this.marks.replaceChildren(...[...new Map(own.map(({ line, message }) => [line, message]))].map(([line, said]) => {
+      const mark = create('mark', { 'data-line': line }, said);
       mark.style.top = `${(line - 1) * LINE}px`;
       mark.style.textIndent = `${(lines[line - 1]?.length ?? 0) + 3}ch`;
       return mark;

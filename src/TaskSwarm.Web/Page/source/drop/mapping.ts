@@ -27,7 +27,7 @@ export function showMapping(table: Table, correct: (correction: Correction) => v
 
 /** A button for each option that a problem names as a remedy, so that the page can do all that the terminal advises. */
 export function remediesOf(
-  { file, text }: Problem, tables: Table[], correct: (one: Correction) => void): HTMLElement[] {
+  { file, text }: Pick<Problem, 'file' | 'text'>, tables: Table[], correct: (one: Correction) => void): HTMLElement[] {
   const columns = tables.filter((table) => table.file === file)
     .flatMap(({ name, columns }) => columns.map((column) => ({ ...column, table: name })));
   return [...text.matchAll(OPTION)].flatMap(([, field, quoted, plain]) => {

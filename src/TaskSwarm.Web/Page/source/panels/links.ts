@@ -1,16 +1,11 @@
 import { button, create } from '../common/dom';
-import { formatInstant, formatNumber, formatSpan } from '../common/format';
+import { formatInstant, formatNumber, formatSpan, INSTANT_MARK } from '../common/format';
 import type { Playback } from '../run/playback';
 import type { Session } from '../run/session';
 import { findSubject, LETTERS } from '../run/subjects';
 
 /** Names, with what kinds of scenarios put between their parts, times in seconds, and shares. */
-const WORDS = /\d+(?:\.\d+)?(?:s\b|%)|[A-Za-z0-9_][\w./#:-]*/g;
-
-/** Words after which a time is an instant of the run, not a length of time. */
-const INSTANT = new RegExp(
-  '(?:\\b(?:at|until|from|[\\d.]+s to|release|due|arrived|began|departed|since|reply-by time|worthless after'
-  + '|assignment of) |(?:At|Until|From|Release|Due)=)$');
+const WORDS = /\d+(?:\.\d+)?(?:s\b\u2063?|%)|[A-Za-z0-9_][\w./#:-]*/g;
 
 /** The width of a character of a time, in pixels. */
 const CHARACTER = 7;
@@ -46,9 +41,8 @@ export function linkedText(session: Session, run: number, text: string, own = ''
   let last = 0;
   for (const match of text.matchAll(WORDS)) {
     const word = match[0];
-    const before = text.slice(0, match.index);
     const name = playback === undefined ? null : knownName(playback, word);
-    const node = /^\d.*[s%]$/.test(word) && name === null ? quantityIn(session, before, word)
+    const node = /^\d.*[s%\u2063]$/.test(word) && name === null ? quantityIn(session, word)
       : name === null || name === own ? null : subjectLink(session, run, name);
     if (node !== null) {
       parts.push(text.slice(last, match.index), node);
@@ -60,11 +54,12 @@ export function linkedText(session: Session, run: number, text: string, own = ''
   return parts;
 }
 
-function quantityIn(session: Session, before: string, word: string): Node | null {
-  const value = Number(word.slice(0, -1));
+function quantityIn(session: Session, word: string): Node | null {
+  const isInstant = word.endsWith(INSTANT_MARK);
+  const value = Number(word.slice(0, isInstant ? -2 : -1));
   return Number.isNaN(value) ? null
     : word.endsWith('%') ? document.createTextNode(`${formatNumber(value)} %`)
-    : INSTANT.test(before) ? timeLink(session, value)
+    : isInstant ? timeLink(session, value)
     : document.createTextNode(formatSpan(value));
 }
 

@@ -13,6 +13,7 @@ import { agentName, indexIn, LETTERS, listedAgents, selectedSubject } from '../r
 import { taskTree } from './tasktree';
 import { Timeline } from './timeline';
 import { partsOf, troublesOf, type Trouble } from '../run/troubles';
+import { waterfall } from './waterfall';
 
 const MOST_FOUND = 12;
 
@@ -174,7 +175,7 @@ export class StoryPanel implements Panel {
       return;
     }
 
-    const { run, story: { subject, lines, outcome, conclusion, parts = [], tree } } = this.story;
+    const { run, story: { subject, lines, outcome, conclusion, parts = [], tree, job } } = this.story;
     const link = (text: string) => linkedText(this.session, run, text, subject);
     const isInTime = outcome === 'done' && hasDueTime(this.session.runs[run], subject);
     const word = isInTime ? 'done in time' : OUTCOMES[outcome] ?? outcome;
@@ -190,6 +191,10 @@ export class StoryPanel implements Panel {
 
     if (tree) {
       this.top.append(taskTree(this.session, run, tree));
+    }
+
+    if (job) {
+      this.top.append(waterfall(this.session, run, job, subject));
     }
 
     const shown = lines.filter(({ kind }) => !this.isBrief || !BIDDING.has(kind));

@@ -25,6 +25,21 @@ export interface Story {
   tree?: TaskTree | null;
   /** The calls for a task, by time. */
   calls?: Call[];
+  job?: Job | null;
+}
+
+/** The job of which a task is a step. Times are seconds of the run. */
+export interface Job {
+  outcome: string;
+  from: number;
+  until: number;
+  /** Its critical path by `queueing`, `computing`, `tools` and `lost`. */
+  parts: { use: string; label: string; seconds: number }[];
+  spans: {
+    name: string; step: string; remark: string; intervals: { use: string; from: number; until: number }[];
+    critical?: [from: number, until: number] | null;
+  }[];
+  leftOut: number;
 }
 
 /** A task and its parts, each behind its parent. A line without a task counts the parts that are left out. */

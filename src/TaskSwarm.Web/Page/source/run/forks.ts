@@ -1,4 +1,4 @@
-import { formatNumber, formatSpan } from '../common/format';
+import { formatNumber, formatSpan, INSTANT_MARK } from '../common/format';
 import type { Header } from './playback';
 
 type ForkChange = NonNullable<Header['run']['fork']>['changes'][number];
@@ -12,7 +12,7 @@ const LENGTHS = /(\d+(?:\.\d+)?) ?(us|ms|s|min|h|d)/g;
  * @param writeInstant writes the instant of a fault; by default as explanations do, of which `linkedText` makes links
  */
 export function tellForkChange(
-  { path, before, after }: ForkChange, writeInstant = (seconds: number) => `${seconds}s`): string {
+  { path, before, after }: ForkChange, writeInstant = (seconds: number) => `${seconds}s${INSTANT_MARK}`): string {
   if (after === null) {
     return `${path} is removed`;
   }

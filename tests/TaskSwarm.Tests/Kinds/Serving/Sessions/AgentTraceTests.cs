@@ -1,9 +1,12 @@
 using Shouldly;
 using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Reports.Explain;
+using TaskSwarm.Reports.Explain.Jobs;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Serving.Requests;
 using TaskSwarm.Serving.Traces;
+using TaskSwarm.Tests.Hosting;
 using Xunit;
 
 namespace TaskSwarm.Tests.Kinds.Serving.Sessions;
@@ -140,15 +143,43 @@ public sealed class AgentTraceTests
         """).Problems.ShouldHaveSingleItem().ToString().ShouldStartWith(expected);
 
     [Fact]
+    public void An_unknown_model_is_told_with_its_first_line() => Load("""
+        {'session_id':'s','timestamp':0,'model':'m',I5,O5}
+        {'session_id':'s','model':'other',I5,O5}
+        {'session_id':'s','model':'other',I5,O5}
+        """).Notes.ShouldContain(note => note.StartsWith("trace.txt: no instance runs other (line 2), "));
+
+    [Fact]
+    public void The_critical_path_of_a_trace_counts_its_delays_as_tools()
+    {
+        JobTrace job = Explainer.Task(LiveHistory.Of(Load(Diamond).Simulation!), "call-1").Job!;
+
+        job.CriticalPath.Select(job.StepOf).ShouldBe(["plan", "right", "merge"]);
+        job.Parts.Select(part => part.Took.Seconds).ShouldBe([0, 1 + 3 + 0.5, 0.25 + 0.5], 0.021);
+    }
+
+    /// <summary>The second prompt shares three blocks of ten with the first, and the third all ten.</summary>
+    [Fact]
+    public void Prompts_share_exactly_their_common_blocks() => Run("""
+        {'session_id':'s','timestamp':0,I5120,O1,'hash_ids':[0,1,2,3,4,5,6,7,8,9]}
+        {'session_id':'s',I2048,O1,'hash_ids':[0,1,2,13]}
+        {'session_id':'s',I5200,O1,'hash_ids':[0,1,2,3,4,5,6,7,8,9,10]}
+        """).Metric("prompts.cached.share").ShouldBe((3 + 10) * 512 / (5120 + 2048 + 5200.0));
+
+    [Fact]
     public void The_stored_part_of_a_large_trace_keeps_its_sessions()
     {
         TracedStep[] steps =
-            [new("a", [], 5, new TracedCall(3, 600, 7, "m", [new(-4, 512)])), new("b", [0], 0, null, 9)];
+        [
+            new("a", [], 5, new TracedCall(3, 600, 7, "m", [new(-4, 512)])), new("b", [0], 0, null, 9),
+            new("c", [1], 0, new TracedCall(4, 900, 7, null, [new(-4, 512), new(8, 388)])),
+        ];
 
         TracedStep[] read = TracePart.Unpack(TracePart.Pack([new(1, 20, 0, 1) { Steps = steps }])).Single().Steps!;
 
         (read[0].Delay, read[0].Call!.Prompt, read[0].Call!.Prefix.Single().Id).ShouldBe((5, 600, -4));
         (read[1].Name, read[1].After.Single(), read[1].Takes).ShouldBe(("b", 0, 9));
+        read[2].Call!.Prefix.ShouldBe(steps[2].Call!.Prefix);
     }
 
     private static string Otlp(

@@ -199,6 +199,13 @@ public sealed class SessionTests
         "{ name: a, task: easy, prompt: 1000, output: 100, loop: { from: a, mean: 2, min: 2 } }",
         stream: "budget: 15\n    worth: 1000").Cost().ShouldBe(13 + 1.2, 1e-9);
 
+    [Theory]
+    [InlineData("", "fast")]
+    [InlineData("faults: [{ at: 0s, lie: fast, factor: 1000 }]", "middle")]
+    public void A_step_goes_to_the_lowest_bid_and_not_to_the_lowest_cost(string fault, string winner) => Run(
+        "{ name: ask, prompt: 1000, output: 10 }, { name: again, after: ask, continues: ask, prompt: 10, output: 10 }",
+        "count: 20", more: fault).Metric($"requests.share.{winner}").ShouldBe(1);
+
     [Fact]
     public void A_lost_instance_costs_only_the_call_that_it_held_and_its_cache()
     {
