@@ -61,13 +61,14 @@ internal sealed record StoryTreeLine(int Depth, string? Task, string State, stri
 internal sealed record StoryJob(
     string Outcome, double From, double Until, IEnumerable<StoryTime> Parts, IEnumerable<StorySpan> Spans, int LeftOut)
 {
-    private const int MaxSpans = 100;
+    private const int MaxSpans = 300;
 
     public static StoryJob Of(RunMetadata facts, JobTrace job) => new(
         JobExplanation.OutcomeOf(facts, job).ToPageText(), job.Arrival.Seconds, job.Until.Seconds,
         job.Parts.Select(part => new StoryTime(part.Use.Word(), part.Use.Label(), part.Took.Seconds)),
         JobTrace.Longest(job.Spans, MaxSpans).Select(span => new StorySpan(
-            span.Name, job.StepOf(span), JobExplanation.RemarkOn(facts, span), span.Intervals.Select(IntervalOf),
+            span.Name, JobExplanation.TitleOf(job, span), JobExplanation.RemarkOn(facts, span),
+            span.Intervals.Select(IntervalOf),
             span.Critical is [var first, ..] ? [first.From.Seconds, span.Critical[^1].Until.Seconds] : null)),
         Math.Max(0, job.Spans.Count - MaxSpans));
 

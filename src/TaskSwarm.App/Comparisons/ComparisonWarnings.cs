@@ -13,16 +13,25 @@ internal static partial class ComparisonWarnings
     /// <summary>A line for each warning, the most frequent first.</summary>
     public static List<string> Lines(ComparisonResult result)
     {
-        (string Text, ComparedRun[] Runs)[] warnings =
+        (string Text, ComparedRun[] Runs, bool AreEqual)[] warnings =
         [
             .. from run in result.All
                from text in run.Warnings
                group (Text: text, Run: run) by Figures().Replace(text, "#") into alike
                orderby alike.Count() descending
-               select (alike.First().Text, alike.Select(one => one.Run).Distinct().ToArray()),
+               let first = alike.First().Text
+               select (first, alike.Select(one => one.Run).Distinct().ToArray(), alike.All(one => one.Text == first)),
         ];
+
+        // The figures of one column must not be taken for those of all.
+        string Example(ComparedRun[] runs, bool areEqual) => areEqual || runs.All(run => run.Column == runs[0].Column)
+            ? ""
+            : $", such as {result.Columns[runs[0].Column].Name}";
         List<string> lines =
-            [.. warnings.Take(RunSummary.MaxListed).Select(one => $"{Describe(result, one.Runs)}: {one.Text}")];
+        [
+            .. warnings.Take(RunSummary.MaxListed)
+                .Select(one => $"{Describe(result, one.Runs)}{Example(one.Runs, one.AreEqual)}: {one.Text}"),
+        ];
         if (warnings.Length > lines.Count)
         {
             lines.Add($"and {Readable.Count(warnings.Length - lines.Count)} more, which --format json lists");

@@ -104,7 +104,7 @@ internal static class NextSteps
             return ["--agent", failure.Agent];
         }
 
-        if (result.Simulation.Facts is IJobs jobs && WorstJob(jobs, report) is int job)
+        if (report.HasEvents && result.Simulation.Facts is IJobs jobs && WorstJob(jobs, report) is int job)
         {
             return [jobs.GraphOf(job).Name];
         }
@@ -120,17 +120,11 @@ internal static class NextSteps
         return result.AgentNames is [string first, ..] ? ["--agent", first] : [];
     }
 
-    /// <summary>The job of an undone task, or else the one whose tasks took longest together. Only events tell its
-    /// steps.</summary>
-    private static int? WorstJob(IJobs jobs, RunReport report)
-    {
-        if (report.Shortfall.Undone is [var undone, ..])
-        {
-            return report.HasEvents ? jobs.JobOf(undone.Tasks[0].Id) : null;
-        }
-
-        return report.Result.Ledger.Tasks.Where(task => report.HasEvents && jobs.JobOf(task.Id) is not null)
-            .GroupBy(task => jobs.JobOf(task.Id))
-            .MaxBy(tasks => tasks.Max(task => task.EndedAt) - tasks.Min(task => task.Release))?.Key;
-    }
+    /// <summary>The job of an undone task, or else the one whose tasks took longest together, or else the first.
+    /// </summary>
+    private static int? WorstJob(IJobs jobs, RunReport report) => report.Shortfall.Undone is [var undone, ..]
+        ? jobs.JobOf(undone.Tasks[0].Id)
+        : report.Result.Ledger.Tasks.Where(task => jobs.JobOf(task.Id) is not null).GroupBy(task => jobs.JobOf(task.Id))
+            .MaxBy(tasks => tasks.Max(task => task.EndedAt) - tasks.Min(task => task.Release))?.Key
+            ?? jobs.Jobs.Min(job => (int?)job.Job);
 }

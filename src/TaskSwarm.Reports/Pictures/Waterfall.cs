@@ -10,8 +10,8 @@ namespace TaskSwarm.Reports.Pictures;
 /// <summary>A job as Jaeger shows a trace: a row for each span, with a line along the critical path.</summary>
 internal static class Waterfall
 {
-    /// <summary>As many as can have names.</summary>
-    private const int MaxRows = 60;
+    /// <summary>A row then has less than a pixel.</summary>
+    private const int MaxRows = 2000;
 
     public static Figure Of(RunMetadata facts, JobTrace job)
     {
@@ -38,7 +38,8 @@ internal static class Waterfall
         string parts = string.Join(
             ", ", job.Parts.Select(part => $"{part.Use.Label()} {Readable.RoundedTime(part.Took.Seconds)}"));
         string cut = spans.Length < job.Spans.Count ? $", {spans.Length} of {Readable.Count(job.Spans.Count)}" : "";
-        var panel = new GanttPanel($"Steps{cut}; {parts}", [.. spans.Select(job.StepOf)], Bars(s => s.Intervals), [])
+        string[] rows = [.. spans.Select(span => JobExplanation.TitleOf(job, span))];
+        var panel = new GanttPanel($"Steps{cut}; {parts}", rows, Bars(span => span.Intervals), [])
         {
             Subject = "Steps",
             ShowsDurations = true,

@@ -25,13 +25,15 @@ public interface IJobs
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record JobGraph(string Name, SimTime Arrival, IReadOnlyList<JobStep> Steps);
 
-/// <summary>Tasks that run side by side, a tool, or with neither a pause.</summary>
+/// <summary>Tasks that run side by side, a tool, or a pause.</summary>
 /// <param name="After">The indices of the steps that it waits for, as far as they are needed.</param>
 /// <param name="Delay">The time from their end to its beginning.</param>
 /// <param name="Tasks">Its tasks, of which not all may be announced.</param>
 /// <param name="Tool">The name of its use of a tool.</param>
+/// <param name="Delayed">For a pause, the name of the task or tool that waits for it.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record JobStep(IReadOnlyList<int> After, SimDuration Delay, IReadOnlyList<TaskId> Tasks, string? Tool);
+public sealed record JobStep(
+    IReadOnlyList<int> After, SimDuration Delay, IReadOnlyList<TaskId> Tasks, string? Tool, string? Delayed);
 
 /// <summary>Something that has happened to the job with a number.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]

@@ -2,6 +2,7 @@ using System.Text;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Reports.Accounts;
@@ -24,9 +25,27 @@ internal static class JobExplanation
         }
 
         IEnumerable<TaskId> tasks = account.Jobs.GraphOf(number).Steps.SelectMany(step => step.Tasks);
-        foreach (TaskLife call in tasks.Select(account.Find).OfType<TaskLife>())
+        TaskLife[] calls = [.. tasks.Select(account.Find).OfType<TaskLife>().Where(call => call.Name is not null)];
+        foreach (TaskLife call in calls)
         {
             AddSetbacks(facts, call, history);
+        }
+
+        Sentence text = $"{OutcomeOf(facts, job)}.";
+        foreach (AgentId router in calls.Select(call => call.Announcer).Distinct())
+        {
+            Outage[] outages =
+                [.. account.Outages.Find(router).Where(one => one.From < job.Until && one.Until > job.Arrival)];
+            foreach (Outage outage in outages)
+            {
+                history.Add(outage.From, EntryKind.Failure, router, $"{facts.Mention(router)} is down");
+                history.AddIfReached(outage.Until, EntryKind.Work, router, $"{facts.Mention(router)} goes on");
+            }
+
+            var down = new SimDuration(
+                outages.Sum(o => (SimTime.Min(o.Until, job.Until) - SimTime.Max(o.From, job.Arrival)).Micros));
+            Sentence remark = $" No step could begin in the {down} that {facts.Mention(router)} was down.";
+            text = $"{text}{If(down.Micros > 0, remark)}";
         }
 
         if (job.End is not null)
@@ -36,7 +55,7 @@ internal static class JobExplanation
         }
 
         ExplanationOutcome outcome = job.End is JobChange.Done ? ExplanationOutcome.Done : ExplanationOutcome.NotDone;
-        var conclusion = new Conclusion(outcome, Cause.None, $"{OutcomeOf(facts, job)}.")
+        var conclusion = new Conclusion(outcome, Cause.None, text)
         {
             At = SimTime.Min(job.Until, facts.SimulatedTime),
             Parts = [.. job.Parts.Select(part => new TimePart(part.Use.Label(), part.Took.Seconds))],
@@ -57,19 +76,24 @@ internal static class JobExplanation
     public static string RemarkOn(RunMetadata facts, JobSpan span)
     {
         string? agent = span.Agent == AgentId.None ? null : facts.NameOf(span.Agent);
-        string? state = span.State switch
-        {
-            TaskState.Done => null,
-            TaskState.Started => "not finished",
-            TaskState.Announced or TaskState.Awarded => "not begun",
-            _ => span.State.Word(),
-        };
-        return string.Join(", ", new[] { agent, state }.OfType<string>());
+        return string.Join(", ", new[] { agent, StateOf(span) }.OfType<string>());
     }
+
+    /// <summary>The head of a span's row in a waterfall.</summary>
+    public static string TitleOf(JobTrace job, JobSpan span) =>
+        StateOf(span) is string state ? $"{job.StepOf(span)} ({state})" : job.StepOf(span);
+
+    private static string? StateOf(JobSpan span) => span.State switch
+    {
+        TaskState.Done => null,
+        TaskState.Started => "not finished",
+        TaskState.Announced or TaskState.Awarded => "waiting",
+        _ => span.State.Word(),
+    };
 
     private static void AddSetbacks(RunMetadata facts, TaskLife call, Timeline history)
     {
-        var name = Mention.OfTasks(call.Name ?? "");
+        var name = Mention.OfTasks(call.Name!);
         foreach (AwardRecord award in call.Awards.Where(award => award is { HasFailed: true, Reason: not null }))
         {
             Quote why = Plainly(award.Reason!.Value, facts.NameOf(award.Winner));

@@ -108,7 +108,7 @@ internal sealed class JobTraceBuilder
 
         JobSpan[] calls = [.. step.Tasks.Select(_times.LifeOf).Where(life => life?.Name is not null)
             .Select(life => CallOf(life!, step))];
-        bool isPause = step.Delay.Micros > 0 || step is { Tasks: [], Tool: null };
+        bool isPause = step.Delay.Micros > 0 || step.Delayed is not null;
         return calls.Length == 0 && isPause ? PauseOf(step) : calls;
     }
 
@@ -119,6 +119,13 @@ internal sealed class JobTraceBuilder
             where time.Use is TimeUse.Work or TimeUse.Lost
             let use = time.Use == TimeUse.Work ? JobTimeUse.Computing : JobTimeUse.Lost
             select new JobInterval(use, time.From, time.Until);
+        if (call is { End: not TaskCompleted, FinalAward: { HasFailed: true } last } && last.StartedAt < SimTime.Never)
+        {
+            // No award has followed the failed attempt.
+            work = work.Where(part => part.Until <= last.StartedAt)
+                .Append(new JobInterval(JobTimeUse.Lost, last.StartedAt, call.EndedAt));
+        }
+
         AgentId agent = call.FinalAward?.Winner ?? AgentId.None;
         TaskState state = _times.Account.Ledger.Find(call.Id)!.State;
         return Span(call.Name!, agent, state, step, call.Release, call.EndedAt, work);
@@ -135,7 +142,8 @@ internal sealed class JobTraceBuilder
         SimTime from = LastOf(step.After) is var (last, place) ? _spans[last][place].Until : _graph.Arrival;
         SimTime end = from + step.Delay;
         TaskState state = end <= _until ? TaskState.Done : TaskState.Started;
-        return [Span($"{_graph.Name}/pause", AgentId.None, state, step, end, end, [])];
+        string delayed = step.Delayed ?? step.Tool ?? _times.NameOf(step.Tasks[0]);
+        return [Span($"{delayed} (delay)", AgentId.None, state, step, end, end, [])];
     }
 
     /// <summary>A span that includes the delay of its step.</summary>

@@ -200,6 +200,11 @@ internal sealed class RequestReader(
             scenario.Lack(file.Dependency);
         }
 
+        if (file.Misspelt is (int at, string key, string meant))
+        {
+            scenario.Note(Invariant($"{section.File}:{at}: warning: \"{key}\" is not read; did you mean \"{meant}\"?"));
+        }
+
         if (file.HasUnixSeconds)
         {
             scenario.Note($"{section.File}: timestamp is read as seconds since 1970, not as milliseconds");

@@ -8,6 +8,7 @@ namespace TaskSwarm.Serving.Requests;
 internal sealed class TraceDependencies
 {
     private const string Expected = "independent requests, or a trace of agents in one of the formats that are read";
+    private const int MaxKeys = 1000;
     private const string Waits = "a request that waits for another";
     private const string Pause = "a pause after an earlier answer";
     private const string Remedy = "write JSON lines with request_id and wait_for, or with session_id for turns; "
@@ -33,7 +34,14 @@ internal sealed class TraceDependencies
     /// <summary>The fields whose equal values make requests the turns of one conversation.</summary>
     private static readonly string[] Sessions = ["session_id", "conversation_id"];
 
+    /// <summary>The fields whose misspelling would make requests independent.</summary>
+    private static readonly string[] Needed = ["wait_for", "dependencies", "session_id", "sub_requests"];
+
     private readonly HashSet<(string Key, string Id)> _sessions = [];
+    private readonly HashSet<string> _keys = [.. Needed];
+
+    /// <summary>The first field that is not read and may be meant as a link, with its line and that link.</summary>
+    public (int Line, string Key, string Meant)? Misspelt { get; private set; }
 
     /// <summary>The first dependency that cannot be replayed; null if there is none so far.</summary>
     public Problem? Found { get; private set; }
@@ -54,6 +62,12 @@ internal sealed class TraceDependencies
 
         foreach ((string key, JsonPart value) in item.Members)
         {
+            if (Misspelt is null && _keys.Count < MaxKeys && _keys.Add(key)
+                && Suggestion.Closest(key, Needed) is { } meant)
+            {
+                Misspelt = (value.Place.Line, key, meant);
+            }
+
             HasSessions |= OfAgents.Contains(key) && !item["timestamp"].Exists;
 
             // A request that lists what it waits for, if only nothing, is no turn of its session.

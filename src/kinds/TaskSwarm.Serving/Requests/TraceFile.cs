@@ -46,6 +46,9 @@ internal sealed class TraceFile(TraceSection section, Func<TextReader> text, Lis
     /// <summary>The first dependency that was read and cannot be replayed; null if there is none.</summary>
     public Problem? Dependency => _dependencies.Found;
 
+    /// <inheritdoc cref="TraceDependencies.Misspelt"/>
+    public (int Line, string Key, string Meant)? Misspelt => _dependencies.Misspelt;
+
     /// <summary>Whether what was read has to be read again by <see cref="Sessions"/>.</summary>
     public bool HasSessions => _dependencies.HasSessions;
 

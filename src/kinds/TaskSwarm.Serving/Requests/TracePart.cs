@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.IO.Compression;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using TaskSwarm.Kernel.Time;
@@ -19,8 +20,9 @@ internal sealed class TracePart(SimDuration from, SimDuration? length, int most,
     /// <summary>So many requests after the part must be in order too.</summary>
     public const int Margin = 100_000;
 
-    /// <summary>Stands in place of the prompt of a session, whose steps follow as JSON.</summary>
-    private const int SessionMark = -1;
+    /// <summary>These stand in place of the prompt of a session, whose steps follow as JSON: compressed, or in the runs
+    /// of older versions as text.</summary>
+    private const int SessionMark = -2, TextSessionMark = -1;
 
     private static readonly JsonSerializerOptions Short =
         new() { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingDefault };
@@ -74,7 +76,9 @@ internal sealed class TracePart(SimDuration from, SimDuration? length, int most,
 
             if (request.Steps is not null)
             {
-                writer.Write(JsonSerializer.Serialize(WithoutRepeats(request.Steps), Short));
+                byte[] steps = Compress(request.Steps);
+                writer.Write7BitEncodedInt(steps.Length);
+                writer.Write(steps);
             }
 
             before = request;
@@ -108,11 +112,15 @@ internal sealed class TracePart(SimDuration from, SimDuration? length, int most,
                         ? [.. Enumerable.Range(0, blocks).Select(_ => reader.Read7BitEncodedInt64())]
                         : null,
                     model);
-                if (request.Prompt == SessionMark)
+                request = request with
                 {
-                    TracedStep[] steps = JsonSerializer.Deserialize<TracedStep[]>(reader.ReadString())!;
-                    request = request with { Steps = [.. WithRepeats(steps)] };
-                }
+                    Steps = request.Prompt switch
+                    {
+                        SessionMark => Expand(reader),
+                        TextSessionMark => JsonSerializer.Deserialize<TracedStep[]>(reader.ReadString()),
+                        _ => null,
+                    },
+                };
             }
         }
         catch (Exception e) when (e is IOException or FormatException or JsonException)
@@ -121,6 +129,24 @@ internal sealed class TracePart(SimDuration from, SimDuration? length, int most,
         }
 
         return part;
+    }
+
+    private static byte[] Compress(TracedStep[] steps)
+    {
+        using var bytes = new MemoryStream();
+        using (var packer = new DeflateStream(bytes, CompressionLevel.Optimal))
+        {
+            JsonSerializer.Serialize(packer, WithoutRepeats(steps), Short);
+        }
+
+        return bytes.ToArray();
+    }
+
+    private static TracedStep[] Expand(BinaryReader reader)
+    {
+        int length = (int)Math.Clamp(reader.Read7BitEncodedInt(), 0, reader.BaseStream.Length);
+        using var json = new DeflateStream(new MemoryStream(reader.ReadBytes(length)), CompressionMode.Decompress);
+        return [.. WithRepeats(JsonSerializer.Deserialize<TracedStep[]>(json)!)];
     }
 
     /// <summary>Each turn of an agent repeats the prompt before it, which need not be stored again.</summary>

@@ -67,7 +67,7 @@ internal sealed class SessionGraph
             step.Work is StepWork.Calls calls
                 ? [.. Enumerable.Range(first.Number + calls.First, calls.Count).Select(number => new TaskId(number))]
                 : [],
-            (step.Work as StepWork.Tool)?.Name);
+            (step.Work as StepWork.Tool)?.Name, (step.Work as StepWork.Pause)?.Before);
         return new JobGraph(Name!, first.Arrival, [.. Steps.Select(Of)]);
     }
 }
@@ -105,7 +105,8 @@ internal closed record StepWork
     public sealed record Tool(string Name, SimDuration Takes, int? Capacity) : StepWork;
 
     /// <summary>Nothing: the step ends after its <see cref="SessionStep.Delay"/>.</summary>
-    public sealed record Pause : StepWork;
+    /// <param name="Before">The name of the step that it delays.</param>
+    public sealed record Pause(string Before) : StepWork;
 }
 
 /// <summary>The check at the end of an attempt. The next attempt waits for it, and is skipped if it passes.</summary>

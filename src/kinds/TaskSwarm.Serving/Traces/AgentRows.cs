@@ -1,3 +1,4 @@
+using System.Text.Json;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
@@ -162,11 +163,12 @@ internal sealed class AgentRows(TraceFile file, TraceSection section, List<Probl
             int output = call["output_toks"].Whole(0, TraceFile.MaxTokens);
             var step = new LinkedStep(Invariant($"call-{i + 1}")) { Call = new(line, prompt, output, null, []) };
             JsonPart tokens = call["input_tok_ids"];
+            int listed = tokens.IsList ? Math.Min(prompt, tokens.Value.GetArrayLength()) : 0;
             var row = new Row(step, line)
             {
                 Timestamp = arrival,
-                Blocks = _prompts.Add(BlocksOf(tokens.Items.Take(prompt)), _block),
-                Shared = tokens.IsList ? Math.Min(prompt, tokens.Value.GetArrayLength()) : 0,
+                Blocks = _prompts.Add(BlocksOf(tokens, listed), _block),
+                Shared = listed,
             };
             if (i > 0)
             {
@@ -179,17 +181,21 @@ internal sealed class AgentRows(TraceFile file, TraceSection section, List<Probl
     }
 
     /// <summary>The ids of the blocks of a prompt whose tokens are listed.</summary>
-    private long[] BlocksOf(IEnumerable<JsonPart> tokens)
+    private long[] BlocksOf(JsonPart tokens, int count)
     {
-        var ids = new List<long>();
+        long[] ids = new long[(count + _block - 1) / _block];
         ulong hash = StableHash.Seed;
-        foreach (JsonPart[] block in tokens.Chunk(_block))
+        foreach ((int i, JsonPart token) in tokens.Items.Take(count).Index())
         {
-            hash = block.Aggregate(hash, (sum, token) => StableHash.Combine(sum, (ulong)token.Whole(0, int.MaxValue)));
-            ids.Add((long)hash);
+            // The general reading takes several times as long, and most of such a file is tokens.
+            int id = token.Value is { ValueKind: JsonValueKind.Number } number && number.TryGetInt32(out int plain)
+                ? plain
+                : token.Whole(0, int.MaxValue);
+            hash = StableHash.Combine(hash, (ulong)id);
+            ids[i / _block] = (long)hash;
         }
 
-        return [.. ids];
+        return ids;
     }
 
     /// <summary>A prompt that begins with an answered one, and has room for its answer, is taken to repeat that answer.

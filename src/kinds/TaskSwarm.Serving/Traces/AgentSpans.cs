@@ -8,17 +8,27 @@ namespace TaskSwarm.Serving.Traces;
 
 /// <summary>
 /// Reads spans of OpenTelemetry with its conventions for generative AI, as OTLP JSON or as a flat list. Each trace is a
-/// session. Spans state no dependencies, so a span waits for its siblings that had ended when it began.
+/// session. Spans state no dependencies, so a span waits for its siblings that had ended when it began. Whatever is no
+/// call, and has no calls or tools inside, takes its recorded time as a tool does.
 /// </summary>
 internal sealed class AgentSpans
 {
+    private const string ToolOperation = "execute_tool";
+
     /// <summary>A rule of thumb for English text.</summary>
     private const int CharactersPerToken = 4;
 
     /// <summary>Spans that are nested deeper count as siblings, which bounds the recursion.</summary>
     private const int MaxDepth = 200;
 
+    /// <summary>Clocks differ, so spans follow each other if they overlap by at most the shorter one divided by this.
+    /// </summary>
+    private const int OverlapDivisor = 100;
+
     private static readonly string[] CallOperations = ["chat", "text_completion", "generate_content"];
+
+    /// <summary>These only group other spans, also if those do not name them as their parents.</summary>
+    private static readonly string[] AgentOperations = ["invoke_agent", "invoke_workflow"];
 
     private readonly List<Span> _spans = [];
     private readonly HashSet<(string Trace, string Response, long Start)> _responses = [];
@@ -29,8 +39,8 @@ internal sealed class AgentSpans
     /// <summary>What was inferred, for the user.</summary>
     public IEnumerable<string> Notes => new (int Count, string Text)[]
     {
-        (_spans.Count, "spans have no dependencies or prefixes: each waits for those that had ended when it began, and "
-            + "no prompt is cached"),
+        (_spans.Count, "spans have no dependencies or prefixes: each waits for those that had ended when it began, all "
+            + "but calls take their recorded time, and no prompt is cached"),
         (_repeated, Invariant($"calls that are logged twice, and count once: {_repeated}")),
         (_estimated, Invariant($"calls whose tokens are estimated from their texts: {_estimated}")),
         (_uncounted, Invariant($"calls without tokens or texts, which only take their recorded time: {_uncounted}")),
@@ -50,11 +60,8 @@ internal sealed class AgentSpans
         item["spanId"].Or(item["span_id"]).Exists && !item["input_length"].Exists;
 
     /// <summary>Looks at a span that may be left out.</summary>
-    public static TraceEntry Survey(JsonPart span)
-    {
-        bool isCall = IsCall(span);
-        return new TraceEntry(isCall || IsTool(span) ? TimeOf(span, "start") : null, isCall, [TraceOf(span)]);
-    }
+    public static TraceEntry Survey(JsonPart span) =>
+        new(IsAgent(span) ? null : TimeOf(span, "start"), IsCall(span), [TraceOf(span)]);
 
     public void Add(JsonPart item)
     {
@@ -75,9 +82,11 @@ internal sealed class AgentSpans
             span.Name = "chat";
             span.Call = CallOf(item);
         }
-        else if (IsTool(item))
+        else if (!IsAgent(item))
         {
-            span.Name = Attribute(item, "tool.name").Text ?? "tool";
+            string? own = item["name"].Text?.Replace($"{ToolOperation} ", "", StringComparison.Ordinal);
+            span.Name = Attribute(item, "tool.name").Text ?? own ?? "tool";
+            span.IsOther = Attribute(item, "operation.name").Text != ToolOperation;
         }
 
         _spans.Add(span);
@@ -163,7 +172,7 @@ internal sealed class AgentSpans
     private static List<(LinkedStep Step, long End)> Place(
         Span span, List<(LinkedStep Step, long End)> after, List<LinkedStep> steps)
     {
-        if (span.Name is { } name && !span.HasCallsInside())
+        if (span.Name is { } name && !span.HasCallsInside() && !(span.IsOther && span.HasToolsInside()))
         {
             var step = new LinkedStep(Invariant($"{steps.Count + 1}-{name.Replace(' ', '-')}"))
             {
@@ -181,10 +190,10 @@ internal sealed class AgentSpans
         var latest = new List<(Span Span, List<(LinkedStep Step, long End)> Last)>();
         foreach (Span inner in span.Inner.OrderBy(inner => inner.Start).ThenBy(inner => inner.End))
         {
-            long begun = latest.Where(one => one.Span.End <= inner.Start).Max(one => (long?)one.Span.Start) ?? -1;
+            long begun = latest.Where(one => inner.Follows(one.Span)).Max(one => (long?)one.Span.Start) ?? -1;
             latest.RemoveAll(one => one.Span.End <= begun && one.Span.Start < begun);
             List<(LinkedStep Step, long End)> ended =
-                [.. latest.Where(one => one.Span.End <= inner.Start).SelectMany(one => one.Last)];
+                [.. latest.Where(one => inner.Follows(one.Span)).SelectMany(one => one.Last)];
             if (Place(inner, ended.Count > 0 ? ended : after, steps) is [_, ..] last)
             {
                 latest.Add((inner, last));
@@ -196,7 +205,7 @@ internal sealed class AgentSpans
 
     private static string TraceOf(JsonPart span) => span["traceId"].Or(span["trace_id"]).Value.ToString();
 
-    private static bool IsTool(JsonPart span) => Attribute(span, "operation.name").Text == "execute_tool";
+    private static bool IsAgent(JsonPart span) => AgentOperations.Contains(Attribute(span, "operation.name").Text);
 
     /// <summary>Older recorders name no operation. An agent's span may repeat the sums of its calls.</summary>
     private static bool IsCall(JsonPart span) => Attribute(span, "operation.name").Text is { } operation
@@ -245,8 +254,11 @@ internal sealed class AgentSpans
 
         public long End => end;
 
-        /// <summary>The name of a call or a tool; null for all other spans.</summary>
+        /// <summary>Null for the span of an agent.</summary>
         public string? Name { get; set; }
+
+        /// <summary>Whether it is no call, tool or agent, but for example a query of a database.</summary>
+        public bool IsOther { get; set; }
 
         public TracedCall? Call { get; set; }
 
@@ -259,5 +271,11 @@ internal sealed class AgentSpans
         public List<Span> Inner { get; } = [];
 
         public bool HasCallsInside() => Inner.Exists(inner => inner.Call is not null || inner.HasCallsInside());
+
+        public bool HasToolsInside() =>
+            Inner.Exists(inner => inner is { Name: not null, IsOther: false } || inner.HasToolsInside());
+
+        public bool Follows(Span other) =>
+            other.End - start <= Math.Min(end - start, other.End - other.Start) / OverlapDivisor;
     }
 }

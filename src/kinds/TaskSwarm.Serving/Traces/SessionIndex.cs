@@ -12,25 +12,34 @@ internal readonly record struct TraceEntry(long? Start, bool IsCall, IEnumerable
 /// so the part is still chosen among their sessions.</summary>
 internal sealed class SessionIndex
 {
-    private readonly Dictionary<ulong, int> _firstWith = [];
+    private readonly Dictionary<ulong, int> _groupWith = [];
+    private readonly List<int> _groupOfEntry = [];
 
-    /// <summary>For each entry, an earlier one of its group, or itself (union-find). The first has the facts of all.
-    /// </summary>
+    /// <summary>For each group, an earlier one that it was joined with, or itself (union-find). The first has the facts
+    /// of all.</summary>
     private readonly List<int> _towardsFirst = [];
     private readonly List<Group> _groups = [];
 
     public void Add(TraceEntry entry)
     {
-        int own = _groups.Count;
-        _towardsFirst.Add(own);
-        _groups.Add(new Group(entry.Start ?? long.MaxValue, entry.Start ?? long.MinValue, entry.IsCall));
-        foreach (ulong key in entry.Keys.OfType<string>().Select(StableHash.Of))
+        ulong[] keys = [.. entry.Keys.OfType<string>().Select(StableHash.Of)];
+        int[] known = [.. keys.Where(_groupWith.ContainsKey).Select(key => FirstOf(_groupWith[key]))];
+        int own = known.DefaultIfEmpty(_groups.Count).Min();
+        var group = new Group(entry.Start ?? long.MaxValue, entry.Start ?? long.MinValue, entry.IsCall);
+        if (known.Length == 0)
         {
-            if (!_firstWith.TryAdd(key, own))
-            {
-                Join(FirstOf(_firstWith[key]), FirstOf(own));
-            }
+            _towardsFirst.Add(own);
+            _groups.Add(group);
         }
+
+        foreach (int other in known)
+        {
+            _towardsFirst[other] = own;
+            _groups[own] = group = group.With(_groups[other]).With(_groups[own]);
+        }
+
+        _groupOfEntry.Add(own);
+        Array.ForEach(keys, key => _groupWith.TryAdd(key, own));
     }
 
     /// <summary>The numbers of the entries of a part, and of the earliest session, from which its times count.
@@ -53,26 +62,22 @@ internal sealed class SessionIndex
             .. sessions.Where(i => ArrivalOf(i) >= from && ArrivalOf(i) - from < length).OrderBy(ArrivalOf).Take(most),
         ];
         later = sessions.Count(i => ArrivalOf(i) - from >= length);
-        return [.. Enumerable.Range(0, _groups.Count).Where(i => wanted.Contains(FirstOf(i)))];
+        return [.. Enumerable.Range(0, _groupOfEntry.Count).Where(i => wanted.Contains(FirstOf(_groupOfEntry[i])))];
     }
 
-    private int FirstOf(int entry)
+    private int FirstOf(int group)
     {
-        while (_towardsFirst[entry] != entry)
+        while (_towardsFirst[group] != group)
         {
-            entry = _towardsFirst[entry] = _towardsFirst[_towardsFirst[entry]];
+            group = _towardsFirst[group] = _towardsFirst[_towardsFirst[group]];
         }
 
-        return entry;
+        return group;
     }
 
-    private void Join(int one, int other)
+    private readonly record struct Group(long Earliest, long Latest, bool HasCall)
     {
-        (Group a, Group b) = (_groups[one], _groups[other]);
-        int first = Math.Min(one, other);
-        _towardsFirst[Math.Max(one, other)] = first;
-        _groups[first] = new(Math.Min(a.Earliest, b.Earliest), Math.Max(a.Latest, b.Latest), a.HasCall || b.HasCall);
+        public Group With(Group other) =>
+            new(Math.Min(Earliest, other.Earliest), Math.Max(Latest, other.Latest), HasCall || other.HasCall);
     }
-
-    private readonly record struct Group(long Earliest, long Latest, bool HasCall);
 }

@@ -23,7 +23,7 @@ internal static class TracedSessions
             {
                 { Call: not null } => new StepWork.Calls(calls.Count, Count: 1, Needed: 1),
                 { Takes: long micros } => new StepWork.Tool(fullName, new SimDuration(micros), Capacity: null),
-                _ => new StepWork.Pause(),
+                _ => new StepWork.Pause(fullName),
             };
             if (step.Call is { } call)
             {

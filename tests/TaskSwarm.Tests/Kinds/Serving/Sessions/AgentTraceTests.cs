@@ -1,3 +1,4 @@
+using System.Text;
 using Shouldly;
 using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Runs;
@@ -115,6 +116,32 @@ public sealed class AgentTraceTests
         ];
 
         Run(string.Join('\n', spans)).Latency().ShouldBeInRange(4, 4.05);
+    }
+
+    [Theory]
+    [InlineData("retrieval", 0, 4000, 4 + 1)]
+    [InlineData("chat", 0, 4010, 1 + 1)]
+    [InlineData("invoke_agent", 0, 9000, 1)]
+    public void Any_span_but_an_agent_delays_the_call_after_it_also_if_their_clocks_differ(
+        string operation, int fromMs, int untilMs, double seconds) =>
+        Run(Otlp("a", "", fromMs, untilMs, operation, 5, 100) + "\n" + Otlp("b", "", 4000, 9000, "chat", 5, 100))
+            .Latency().ShouldBe(seconds, 1e-3);
+
+    [Fact]
+    public void A_misspelt_link_is_told() => Load("""
+        {'request_id':'a','timestamp':0,I5,O5}
+        {'request_id':'b','timestamp':0,'waitfor':['a'],I5,O5}
+        """).Notes.ShouldBe(["trace.txt:2: warning: \"waitfor\" is not read; did you mean \"wait_for\"?"]);
+
+    [Fact]
+    public void The_part_that_an_older_version_stored_has_its_steps_as_text()
+    {
+        const string Steps = """[{"Name":"a","After":[],"Delay":5,"Call":null,"Takes":9}]""";
+        byte[] stored = [1, 20, 255, 255, 255, 255, 15, 1, 0, (byte)Steps.Length, .. Encoding.UTF8.GetBytes(Steps)];
+
+        TracedStep read = TracePart.Unpack(stored).Single().Steps!.Single();
+
+        (read.Name, read.Delay, read.Takes).ShouldBe(("a", 5, 9));
     }
 
     [Fact]

@@ -92,6 +92,22 @@ public sealed class CriticalPathTests
     }
 
     [Fact]
+    public void Work_on_an_instance_that_never_returns_is_lost_too()
+    {
+        double[] times = TimesOf(Explain(
+            "{ name: ask, only: slow, prompt: 10, output: 100 }",
+            set: "faults=[{ at: 2s, crash: slow, permanent: true }]"));
+
+        times[..3].ShouldBe([0, 0, 0], 1e-3);
+        times[3].ShouldBeGreaterThan(2);
+    }
+
+    [Fact]
+    public void An_outage_of_the_router_is_named() =>
+        Explain(Fork, set: "faults=[{ at: 900ms, crash: router, repair: 500ms }]").ToText()
+            .ShouldContain("No step could begin in the 500 ms that router was down.");
+
+    [Fact]
     [Trait("Category", "Long")]
     public void The_paths_of_random_sessions_with_a_crash_add_up_to_their_latency()
     {
