@@ -127,7 +127,7 @@ public sealed partial class ManualExampleTests(CommandHost host) : IClassFixture
     private static partial Regex NamedScenario();
 
     /// <summary>A table or a program for the reader to save, under the name that ends the sentence above it.</summary>
-    [GeneratedRegex(@"(?ms)`(?<name>[\w-]+\.(?:csv|cs|py))`:\n\n```(?!diff)\w+\n(?<text>.*?)^```$")]
+    [GeneratedRegex(@"(?ms)`(?<name>[\w-]+\.(?:csv|jsonl|cs|py))`:\n\n```(?!diff)\w+\n(?<text>.*?)^```$")]
     private static partial Regex NamedFile();
 
     [GeneratedRegex(@"<img src=""[^""]*images/(?<name>[\w-]+\.png)""")]

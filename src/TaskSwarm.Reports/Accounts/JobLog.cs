@@ -8,16 +8,16 @@ namespace TaskSwarm.Reports.Accounts;
 /// <param name="jobs">Null if the kind has no jobs.</param>
 internal sealed class JobLog(IJobs? jobs)
 {
-    private readonly Dictionary<int, JobChange> _ends = [];
-    private readonly Dictionary<(int Job, int Step), JobChange.Tool> _tools = [];
+    private readonly Dictionary<int, JobFact> _ends = [];
+    private readonly Dictionary<(int Job, int Step), JobFact.Tool> _tools = [];
 
     public IEnumerable<(int Job, string Name)> All => jobs?.Jobs ?? [];
 
     public void OnEvent(in EventRecord record)
     {
-        switch (jobs?.ChangeIn(record))
+        switch (jobs?.FactIn(record))
         {
-            case JobChange.Tool tool:
+            case JobFact.Tool tool:
                 _tools[(tool.Job, tool.Step)] = tool;
                 break;
             case { } end:
@@ -38,7 +38,7 @@ internal sealed class JobLog(IJobs? jobs)
     public JobGraph GraphOf(int job) => jobs!.GraphOf(job);
 
     /// <summary>That a job is done or has failed; null while it is open.</summary>
-    public JobChange? EndOf(int job) => _ends.GetValueOrDefault(job);
+    public JobFact? EndOf(int job) => _ends.GetValueOrDefault(job);
 
-    public JobChange.Tool? ToolOf(int job, int step) => _tools.GetValueOrDefault((job, step));
+    public JobFact.Tool? ToolOf(int job, int step) => _tools.GetValueOrDefault((job, step));
 }

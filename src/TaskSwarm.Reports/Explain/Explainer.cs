@@ -146,7 +146,7 @@ internal sealed class Explainer
 
     /// <summary>That the job of a task was given up, and why; null if it was not.</summary>
     private Sentence? FailureOfJob(TaskId task) =>
-        JobOf(task) is { End: JobChange.Failed } job ? JobExplanation.OutcomeOf(_facts, job) : null;
+        JobOf(task) is { End: JobFact.Failed } job ? JobExplanation.OutcomeOf(_facts, job) : null;
 
     /// <summary>Whether the last plan may have led to a step: none has come between them.</summary>
     private bool FollowsPlan(TaskEvent step)

@@ -35,13 +35,13 @@ internal sealed class ServingFacts(ServingPlan plan, SimTime end) : IScenarioFac
 
     public JobGraph GraphOf(int job) => plan.GraphOf(job).Describe(plan.Requests[job]);
 
-    public JobChange? ChangeIn(in EventRecord record) => record.Event switch
+    public JobFact? FactIn(in EventRecord record) => record.Event switch
     {
-        SessionDone e => new JobChange.Done(e.Session, record.Time, e.IsRight),
-        SessionFailed e => new JobChange.Failed(e.Session, record.Time, e.Reason),
-        ToolQueued e => new JobChange.Tool(e.Session, e.Step, record.Time, SimTime.Never, SimTime.Never),
-        ToolBegun e => new JobChange.Tool(e.Session, e.Step, e.Asked, record.Time, SimTime.Never),
-        ToolUsed e => new JobChange.Tool(e.Session, e.Step, e.Asked, e.Began, record.Time),
+        SessionDone e => new JobFact.Done(e.Session, record.Time, e.IsRight),
+        SessionFailed e => new JobFact.Failed(e.Session, record.Time, e.Reason),
+        ToolQueued e => new JobFact.Tool(e.Session, e.Step, record.Time, SimTime.Never, SimTime.Never),
+        ToolBegun e => new JobFact.Tool(e.Session, e.Step, e.Asked, record.Time, SimTime.Never),
+        ToolUsed e => new JobFact.Tool(e.Session, e.Step, e.Asked, e.Began, record.Time),
         _ => null,
     };
 

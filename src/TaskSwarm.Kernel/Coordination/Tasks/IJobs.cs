@@ -18,7 +18,7 @@ public interface IJobs
     JobGraph GraphOf(int job);
 
     /// <summary>What an event says of a job, besides what task events do; null for nothing.</summary>
-    JobChange? ChangeIn(in EventRecord record);
+    JobFact? FactIn(in EventRecord record);
 }
 
 /// <summary>A job, with all steps that it may need. Each step is behind those that it waits for.</summary>
@@ -37,14 +37,14 @@ public sealed record JobStep(
 
 /// <summary>Something that has happened to the job with a number.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public closed record JobChange(int Job)
+public closed record JobFact(int Job)
 {
     /// <summary>All its steps have ended.</summary>
-    public sealed record Done(int Job, SimTime At, bool IsRight) : JobChange(Job);
+    public sealed record Done(int Job, SimTime At, bool IsRight) : JobFact(Job);
 
     /// <summary>It was given up.</summary>
-    public sealed record Failed(int Job, SimTime At, Reason Why) : JobChange(Job);
+    public sealed record Failed(int Job, SimTime At, Reason Why) : JobFact(Job);
 
     /// <summary>The times of a step's tool so far; <see cref="SimTime.Never"/> for those that have not come.</summary>
-    public sealed record Tool(int Job, int Step, SimTime Asked, SimTime Began, SimTime Ended) : JobChange(Job);
+    public sealed record Tool(int Job, int Step, SimTime Asked, SimTime Began, SimTime Ended) : JobFact(Job);
 }

@@ -50,11 +50,11 @@ internal static class JobExplanation
 
         if (job.End is not null)
         {
-            Sentence end = job.End is JobChange.Failed failed ? (Sentence)$"given up: {failed.Why}" : $"done";
+            Sentence end = job.End is JobFact.Failed failed ? (Sentence)$"given up: {failed.Why}" : $"done";
             history.Add(job.Until, EntryKind.End, AgentId.None, end);
         }
 
-        ExplanationOutcome outcome = job.End is JobChange.Done ? ExplanationOutcome.Done : ExplanationOutcome.NotDone;
+        ExplanationOutcome outcome = job.End is JobFact.Done ? ExplanationOutcome.Done : ExplanationOutcome.NotDone;
         var conclusion = new Conclusion(outcome, Cause.None, text)
         {
             At = SimTime.Min(job.Until, facts.SimulatedTime),
@@ -65,9 +65,9 @@ internal static class JobExplanation
 
     public static Sentence OutcomeOf(RunMetadata facts, JobTrace job) => job.End switch
     {
-        JobChange.Done done => $"{job.Name} was done at {done.At}, {done.At - job.Arrival} after its arrival, "
+        JobFact.Done done => $"{job.Name} was done at {done.At}, {done.At - job.Arrival} after its arrival, "
             + $"with {(done.IsRight ? "right answers" : "a wrong answer")}",
-        JobChange.Failed failed => $"{job.Name} was given up at {failed.At}: {failed.Why}",
+        JobFact.Failed failed => $"{job.Name} was given up at {failed.At}: {failed.Why}",
         _ when job.Arrival > facts.SimulatedTime => $"{job.Name} arrives only at {Ahead(facts, job.Arrival)}",
         _ => $"{job.Name} was not done at {job.Until}, {job.Until - job.Arrival} after its arrival ({EndOf(facts)})",
     };

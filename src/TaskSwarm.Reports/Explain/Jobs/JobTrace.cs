@@ -11,7 +11,7 @@ namespace TaskSwarm.Reports.Explain.Jobs;
 /// <param name="End">That it is done or has failed; null if it is open.</param>
 /// <param name="Spans">Its calls, tools and pauses, in the order of their beginnings.</param>
 internal sealed record JobTrace(
-    string Name, SimTime Arrival, SimTime Until, JobChange? End, IReadOnlyList<JobSpan> Spans)
+    string Name, SimTime Arrival, SimTime Until, JobFact? End, IReadOnlyList<JobSpan> Spans)
 {
     /// <summary>The spans that the job has waited for, one after another.</summary>
     public IEnumerable<JobSpan> CriticalPath => Spans.Where(span => span.Critical.Count > 0);

@@ -26,8 +26,8 @@ internal sealed class JobTraceBuilder
         _graph = times.Account.Jobs.GraphOf(job);
         _until = times.Account.Jobs.EndOf(job) switch
         {
-            JobChange.Done done => done.At,
-            JobChange.Failed failed => failed.At,
+            JobFact.Done done => done.At,
+            JobFact.Failed failed => failed.At,
             _ => SimTime.Max(_graph.Arrival, facts.SimulatedTime),
         };
     }
@@ -68,7 +68,7 @@ internal sealed class JobTraceBuilder
     {
         foreach ((int index, JobStep step) in _graph.Steps.Index())
         {
-            _spans.Add([.. SpansOf(index, step)]);
+            _spans.Add(SpansOf(index, step));
         }
 
         SimTime until = _until;
@@ -92,7 +92,7 @@ internal sealed class JobTraceBuilder
         .OrderBy(one => (one.Item.State != TaskState.Cancelled, one.Item.Until, one.Item.State != TaskState.Done))
         .Select(one => ((int, int)?)(one.step, one.Index)).LastOrDefault();
 
-    private IEnumerable<JobSpan> SpansOf(int index, JobStep step)
+    private JobSpan[] SpansOf(int index, JobStep step)
     {
         if (_times.Account.Jobs.ToolOf(_job, index) is { } tool)
         {

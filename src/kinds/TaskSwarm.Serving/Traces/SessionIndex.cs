@@ -39,7 +39,10 @@ internal sealed class SessionIndex
         }
 
         _groupOfEntry.Add(own);
-        Array.ForEach(keys, key => _groupWith.TryAdd(key, own));
+        foreach (ulong key in keys)
+        {
+            _groupWith.TryAdd(key, own);
+        }
     }
 
     /// <summary>The numbers of the entries of a part, and of the earliest session, from which its times count.

@@ -130,7 +130,7 @@ public sealed class CriticalPathTests
                     .ShouldBe(path.Select(part => part.Until).Prepend(job.Arrival), $"{job.Name} of seed {seed}");
             }
 
-            jobs.Where(job => job.End is JobChange.Done).Select(job => job.Parts.Sum(part => part.Took.Seconds))
+            jobs.Where(job => job.End is JobFact.Done).Select(job => job.Parts.Sum(part => part.Took.Seconds))
                 .DefaultIfEmpty().Average()
                 .ShouldBe(run.Result.Metrics.Find("sessions.latency.seconds.mean") ?? 0, 1e-6, $"seed {seed}");
         }
