@@ -82,8 +82,9 @@ internal static class ExplanationText
         PartsOf(answer).DefaultIfEmpty().Aggregate((list, part) => $"{list}, {part}");
 
     /// <summary>The reason for a refusal, with details if available.</summary>
-    public static Quote Refusal(Reply answer) =>
-        answer.UnmetConstraint is { } unmet ? new($"{answer.Refusal}: {unmet.Detail}") : new($"{answer.Refusal}");
+    public static Quote Refusal(Reply answer) => answer.UnmetConstraint is { } unmet && unmet.Detail != answer.Refusal
+        ? new($"{answer.Refusal}: {unmet.Detail}")
+        : new($"{answer.Refusal}");
 
     /// <summary>The due time as the user wrote it: the recorded one includes a stop's service, or the planning.
     /// </summary>

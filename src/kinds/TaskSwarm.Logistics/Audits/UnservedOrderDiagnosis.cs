@@ -35,7 +35,7 @@ internal sealed class UnservedOrderDiagnosis(FleetPlan plan, LoadUnits units)
             return "no road leads there and back: check its place and the matrix or map";
         }
 
-        if (!routes.Any(route => route.Vehicle.IsSkilledFor(order)))
+        if (routes.All(route => (order.Requires & ~route.Vehicle.Skills) != 0))
         {
             string skills = SkillTable.Missing(routes[0].Vehicle with { Skills = 0 }, order, plan.Skills);
             return $"no vehicle has the skill {skills}";
