@@ -86,7 +86,8 @@ internal sealed class PlotCommand(Terminal terminal, ScenarioCatalog catalog)
         return Explainer.Task(new RunSoFar(history, history.Facts, interrupts), name).Job is { } job
             ? Waterfall.Of(history.Facts, job)
             : throw new UsageException(
-                $"--session: run {run.Record.Id} has no session {name}; expected one with steps, such as job-7");
+                $"--session: run {run.Record.Id} has no session {name}; expected a stream with steps and a number, "
+                + "as STREAM-1");
     }
 
     private int Plot(ParseResult parsed)

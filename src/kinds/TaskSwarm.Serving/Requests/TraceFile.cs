@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
+using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
@@ -87,6 +88,12 @@ internal sealed class TraceFile(TraceSection section, Func<TextReader> text, Lis
         if (all.Sum(steps => steps.Count(step => step.Call is { Output: 0 })) is > 0 and int failed)
         {
             note(Invariant($"skipped failed requests, which have no output tokens: {failed}"));
+        }
+
+        if (rows.TurnsByTimestamps is > 0 and int turns)
+        {
+            note("turns without a delay, which wait for the answer before them and then for the whole difference of "
+                + Invariant($"their timestamps: {turns}"));
         }
 
         foreach (string inferred in spans.Notes)
@@ -252,6 +259,12 @@ internal sealed class TraceFile(TraceSection section, Func<TextReader> text, Lis
         long[] numbers = [.. ids.Items.Select(id => IdOf(id.Value)).OfType<long>()];
         if (ids.IsList && ids.Value.GetArrayLength() == blocks && numbers.Length == blocks)
         {
+            // A partial block holds less than a longer one with its id, so it cannot stand in for it in a cache.
+            if (prompt % block is > 0 and int tokens)
+            {
+                numbers[^1] = (long)StableHash.Combine(StableHash.Mix((ulong)numbers[^1]), (ulong)tokens);
+            }
+
             return numbers;
         }
 

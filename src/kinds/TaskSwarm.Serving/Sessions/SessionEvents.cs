@@ -62,7 +62,7 @@ internal closed record SessionReason : ReasonData
     {
         NoLongerNeeded => $"its session no longer needs it",
         PastDeadline => $"the deadline passed",
-        OverBudget => $"the budget (USD for 1,000 sessions) had too little left",
+        OverBudget => $"the budget (USD for 1,000 sessions) had too little left for the next call, without a cache",
         NonePassed => $"no attempt passed the check",
         CallFailed => $"a call failed",
     };

@@ -2,6 +2,7 @@ using System.Text.Json;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Import;
+using TaskSwarm.Serving.Engine;
 using TaskSwarm.Serving.Requests;
 using static System.FormattableString;
 
@@ -25,6 +26,9 @@ internal sealed class AgentRows(TraceFile file, TraceSection section, List<Probl
 
     /// <summary>Whether rows list what they wait for. Otherwise those of a session are its turns.</summary>
     private bool _hasLists;
+
+    /// <summary>The turns that state no delay, and wait for the difference of two timestamps instead.</summary>
+    public int TurnsByTimestamps { get; private set; }
 
     public static bool IsHeader(JsonPart item) => item["schema"].Exists && item["block_size"].Exists;
 
@@ -96,7 +100,10 @@ internal sealed class AgentRows(TraceFile file, TraceSection section, List<Probl
         sorted.ForEach(NoteAnswersInPrompt);
         foreach (Row row in sorted)
         {
-            row.Step.Call = row.Step.Call! with { Prefix = PromptTree.SegmentsOf(row.Blocks, row.Shared, _block) };
+            row.Step.Call = row.Step.Call! with
+            {
+                Prefix = PromptTree.SegmentsOf(row.Blocks, row.Shared, row.BlockTokens),
+            };
         }
 
         return [.. sorted.GroupBy(row => row.Root(), row => row.Step, (_, steps) => steps.ToList())];
@@ -135,6 +142,7 @@ internal sealed class AgentRows(TraceFile file, TraceSection section, List<Probl
         var row = new Row(step, line)
         {
             Id = id,
+            BlockTokens = _block,
             Blocks = _prompts.Add(blocks, _block),
             Shared = prompt,
             Session = WordOf(SessionOf(item)),
@@ -167,7 +175,8 @@ internal sealed class AgentRows(TraceFile file, TraceSection section, List<Probl
             var row = new Row(step, line)
             {
                 Timestamp = arrival,
-                Blocks = _prompts.Add(BlocksOf(tokens, listed), _block),
+                BlockTokens = KvCache.BlockTokens,
+                Blocks = _prompts.Add(BlocksOf(tokens, listed), KvCache.BlockTokens),
                 Shared = listed,
             };
             if (i > 0)
@@ -181,9 +190,9 @@ internal sealed class AgentRows(TraceFile file, TraceSection section, List<Probl
     }
 
     /// <summary>The ids of the blocks of a prompt whose tokens are listed.</summary>
-    private long[] BlocksOf(JsonPart tokens, int count)
+    private static long[] BlocksOf(JsonPart tokens, int count)
     {
-        long[] ids = new long[(count + _block - 1) / _block];
+        long[] ids = new long[KvCache.BlocksFor(count)];
         ulong hash = StableHash.Seed;
         foreach ((int i, JsonPart token) in tokens.Items.Take(count).Index())
         {
@@ -192,7 +201,7 @@ internal sealed class AgentRows(TraceFile file, TraceSection section, List<Probl
                 ? plain
                 : token.Whole(0, int.MaxValue);
             hash = StableHash.Combine(hash, (ulong)id);
-            ids[i / _block] = (long)hash;
+            ids[i / KvCache.BlockTokens] = (long)hash;
         }
 
         return ids;
@@ -211,12 +220,12 @@ internal sealed class AgentRows(TraceFile file, TraceSection section, List<Probl
                 continue;
             }
 
-            int asked = before.Prompt / _block;
-            int answered = (before.Prompt + before.Output) / _block;
+            int asked = before.Prompt / row.BlockTokens;
+            int answered = (before.Prompt + before.Output) / row.BlockTokens;
             if (asked > 0 && asked <= its.Depth && answered > asked && answered <= own.Depth
                 && _prompts.Cut(its, asked) == _prompts.Cut(own, asked))
             {
-                (earlier.Blocks, earlier.Shared) = (_prompts.Cut(own, answered), answered * _block);
+                (earlier.Blocks, earlier.Shared) = (_prompts.Cut(own, answered), answered * row.BlockTokens);
             }
         }
     }
@@ -247,6 +256,7 @@ internal sealed class AgentRows(TraceFile file, TraceSection section, List<Probl
         }
         else if (latest.TryGetValue(group, out Row? turn))
         {
+            TurnsByTimestamps += row.Pause is null && row.Timestamp > turn.Timestamp ? 1 : 0;
             row.WaitFor(turn, Math.Max(0, row.Pause ?? (row.Timestamp - turn.Timestamp) ?? 0));
         }
 
@@ -307,6 +317,8 @@ internal sealed class AgentRows(TraceFile file, TraceSection section, List<Probl
         public int Line => line;
 
         public string? Id { get; init; }
+
+        public int BlockTokens { get; init; }
 
         /// <summary>The end of what other prompts may share with it, and the tokens up to there.</summary>
         public PromptTree.Node? Blocks { get; set; }

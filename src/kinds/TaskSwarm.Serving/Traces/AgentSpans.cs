@@ -21,10 +21,6 @@ internal sealed class AgentSpans
     /// <summary>Spans that are nested deeper count as siblings, which bounds the recursion.</summary>
     private const int MaxDepth = 200;
 
-    /// <summary>Clocks differ, so spans follow each other if they overlap by at most the shorter one divided by this.
-    /// </summary>
-    private const int OverlapDivisor = 100;
-
     private static readonly string[] CallOperations = ["chat", "text_completion", "generate_content"];
 
     /// <summary>These only group other spans, also if those do not name them as their parents.</summary>
@@ -35,12 +31,16 @@ internal sealed class AgentSpans
     private int _repeated;
     private int _estimated;
     private int _uncounted;
+    private int _overlapping;
+    private int _foreign;
 
     /// <summary>What was inferred, for the user.</summary>
     public IEnumerable<string> Notes => new (int Count, string Text)[]
     {
         (_spans.Count, "spans have no dependencies or prefixes: each waits for those that had ended when it began, all "
             + "but calls take their recorded time, and no prompt is cached"),
+        (_overlapping, Invariant($"spans that began near the end of a call, and wait for that end: {_overlapping}")),
+        (_foreign, Invariant($"spans that are not of GenAI, and take their recorded time as tools: {_foreign}")),
         (_repeated, Invariant($"calls that are logged twice, and count once: {_repeated}")),
         (_estimated, Invariant($"calls whose tokens are estimated from their texts: {_estimated}")),
         (_uncounted, Invariant($"calls without tokens or texts, which only take their recorded time: {_uncounted}")),
@@ -86,7 +86,9 @@ internal sealed class AgentSpans
         {
             string? own = item["name"].Text?.Replace($"{ToolOperation} ", "", StringComparison.Ordinal);
             span.Name = Attribute(item, "tool.name").Text ?? own ?? "tool";
-            span.IsOther = Attribute(item, "operation.name").Text != ToolOperation;
+            string? operation = Attribute(item, "operation.name").Text;
+            span.IsOther = operation != ToolOperation;
+            span.IsForeign = operation is null;
         }
 
         _spans.Add(span);
@@ -124,7 +126,7 @@ internal sealed class AgentSpans
     private static bool HasKey(JsonElement attribute, string key) =>
         JsonInstance.Find(attribute, "key") is { ValueKind: JsonValueKind.String } name && name.ValueEquals(key);
 
-    private static List<LinkedStep> SessionOf(IEnumerable<Span> trace)
+    private List<LinkedStep> SessionOf(IEnumerable<Span> trace)
     {
         Span[] spans = [.. trace.OrderBy(span => span.Start).ThenByDescending(span => span.End)];
         var byId = spans.DistinctBy(span => span.Id).ToDictionary(span => span.Id, StringComparer.Ordinal);
@@ -169,38 +171,81 @@ internal sealed class AgentSpans
     /// <summary>Adds the steps of a span, which begin after some others. A span with calls in it only groups them.
     /// </summary>
     /// <returns>Its last steps with their recorded ends; none if it has no step.</returns>
-    private static List<(LinkedStep Step, long End)> Place(
+    private List<(LinkedStep Step, long End)> Place(
         Span span, List<(LinkedStep Step, long End)> after, List<LinkedStep> steps)
     {
-        if (span.Name is { } name && !span.HasCallsInside() && !(span.IsOther && span.HasToolsInside()))
+        if (span.Name is not { } name || span.HasCallsInside() || (span.IsOther && span.HasToolsInside()))
         {
-            var step = new LinkedStep(Invariant($"{steps.Count + 1}-{name.Replace(' ', '-')}"))
-            {
-                Call = span.Call,
-                Takes = span.Call is null ? span.End - span.Start : null,
-                NotBefore = after.Count == 0 ? span.Start : null,
-            };
-            long gap = Math.Max(0, span.Start - after.Select(before => before.End).DefaultIfEmpty().Max());
-            step.Links.AddRange(after.Select(before => new StepLink(before.Step, gap)));
-            steps.Add(step);
+            return PlaceSiblings(WithoutPartsOfCalls(span.Inner), after, steps);
+        }
+
+        var step = new LinkedStep(Invariant($"{steps.Count + 1}-{name.Replace(' ', '-')}"))
+        {
+            Call = span.Call,
+            Takes = span.Call is null ? span.End - span.Start : null,
+            NotBefore = after.Count == 0 ? span.Start : null,
+        };
+        long gap = Math.Max(0, span.Start - after.Select(before => before.End).DefaultIfEmpty().Max());
+        step.Links.AddRange(after.Select(before => new StepLink(before.Step, gap)));
+        steps.Add(step);
+        _foreign += span.IsForeign ? 1 : 0;
+        if (span.Call is null || !span.HasToolsInside())
+        {
             return [(step, span.End)];
         }
 
+        // Some recorders end the span of a call only after the tools that it has asked for.
+        List<Span> tools = span.Inner.FindAll(inner => inner.IsOrHasTool());
+        List<(LinkedStep Step, long End)> last = PlaceSiblings(tools, [(step, tools.Min(tool => tool.Start))], steps);
+        return [.. last.Select(tool => tool with { End = Math.Max(tool.End, span.End) })];
+    }
+
+    /// <summary>As <see cref="Place"/>, for the spans inside one.</summary>
+    private List<(LinkedStep Step, long End)> PlaceSiblings(
+        IEnumerable<Span> siblings, List<(LinkedStep Step, long End)> after, List<LinkedStep> steps)
+    {
         // The siblings so far, without those that one which has ended has waited for.
         var latest = new List<(Span Span, List<(LinkedStep Step, long End)> Last)>();
-        foreach (Span inner in span.Inner.OrderBy(inner => inner.Start).ThenBy(inner => inner.End))
+        foreach (Span inner in siblings.OrderBy(inner => inner.Start).ThenBy(inner => inner.End))
         {
-            long begun = latest.Where(one => inner.Follows(one.Span)).Max(one => (long?)one.Span.Start) ?? -1;
+            // A gap is replayed as it was recorded, so it must not hold the time of a call. A span therefore also
+            // follows a call whose end is nearer to its start than anything that had happened before.
+            long since = latest.Min(one => (long?)inner.Start - one.Span.LastEventBy(inner.Start)) ?? 0;
+            bool Follows(Span other) =>
+                other.End <= inner.Start || (other.End - inner.Start < since && other.IsOrHasCall());
+
+            long begun = latest.Where(one => Follows(one.Span)).Max(one => (long?)one.Span.Start) ?? -1;
             latest.RemoveAll(one => one.Span.End <= begun && one.Span.Start < begun);
             List<(LinkedStep Step, long End)> ended =
-                [.. latest.Where(one => inner.Follows(one.Span)).SelectMany(one => one.Last)];
+                [.. latest.Where(one => Follows(one.Span)).SelectMany(one => one.Last)];
             if (Place(inner, ended.Count > 0 ? ended : after, steps) is [_, ..] last)
             {
+                _overlapping += ended.Exists(one => one.End > inner.Start) ? 1 : 0;
                 latest.Add((inner, last));
             }
         }
 
         return [.. latest.SelectMany(one => one.Last)];
+    }
+
+    /// <summary>Siblings without the foreign spans that lie mostly within a call, such as its HTTP request.</summary>
+    private static IEnumerable<Span> WithoutPartsOfCalls(List<Span> siblings)
+    {
+        Span? call = null;
+        foreach (Span span in siblings.OrderBy(span => span.Call is null ? span.Middle : span.Start))
+        {
+            if (span.Call is not null && (call is null || span.End > call.End))
+            {
+                call = span;
+            }
+
+            bool isPart = span.IsForeign && call is not null && !span.HasCallsInside() && !span.HasToolsInside()
+                && 2 * (Math.Min(span.End, call.End) - Math.Max(span.Start, call.Start)) >= span.End - span.Start;
+            if (!isPart)
+            {
+                yield return span;
+            }
+        }
     }
 
     private static string TraceOf(JsonPart span) => span["traceId"].Or(span["trace_id"]).Value.ToString();
@@ -254,11 +299,16 @@ internal sealed class AgentSpans
 
         public long End => end;
 
+        public long Middle => start + ((end - start) / 2);
+
         /// <summary>Null for the span of an agent.</summary>
         public string? Name { get; set; }
 
         /// <summary>Whether it is no call, tool or agent, but for example a query of a database.</summary>
         public bool IsOther { get; set; }
+
+        /// <summary>Whether it names no operation of generative AI.</summary>
+        public bool IsForeign { get; set; }
 
         public TracedCall? Call { get; set; }
 
@@ -270,12 +320,15 @@ internal sealed class AgentSpans
 
         public List<Span> Inner { get; } = [];
 
-        public bool HasCallsInside() => Inner.Exists(inner => inner.Call is not null || inner.HasCallsInside());
+        public bool HasCallsInside() => Inner.Exists(inner => inner.IsOrHasCall());
 
-        public bool HasToolsInside() =>
-            Inner.Exists(inner => inner is { Name: not null, IsOther: false } || inner.HasToolsInside());
+        public bool HasToolsInside() => Inner.Exists(inner => inner.IsOrHasTool());
 
-        public bool Follows(Span other) =>
-            other.End - start <= Math.Min(end - start, other.End - other.Start) / OverlapDivisor;
+        public bool IsOrHasCall() => Call is not null || HasCallsInside();
+
+        public bool IsOrHasTool() => (Name is not null && !IsOther) || HasToolsInside();
+
+        /// <summary>Its end, or its start if it is still under way at an instant.</summary>
+        public long LastEventBy(long instant) => end <= instant ? end : start;
     }
 }

@@ -127,6 +127,50 @@ public sealed class AgentTraceTests
         Run(Otlp("a", "", fromMs, untilMs, operation, 5, 100) + "\n" + Otlp("b", "", 4000, 9000, "chat", 5, 100))
             .Latency().ShouldBe(seconds, 1e-3);
 
+    /// <summary>Two calls of 10 s in the recording take 1 s each here.</summary>
+    [Theory]
+    [InlineData("execute_tool", "", 9998, 10_050, 1 + 0.052 + 1)]
+    [InlineData("execute_tool", "", 9500, 10_050, 1 + 0.55 + 1)]
+    [InlineData("execute_tool", "a", 8000, 10_000, 1 + 2 + 0.05 + 1)]
+    [InlineData(null, "", 0, 10_001, 1 + 0.05 + 1)]
+    [InlineData(null, "", 13_000, 13_010, 1 + 0.05 + 1)]
+    [InlineData(null, "", 20_050, 23_050, 1 + 0.05 + 1 + 3)]
+    public void A_span_that_overlaps_a_call_does_not_keep_the_recorded_time_of_that_call(
+        string? operation, string parent, int fromMs, int untilMs, double seconds)
+    {
+        string span = Otlp("x", parent, fromMs, untilMs, operation ?? "");
+        string[] spans =
+        [
+            Otlp("a", "", 0, 10_000, "chat", 5, 100), Otlp("b", "", 10_050, 20_050, "chat", 5, 100),
+            operation is null ? span.Replace("gen_ai.", "http.", StringComparison.Ordinal) : span,
+        ];
+
+        Run(string.Join('\n', spans)).Latency().ShouldBe(seconds, 1e-3);
+    }
+
+    [Fact]
+    public void A_call_that_begins_just_after_another_runs_beside_it() =>
+        Run(Otlp("a", "", 0, 10_000, "chat", 5, 100) + "\n" + Otlp("b", "", 200, 9000, "chat", 5, 100))
+            .Latency().ShouldBeInRange(0.2 + 1, 0.2 + 1.021);
+
+    [Fact]
+    public void Listed_tokens_are_shared_in_the_blocks_of_the_cache()
+    {
+        static string Call(int tokens) =>
+            $"{{'input_toks':{tokens},'output_toks':1,'input_tok_ids':[{string.Join(',', new int[tokens])}]}}";
+
+        Run($"{{'arrival_time_ns':0,'sub_requests':[{Call(320)},{Call(480)}]}}")
+            .Metric("prompts.cached.share").ShouldBe(320 / 800.0);
+    }
+
+    [Theory]
+    [InlineData("'session_id':'s',")]
+    [InlineData("")]
+    public void A_partial_block_does_not_stand_in_for_a_longer_one(string session) => Run($$"""
+        {{{session}}'timestamp':0,I600,O10,'hash_ids':[1,2]}
+        {{{session}}'timestamp':5000,I1000,O10,'hash_ids':[1,2]}
+        """).Metric("prompts.cached.share").ShouldBe(512 / 1600.0);
+
     [Fact]
     public void A_misspelt_link_is_told() => Load("""
         {'request_id':'a','timestamp':0,I5,O5}
