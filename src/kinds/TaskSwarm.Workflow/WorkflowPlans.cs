@@ -15,8 +15,11 @@ internal sealed class WorkflowPlans(ScenarioReading<WorkflowSections> scenario)
     private readonly SkillCatalog _skills = new(scenario);
     private readonly SimTime _opening = SimTime.Zero + scenario.Sections.Planning;
     private readonly List<PlannedTask> _tasks = [];
-    private readonly int _first =
-        scenario.CountAtStart(nameof(WorkflowSections.Tasks), scenario.Sections.Tasks.Count);
+    private readonly int _added = scenario.Sections.Tasks.Count
+        - scenario.CountAtStart(nameof(WorkflowSections.Tasks), scenario.Sections.Tasks.Count);
+
+    /// <summary>The number of tasks that are neither of jobs nor added by forks.</summary>
+    private int _first;
 
     public IReadOnlyList<PlannedTask> Tasks => _tasks;
 
@@ -38,7 +41,7 @@ internal sealed class WorkflowPlans(ScenarioReading<WorkflowSections> scenario)
         }
 
         IReadOnlyList<(string Name, UnitGroup Group)> units = _units.All;
-        int[] types = _units.TypesFor(_tasks.Select(t => t.Declared));
+        int[] types = _units.TypesFor([.. _tasks.Select(t => t.Declared)]);
         var whole = new AllocationProblem
         {
             Now = _opening,
@@ -58,7 +61,7 @@ internal sealed class WorkflowPlans(ScenarioReading<WorkflowSections> scenario)
                 SkillNames = _skills.Names,
                 RatesOf = u => (units[u].Group.Speed, units[u].Group.Price, units[u].Group.Storage),
                 IsDrawn = t => Jobs.Count > 0 && t >= _first && t < Jobs[^1].FirstTask + Jobs[^1].Tasks,
-                Added = scenario.Sections.Tasks.Count - _first,
+                Added = _added,
                 KnownFrom = [.. _tasks.Select(t => t.Known)],
                 Prices = [.. units.Select(u => u.Group.Price)],
                 Recoveries = [.. _tasks.Select(t => new TaskRecoveryModels(t.Declared.Checkpoint, t.Declared.Failure))],
@@ -79,10 +82,13 @@ internal sealed class WorkflowPlans(ScenarioReading<WorkflowSections> scenario)
             : new AllocationObjective { Tardiness = tardiness, Makespan = time, Response = 1e-6 * time };
     }
 
-    /// <summary>Adds the declared tasks, then those of jobs, then the tasks that forks have added.</summary>
+    /// <summary>Adds the drawn and the declared tasks, then those of jobs, then those that forks have added.</summary>
     private bool AddTasks()
     {
-        IReadOnlyList<WorkDeclaration> declared = scenario.Sections.Tasks;
+        IReadOnlyList<WorkDeclaration>? drawn =
+            scenario.Sections.Graph is { } graph ? graph.Draw(scenario, [.. _units.All.Select(u => u.Group)]) : [];
+        IReadOnlyList<WorkDeclaration> declared = [.. drawn ?? [], .. scenario.Sections.Tasks];
+        _first = declared.Count - _added;
         IReadOnlyList<IReadOnlyList<TaskInput>>? inputs = WorkDeclaration.InputsOf(scenario, declared);
         PlannedTask[] tasks =
         [
@@ -102,7 +108,7 @@ internal sealed class WorkflowPlans(ScenarioReading<WorkflowSections> scenario)
             };
         }
 
-        return isSound && inputs is not null;
+        return isSound && inputs is not null && drawn is not null;
     }
 
     private bool AddJobs()
@@ -159,7 +165,7 @@ internal sealed class WorkflowPlans(ScenarioReading<WorkflowSections> scenario)
     {
         (string name, UnitGroup group) = _units.All[unit];
         WorkDeclaration declared = _tasks[task].Declared;
-        long computing = AllocationProblem.PlannedMicros(_tasks[task].Work / group.Speed * 1e6);
+        long computing = AllocationProblem.PlannedMicros(_tasks[task].WorkOn(unit) / group.Speed * 1e6);
         return declared.Storage > group.Storage || !declared.MayRunOn(name)
             ? double.PositiveInfinity
             : declared.Checkpoint?.AddTo(computing) ?? computing;
@@ -215,12 +221,12 @@ internal sealed record PlannedTask(
     /// <summary>The due date of its job, if no other task of the job depends on it.</summary>
     public SimTime JobDue { get; init; } = SimTime.Never;
 
-    /// <summary>Seconds on a unit of speed 1.</summary>
-    public double Work => Declared.Work * Scale;
-
     public SimTime Release => SimTime.Max(Base + Declared.Release, Known);
 
     public SimTime Due => Declared.Due is SimDuration due ? SimTime.Min(Base + due, JobDue) : JobDue;
+
+    /// <summary>Seconds on a unit, if its speed is 1.</summary>
+    public double WorkOn(int unit) => Declared.Work.Value[Declared.Work.Value.Count == 1 ? 0 : unit] * Scale;
 }
 
 /// <summary>The processing units of a scenario, in the order of the file.</summary>
@@ -248,15 +254,16 @@ internal sealed class UnitPool(ScenarioReading<WorkflowSections> scenario)
 
     /// <summary>A number for each unit, which is the same for units that differ in nothing that matters to a task:
     /// not in speed, price, storage, memory, cores or skills, nor in being named by one.</summary>
-    public int[] TypesFor(IEnumerable<WorkDeclaration> tasks)
+    public int[] TypesFor(IReadOnlyList<WorkDeclaration> tasks)
     {
+        bool areAllNamed = tasks.Any(t => t.Work.Value.Count > 1);
         var named = tasks.SelectMany(t => t.Only ?? []).Select(o => o.Value).ToHashSet(StringComparer.Ordinal);
         return CrewReading.TypesOf(_units.Select(u => (
             u.Group.Speed, u.Group.Price, u.Group.Storage, u.Group.Cores, string.Join('|', u.Group.Skills.Value),
-            u.Group.Memory, named.Contains(u.Name) ? u.Name : null)));
+            u.Group.Memory, areAllNamed || named.Contains(u.Name) ? u.Name : null)));
     }
 
-    /// <summary>Whether all units named by some tasks exist; reports the others.</summary>
+    /// <summary>Whether all units that some tasks name, or list their work for, exist; reports the others.</summary>
     public bool Knows(IReadOnlyList<WorkDeclaration> tasks)
     {
         Located<string>[] unknown = [.. tasks.SelectMany(t => t.Only ?? []).Where(o => !_names.Contains(o.Value))];
@@ -267,6 +274,14 @@ internal sealed class UnitPool(ScenarioReading<WorkflowSections> scenario)
                 Suggestion.DidYouMean(only.Value, _units.Select(u => u.Name))));
         }
 
-        return unknown.Length == 0;
+        Located<IReadOnlyList<double>>[] misfits =
+            [.. tasks.Select(t => t.Work).Where(work => work.Value.Count != 1 && work.Value.Count != _units.Count)];
+        foreach (Located<IReadOnlyList<double>> work in misfits)
+        {
+            scenario.Problem(work.Problem(
+                $"{work.Value.Count} values", $"one value, or {_units.Count}, one for each unit in their order"));
+        }
+
+        return unknown.Length + misfits.Length == 0;
     }
 }

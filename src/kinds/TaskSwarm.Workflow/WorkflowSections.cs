@@ -17,6 +17,7 @@ internal sealed record WorkflowSections(
     [Field("whether the transfers of a unit share its bandwidth; otherwise each has all of it", Default = false)]
     bool SharedLinks,
     [Field("the task graph", Default = "[]")] IReadOnlyList<WorkDeclaration> Tasks,
+    [Field("a task graph that the seed draws", FixedAtStart = "the graph is drawn at the start")] RandomGraph? Graph,
     [Field("task graphs that arrive while others run")] JobsSection? Jobs,
     [Field("tasks that take longer than expected")] StragglerModel? Stragglers,
     [Field("the best known makespan in seconds, for comparison", Above = 0)] double? BestKnown,
@@ -48,7 +49,10 @@ internal sealed record UnitGroup(
 internal sealed record WorkDeclaration(
     [Name("name of the task")] Located<string> Name,
     [Field("id in the source file, for written plans (default: its name)")] string? Id,
-    [Field("amount of work: seconds on a unit of speed 1", Min = 0, Max = 1e9)] double Work,
+    [Field(
+        "amount of work: seconds on a unit of speed 1; one number, or one for each unit", Min = 0, Max = 1e9,
+        OrSingle = true, MinItems = 1, MaxItems = 10_000)]
+    Located<IReadOnlyList<double>> Work,
     [Field("data that it fetches from other tasks", MaxItems = 10_000, Default = "[]")]
     IReadOnlyList<InputDeclaration> Inputs,
     [Name("tasks that must be done first", MaxItems = 10_000, Default = "[]")] IReadOnlyList<Located<string>> After,
