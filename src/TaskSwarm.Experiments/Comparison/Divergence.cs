@@ -68,15 +68,26 @@ internal sealed record Divergence(int Column, int Reference, string? Task, First
         int column, IReadOnlyList<FirstAward> here, int reference, IReadOnlyList<FirstAward> there)
     {
         // Several peers can take a task at once.
-        here = [.. here.DistinctBy(a => a.Task)];
-        there = [.. there.DistinctBy(a => a.Task)];
-        var hereByTask = here.ToDictionary(a => a.Task);
-        var thereByTask = there.ToDictionary(a => a.Task);
-        string? task = here.Where(a => thereByTask.GetValueOrDefault(a.Task)?.Agent != a.Agent)
-            .Concat(there.Where(a => hereByTask.GetValueOrDefault(a.Task)?.Agent != a.Agent))
+        here = [.. here.DistinctBy(a => Unpadded(a.Task))];
+        there = [.. there.DistinctBy(a => Unpadded(a.Task))];
+        var hereByTask = here.ToDictionary(a => Unpadded(a.Task));
+        var thereByTask = there.ToDictionary(a => Unpadded(a.Task));
+        static bool Differs(FirstAward award, Dictionary<string, FirstAward> others) =>
+            !others.TryGetValue(Unpadded(award.Task), out FirstAward? other)
+            || Unpadded(other.Agent) != Unpadded(award.Agent);
+
+        string? task = here.Where(a => Differs(a, thereByTask)).Concat(there.Where(a => Differs(a, hereByTask)))
             .MinBy(a => a.At)?.Task;
         return new Divergence(
-            column, reference, task, hereByTask.GetValueOrDefault(task ?? ""),
-            thereByTask.GetValueOrDefault(task ?? ""));
+            column, reference, task, hereByTask.GetValueOrDefault(Unpadded(task ?? "")),
+            thereByTask.GetValueOrDefault(Unpadded(task ?? "")));
+    }
+
+    /// <summary>The numbers of a group are padded to its count, so <c>robot-9</c> of nine is <c>robot-09</c> of ten.
+    /// </summary>
+    private static string Unpadded(string name)
+    {
+        int number = name.LastIndexOf('-') + 1;
+        return name[..number] + name[number..].TrimStart('0');
     }
 }
