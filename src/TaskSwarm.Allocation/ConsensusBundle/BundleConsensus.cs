@@ -23,6 +23,9 @@ namespace TaskSwarm.Allocation.ConsensusBundle;
 /// </remarks>
 internal sealed class BundleConsensus : IBundleConsensus
 {
+    /// <summary>Two computations of one gain differ by less than this share.</summary>
+    private const double Rounding = 1e-6;
+
     private static readonly Comparer<ConsensusBelief> ByTask =
         Comparer<ConsensusBelief>.Create((one, other) => one.Task.CompareTo(other.Task));
 
@@ -103,7 +106,9 @@ internal sealed class BundleConsensus : IBundleConsensus
     public bool Build(Func<IReadOnlyList<TaskId>, TaskId, (double Gain, int Position)> score)
     {
         bool changed = Reconsider(score);
-        while (_bundle.Count < _maxTasks && AddBest(score))
+        double[]? gains = null;
+        while (_bundle.Count < _maxTasks
+            && AddBest(score, gains ??= [.. _beliefs.Select(_ => double.PositiveInfinity)]))
         {
             changed = true;
         }
@@ -139,13 +144,17 @@ internal sealed class BundleConsensus : IBundleConsensus
         return changed;
     }
 
-    private bool AddBest(Func<IReadOnlyList<TaskId>, TaskId, (double Gain, int Position)> score)
+    /// <summary>Adds the best task on which the agent outbids the others, if there is one.</summary>
+    /// <param name="score">Scores a task on a path.</param>
+    /// <param name="gains">The gain of each task before the last one was added; receives the present gains.</param>
+    private bool AddBest(Func<IReadOnlyList<TaskId>, TaskId, (double Gain, int Position)> score, double[] gains)
     {
         ReactionCancellation.ThrowIfRequested();
         double ceiling = CeilingAt(_bundle.Count);
         int best = -1;
         double bestGain = double.NegativeInfinity;
         int bestPosition = 0;
+        bool hasRisen = false;
         for (int at = 0; at < _beliefs.Count; at++)
         {
             if (_beliefs[at].Winner == _self)
@@ -154,6 +163,8 @@ internal sealed class BundleConsensus : IBundleConsensus
             }
 
             (double gain, int position) = score(_path, _beliefs[at].Task);
+            hasRisen |= gain - gains[at] > Rounding * Math.Abs(gain);
+            gains[at] = gain;
             if (gain > bestGain && Outbids(gain, ceiling, _beliefs[at]))
             {
                 best = at;
@@ -162,13 +173,13 @@ internal sealed class BundleConsensus : IBundleConsensus
             }
         }
 
+        RisingGains += hasRisen || bestGain > ceiling ? 1 : 0;
         if (best < 0)
         {
             return false;
         }
 
         TaskId task = _beliefs[best].Task;
-        RisingGains += bestGain > ceiling ? 1 : 0;
         _beliefs[best] = new ConsensusBelief(task, _self, Math.Min(bestGain, ceiling));
         _bundle.Add(task);
         _path.Insert(bestPosition, task);
