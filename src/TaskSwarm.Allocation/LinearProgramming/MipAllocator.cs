@@ -91,7 +91,11 @@ internal static class WarmStart
 
         // CP-SAT proves the optimum of a job shop much faster if it only has to refute a shorter makespan.
         // List schedules make poor routes.
-        if (CriticalPathSearch.Fits(problem) || problem.HasTravel)
+        if (RouteMoves.Fits(problem))
+        {
+            quick = [.. quick, new AnnealingAllocator(new()), new GeneticAllocator(new())];
+        }
+        else if (CriticalPathSearch.Fits(problem) || problem.HasTravel)
         {
             quick = [.. quick, new GeneticAllocator(new StrategyOptions { Effort = 0.3 })];
         }

@@ -20,7 +20,7 @@ internal sealed class AnnealingAllocator(StrategyOptions options) : SearchAlloca
         double cooling = StableMath.Pow(1e-3, 1 / Math.Max(1, 70.0 * problem.Tasks.Count * options.Effort));
         for (double heat = hot; !space.IsOver && heat > hot * 1e-4; heat *= cooling)
         {
-            ActivityList next = space.Varied(now.Order, now.Agents, 1);
+            ActivityList next = space.Varied(now, 1);
             if (IsTaken(next.Value - now.Value, heat, random))
             {
                 now = next;

@@ -8,7 +8,8 @@ namespace TaskSwarm.Allocation.Metaheuristics;
 /// A memetic algorithm (Holland 1975; Moscato 1989): tournament selection, order-preserving crossover, mutation,
 /// elitism, and local search on every individual. If times matter, individuals are activity lists, decoded by a list
 /// schedule and improved by forward-backward shifts (Hartmann 1998; Valls et al. 2005), in job shops also by tabu
-/// search on the critical path. If only costs and budgets matter, they are vectors of agents (Chu and Beasley,
+/// search on the critical path; where agents travel, they inherit routes, and are improved by <see cref="RouteMoves"/>.
+/// If only costs and budgets matter, they are vectors of agents (Chu and Beasley,
 /// Computers and Operations Research 24, 1997), initialised from Lagrangian prices and improved by shifts, swaps and
 /// ejections. Not optimal, but never worse than <c>static</c>, <c>load-balancing</c> or <c>heft</c>, whose plans are in
 /// the initial population.
@@ -99,7 +100,8 @@ internal sealed class ScheduleEvolution(AllocationProblem problem, RandomStream 
             List<ActivityList> next = [.. people.OrderBy(p => p.Value).Take(Elite)];
             while (next.Count < size && !_search.IsOver)
             {
-                next.Add(Child(Fittest(people), Fittest(people)));
+                (ActivityList mother, ActivityList father) = (Fittest(people), Fittest(people));
+                next.Add(_search.Crossed(mother, father) ?? Child(mother, father));
             }
 
             people = next;
@@ -123,7 +125,7 @@ internal sealed class ScheduleEvolution(AllocationProblem problem, RandomStream 
         return best;
     }
 
-    private ActivityList Mutated(ActivityList plan) => _search.Varied(plan.Order, plan.Agents, 1 + random.NextInt(4));
+    private ActivityList Mutated(ActivityList plan) => _search.Varied(plan, 1 + random.NextInt(4));
 
     /// <summary>
     /// Two-point crossover that respects precedence (Hartmann, Naval Research Logistics 45, 1998): the first section in

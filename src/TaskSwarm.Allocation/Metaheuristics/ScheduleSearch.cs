@@ -16,12 +16,14 @@ internal sealed class ScheduleSearch
 {
     private const long PlacementsOfArrays = 20_000_000;
     private const long PlacementsOfTimetables = 2_000_000;
+    private const int MovesOfChild = 30;
 
     private readonly AllocationProblem _problem;
     private readonly PrecedenceGraph _graph;
     private readonly IDecoder _decoder;
     private readonly MachineDecoder? _mirror;
     private readonly CriticalPathSearch? _critical;
+    private readonly RouteMoves? _routes;
     private readonly bool _choosesAgents;
     private readonly bool _isAlone;
     private readonly RandomStream _random;
@@ -45,6 +47,7 @@ internal sealed class ScheduleSearch
         if (!MachineDecoder.Fits(problem))
         {
             _decoder = new TimetableDecoder(problem);
+            _routes = !isAlone && RouteMoves.Fits(problem) ? new RouteMoves(problem, random) : null;
             _choosesAgents = true;
             _maxPlacements = (long)(PlacementsOfTimetables * effort);
             _leastPossible = LowerBound(isUniform: false);
@@ -65,16 +68,18 @@ internal sealed class ScheduleSearch
     }
 
     /// <summary>Placements tried so far.</summary>
-    public long Effort => _decoder.Effort + (_mirror?.Effort ?? 0) + (_critical?.Effort ?? 0);
+    public long Effort =>
+        _decoder.Effort + (_mirror?.Effort ?? 0) + (_critical?.Effort ?? 0) + (_routes?.Effort ?? 0);
 
-    /// <summary>The size of a population. A small one suffices if each plan is improved on its critical path.</summary>
+    /// <summary>The size of a population. A small one suffices if each plan is improved on its critical path, or
+    /// on its routes.</summary>
     public int Population
     {
         get
         {
             if (_critical is null)
             {
-                return 30;
+                return _routes is null ? 30 : 8;
             }
 
             return _critical.HasCheapMoves ? 6 : 12;
@@ -94,6 +99,11 @@ internal sealed class ScheduleSearch
     {
         double[] mean = _graph.MeanDurations();
         IReadOnlyList<AllocationTask> tasks = _problem.Tasks;
+        if (_routes?.Built(RankOrder) is var (order, agents))
+        {
+            yield return Measure(order, agents);
+        }
+
         yield return Measure(RankOrder, _none);
         yield return Measure(_graph.Order(t => mean[t]), _none);
         yield return Measure(_graph.Order(t => (double)Math.Min(tasks[t].Due.Micros, tasks[t].Deadline.Micros)), _none);
@@ -147,6 +157,28 @@ internal sealed class ScheduleSearch
         }
 
         return found;
+    }
+
+    /// <summary>A plan that differs in some changes, or in one part of its routes.</summary>
+    public ActivityList Varied(ActivityList plan, int changes) => _routes?.Varied(plan) is var (order, agents)
+        ? Measure(order, agents)
+        : Varied(plan.Order, plan.Agents, changes);
+
+    /// <summary>A child of the routes of two plans, after a short descent; null if the plans have no routes.</summary>
+    public ActivityList? Crossed(ActivityList mother, ActivityList father)
+    {
+        if (_routes?.Crossed(mother, father) is not var (order, agents))
+        {
+            return null;
+        }
+
+        ActivityList child = Measure(order, agents);
+        for (int move = 0; move < MovesOfChild && !IsOver; move++)
+        {
+            child = Varied(child, 1) is var next && next.Value <= child.Value ? next : child;
+        }
+
+        return child;
     }
 
     /// <summary>Moves some tasks in the order, within precedence, and reassigns some to other agents.</summary>
@@ -215,7 +247,11 @@ internal sealed class ScheduleSearch
     {
         ReactionCancellation.ThrowIfRequested();
         _decodesLeft--;
-        return new ActivityList(order, agents, _decoder.Decode(order, agents));
+        double value = _decoder.Decode(order, agents);
+
+        // Moves of routes need to know where the decoder has put the tasks that had no agent.
+        return new ActivityList(
+            order, _routes is null ? agents : [.. agents.Select((_, task) => _decoder.AgentOf(task))], value);
     }
 
     private static int[] Sorted(int[] order, Func<int, long> key, bool reverseTies)
