@@ -10,11 +10,12 @@ namespace TaskSwarm.Crews;
 /// value in the team counts. Ties go to the smaller team, then to the lower sum of bids, then to the lower agent
 /// indices.
 /// </summary>
-/// <remarks>Exact for up to 10 required skills: for each possible latest member, a minimum-cost set cover by dynamic
-/// programming over sets of skills. For more skills greedy, with redundant members removed.</remarks>
+/// <remarks>Exact for up to 10 required skills, or fewer that are repeated: for each possible latest member, a
+/// minimum-cost cover by dynamic programming over the skills so far. For more skills greedy, with redundant members
+/// removed.</remarks>
 internal sealed class CheapestTeamSelector(AllocationProblem problem, int task)
 {
-    private const int MaxExact = 10;
+    private const int MaxExactStates = 1 << 10;
 
     private readonly List<(int Agent, double Cost, double Time)> _bids = [];
 
@@ -41,19 +42,20 @@ internal sealed class CheapestTeamSelector(AllocationProblem problem, int task)
     /// <summary>The members of the cheapest team, ascending; null if the bids do not cover all skills.</summary>
     public IReadOnlyList<int>? Compose(out double cost)
     {
-        ulong needed = problem.Tasks[task].Skills;
+        SkillDemand needed = problem.Tasks[task].Demand;
+        bool isSmall = needed.Counts().Aggregate(1.0, (states, skill) => states * (skill.Count + 1)) <= MaxExactStates;
         _bids.Sort(static (a, b) => (a.Time, a.Agent).CompareTo((b.Time, b.Agent)));
         Team? best = null;
-        ulong brought = 0;
+        SkillDemand missing = needed;
         for (int last = 0; last < _bids.Count; last++)
         {
-            brought |= SkillsOf(last) & needed;
-            if (brought != needed)
+            missing = missing.Less(SkillsOf(last));
+            if (!missing.IsMet)
             {
                 continue;
             }
 
-            Team team = BitOperations.PopCount(needed) <= MaxExact ? Exact(last, needed) : Greedy(last, needed);
+            Team team = isSmall ? Exact(last, needed) : Greedy(last, needed);
             if (best is null || team.Preference.CompareTo(best.Preference) < 0)
             {
                 best = team;
@@ -72,32 +74,39 @@ internal sealed class CheapestTeamSelector(AllocationProblem problem, int task)
     }
 
     /// <summary>The best team from the bids up to an index.</summary>
-    private Team Exact(int last, ulong needed)
+    private Team Exact(int last, SkillDemand needed)
     {
-        if (needed == 0)
+        if (needed.IsMet)
         {
             // Without required skills, one agent is a valid team.
             return _bids.Take(last + 1).Select(Team.Nobody.And).MinBy(alone => alone.Rank)!;
         }
 
-        int[] skills = [.. Enumerable.Range(0, 64).Where(s => (needed >> s & 1) != 0)];
-        var least = new Team?[1 << skills.Length];
+        // A state is a number with a digit for each skill: how many members have it.
+        (int Skill, int Count)[] skills = [.. needed.Counts()];
+        var least = new Team?[skills.Aggregate(1, (states, skill) => states * (skill.Count + 1))];
         least[0] = Team.Nobody;
-        for (int b = 0; b <= last; b++)
+        int Joined(int have, ulong brings)
         {
-            int brings = 0;
-            for (int s = 0; s < skills.Length; s++)
+            int union = have;
+            int place = 1;
+            foreach ((int skill, int count) in skills)
             {
-                brings |= (SkillsOf(b) >> skills[s] & 1) != 0 ? 1 << s : 0;
+                union += (brings >> skill & 1) != 0 && have / place % (count + 1) < count ? place : 0;
+                place *= count + 1;
             }
 
-            // From the largest set of skills down, so that no agent joins twice.
+            return union;
+        }
+
+        for (int b = 0; b <= last; b++)
+        {
+            // From the largest state down, so that no agent joins twice.
             for (int have = least.Length - 1; have >= 0; have--)
             {
-                if (least[have] is Team without && (have | brings) != have)
+                if (least[have] is Team without && Joined(have, SkillsOf(b)) is var union && union != have)
                 {
                     Team with = without.And(_bids[b]);
-                    int union = have | brings;
                     least[union] = least[union] is Team known && known.Rank.CompareTo(with.Rank) <= 0 ? known : with;
                 }
             }
@@ -106,17 +115,17 @@ internal sealed class CheapestTeamSelector(AllocationProblem problem, int task)
         return least[^1]!;
     }
 
-    private Team Greedy(int last, ulong needed)
+    private Team Greedy(int last, SkillDemand needed)
     {
         var chosen = new List<int>();
-        ulong missing = needed;
-        while (missing != 0)
+        SkillDemand missing = needed;
+        while (!missing.IsMet)
         {
             int best = -1;
             double least = double.PositiveInfinity;
             for (int b = 0; b <= last; b++)
             {
-                int brings = BitOperations.PopCount(SkillsOf(b) & missing);
+                int brings = chosen.Contains(b) ? 0 : BitOperations.PopCount(SkillsOf(b) & missing.Skills);
                 double each = brings == 0 ? double.PositiveInfinity : (1 + _bids[b].Cost) / brings;
                 if (each < least)
                 {
@@ -125,13 +134,12 @@ internal sealed class CheapestTeamSelector(AllocationProblem problem, int task)
             }
 
             chosen.Add(best);
-            missing &= ~SkillsOf(best);
+            missing = missing.Less(SkillsOf(best));
         }
 
         for (int i = chosen.Count - 1; i >= 0; i--)
         {
-            ulong rest = chosen.Where(b => b != chosen[i]).Aggregate(0UL, (all, b) => all | SkillsOf(b));
-            if ((rest & needed) == needed)
+            if (chosen.Where(b => b != chosen[i]).Aggregate(needed, (rest, b) => rest.Less(SkillsOf(b))).IsMet)
             {
                 chosen.RemoveAt(i);
             }

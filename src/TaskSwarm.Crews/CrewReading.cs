@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Scenarios.Format;
 
@@ -47,6 +48,21 @@ internal sealed class SkillCatalog(ScenarioReading scenario)
 
     /// <summary>Names of the skills by bit number.</summary>
     public IReadOnlyList<string> Names => _names;
+
+    /// <summary>An agent for each time that a skill is named.</summary>
+    public SkillDemand DemandOf(Located<IReadOnlyList<string>> skills)
+    {
+        foreach ((string skill, int count) in skills.Value.CountBy(skill => skill))
+        {
+            if (count > SkillDemand.MaxCount)
+            {
+                scenario.Problem(skills.Problem($"\"{skill}\" {count} times", $"at most {SkillDemand.MaxCount}"));
+            }
+        }
+
+        return skills.Value.Aggregate(
+            default(SkillDemand), (demand, skill) => demand.Plus(BitsOf(skills with { Value = [skill] })));
+    }
 
     /// <summary>The bit mask of some skills; reports a problem if there are more than 64 different skills.</summary>
     public ulong BitsOf(Located<IReadOnlyList<string>> skills)

@@ -119,20 +119,9 @@ internal sealed class ScheduleReauction : IReauction
     // Agents with a missing skill join in the order of their earliest starts.
     private void AwardCoalition(int task)
     {
-        ulong missing = _problem.Tasks[task].Skills;
-        var members = new List<int>();
-        foreach (int agent in _able[task].OrderBy(a => _timetable.EarliestStart(task, a))
-            .TakeWhile(_ => missing != 0 || members.Count == 0))
-        {
-            bool helps = (_problem.Agents[agent].Skills & missing) != 0 || members.Count == 0;
-            if (helps && _timetable.EarliestStart(task, agent) != Timetable.Impossible)
-            {
-                members.Add(agent);
-                missing &= ~_problem.Agents[agent].Skills;
-            }
-        }
-
-        if (missing == 0)
+        IEnumerable<int> earliestFirst = _able[task].OrderBy(a => _timetable.EarliestStart(task, a))
+            .TakeWhile(a => _timetable.EarliestStart(task, a) != Timetable.Impossible);
+        if (_problem.TeamOf(task, earliestFirst) is { } members)
         {
             _timetable.TryPlace(task, members);
         }

@@ -219,7 +219,7 @@ internal sealed partial class MipModel
 
         if (_problem.Tasks[task].IsCoalition)
         {
-            AddCover(task, _problem.Tasks[task].Skills);
+            AddCover(task, _problem.Tasks[task].Demand);
         }
         else
         {
@@ -230,18 +230,24 @@ internal sealed partial class MipModel
     private IEnumerable<ILiteral> OrUnplaced(IEnumerable<ILiteral> literals, int task) =>
         _placed[task] is BoolVar placed ? literals.Append(placed.Not()) : literals;
 
-    private void AddCover(int task, ulong skills)
+    private void AddCover(int task, SkillDemand demand)
     {
         BoolVar[] crew = [.. CrewOf(task).Select(c => c.Does)];
-        for (ulong rest = skills; rest != 0; rest &= rest - 1)
+        foreach ((int skill, int count) in demand.Counts())
         {
-            ulong skill = rest & ~(rest - 1);
-            _model.AddBoolOr(OrUnplaced(
-                CrewOf(task).Where(c => (_problem.Agents[_groups[c.Group][0]].Skills & skill) != 0).Select(c => c.Does),
-                task));
+            IEnumerable<BoolVar> skilled = CrewOf(task)
+                .Where(c => (_problem.Agents[_groups[c.Group][0]].Skills >> skill & 1) != 0).Select(c => c.Does);
+            if (count == 1)
+            {
+                _model.AddBoolOr(OrUnplaced(skilled, task));
+            }
+            else
+            {
+                _model.Add(LinearExpr.Sum(skilled) >= count).OnlyEnforceIf(_placed[task] ?? _model.TrueLiteral());
+            }
         }
 
-        if (skills == 0)
+        if (demand.IsMet)
         {
             _model.AddBoolOr(OrUnplaced(crew, task));
         }

@@ -28,7 +28,7 @@ internal sealed class ScheduleBuilder(AllocationProblem problem)
     public bool TryPlace(int task, int agent, bool mayInsert = false)
     {
         long start = StartOn(task, agent, mayInsert);
-        bool hasSkills = (problem.Tasks[task].Skills & ~problem.Agents[agent].Skills) == 0;
+        bool hasSkills = problem.Tasks[task].Demand.Less(problem.Agents[agent].Skills).IsMet;
         return hasSkills && Timetable.TryPlace(task, agent, start);
     }
 
@@ -116,34 +116,9 @@ internal sealed class ScheduleBuilder(AllocationProblem problem)
         return Timetable.ToAssignment(Effort);
     }
 
-    /// <summary>Forms a coalition in an order of preference: agents with a missing skill join; then redundant members
-    /// leave, the last to join first.</summary>
-    private bool TryPlaceCoalition(int task, IEnumerable<int> preference)
-    {
-        ulong needed = problem.Tasks[task].Skills;
-        ulong missing = needed;
-        var members = new List<int>();
-        foreach (int agent in preference.TakeWhile(_ => missing != 0 || members.Count == 0))
-        {
-            if ((needed == 0 || (missing & problem.Agents[agent].Skills) != 0)
-                && StartOn(task, agent) != Timetable.Impossible)
-            {
-                members.Add(agent);
-                missing &= ~problem.Agents[agent].Skills;
-            }
-        }
-
-        for (int i = members.Count - 1; i >= 0 && members.Count > 1; i--)
-        {
-            ulong others = members.Where((_, j) => j != i).Aggregate(0UL, (all, a) => all | problem.Agents[a].Skills);
-            if ((others & needed) == needed)
-            {
-                members.RemoveAt(i);
-            }
-        }
-
-        return missing == 0 && Timetable.TryPlace(task, members);
-    }
+    private bool TryPlaceCoalition(int task, IEnumerable<int> preference) =>
+        problem.TeamOf(task, preference, agent => StartOn(task, agent) != Timetable.Impossible) is { } members
+        && Timetable.TryPlace(task, members);
 
     private long EndOf(int task, int agent, long start) => start + (long)problem.Duration[agent, task];
 }

@@ -638,8 +638,7 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
     /// </summary>
     private bool MayBeDoneBy(int[] able, int task)
     {
-        ulong skills = able.Aggregate(0UL, (all, agent) => all | Plan.Whole.Agents[agent].Skills);
-        if (able.Length == 0 || (Tasks[task].Skills & ~skills) != 0)
+        if (able.Length == 0 || !Plan.Whole.LackOf(able, Tasks.WholeOf(task)).IsMet)
         {
             return false;
         }

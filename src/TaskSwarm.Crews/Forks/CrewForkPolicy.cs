@@ -210,7 +210,7 @@ internal sealed class CrewForkComparer(CrewTaskTable before, CrewTaskTable after
         // A job's weight and removal are recorded on all its operations, but affect only those not yet begun.
         bool isOfOpenJob = !isLast && (!Old.AreInputsData || Old.IsDrawn(whole));
         bool isRemoved = New.Cancelled.Contains(whole) && !Old.Cancelled.Contains(whole);
-        AllocationTask same = old with { Id = now.Id, Skills = now.Skills, Inputs = now.Inputs };
+        AllocationTask same = old with { Id = now.Id, Demand = now.Demand, Inputs = now.Inputs };
         bool hasOtherInputs = !old.Inputs.Select(i => i.Task).SequenceEqual(now.Inputs.Select(i => i.Task));
         bool isOther = hasOtherInputs || (Old.Cancelled.Contains(whole) && !New.Cancelled.Contains(whole))
             || (isOfOpenJob ? same with { Weight = now.Weight, Value = now.Value } : same) != now;
@@ -257,7 +257,9 @@ internal sealed class CrewForkComparer(CrewTaskTable before, CrewTaskTable after
         (double, double, double) TermsOf(CrewPlan plan, int agent) => (
             plan.Whole.Duration[agent, whole], plan.Whole.Need[agent, whole],
             (plan.WrittenCost ?? plan.Whole.Cost)[agent, whole]);
-        return !AreSame(before[task].Skills, after[task].Skills)
+        static IEnumerable<(string, int)> CountsOf(CrewPlan plan, AllocationTask one) =>
+            one.Demand.Counts().Select(skill => (plan.SkillsOf(1UL << skill.Skill)[0], skill.Count));
+        return !CountsOf(Old, before[task]).ToHashSet().SetEquals(CountsOf(New, after[task]))
             || before.DivisibleOf(whole) != after.DivisibleOf(whole)
             || before.RecoveryOf(task) != after.RecoveryOf(task)
             || (Old.AreInputsData && !before[task].Inputs.SequenceEqual(after[task].Inputs))

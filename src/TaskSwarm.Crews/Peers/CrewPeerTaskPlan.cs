@@ -53,7 +53,7 @@ internal sealed class CrewPeerTaskPlan(PeerSettings settings, CrewTaskTable task
         tasks.CanDo(PlaceOf(peer), task.Number) && !tasks.Plan.Retired.Contains(PlaceOf(peer));
 
     public override bool AreEnough(IEnumerable<AgentId> able, TaskId task) => base.AreEnough(able, task)
-        && able.Aggregate(tasks[task.Number].Skills, (missing, peer) => missing & ~SkillsOf(peer)) == 0;
+        && able.Aggregate(tasks[task.Number].Demand, (missing, peer) => missing.Less(SkillsOf(peer))).IsMet;
 
     public override AwardDecision Decide(TaskId task, IReadOnlyList<Bid> bids) => tasks[task.Number].IsCoalition
         ? CheapestTeamSelector.Decide(tasks.Plan.Whole, task.Number, bids)

@@ -243,7 +243,7 @@ internal sealed partial class CrewWork(CrewPeerTaskPlan plan, int index) : PeerW
             return awarded;
         }
 
-        ulong lacking = Tasks[task].Skills & ~Tasks.Plan.Whole.Agents[index].Skills;
+        ulong lacking = Tasks[task].Demand.Less(Tasks.Plan.Whole.Agents[index].Skills).Skills;
         IEnumerable<Bid> bids =
             from agent in Tasks.Abilities.AbleFor(task).Except(Tasks.Plan.Retired)
             where Contacts.IsLive(AgentOf(agent))

@@ -71,44 +71,14 @@ internal sealed class CoalitionSearchMoves(AllocationProblem problem, RandomStre
     /// </summary>
     private bool Form(QueuePlan plan, int task, IEnumerable<int> candidates)
     {
-        ulong needed = problem.Tasks[task].Skills;
-        ulong missing = needed;
-        var members = new List<int>();
-        foreach (int agent in candidates)
+        if (problem.TeamOf(task, candidates) is not { } members)
         {
-            if (members.Count == 0 || (missing & problem.Agents[agent].Skills) != 0)
-            {
-                members.Add(agent);
-                missing &= ~problem.Agents[agent].Skills;
-            }
-
-            if (missing == 0)
-            {
-                DropRedundant(members, needed);
-                members.Sort();
-                plan.Teams[task] = members;
-                return true;
-            }
+            return false;
         }
 
-        return false;
-    }
-
-    private void DropRedundant(List<int> members, ulong needed)
-    {
-        for (int at = members.Count - 1; at >= 0 && members.Count > 1; at--)
-        {
-            ulong rest = 0;
-            foreach (int member in members)
-            {
-                rest |= member == members[at] ? 0 : problem.Agents[member].Skills;
-            }
-
-            if ((rest & needed) == needed)
-            {
-                members.RemoveAt(at);
-            }
-        }
+        members.Sort();
+        plan.Teams[task] = members;
+        return true;
     }
 
     private int[] AbleFor(int task) => _able[task] ??= FindAble(task);

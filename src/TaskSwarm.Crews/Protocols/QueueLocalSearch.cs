@@ -321,7 +321,7 @@ internal sealed class QueueLocalSearch(QueuePlanEvaluator board, RandomStream ra
     private int[] FindAble(int task) =>
     [
         .. Enumerable.Range(0, _problem.Agents.Count).Where(agent =>
-            _problem.CanDo(agent, task) && (_problem.Tasks[task].Skills & ~_problem.Agents[agent].Skills) == 0),
+            _problem.CanDo(agent, task) && _problem.Tasks[task].Demand.Less(_problem.Agents[agent].Skills).IsMet),
     ];
 
     private void ShiftBehind(int[] order, int task, int other)

@@ -58,7 +58,8 @@ internal sealed class CrewAudit(CrewTaskTable tasks) : RunAudit
     /// <summary>Explains why tasks were not done, in more detail than the dispatcher, which only knows that it found no
     /// agent.</summary>
     public override IEnumerable<TaskCause> Causes(RunResult result) =>
-        MissingSkills(result).Concat(Ineligible(result)).Concat(Plan.HasPeers || _lost.IsEmpty ? [] : Stranded(result))
+        MissingSkills(result).Concat(TooFewSkilled(result)).Concat(Ineligible(result))
+            .Concat(Plan.HasPeers || _lost.IsEmpty ? [] : Stranded(result))
             .Concat(GivenUpDespiteDoneInput(result)).DistinctBy(static cause => cause.Task);
 
     /// <summary>The causes for tasks that the dispatcher gave up for a missing input, although that input was done and
@@ -115,8 +116,7 @@ internal sealed class CrewAudit(CrewTaskTable tasks) : RunAudit
     private AgentId[] NeededFor(int whole)
     {
         AllocationAgent[] able = [.. Plan.Whole.Agents.Where((_, agent) => Plan.Whole.CanDo(agent, whole))];
-        ulong missing = able.Where(agent => !_lost.Contains(agent.Id))
-            .Aggregate(Plan.Whole.Tasks[whole].Skills, static (rest, agent) => rest & ~agent.Skills);
+        ulong missing = Plan.Whole.Tasks[whole].Demand.Less(able.Where(agent => !_lost.Contains(agent.Id))).Skills;
         return [.. able.Where(agent => missing == 0 || (agent.Skills & missing) != 0).Select(agent => agent.Id)];
     }
 
@@ -129,6 +129,16 @@ internal sealed class CrewAudit(CrewTaskTable tasks) : RunAudit
         select new TaskCause(task.Id, "every agent lacks the skill " + (missing != 0
             ? string.Join(" and ", Plan.SkillsOf(missing))
             : string.Join(" or ", Plan.SkillsOf(whole.Skills))));
+
+    private IEnumerable<TaskCause> TooFewSkilled(RunResult result) =>
+        from task in result.Ledger.Tasks
+        where task.State is not (TaskState.Done or TaskState.Cancelled)
+        let demand = Plan.Whole.Tasks[tasks.WholeOf(task.Id.Number)].Demand
+        where demand.HasRepeats
+        let missing = demand.Less(Plan.Whole.Agents)
+        where !missing.IsMet
+        select new TaskCause(
+            task.Id, $"too few agents have the skill {string.Join(" and ", Plan.SkillsOf(missing.Skills))}");
 
     /// <summary>The causes for tasks for which no agent is eligible. A central plan asks nobody, so no refusal tells
     /// them.</summary>

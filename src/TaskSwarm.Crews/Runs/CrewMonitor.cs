@@ -136,8 +136,7 @@ internal sealed class CrewMonitor(CrewLog log, IReadOnlyList<Fault> faults) : IR
             Add(Capacity, execution, "done by an agent that cannot do it", agent);
         }
 
-        ulong skills = execution.Agents.Aggregate(0UL, (all, a) => all | Whole.Agents[a].Skills);
-        if (task.IsCoalition && (skills & task.Skills) != task.Skills)
+        if (task.IsCoalition && !Whole.LackOf(execution.Agents.Distinct(), execution.Task).IsMet)
         {
             Add(Capacity, execution, "done without a required skill");
         }

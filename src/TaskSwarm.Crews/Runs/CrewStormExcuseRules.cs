@@ -38,8 +38,8 @@ internal sealed class CrewStormExcuseRules(CrewTaskTable tasks) : StormReferee
         }
 
         AllocationAgent[] able = [.. AbleFor(task).Where(agent => core.Contains(agent.Id))];
-        ulong missing = able.Aggregate(tasks[task.Number].Skills, static (rest, agent) => rest & ~agent.Skills);
-        return able.Length == 0 || missing != 0 ? "no agent or team of the core is able to do the task" : null;
+        bool areEnough = able.Length > 0 && tasks[task.Number].Demand.Less(able).IsMet;
+        return areEnough ? null : "no agent or team of the core is able to do the task";
     }
 
     public override string? LimitOn(TaskId task, SimTime until) =>

@@ -87,11 +87,19 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
     {
         ulong[] alone = [.. whole.Agents.Select(agent => agent.Skills).Distinct()];
         ulong[] together = [alone.Aggregate((some, others) => some | others)];
-        scenario.Warn(_tasks.Zip(whole.Tasks, (own, task) => (
-            own.Name,
-            (own.Team ? together : alone).Any(skills => (task.Skills & ~skills) == 0)
-                ? null
-                : $"fits no agent: none has {Lacking(own.Skills.Value, together[0])}")));
+        string? FaultOf(TaskDeclaration own, AllocationTask task)
+        {
+            if (!(task.IsCoalition ? together : alone).Any(skills => (task.Skills & ~skills) == 0))
+            {
+                return $"fits no agent: none has {Lacking(own.Skills.Value, together[0])}";
+            }
+
+            return task.Demand.HasRepeats && task.Demand.Less(whole.Agents).Counts().ToArray() is [var missing, ..]
+                ? $"fits no team: too few agents have the skill {_skills.Names[missing.Skill]}"
+                : null;
+        }
+
+        scenario.Warn(_tasks.Zip(whole.Tasks, (own, task) => (own.Name, FaultOf(own, task))));
     }
 
     /// <summary>The skills that no agent has, or else all, since none has them together.</summary>
@@ -119,8 +127,8 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
     private AllocationTask TaskOf(TaskDeclaration task, int index, IReadOnlyList<TaskInput> inputs) =>
         new(new TaskId(index), task.Name.Value)
         {
-            Skills = _skills.BitsOf(task.Skills),
-            IsCoalition = task.Team,
+            Demand = _skills.DemandOf(task.Skills),
+            IsCoalition = task.NeedsTeam,
             Release = _opening + task.Release,
             Due = task.DueToEnd() is { } due ? _opening + due : SimTime.Never,
             Deadline = KeepsDeadlines && task.Deadline is { } deadline ? _opening + deadline : SimTime.Never,
@@ -158,7 +166,7 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
         bool decays = _tasks.Any(t => t.Decay > 0);
         IReadOnlyList<TaskDeclaration> listed = scenario.Sections.Tasks;
         bool hasArrivals = listed.Take(scenario.CountAtStart(nameof(AssignmentSections.Tasks), listed.Count))
-            .Any(t => t.Known > SimDuration.Zero);
+            .Any(t => t.Known > SimDuration.Zero || t.Random?.Arrival is not null);
         double time = hasDue ? 0.01 : 1;
         if (_tasks.Any(t => t.Cost is not null))
         {

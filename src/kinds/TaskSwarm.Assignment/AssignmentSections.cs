@@ -67,7 +67,8 @@ internal sealed record TaskDeclaration(
     Located<IReadOnlyList<SimDuration>> Duration,
     [Name("eligible agents (default: all)", MinItems = 1, MaxItems = 10_000)]
     IReadOnlyList<Located<string>>? Only,
-    [Name("required skills", MaxItems = 64, Default = "[]")] Located<IReadOnlyList<string>> Skills,
+    [Name("required skills; one that is named twice needs a team of two", MaxItems = 64, Default = "[]")]
+    Located<IReadOnlyList<string>> Skills,
     [Field("whether several agents may combine their skills to do it", Default = false)] bool Team,
     [Field("location of the task", Min = "-20000km", Max = "20000km", Dimensions = 2)] Vec3? At,
     [Field(
@@ -89,11 +90,29 @@ internal sealed record TaskDeclaration(
         "decay rate: the value is multiplied by exp(-decay) for each second from release to start",
         Min = 0, Max = 1000, Default = 0)]
     double Decay,
-    [Field("customer and address, for route sheets")] string? Address)
+    [Field("customer and address, for route sheets")] string? Address,
+    [Field("ranges in which the seed draws the values of each task, instead of the fields of those names")]
+    RandomValues? Random)
 {
+    public bool NeedsTeam => Team || Skills.Value.Distinct().Count() < Skills.Value.Count;
+
     /// <summary>An appointment limits the arrival, but a task is late by its end.</summary>
     public SimDuration? DueToEnd() => new[] { Due, ArriveBy + Duration.Value.Max() }.Min();
 }
+
+/// <summary>Each list has the two ends of a uniform distribution.</summary>
+[Section("the ranges")]
+internal sealed record RandomValues(
+    [Duration("range of the duration", Above = "0s", Max = "3650d", MinItems = 2, MaxItems = 2)]
+    IReadOnlyList<SimDuration>? Duration,
+    [Field("range of the cost, which is drawn for each agent", Min = -1e9, Max = 1e9, MinItems = 2, MaxItems = 2)]
+    IReadOnlyList<double>? Cost,
+    [Field("range of the need, which is drawn for each agent", Min = -1e9, Max = 1e9, MinItems = 2, MaxItems = 2)]
+    IReadOnlyList<double>? Need,
+    [Instant(
+        "range of the arrival, at which the task is known and released; due times and deadlines then count from it",
+        Max = "3650d", MinItems = 2, MaxItems = 2)]
+    IReadOnlyList<SimDuration>? Arrival);
 
 /// <summary>Whether the values under <c>cost</c> are costs or profits.</summary>
 internal enum Sense

@@ -76,6 +76,46 @@ public sealed class AllocationProblem
         };
     }
 
+    /// <summary>What some agents lack to do a task together.</summary>
+    internal SkillDemand LackOf(IEnumerable<int> team, int task) =>
+        Tasks[task].Demand.Less(team.Select(agent => Agents[agent]));
+
+    /// <summary>Forms a task's team: candidates with a missing skill join, and then redundant members leave, the last
+    /// to join first. Null if the candidates lack a skill.</summary>
+    /// <param name="task">The task.</param>
+    /// <param name="candidates">In the order of preference. One that is named again joins only once.</param>
+    /// <param name="isAvailable">Asked only of the candidates that would join.</param>
+    internal List<int>? TeamOf(int task, IEnumerable<int> candidates, Predicate<int>? isAvailable = null)
+    {
+        SkillDemand missing = Tasks[task].Demand;
+        var members = new List<int>();
+        foreach (int agent in candidates.TakeWhile(_ => !missing.IsMet || members.Count == 0))
+        {
+            if ((missing.IsMet || (missing.Skills & Agents[agent].Skills) != 0) && !members.Contains(agent)
+                && isAvailable?.Invoke(agent) != false)
+            {
+                members.Add(agent);
+                missing = missing.Less(Agents[agent].Skills);
+            }
+        }
+
+        if (!missing.IsMet || members.Count == 0)
+        {
+            return null;
+        }
+
+        for (int at = members.Count - 1; at >= 0 && members.Count > 1; at--)
+        {
+            int member = members[at];
+            if (LackOf(members.Where(other => other != member), task).IsMet)
+            {
+                members.RemoveAt(at);
+            }
+        }
+
+        return members;
+    }
+
     /// <summary>A duration for planning: whole microseconds, rounded up, at most <see cref="SimDuration.LongestRun"/>.
     /// A longer task never ends in a run, and sums of thousands of such durations still fit in 64 bits.</summary>
     public static long PlannedMicros(double micros) =>
@@ -201,9 +241,30 @@ public sealed record AllocationAgent(AgentId Id, string Name)
 /// <param name="Name">Its name.</param>
 public sealed record AllocationTask(TaskId Id, string Name)
 {
+    private readonly SkillDemand _repeats;
+
     /// <summary>Required skills as a bit mask. A single agent must have them all; a coalition must cover them
-    /// jointly.</summary>
-    public ulong Skills { get; init; }
+    /// jointly. Setting it asks for each skill once.</summary>
+    public ulong Skills
+    {
+        get;
+        init
+        {
+            field = value;
+            _repeats = default;
+        }
+    }
+
+    /// <summary>How many members of a coalition must have each of the <see cref="Skills"/>.</summary>
+    public SkillDemand Demand
+    {
+        get => _repeats.IsMet ? new(Skills) : _repeats;
+        init
+        {
+            Skills = value.Skills;
+            _repeats = value.HasRepeats ? value : default;
+        }
+    }
 
     /// <summary>
     /// Whether a coalition may do the task: each member contributes at least one required skill, and all are present
