@@ -120,5 +120,9 @@ public static class ShippedStrategies
     /// <summary>A central strategy that searches from the plans of rules. Where agents travel, those follow the file
     /// from place to place, which a short search does not undo.</summary>
     private static Strategy Search(string name, string description, Func<StrategyOptions, IAllocator> allocator) =>
-        Central(name, description, allocator) with { NeedsNeutralOrder = static problem => problem.HasTravel };
+        Central(name, description, allocator) with
+        {
+            Searches = true,
+            NeedsNeutralOrder = static problem => problem.HasTravel,
+        };
 }

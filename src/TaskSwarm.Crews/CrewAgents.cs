@@ -4,6 +4,7 @@ using TaskSwarm.Crews.Agents;
 using TaskSwarm.Crews.Forks;
 using TaskSwarm.Crews.Machines;
 using TaskSwarm.Crews.Peers;
+using TaskSwarm.Crews.Protocols;
 using TaskSwarm.Crews.Runs;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
@@ -54,8 +55,9 @@ internal static class CrewAgents
     private static void WarnOfUnusedFields(ScenarioReading scenario, CrewPlan plan)
     {
         // The rule "plain" turns off re-auctions in every contract net, even in a strategy that lists no rules.
-        scenario.WarnOfOtherStrategies(
-            scenario.IsByAwardRule && plan.Options.Rule == StrategyOptions.PlainRule ? ["rule"] : []);
+        bool isRead = (scenario.IsByAwardRule && plan.Options.Rule == StrategyOptions.PlainRule)
+            || (plan is { ImprovesQueues: true, HasPeers: false } && plan.Options.Rule == StrategyOptions.CentralRule);
+        scenario.WarnOfOtherStrategies(isRead ? ["rule"] : []);
         scenario.WarnIfGiven(
             "it does not save the progress of tasks; a task of a workflow can have checkpoint: { every, takes }",
             "supervision.checkpointEvery", "squads.supervision.checkpointEvery");
@@ -179,6 +181,7 @@ internal static class CrewAgents
         WarnOfUnusedFields(scenario, plan);
         bool hasPeers = scenario.HasPeers;
         Simulation? simulation = hasPeers ? AssemblePeers(scenario, plan) : AssembleAround(scenario, plan);
+        AuctionBound.NoteIfVoid(scenario, plan, hasFaults: simulation?.Faults.Count > 0);
         var facts = new CrewScenarioFacts(plan);
         LinkSpec link = scenario.Link;
         return simulation is null ? null : simulation with
@@ -196,7 +199,8 @@ internal static class CrewAgents
                 [
                     readerOf(log, simulation.Faults), new CrewMonitor(log, simulation.Faults),
                     new OptimumReader(log, simulation.Faults),
-                    .. hasPeers ? [] : ReadersOfProtocol(plan).Append(new CrewWaits(facts.Tasks, link)),
+                    .. hasPeers ? [] : ReadersOfProtocol(plan).Append(new CrewWaits(facts.Tasks, link))
+                        .Append(new CrewNegotiationCost()),
                     .. simulation.Faults.OfType<Fault.Lie>().Take(1).Select(_ => new PromiseLog(plan)),
                 ];
             },

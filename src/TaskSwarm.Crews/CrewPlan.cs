@@ -67,6 +67,16 @@ internal sealed partial record CrewPlan
     /// <summary>Whether a contract net auctions held tasks again.</summary>
     internal bool HasReauctions => Options.Rule != StrategyOptions.PlainRule && ContractNet.Directory is null;
 
+    /// <summary>Whether the kind's workers can price their queues in a <see cref="Lots.QueueMarket"/>.</summary>
+    internal bool HasMarket { get; init; }
+
+    /// <summary>Whether re-auctions are by bids, and not a central search. A worker can price a queue only if no other
+    /// worker's times depend on it. Nor do its prices know of tasks that are yet to arrive, or that may be left out.
+    /// </summary>
+    internal bool ReauctionsByBids => HasMarket && ImprovesQueues && Options.Rule != StrategyOptions.CentralRule
+        && !HasArrivals && Whole.Objective.Unplaced == AllocationObjective.ForCost.Unplaced && !Whole.HasPrecedence
+        && !Whole.Tasks.Any(static task => task.IsCoalition);
+
     /// <summary>Whether the crew has no dispatcher, so that workers order their own queues.</summary>
     internal bool HasPeers { get; init; }
 

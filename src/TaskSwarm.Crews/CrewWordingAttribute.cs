@@ -37,6 +37,7 @@ internal sealed class CrewWordingAttribute : EventWordingAttribute
         ReauctionDecided { Moved: 0 } => $"holds a re-auction, in which no task moves",
         BidderDiscounted e =>
             $"multiplies the bids of {CrewAgents.AgentOf(e.Agent)} by {e.Factor}: it was slower than it promised",
+        QueuesNegotiated e => $"ends a negotiation that began at {e.Began}",
         ReauctionOvertaken => $"drops the result of a re-auction, which is out of date",
         StragglerTakenBack e => $"takes {e.Task} back from {CrewAgents.AgentOf(e.Agent)}, which takes too long",
         CheckpointRestored e => $"resumes {e.Task} from its checkpoint at {100 * e.Share} %",
@@ -54,7 +55,7 @@ internal sealed class CrewWordingAttribute : EventWordingAttribute
         // For a single worker this only repeats the task's start event.
         WorkBegan { Team.Count: <= 1 } => EventImportance.Sample,
         WorkBegan or HomeReached or CheckpointWritten or AgentUnblocked or TravelBegan or SplitJudged
-            or BundleClaimed => EventImportance.Routine,
+            or BundleClaimed or QueuesNegotiated or TaskAuctioned => EventImportance.Routine,
         _ => base.ImportanceOf(domainEvent),
     };
 

@@ -198,6 +198,9 @@ internal sealed class QueueForecast
     /// <summary>The queue with its first waiting tasks only.</summary>
     public QueueForecast First(int count) => count == Waiting.Count ? this : new(_begun, [.. Waiting.Take(count)]);
 
+    /// <summary>When the task at an index of the queue is expected to start.</summary>
+    public SimTime StartOf(int place) => _times[place].Start;
+
     /// <summary>When the task at an index of the queue is expected to end.</summary>
     public SimTime EndOf(int place) => _times[place].End;
 

@@ -22,7 +22,7 @@ public sealed class DependencyTests
     [InlineData("TaskSwarm.Allocation", "TaskSwarm.Kernel TaskSwarm.Routing")]
     [InlineData("TaskSwarm.Learning", "TaskSwarm.Kernel")]
     [InlineData("TaskSwarm.Scenarios", "TaskSwarm.Kernel")]
-    [InlineData("TaskSwarm.Crews", "TaskSwarm.Kernel TaskSwarm.Scenarios")]
+    [InlineData("TaskSwarm.Crews", "TaskSwarm.Kernel TaskSwarm.Routing TaskSwarm.Scenarios")]
     [InlineData("TaskSwarm.Policies", "TaskSwarm.Learning TaskSwarm.Scenarios")]
     [InlineData("TaskSwarm.FormationFlight", "TaskSwarm.Routing TaskSwarm.Scenarios")]
     [InlineData("TaskSwarm.Logistics", "TaskSwarm.Futures TaskSwarm.Routing TaskSwarm.Scenarios TaskSwarm.Streets")]

@@ -4,8 +4,8 @@ namespace TaskSwarm.Allocation.Auctions;
 
 /// <summary>
 /// The sequential single-item auction (Lagoudakis et al., RSS 2005): each round every agent bids on its cheapest task,
-/// and the lowest bid wins; then all bid again. For the sum of distances the result is within twice the
-/// optimum. Ties go to the lower agent id, then to the lower task id.
+/// and the lowest bid wins; then all bid again. Ties go to the lower agent id, then to the lower task id. The sum of
+/// distances is within twice the optimum, if every agent can do any task at any time, and bids its cheapest insertion.
 /// </summary>
 internal sealed class SequentialAuction : IAuctionRule
 {

@@ -1,3 +1,4 @@
+using TaskSwarm.Crews.Lots;
 using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
@@ -5,17 +6,17 @@ using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Routing.Lots;
 
 namespace TaskSwarm.Crews.Protocols;
 
 /// <summary>
 /// The contract net of a crew: calls for proposals in the <see cref="TaskAnnouncementOrder"/>, as many at once as it
-/// takes to keep up with the tasks. When no calls are left, held tasks are auctioned again (<see cref="Reauction"/>);
-/// new calls take precedence.
+/// takes to keep up with the tasks. When no calls are left, held tasks are auctioned again, by bids
+/// (<see cref="QueueMarket"/>) or by a central search (<see cref="Reauction"/>); new calls take precedence.
 /// </summary>
 [FormerName("TaskSwarm.Crews.Protocols.SequentialContractNet")]
-internal sealed class CrewContractNet(CrewState crew, ContractNetInitiator contractNet)
-    : AllocationInitiator(crew, contractNet)
+internal sealed class CrewContractNet : AllocationInitiator
 {
     /// <summary>Changes that abort a re-auction and trigger new calls.</summary>
     private const AllocationChange Urgent =
@@ -27,15 +28,28 @@ internal sealed class CrewContractNet(CrewState crew, ContractNetInitiator contr
     /// <summary>Caps <see cref="TasksPerRoundTrip"/> for tasks that take almost no time.</summary>
     private const double MaxTasksPerSlot = 8;
 
-    private readonly Reauction _reauction = new(crew);
-    private readonly Recall _recall = new(crew, contractNet);
+    private readonly Reauction _reauction;
+    private readonly QueueMarket _agenda;
+    private readonly MarketSession _market;
+    private readonly Recall _recall;
 
     [Transient]
-    private readonly int _slots = (int)Math.Min(int.MaxValue, crew.Plan.Whole.Agents.Sum(agent => (long)agent.Slots));
+    private readonly int _slots;
     [Transient]
     private TaskAnnouncementOrder? _order;
     private bool _mayGain;
     private int _lastCalled;
+
+    public CrewContractNet(CrewState crew, ContractNetInitiator contractNet)
+        : base(crew, contractNet)
+    {
+        _reauction = new Reauction(crew);
+        _agenda = new QueueMarket(crew);
+        _market = new MarketSession(_agenda, new DispatcherSessionLink(
+            CrewAgents.AgentOf, CrewAgents.PlaceOf, Plan.ContractNet.ReplyWithin, Plan.TalkTime));
+        _recall = new Recall(crew, contractNet);
+        _slots = (int)Math.Min(int.MaxValue, Plan.Whole.Agents.Sum(agent => (long)agent.Slots));
+    }
 
     private TaskAnnouncementOrder Order => _order ??= new TaskAnnouncementOrder(Crew);
 
@@ -56,17 +70,20 @@ internal sealed class CrewContractNet(CrewState crew, ContractNetInitiator contr
             _recall.Note(context, changes);
         }
 
-        if (!isUrgent && _reauction.IsOpen)
+        if (!isUrgent && (_reauction.IsOpen || _market.IsOpen))
         {
             return [];
         }
 
         _reauction.Reset();
+        _market.Abort();
         return Advance(context);
     }
 
     public override IReadOnlyList<Decision> OnMessage(AgentContext context, AgentId sender, IMessage message) =>
-        _reauction.OnMessage(context, sender, message) is { } moves ? Apply(context, moves) : [];
+        (_market.IsOpen
+            ? Ended(context, _market.OnMessage(context, sender, message))
+            : _reauction.OnMessage(context, sender, message)) is { } moves ? Apply(context, moves) : [];
 
     public override IReadOnlyList<Decision> OnTimer(AgentContext context, IMessage tag)
     {
@@ -75,13 +92,34 @@ internal sealed class CrewContractNet(CrewState crew, ContractNetInitiator contr
             return OnChange(context, AllocationChange.None);
         }
 
-        return _reauction.OnTimer(context, tag) is { } moves ? Apply(context, moves) : [];
+        bool wasOpen = _market.IsOpen;
+        IReadOnlyList<Decision> agreed = _market.OnTimer(context, tag);
+        return (wasOpen ? Ended(context, agreed) : _reauction.OnTimer(context, tag)) is { } moves
+            ? Apply(context, moves)
+            : [];
     }
 
-    public override void OnRestart() => _recall.OnRestart();
+    public override void OnRestart()
+    {
+        _recall.OnRestart();
+        _market.OnRestart();
+    }
+
+    /// <summary>Sends the market's next calls; once its session is over, returns what it has agreed on.</summary>
+    private IReadOnlyList<Decision>? Ended(AgentContext context, IReadOnlyList<Decision> agreed)
+    {
+        _market.SendCalls(context);
+        if (_market.IsOpen)
+        {
+            return null;
+        }
+
+        _mayGain |= _agenda.IsUnfinished;
+        return agreed;
+    }
 
     /// <summary>The moves of a re-auction; if there are none, continues with the calls.</summary>
-    private IReadOnlyList<Decision> Apply(AgentContext context, IReadOnlyList<PlannedAward> moves) =>
+    private IReadOnlyList<Decision> Apply(AgentContext context, IReadOnlyList<Decision> moves) =>
         moves.Count > 0 ? moves : Advance(context);
 
     private Decision[] Advance(AgentContext context)
@@ -105,10 +143,23 @@ internal sealed class CrewContractNet(CrewState crew, ContractNetInitiator contr
         if (_mayGain && !ContractNet.IsCalling)
         {
             _mayGain = false;
-            _reauction.Open(context);
+            OpenReauction(context);
         }
 
         return [];
+    }
+
+    private void OpenReauction(AgentContext context)
+    {
+        if (_reauction.IsEnabled && Plan.ReauctionsByBids)
+        {
+            _market.OnChange(context, AllocationChange.None);
+            _market.SendCalls(context);
+        }
+        else
+        {
+            _reauction.Open(context);
+        }
     }
 
     private bool IsWaiting(int task) => ContractNet.IsWaiting(new TaskId(task));

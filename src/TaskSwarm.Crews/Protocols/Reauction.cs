@@ -1,13 +1,14 @@
 using TaskSwarm.Crews.Agents;
+using TaskSwarm.Crews.Lots;
 using TaskSwarm.Crews.Runs;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
-using TaskSwarm.Kernel.Answers;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Protocols;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Routing.Lots;
 using static TaskSwarm.Crews.CrewAgents;
 
 namespace TaskSwarm.Crews.Protocols;
@@ -48,9 +49,9 @@ internal sealed record MarkedUpCosts(CostAnswer Answer, IReadOnlyList<double> Ma
 }
 
 /// <summary>
-/// Re-auction of unawarded tasks, and of held tasks that are not about to start: agents report their costs, the
-/// dispatcher searches for a better assignment, and moves tasks only if the joint objective falls. Agents that do not
-/// reply keep their tasks. A result that later events have made invalid is discarded.
+/// A central re-auction of unawarded tasks, and of held tasks that are not about to start: agents report their
+/// costs, the dispatcher searches for a better assignment, and moves tasks only if the joint objective falls. Agents
+/// that do not reply keep their tasks. A result that later events have made invalid is discarded.
 /// </summary>
 internal sealed class Reauction(CrewState crew)
 {
@@ -155,7 +156,7 @@ internal sealed class Reauction(CrewState crew)
             return;
         }
 
-        int[] agents = NearAgents(context.Now);
+        int[] agents = NearAgents(crew, context.Now);
         _arrival = agents.Select(crew.Tasks.Links.ArrivalAround).DefaultIfEmpty().Max();
         _tries = TriesFor(context);
         CrewAvailabilityForecast.UpdateExpectedTimes(crew, context.Now);
@@ -218,21 +219,21 @@ internal sealed class Reauction(CrewState crew)
     /// </summary>
     private int CallsFor(AgentContext context, SimDuration wait) =>
         context.IsNetworkLossy && Plan.ContractNet.StatedReplyWithin is null
-            ? (int)Math.Clamp(SpareSeconds(context.Now) / wait.Seconds, 1, MaxCalls)
+            ? (int)Math.Clamp(SpareSeconds(crew, context.Now) / wait.Seconds, 1, MaxCalls)
             : 1;
 
     /// <summary>The time that a re-auction can spend on waiting for answers.</summary>
-    private double SpareSeconds(SimTime now) =>
-        Math.Max(TimeShare * crew.Tasks.Objective.MeanSeconds, (Plan.Opening - now).Seconds / RoundTripsToOpening);
+    private static double SpareSeconds(CrewState crew, SimTime now) =>
+        Math.Max(TimeShare * crew.Tasks.Objective.MeanSeconds, (crew.Plan.Opening - now).Seconds / RoundTripsToOpening);
 
     /// <summary>
     /// The agents that are up, except those so distant that waiting for them would cost more than the re-auction gains.
     /// Distant agents keep their tasks.
     /// </summary>
-    private int[] NearAgents(SimTime now)
+    public static int[] NearAgents(CrewState crew, SimTime now)
     {
-        double spare = SpareSeconds(now);
-        return [.. crew.Up.Where(agent => crew.Tasks.Links.IsNear(agent) || Plan.RoundTripTo(agent).Seconds <= spare)];
+        double spare = SpareSeconds(crew, now);
+        return [.. crew.Up.Where(a => crew.Tasks.Links.IsNear(a) || crew.Plan.RoundTripTo(a).Seconds <= spare)];
     }
 
     /// <summary>
@@ -378,47 +379,44 @@ internal sealed class Reauction(CrewState crew)
     private sealed record ThoughtTag(int Round, IReadOnlyList<Move> Moves) : IMessage, IStrategyPart;
 }
 
-/// <summary>An agent's side of re-auctions: reports its costs and keeps no state.</summary>
+/// <summary>An agent's side of re-auctions: bids in a market, or reports its costs for a central search.</summary>
 internal sealed class ReauctionParticipant(WorkerAgent worker) : AllocationParticipant(worker)
 {
     /// <summary>Keeps the markup on a bid of 0 finite.</summary>
     private const double LeastBid = 1e-9;
 
+    private readonly QueueBidder? _bidder = worker.Member.Plan.HasMarket ? new QueueBidder(worker) : null;
+
+    public override void OnStart(AgentContext context) => _bidder?.OnRestart();
+
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
     {
+        if (message is RoundCall step)
+        {
+            _bidder?.Answer(context, sender, step);
+        }
+
         if (message is not CostCall call)
         {
             return;
         }
 
         var answer = new CostAnswer(call.Round, [.. call.Tasks.Select(t => CostOf(context, t.Task, t.Parts))]);
-        double[] markups = context.BidRule is null || !context.IsAmongBidders ? [] : MarkupsOf(context, call);
+        double[] markups = OwnBids.AreMade(context) ? MarkupsOf(context, call) : [];
         bool isChanged = markups.Any(static markup => markup != 0);
         context.Send(sender, isChanged ? new MarkedUpCosts(answer, markups) : (IMessage)answer);
     }
 
-    /// <summary>
-    /// The markup of the agent's <see cref="BidRule"/> on each task. The rule is given the bid that the agent would
-    /// make if it did not hold the task or, if that is a refusal, with an empty queue. A task that the agent refuses
-    /// even then has no markup.
-    /// </summary>
+    /// <summary>The markup of the agent's <see cref="BidRule"/> on each task.</summary>
     private double[] MarkupsOf(AgentContext context, CostCall call)
     {
         QueueForecast queue = Worker.ForecastQueue(context);
-        double MarkupOf(int task, int parts)
-        {
-            BidDecision builtIn = queue.Without(task).Bid(task, parts, context.Now);
-            builtIn = builtIn.Refusal is null ? builtIn : queue.First(0).Bid(task, parts, context.Now);
-            BidDecision own = OutsideRules.Reconsider(context, Tasks.SpecOf(task), builtIn, Worker);
-            return (builtIn.Refusal, own.Refusal) switch
-            {
-                (not null, _) => 0,
-                (_, not null) => double.PositiveInfinity,
-                _ => (own.Cost - builtIn.Cost) / Math.Max(LeastBid, Math.Abs(builtIn.Cost)),
-            };
-        }
-
-        return [.. call.Tasks.Select(t => Tasks.CanDo(Index, t.Task) ? MarkupOf(t.Task, t.Parts) : 0)];
+        return
+        [
+            .. call.Tasks.Select(t => OwnBids.Of(Worker, context, queue, t.Task, t.Parts) is var (builtIn, own)
+                ? (own - builtIn) / Math.Max(LeastBid, Math.Abs(builtIn))
+                : 0),
+        ];
     }
 
     // An agent with false bids reports false costs too; if times matter, also false durations.

@@ -6,6 +6,7 @@ using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Routing.Lots;
 using static System.FormattableString;
 
 namespace TaskSwarm.Crews.Runs;
@@ -182,7 +183,7 @@ internal sealed record BundleClaimed(int Epoch, int Rounds, int Limit, long Risi
 /// <param name="Rounds">The last round in which the beliefs of any agent changed.</param>
 /// <param name="Bound">N_min * D: the maximum number of synchronous rounds without loss.</param>
 /// <param name="Conflicts">Number of tasks claimed by two agents.</param>
-/// <param name="RisingGains">Number of bids that were capped because the marginal gain rose.</param>
+/// <param name="RisingGains">How often a task in a bundle has raised the marginal gain of another.</param>
 internal sealed record ConsensusReached(
     int Epoch, int Members, int Missing, int Offered, int Claimed, int Rounds, long Bound, int Conflicts,
     long RisingGains) : DomainEvent;
@@ -204,6 +205,27 @@ internal sealed record ReauctionDecided(
     EventNote? INotableEvent.Note => Moved == 0 ? null : new(Text);
 
     private string Text => Invariant($"re-auctions {TaskCountText.Of(Tasks)}, and moves {Moved}");
+}
+
+/// <summary>A re-auction by bids has ended, with the number and the bytes of its messages, which are not stored.
+/// </summary>
+internal sealed record QueuesNegotiated(SimTime Began, long Messages, long Bytes) : DomainEvent;
+
+/// <summary>The bid by which a task changes hands in a re-auction by bids, in the unit of the objective.</summary>
+/// <param name="Task">The task.</param>
+/// <param name="Round">The last round in which it moved, from 1.</param>
+/// <param name="Together">The number of tasks in its lot.</param>
+/// <param name="Winner">The winner's name.</param>
+/// <param name="Bid">The winning bid.</param>
+/// <param name="RunnerUp">The worker with the next bid that could have won; null for none.</param>
+/// <param name="NextBid">That worker's bid.</param>
+/// <param name="Saving">What the lot has saved; negative if it was kept in the hope of a better plan.</param>
+internal sealed record TaskAuctioned(
+    TaskId Task, int Round, int Together, string Winner, double Bid, string? RunnerUp, double NextBid, double Saving)
+    : DomainEvent, IExplainedEvent
+{
+    public EventExplanation Explain() =>
+        AuctionWords.Explain(Task, AuctionWords.InLot(Task, Round, Together, Saving), Winner, Bid, RunnerUp, NextBid);
 }
 
 /// <summary>The result of a re-auction was discarded, since later events had made it invalid.</summary>

@@ -39,6 +39,7 @@ internal sealed class CrewLog(CrewPlan plan, string name) : IRunReader, IPlotSou
     private int _reallocated;
     private (long Count, long Micros) _thinking;
     private PlanBounded? _bounded;
+    private int _proven;
     private (int Count, int Parts, double Idle, double Overhead) _splits;
 
     /// <summary>The scenario.</summary>
@@ -142,8 +143,9 @@ internal sealed class CrewLog(CrewPlan plan, string name) : IRunReader, IPlotSou
             case PlanMade made:
                 _thinking = (_thinking.Count + 1, _thinking.Micros + made.Thinking.Micros);
                 break;
-            case PlanBounded bounded when _bounded is null || bounded.Tasks > _bounded.Tasks:
-                _bounded = bounded;
+            case PlanBounded bounded:
+                _proven += bounded.Bound >= bounded.Objective ? 1 : 0;
+                _bounded = bounded.Tasks > (_bounded?.Tasks ?? -1) ? bounded : _bounded;
                 break;
             case ReauctionDecided decided:
                 _thinking.Micros += decided.Thinking.Micros;
@@ -193,6 +195,11 @@ internal sealed class CrewLog(CrewPlan plan, string name) : IRunReader, IPlotSou
         metrics.Set(CrewMetrics.Plans, _thinking.Count);
         metrics.Set(CrewMetrics.ThinkingSeconds, _thinking.Micros / 1e6);
         metrics.Set(CrewMetrics.Reallocated, _reallocated);
+        if (Plan.Strategy.Searches)
+        {
+            metrics.Set(CrewMetrics.PlansUnproven, _thinking.Count - _proven);
+        }
+
         if (_bounded is not null)
         {
             metrics.Set(CrewMetrics.PlanObjective, _bounded.Objective);

@@ -121,6 +121,8 @@ internal static class CrewMetrics
     internal static readonly MetricDefinition PlanGapPercent =
         new("plan.gap.percent", "gap to the proven bound", "%") { Direction = Lower };
 
+    internal static readonly MetricDefinition PlansUnproven = new("plans.unproven", "plans not proven optimal");
+
     internal static readonly MetricDefinition PlanObjective = new("plan.objective", "objective of the plan");
 
     internal static readonly MetricDefinition ReauctionDecided = new("reauction.decided", "re-auctions decided");
@@ -150,7 +152,8 @@ internal static class CrewMetrics
         Compared =
         [
             MakespanSeconds, TardinessSeconds, Cost, Worth, Utilisation.Mean, OptimumRatio, OptimumExcess,
-            OptimumTasksMissed, OptimumObjective, CommonMetrics.DistanceKm,
+            OptimumTasksMissed, OptimumObjective, CommonMetrics.DistanceKm, CommonMetrics.NegotiationMessages,
+            CommonMetrics.NegotiationBytes, CommonMetrics.NegotiationSeconds,
         ],
         Secondary =
         [

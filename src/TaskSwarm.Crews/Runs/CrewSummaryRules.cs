@@ -3,16 +3,35 @@ using static System.FormattableString;
 
 namespace TaskSwarm.Crews.Runs;
 
-/// <summary>Adds a note to a run's summary if CBBA's guarantee of half the optimum does not hold.</summary>
+/// <summary>Says in a run's summary who has planned, and which guarantees do not hold.</summary>
 internal class CrewSummaryRules : SummaryRules
 {
-    public override IEnumerable<string> Details(MetricSet metrics)
+    /// <summary>Null for peers, and if an older version stored the run.</summary>
+    public override string? Planning(MetricSet metrics) => metrics.Find(CommonMetrics.NegotiationSessionMessages) switch
     {
-        if (metrics.Find(CbbaMetrics.RisingGains) is double rising and > 0)
+        null => null,
+        _ when metrics.Find(CrewMetrics.Plans) > 0 => "central",
+        0 when metrics.Find(CrewMetrics.ReauctionDecided) > 0 => "central",
+        _ => "bids only",
+    };
+
+    public override IEnumerable<(string Name, string Text)> Lines(MetricSet metrics)
+    {
+        if (metrics.Find(CrewMetrics.PlansUnproven) > 0)
         {
-            string times = rising == 1 ? "1 time" : Invariant($"{rising:N0} times");
-            yield return $"Gains rose {times}: some tasks were worth more in a bundle than alone. CBBA still "
-                + "converges, but its guarantee of half the optimum does not hold.";
+            yield return ("plan", $"not proven optimal{GapOf(metrics)}");
+        }
+
+        if (metrics.Find(CbbaMetrics.RisingGains) > 0)
+        {
+            yield return ("guarantee", "none, since some tasks were worth more in a bundle than alone");
         }
     }
+
+    private static string GapOf(MetricSet metrics) => metrics.Find(CrewMetrics.PlanGapPercent) switch
+    {
+        null => ", and no bound is known",
+        double gap when metrics.Find(CrewMetrics.Plans) == 1 => Invariant($"; the best is at most {gap:0.##} % better"),
+        double gap => Invariant($"; for the largest plan, the best is at most {gap:0.##} % better"),
+    };
 }

@@ -81,4 +81,4 @@ internal sealed record PlanImproved(RoundStep At, double Price) : RoundReply(At)
 internal sealed record AdoptPlan(RoundStep At, int Epoch) : RoundCall(At);
 
 /// <summary>The plan is not taken if it is no longer possible, as after a delay.</summary>
-internal sealed record PlanAdopted(RoundStep At, bool Taken) : RoundReply(At);
+internal record PlanAdopted(RoundStep At, bool Taken) : RoundReply(At);

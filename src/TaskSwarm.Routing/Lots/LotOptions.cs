@@ -7,6 +7,9 @@ namespace TaskSwarm.Routing.Lots;
 /// </param>
 internal sealed record LotOptions(int Lots, int Size, double Heat)
 {
+    /// <summary>So many holders of the nearest tasks bid for a lot, and beside them an idle agent.</summary>
+    public int Bidders { get; init; } = 4;
+
     /// <summary>Whether some lots are two tasks that change places.</summary>
     public bool Swaps { get; init; } = true;
 

@@ -16,9 +16,6 @@ internal sealed class LotSelection
     /// </summary>
     private const double MaxShareOfSize = 2;
 
-    /// <summary>So many holders of the nearest tasks bid, and beside them an idle agent.</summary>
-    private const int NearBidders = 4;
-
     private const int MaxOpenInLot = 3;
 
     /// <summary>The shares of the lots that are swaps, that empty a plan, and that have a newcomer.</summary>
@@ -154,7 +151,7 @@ internal sealed class LotSelection
 
     private void Invite(Lot lot, ReadOnlySpan<int> around, double newcomerShare)
     {
-        for (int i = 0; i < around.Length && lot.Bidders.Count < NearBidders; i++)
+        for (int i = 0; i < around.Length && lot.Bidders.Count < _options.Bidders; i++)
         {
             Invite(lot, _allotment.HolderOf(around[i]));
         }

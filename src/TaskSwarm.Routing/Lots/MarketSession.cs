@@ -70,12 +70,17 @@ internal sealed class MarketSession(ISessionAgenda agenda, ISessionLink link) : 
         return AdvanceAndWatch(context);
     }
 
-    /// <summary>Drops the open session, which the agents undo by themselves. Its messages count towards the next.
-    /// </summary>
     public void OnRestart()
     {
-        Negotiation.Abort();
+        Abort();
         link.OnRestart();
+    }
+
+    /// <summary>Drops the open session, which the agents undo by themselves. Its messages count towards the next.
+    /// </summary>
+    public void Abort()
+    {
+        Negotiation.Abort();
         IsOpen = false;
     }
 

@@ -345,7 +345,7 @@ public abstract partial class ScenarioReading
 
         if (Allocation.Options.Rule == StrategyOptions.CentralRule && !readByKind.Contains("rule"))
         {
-            WarnIfGiven("only vehicles, and drones in a visit, have the rule central", "allocation.rule");
+            WarnIfGiven("only vehicles, crews and drones in a visit have the rule central", "allocation.rule");
         }
 
         if (strategy.Name == "static" && Allocation.Options.Rule != "table")

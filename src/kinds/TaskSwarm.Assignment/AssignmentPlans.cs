@@ -76,6 +76,7 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
                 ? plan.Options
                 : plan.Options with { Arms = ArmsForCost },
             AgentTypes = _types,
+            HasMarket = true,
             DispatcherPlace = scenario.Sections.Dispatcher?.At,
             WrittenCost = Written,
             IsProfit = scenario.Sections.Sense == Sense.Max,

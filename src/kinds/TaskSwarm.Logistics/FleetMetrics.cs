@@ -34,15 +34,6 @@ internal static class FleetMetrics
             ShareRange = (0, double.PositiveInfinity),
         };
 
-    public static readonly MetricDefinition NegotiationBytes =
-        new("negotiation.bytes", "data of negotiation", "B") { Direction = Lower, GainsByUndoneTasks = true };
-
-    public static readonly MetricDefinition NegotiationMessages =
-        new("negotiation.messages", "messages of negotiation") { Direction = Lower, GainsByUndoneTasks = true };
-
-    public static readonly MetricDefinition NegotiationSeconds =
-        new("negotiation.seconds", "time of negotiation", "s") { Direction = Lower, GainsByUndoneTasks = true };
-
     public static readonly MetricDefinition PlaceQueueMax =
         new("place.*.queue.max", "longest queue") { Direction = Lower };
 
@@ -160,8 +151,8 @@ internal static class FleetMetrics
         ],
         Compared =
         [
-            RequestsServed, VehiclesUsed, CommonMetrics.DistanceKm, QueuesWaitSeconds, NegotiationMessages,
-            NegotiationBytes, NegotiationSeconds,
+            RequestsServed, VehiclesUsed, CommonMetrics.DistanceKm, QueuesWaitSeconds,
+            CommonMetrics.NegotiationMessages, CommonMetrics.NegotiationBytes, CommonMetrics.NegotiationSeconds,
         ],
         Secondary =
         [

@@ -48,11 +48,11 @@ internal sealed class FleetSummaryRules : SummaryRules
             yield return ("rides", $"{Span(mean)} on average, {Span(longest)} at most{tooLong}");
         }
 
-        if (metrics.Find(FleetMetrics.NegotiationMessages) is > 0 and var messages
+        if (metrics.Find(CommonMetrics.NegotiationMessages) is > 0 and var messages
             && metrics.Find(FleetMetrics.PlanningDisclosed) == 0)
         {
-            double megabytes = metrics.Values[FleetMetrics.NegotiationBytes] / 1e6;
-            double seconds = metrics.Values[FleetMetrics.NegotiationSeconds];
+            double megabytes = metrics.Values[CommonMetrics.NegotiationBytes] / 1e6;
+            double seconds = metrics.Values[CommonMetrics.NegotiationSeconds];
             yield return (
                 "negotiation",
                 Invariant($"{messages:N0} messages, {megabytes:#,0.0##} MB, {seconds:#,0.##} simulated seconds"));

@@ -236,6 +236,7 @@ public sealed class CompareTests : CommandLineTest
         Divergence.Find(1, here, 0, here).Task.ShouldBeNull();
         Divergence.Find(1, [.. here, Award("c", 3, "rival")], 0, here).Task.ShouldBeNull();
         Divergence.Find(1, here, 0, []).Task.ShouldBe("a");
+        Divergence.Find(1, [Award("t-1", 1, "robot-9")], 0, [Award("t-01", 1, "robot-09")]).Task.ShouldBeNull();
     }
 
     [Theory]

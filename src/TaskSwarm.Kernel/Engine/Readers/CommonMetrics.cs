@@ -12,6 +12,18 @@ public static class CommonMetrics
     public static readonly MetricDefinition NegotiationSessionMessages =
         new("negotiation.session.messages", "messages of sessions, not stored");
 
+    /// <summary>The bytes of <see cref="NegotiationMessages"/>.</summary>
+    public static readonly MetricDefinition NegotiationBytes =
+        new("negotiation.bytes", "data of negotiation", "B") { Direction = Lower, GainsByUndoneTasks = true };
+
+    /// <summary>Calls, bids and awards, without heartbeats and reports.</summary>
+    public static readonly MetricDefinition NegotiationMessages =
+        new("negotiation.messages", "messages of negotiation") { Direction = Lower, GainsByUndoneTasks = true };
+
+    /// <summary>The simulated time for which a dispatcher has waited for bids.</summary>
+    public static readonly MetricDefinition NegotiationSeconds =
+        new("negotiation.seconds", "time of negotiation", "s") { Direction = Lower, GainsByUndoneTasks = true };
+
     /// <summary>The time until the last task was done.</summary>
     public static readonly MetricDefinition TasksMakespanSeconds = new("tasks.makespan.seconds", "time to finish", "s")
     {

@@ -22,6 +22,10 @@ public sealed record Strategy(string Name, StrategyFamily Family, string Descrip
     /// <see cref="StrategyOptions"/>; null if not declared, in which case it may read any field.</summary>
     internal IReadOnlyList<string>? Fields { get; init; }
 
+    /// <summary>Whether it searches for the best plan, so that a summary says if that is not proven to be found.
+    /// </summary>
+    internal bool Searches { get; init; }
+
     /// <summary>Whether an idle agent triggers planning.</summary>
     public bool WatchesIdle { get; init; }
 
@@ -91,8 +95,8 @@ public sealed record StrategyOptions
     /// <summary>The contract-net rule by which agents auction their tasks again after the awards.</summary>
     public const string ReauctionRule = "reauction";
 
-    /// <summary>The contract-net rule by which vehicles disclose their routes after the awards, and a search improves
-    /// them. Other agents follow <see cref="ReauctionRule"/> instead.</summary>
+    /// <summary>The contract-net rule by which agents disclose their routes or costs after the awards, and a search
+    /// improves the plan.</summary>
     public const string CentralRule = "central";
 
     /// <summary>The selected variant, such as <c>round-robin</c>; null for the default.</summary>

@@ -58,19 +58,8 @@ internal sealed class VisitRoute(RouteTerms terms) : IPricedPlan
         _markup = route._markup;
     }
 
-    public int[] TasksAround(int task, int count, RandomStream random)
-    {
-        int seed = _points.IndexOf(task);
-        if (seed < 0)
-        {
-            return [];
-        }
-
-        count = Math.Min(count, _points.Count);
-        int earliest = Math.Max(0, seed - count + 1);
-        int first = earliest + random.NextInt(Math.Min(seed, _points.Count - count) - earliest + 1);
-        return [.. _points.GetRange(first, count).Where(terms.MayTake)];
-    }
+    public int[] TasksAround(int task, int count, RandomStream random) =>
+        [.. TaskStrings.Around(_points, task, count, random).Where(terms.MayTake)];
 
     public bool TryCopyWithout(IPricedPlan other, ReadOnlySpan<int> tasks)
     {

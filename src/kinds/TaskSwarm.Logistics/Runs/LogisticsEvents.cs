@@ -3,6 +3,7 @@ using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
+using TaskSwarm.Routing.Lots;
 using static System.FormattableString;
 
 namespace TaskSwarm.Logistics.Runs;
@@ -176,21 +177,15 @@ internal sealed record OrderAuctioned(
 {
     public EventExplanation Explain()
     {
-        string change = Invariant($"{(Saving < 0 ? "costs" : "saves")} {Math.Abs(Saving):#,0.###}");
         var order = new TaskId(Request);
         FormattableString how = Bidding switch
         {
-            Bidding.Lots => $"auctions {order} again in round {Round}, in a lot of {Together} that {change}",
+            Bidding.Lots => AuctionWords.InLot(order, Round, Together, Saving),
             Bidding.Auction when Together > 1 => $"auctions {order} in round {Round}, in a bundle of {Together}",
             Bidding.Auction => $"auctions {order} in round {Round}",
             _ => $"gets the claims to {order} after round {Round}",
         };
-        string rival = RunnerUp is null ? "" : Invariant($", {RunnerUp} bids {NextBid:#,0.###}");
-        FormattableString words = $"{how}: {Winner} wins with {Bid:#,0.###}{rival}";
-        return EventExplanation.Of(ExplanationKind.Plan, order, words) with
-        {
-            Bids = RunnerUp is null ? [(Winner, Bid)] : [(Winner, Bid), (RunnerUp, NextBid)],
-        };
+        return AuctionWords.Explain(order, how, Winner, Bid, RunnerUp, NextBid);
     }
 }
 

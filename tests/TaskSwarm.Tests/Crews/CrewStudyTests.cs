@@ -1,0 +1,178 @@
+using Shouldly;
+using TaskSwarm.Crews;
+using TaskSwarm.Crews.Runs;
+using TaskSwarm.Kernel.Allocation;
+using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Scenarios.Format;
+using Xunit;
+
+namespace TaskSwarm.Tests.Crews;
+
+/// <summary>What a study of crews needs: teams of equals, fair rivals, stated guarantees and random problems.</summary>
+public sealed class CrewStudyTests
+{
+    private const string Lifters = """
+        agents:
+          - { name: a, at: [0m, 0m], speed: 1m/s, skills: [lift] }
+          - { name: b, at: [100m, 0m], speed: 1m/s, skills: [lift] }
+          - { name: c, at: [500m, 0m], speed: 1m/s, skills: [lift, weld] }
+        """;
+
+    /// <summary>Two rows of ten spots, with a robot at the start of each.</summary>
+    private static readonly string Rows = """
+        agents:
+          - { name: north, at: [0m, 900m], speed: 1m/s }
+          - { name: south, at: [0m, 0m], speed: 1m/s }
+        tasks:
+
+        """ + string.Concat(Enumerable.Range(0, 20).Select(spot =>
+            $"  - {{ name: s{spot}, at: [{100 * (1 + (7 * spot % 10))}m, {900 * (spot / 10)}m], duration: 10s }}\n"));
+
+    [Theory]
+    [InlineData("strategy: contract-net")]
+    [InlineData("strategy: contract-net, initiator: peers")]
+    [InlineData("strategy: load-balancing")]
+    [InlineData("strategy: genetic")]
+    [InlineData("strategy: mip")]
+    public void A_skill_that_is_named_twice_needs_two_agents(string allocation)
+    {
+        RunResult run = Run("assignment", $$"""
+            allocation: { {{allocation}} }
+            {{Lifters}}
+            tasks: [{ name: beam, at: [10m, 0m], duration: 60s, skills: [lift, lift] }]
+            """);
+
+        run.Metrics.Find("crew.makespan.seconds")!.Value.ShouldBe(90 + 60, 0.1);
+        run.Metrics.Find("distance.km")!.Value.ShouldBe(0.01 + 0.09, 1e-9);
+    }
+
+    [Fact]
+    public void A_task_that_needs_more_agents_than_there_are_is_warned_of() =>
+        Load("assignment", Lifters + "\ntasks: [{ name: seam, skills: [weld, weld] }]").Notes
+            .ShouldContain(note => note.EndsWith("seam fits no team: too few agents have the skill weld"));
+
+    [Fact]
+    public void A_demand_counts_as_integers_do() => LawCases.ForSeeds(50, seed =>
+    {
+        var random = new RandomStream((ulong)seed, "demand", "steps");
+        int[] counts = new int[3];
+        SkillDemand demand = default;
+        for (int step = 0; step < 80; step++)
+        {
+            int skills = random.NextInt(8);
+            int change = random.NextInt(80) >= step ? 1 : -1;
+            demand = change > 0 ? demand.Plus((ulong)skills) : demand.Less((ulong)skills);
+            counts = [.. counts.Select((count, skill) => Math.Clamp(count + (change * (skills >> skill & 1)), 0, 15))];
+            demand.Counts().ShouldBe(counts.Index().Where(one => one.Item > 0));
+        }
+    });
+
+    [Theory]
+    [InlineData("genetic")]
+    [InlineData("annealing")]
+    public void A_search_walks_each_row_from_its_start_and_says_that_nothing_is_proven(string strategy)
+    {
+        RunResult run = Run("assignment", $"allocation: {{ strategy: {strategy}, effort: 0.1 }}\n{Rows}");
+
+        run.Metrics.Find("crew.makespan.seconds")!.Value.ShouldBe(1000 + (10 * 10), 1e-3);
+        new CrewSummaryRules().Lines(run.Metrics).ShouldBe([("plan", "not proven optimal, and no bound is known")]);
+    }
+
+    [Fact]
+    public void A_plan_that_is_proven_optimal_gets_no_warning() => new CrewSummaryRules().Lines(Run("assignment", """
+        allocation: { strategy: mip }
+        agents: [{ name: a, count: 2 }]
+        tasks: [{ name: t, count: 3 }]
+        """).Metrics).ShouldBeEmpty();
+
+    [Theory]
+    [InlineData("", 0)]
+    [InlineData(", maxTasks: 3", 1)]
+    public void An_auction_says_if_its_bound_does_not_hold(string limit, int notes) => Load("assignment", $$"""
+        allocation: { strategy: sequential-auction, objective: { distance: 1 } }
+        agents: [{ name: a, count: 2, at: [0m, 0m], speed: 1m/s{{limit}} }]
+        tasks: [{ name: t, at: [5m, 0m] }]
+        """).Notes.Count(note => note.Contains("bound of twice", StringComparison.Ordinal)).ShouldBe(notes);
+
+    /// <summary>The example of Topcuoglu, Hariri and Wu (IEEE TPDS 13(3), 2002, figure 3). A byte takes a second.
+    /// </summary>
+    [Fact]
+    public void The_example_of_the_heft_paper_takes_80() => Run("workflow", """
+        allocation: { strategy: heft }
+        network: { latency: 1us }
+        units: [{ name: p, count: 3, bandwidth: 8bit/s }]
+        tasks:
+          - { name: n1, work: [14, 16, 9] }
+          - { name: n2, work: [13, 19, 18], inputs: [{ from: n1, bytes: 18B }] }
+          - { name: n3, work: [11, 13, 19], inputs: [{ from: n1, bytes: 12B }] }
+          - { name: n4, work: [13, 8, 17], inputs: [{ from: n1, bytes: 9B }] }
+          - { name: n5, work: [12, 13, 10], inputs: [{ from: n1, bytes: 11B }] }
+          - { name: n6, work: [13, 16, 9], inputs: [{ from: n1, bytes: 14B }] }
+          - { name: n7, work: [7, 15, 11], inputs: [{ from: n3, bytes: 23B }] }
+          - { name: n8, work: [5, 11, 14],
+              inputs: [{ from: n2, bytes: 19B }, { from: n4, bytes: 27B }, { from: n6, bytes: 15B }] }
+          - { name: n9, work: [18, 12, 20],
+              inputs: [{ from: n2, bytes: 16B }, { from: n4, bytes: 23B }, { from: n5, bytes: 13B }] }
+          - { name: n10, work: [21, 7, 16],
+              inputs: [{ from: n7, bytes: 17B }, { from: n8, bytes: 11B }, { from: n9, bytes: 13B }] }
+        """).Metrics.Find("crew.makespan.seconds")!.Value.ShouldBe(80, 1e-3);
+
+    [Fact]
+    public void Work_for_too_few_units_is_refused() =>
+        Load("workflow", "units: [{ name: p, count: 3 }]\ntasks: [{ name: t, work: [1, 2] }]").Problems
+            .ShouldHaveSingleItem().ToString().ShouldContain("expected one value, or 3, one for each unit");
+
+    [Fact]
+    public void A_drawn_graph_has_its_size_its_width_and_its_ratio_of_transfer_to_work()
+    {
+        AllocationProblem graph = ProblemOf("workflow", """
+            units: [{ name: u, count: 4, speed: 2, bandwidth: 8Mbit/s }]
+            graph: { tasks: 2000, width: 10, work: [10, 30], ccr: 0.5 }
+            """);
+
+        int[] levels = new int[graph.Tasks.Count];
+        foreach ((int task, AllocationTask drawn) in graph.Tasks.Index())
+        {
+            levels[task] = 1 + drawn.Inputs.Select(input => levels[input.Task]).DefaultIfEmpty().Max();
+        }
+
+        levels.Length.ShouldBe(2000);
+        ((double)levels.Max()).ShouldBe(2000 / 10, 25);
+        levels.Select((_, task) => graph.Duration[0, task] / 1e6).Average().ShouldBe(20 / 2, 0.3);
+        graph.Tasks.SelectMany(task => task.Inputs).Average(input => input.Bytes / 1e6).ShouldBe(0.5 * 10, 0.3);
+    }
+
+    [Fact]
+    public void Drawn_values_fill_their_ranges_and_due_times_count_from_the_arrival()
+    {
+        AllocationProblem drawn = ProblemOf("assignment", """
+            agents: [{ name: a, count: 2 }]
+            tasks:
+              - { name: t, count: 1000, due: 5min,
+                  random: { duration: [10s, 30s], cost: [1, 3], need: [4, 6], arrival: [0s, 1h] } }
+            """);
+        int[] tasks = [.. Enumerable.Range(0, 1000)];
+
+        tasks.Average(task => drawn.Duration[0, task] / 1e6).ShouldBe(20, 0.6);
+        tasks.Average(task => drawn.Need[1, task]).ShouldBe(5, 0.06);
+        tasks.ShouldAllBe(task => drawn.Cost[0, task] != drawn.Cost[1, task] && Math.Abs(drawn.Cost[0, task] - 2) <= 1);
+        drawn.Tasks.Average(task => (task.Release - drawn.Now).Seconds).ShouldBe(1800, 100);
+        drawn.Tasks.ShouldAllBe(task => (task.Due - task.Release).Seconds == 300);
+    }
+
+    private static AllocationProblem ProblemOf(string kind, string rest) =>
+        ((CrewScenarioFacts)Load(kind, rest).Simulation!.Facts!).Tasks.Plan.Whole;
+
+    private static RunResult Run(string kind, string rest)
+    {
+        ScenarioResult loaded = Load(kind, rest);
+        loaded.Problems.ShouldBeEmpty();
+        RunResult run = SequentialHost.Run(loaded.Simulation!);
+        run.Violations.ShouldBeEmpty();
+        return run;
+    }
+
+    private static ScenarioResult Load(string kind, string rest) => Shipped.Loader.LoadText(
+        "crew.yaml", $"taskswarm: 1\nkind: {kind}\nname: crew\nduration: 1d\n{rest}", ScenarioOverrides.None);
+}
