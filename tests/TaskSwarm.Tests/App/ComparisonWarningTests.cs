@@ -41,7 +41,8 @@ public sealed class ComparisonWarningTests : CommandLineTest
     {
         string[] options = ["--set", "network.latency=100ms,150ms", "--results", Path.Combine(_folder, "runs.jsonl")];
 
-        Report("sweep", options).ShouldContain($"all runs: {Waited}");
+        Report("sweep", options).ReplaceLineEndings(" ").Replace("   ", " ", StringComparison.Ordinal)
+            .ShouldContain($"all runs, such as network.latency=100ms: {Waited}");
         JsonNode again = JsonNode.Parse(Report("sweep", [.. options, "--format", "json"]))!;
         again["runs"]![3]!["warnings"]![1]!.GetValue<string>().ShouldStartWith(Waited);
     }

@@ -149,6 +149,18 @@ public sealed partial class InterfaceTests : CommandLineTest
         IEnumerable<string> Of(string name) => Fields("explain", Json("explain", Shipped.Catalog, "last", name));
 
         string[] plain = [.. Of("pump"), .. Of("ben")];
+        File.WriteAllText(file, """
+            taskswarm: 1
+            kind: serving
+            name: steps
+            duration: 1min
+            models: [{ name: m, architecture: Llama-3.1-8B }]
+            instances: [{ name: gpu, model: m, accelerator: H100 }]
+            requests:
+              - { name: job, arrivals: { every: 1s, count: 3 }, steps: [{ name: ask, prompt: 50, output: 5 }] }
+            """);
+        Json("run", Shipped.Catalog, file);
+        plain = [.. plain, .. Of("job-1")];
         Json("run", HalvedJob.Catalog, HalvedJob.WriteTo(_folder));
 
         ShouldBeListed([.. plain, .. Fields("explain", Json("explain", HalvedJob.Catalog, "last", "job"))]);

@@ -107,7 +107,7 @@ public sealed class PlotCommandTests : DispatcherTest
     }
 
     [Theory]
-    [InlineData("has no session a; expected one with steps", "--session", "a")]
+    [InlineData("has no session a; expected a stream with steps", "--session", "a")]
     [InlineData("unknown panel \"speed\"; expected one of routes, vehicles", "--panels", "map,speed")]
     [InlineData("--size: too small for these panels; expected at least", "--size", "200x100")]
     [InlineData("such as 800 or 800x600", "--size", "big")]

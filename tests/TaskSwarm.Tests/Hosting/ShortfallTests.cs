@@ -22,8 +22,8 @@ public sealed class ShortfallTests
         shortfall.Text.ShouldBe("2 of 3 tasks not done");
         shortfall.Undone.Select(u => u.Reason).ShouldBe(
         [
-            "time ran out while waiting behind other work",
             "begun, but time ran out before it was reported done",
+            "time ran out while waiting behind other work",
         ]);
     }
 

@@ -96,10 +96,10 @@ public sealed class ServingInputTests
         Read(
             """
             [
-              { "timestamp": "250", "input_length": 600.0, "output_length": "5", "hash_ids": ["3", 4.0] }, // the last
+              { "timestamp": "250", "input_length": 1024.0, "output_length": "5", "hash_ids": ["3", 4.0] }, // last
             ]
             """,
-            "").ShouldHaveSingleItem().Prefix.ShouldBe([new PrefixSegment(3, 512), new PrefixSegment(4, 88)]);
+            "").ShouldHaveSingleItem().Prefix.ShouldBe([new PrefixSegment(3, 512), new PrefixSegment(4, 512)]);
 
     [Fact]
     public void Times_that_a_spreadsheet_has_rounded_are_refused() =>

@@ -27,3 +27,9 @@ situations:
     x-for: (agents|tasks)...(count|area)
     agents: [{ name: robot, count: 2, area: [[1, 1], [9, 9]], speed: 1m/s }]
     tasks: [{ name: target, count: 3, area: [[1, 1], [9, 9]], duration: 10s, known: 8s }]
+  - <<: *base
+    name: ranges
+    x-for: tasks...random
+    agents: [{ name: robot, count: 2, budget: 7 }]
+    tasks:
+      - { name: target, count: 4, random: { duration: [10s, 20s], cost: [1, 9], need: [2, 4], arrival: [5s, 9s] } }

@@ -56,3 +56,9 @@ situations:
       - { name: train, work: 20, release: 5s, memory: 3GB, checkpoint: { every: 2s, takes: 1s, bytes: 5MB },
           failure: { chance: 100%, retries: 4 } }
     jobs: { templates: { job: { tasks: *flaky } }, phases: [{ name: all, for: 9s, arrivals: [{ job: job, at: 3s }] }] }
+  - <<: *base
+    name: drawn
+    x-for: graph
+    units: [{ name: slow, count: 3, bandwidth: 40Mbit/s }]
+    tasks: []
+    graph: { name: step, tasks: 6, width: 2, work: [4, 8], ccr: 0.5 }
