@@ -90,7 +90,7 @@ internal static class WarmStart
         IAllocator[] quick = [new Heft(), new LpAllocator(), new StaticAllocator(new StrategyOptions())];
 
         // CP-SAT proves the optimum of a job shop much faster if it only has to refute a shorter makespan.
-        // List schedules make poor routes.
+        // List schedules make poor routes, and CP-SAT hardly improves those of a few dozen places.
         if (RouteMoves.Fits(problem))
         {
             quick = [.. quick, new AnnealingAllocator(new()), new GeneticAllocator(new())];

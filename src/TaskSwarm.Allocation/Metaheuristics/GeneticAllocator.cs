@@ -8,11 +8,10 @@ namespace TaskSwarm.Allocation.Metaheuristics;
 /// A memetic algorithm (Holland 1975; Moscato 1989): tournament selection, order-preserving crossover, mutation,
 /// elitism, and local search on every individual. If times matter, individuals are activity lists, decoded by a list
 /// schedule and improved by forward-backward shifts (Hartmann 1998; Valls et al. 2005), in job shops also by tabu
-/// search on the critical path; where agents travel, they inherit routes, and are improved by <see cref="RouteMoves"/>.
-/// If only costs and budgets matter, they are vectors of agents (Chu and Beasley,
-/// Computers and Operations Research 24, 1997), initialised from Lagrangian prices and improved by shifts, swaps and
-/// ejections. Not optimal, but never worse than <c>static</c>, <c>load-balancing</c> or <c>heft</c>, whose plans are in
-/// the initial population.
+/// search on the critical path. Where agents travel, children inherit routes, and <see cref="RouteMoves"/> improve
+/// them. If only costs and budgets matter, individuals are vectors of agents (Chu and Beasley, Computers and Operations
+/// Research 24, 1997), initialised from Lagrangian prices and improved by shifts, swaps and ejections. Not optimal, but
+/// never worse than <c>static</c>, <c>load-balancing</c> or <c>heft</c>, whose plans are in the initial population.
 /// </summary>
 internal sealed class GeneticAllocator(StrategyOptions options) : SearchAllocator("genetic", 1_000_000)
 {

@@ -39,8 +39,8 @@ internal sealed class RouteMoves
     /// <summary>Placements tried so far.</summary>
     public long Effort => _sorted + _valuations.Sum(valuation => valuation.Effort);
 
-    /// <summary>Whether agents travel, and the times of each route are independent of the others.</summary>
-    public static bool Fits(AllocationProblem problem) => problem.HasTravel && !problem.HasPrecedence
+    /// <summary>Whether agents travel in straight lines, and no route depends on the times of another.</summary>
+    public static bool Fits(AllocationProblem problem) => problem.HasPlaces && !problem.HasPrecedence
         && !problem.Tasks.Any(task => task.IsCoalition) && problem.Agents.All(agent => agent.Slots == 1);
 
     /// <summary>A plan in which each task in turn goes where it adds least.</summary>
@@ -129,7 +129,7 @@ internal sealed class RouteMoves
         AllocationObjective weights = _problem.Objective;
         double ends = _values.Sum(value => Power(value.Seconds));
         double loads = _values.Sum(value => Power(value.Load));
-        (double Rise, int Agent, int Place, QueueValue Value) best = (double.PositiveInfinity, -1, 0, default);
+        (double Rise, int Agent, int Place, QueueValue Value) best = (weights.Unplaced, -1, 0, default);
         for (int agent = 0; agent < _routes.Length; agent++)
         {
             QueueValue before = _values[agent];
@@ -137,7 +137,7 @@ internal sealed class RouteMoves
             {
                 if (_valuations[agent].ValueWith(_routes[agent], task, place) is { } after && after.Sum - before.Sum
                     + (weights.Makespan * RiseOfNorm(ends, before.Seconds, after.Seconds))
-                    + (weights.Imbalance * RiseOfNorm(loads, before.Load, after.Load)) is var rise && rise < best.Rise)
+                    + (weights.Imbalance * RiseOfNorm(loads, before.Load, after.Load)) is var rise && rise <= best.Rise)
                 {
                     best = (rise, agent, place, after);
                 }
