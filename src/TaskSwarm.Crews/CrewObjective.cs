@@ -14,6 +14,9 @@ internal sealed class CrewObjective
     /// <summary>The weight of a tie-break relative to the objective's weights.</summary>
     private const double TieWeight = 1e-4;
 
+    /// <summary>The most that the terms which only break ties add to a bid.</summary>
+    private const double TieBreakOfBid = 1e-3;
+
     /// <summary>
     /// The share of the response weight that a task with successors gets under the default objective, where mainly the
     /// end of the whole job matters.
@@ -142,6 +145,11 @@ internal sealed class CrewObjective
         return ((_weights.Response + stakes.Urgency) * ((end.Micros - _tasks[task].Release.Micros) / 1e6))
             + (_weights.Tardiness * stakes.Weight * Math.Max(0, end.Seconds - stakes.Due));
     }
+
+    /// <summary>Whether leaving a task out costs less than a bid for it. Under a makespan, a bid is an end, and does
+    /// not tell what the task adds.</summary>
+    public bool IsLoss(double bid) => _weights is { Makespan: 0, Imbalance: 0 }
+        && _weights.Unplaced < AllocationObjective.ForCost.Unplaced && bid > _weights.Unplaced + TieBreakOfBid;
 
     /// <summary>The weighted value of a task, or of one of its parts, if it starts at the given time.</summary>
     public double WorthOf(int task, int parts, SimTime start) =>

@@ -58,7 +58,8 @@ internal sealed class ScheduleBuilder(AllocationProblem problem)
     public bool TryPlaceBest(int task, bool mayInsert = false) => TryPlaceWhereLeast(
         task,
         (agent, start) => (
-            Bid: PlacementBid.Of(problem, task, agent, start, Timetable.LoadOf(agent)), End: EndOf(task, agent, start)),
+            Bid: PlacementBid.Of(problem, task, agent, start, Timetable.LoadOf(agent)) + DetourCost(task, agent),
+            End: EndOf(task, agent, start)),
         mayInsert,
         least => !LeavesLosses || least.Bid <= problem.Objective.Unplaced);
 
@@ -119,6 +120,10 @@ internal sealed class ScheduleBuilder(AllocationProblem problem)
     private bool TryPlaceCoalition(int task, IEnumerable<int> preference) =>
         problem.TeamOf(task, preference, agent => StartOn(task, agent) != Timetable.Impossible) is { } members
         && Timetable.TryPlace(task, members);
+
+    private double DetourCost(int task, int agent) => LeavesLosses && problem.Objective.Distance > 0
+        ? problem.Objective.Distance * Timetable.ScheduleOf(agent).DetourTo(task)
+        : 0;
 
     private long EndOf(int task, int agent, long start) => start + (long)problem.Duration[agent, task];
 }

@@ -17,6 +17,8 @@ internal sealed class CrewQueues(CrewState crew)
     [Transient]
     private CrewAvailabilityForecast? _forecast;
 
+    public QueueNotices Notices { get; } = new(crew);
+
     public CrewAvailabilityForecast Forecast(SimTime now) =>
         _forecast ??= CrewAvailabilityForecast.ScheduleAll(crew, now);
 
@@ -163,7 +165,7 @@ internal sealed class CrewQueues(CrewState crew)
             .SelectMany(t => crew[t].Team, (task, member) => (Task: task, Member: member))
             .GroupBy(t => t.Member, t => t.Task).OrderBy(a => a.Key))
         {
-            context.Send(CrewAgents.AgentOf(agent.Key), new QueueChanged([.. agent.Select(t => (t, crew[t].Order))]));
+            Notices.Send(context, agent.Key, agent);
         }
 
         _reordered.Clear();

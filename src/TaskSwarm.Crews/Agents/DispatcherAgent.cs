@@ -148,13 +148,15 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
     public bool Outlasts(AgentContext context, AgentId bidder, IReadOnlyList<TaskSpec> ahead) =>
         _bids.Outlasts(context.DelaysTo(bidder).RoundTrip, ahead);
 
-    /// <summary>Selects the cheapest team for a coalition task; null leaves other tasks to the award rule.</summary>
+    /// <summary>Selects the cheapest team for a coalition task, and awards no task that is better left out. Null leaves
+    /// other tasks to the award rule.</summary>
     public AwardDecision? Decide(AgentContext context, TaskSpec spec, IReadOnlyList<Bid> bids)
     {
         int task = spec.Id.Number;
         if (!Tasks[task].IsCoalition)
         {
-            return null;
+            bool isLoss = !context.HasOutsideAwards && bids.All(bid => Tasks.Objective.IsLoss(bid.Cost));
+            return isLoss ? AwardDecision.Nobody : null;
         }
 
         AwardDecision decision = FailedTeams.Avoid(Plan.Whole, Tasks.WholeOf(task), bids, Crew[task].FailedTeams);
@@ -334,6 +336,10 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
             Crew.SetSpeedFactor(PlaceOf(sender), speed.Factor);
             Note(AllocationChange.Outdated);
         }
+        else if (message is QueueNoticeHeard heard)
+        {
+            _queues.Notices.OnHeard(PlaceOf(sender), heard);
+        }
         else if (message is TeamBroken broken)
         {
             _silentTeams.OnBroken(context, broken);
@@ -378,6 +384,9 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
                 break;
             case LateTag late:
                 Note(_stragglers.OnLate(context, late));
+                break;
+            case QueueNotices.RepeatTag repeat:
+                _queues.Notices.OnTimer(context, repeat);
                 break;
             case SilentTeams.AskTag ask:
                 _silentTeams.OnTimer(context, ask);

@@ -93,7 +93,7 @@ internal sealed class PromiseLog(CrewPlan plan) : IRunReader, ITroubleSource
     public IReadOnlyList<string> Troubles =>
     [
         .. _factors.Select(each => plan.Whole.Agents[each.Key].Name
-            + Invariant($" repeatedly promised {each.Value:0.#} times its real speed, so its bids were raised")),
+            + Invariant($" repeatedly promised {each.Value:0.#} times its real speed, so its later bids were raised")),
     ];
 
     public void OnEvent(in EventRecord record)

@@ -465,6 +465,10 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker, ISt
                 _queue.Reorder(changed.Orders);
                 _supplies.OnReordered(context, changed.Orders.Select(static order => order.Task));
                 break;
+            case QueueNotice notice:
+                context.Send(sender, new QueueNoticeHeard(notice.Number));
+                Handle(context, sender, notice.Change);
+                break;
             case Join join:
                 _teamwork.OnJoin(context, join);
                 break;

@@ -55,10 +55,15 @@ internal sealed record SessionSchedule(
         bool isBeforeOpening = now + round + closing <= crew.Plan.Opening;
         double lots = crew.Plan.Options.Effort * (isBeforeOpening ? 1 : WorkShare)
             * Math.Min(MaxLots, LotsPerTask * tasks * Math.Min(1, tasks / FullEffortFrom));
-        double wanted = Math.Clamp(2 * lots / tasks, MinRounds, MaxRounds);
+
+        // One or two tasks leave little to try.
+        double wanted = Math.Min(2.0 * tasks * tasks, Math.Clamp(2 * lots / tasks, MinRounds, MaxRounds));
+
+        // An idle worker waits for the result, so it gets that of one round first.
+        double spare = crew.Up.Any(crew.IsIdle) ? 0 : TimeShare * crew.Tasks.Objective.MeanSeconds;
         double seconds = isBeforeOpening
             ? (crew.Plan.Opening - closing - now).Seconds
-            : Math.Min(TimeShare * crew.Tasks.Objective.MeanSeconds, wanted * closing.Seconds);
+            : Math.Min(spare, wanted * closing.Seconds);
         int rounds = (int)Math.Clamp(seconds / round.Seconds, 1, wanted);
         SimTime until = isBeforeOpening ? crew.Plan.Opening - closing : now + SimDuration.FromSeconds(seconds);
         return new(

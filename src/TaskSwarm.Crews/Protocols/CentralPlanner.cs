@@ -83,8 +83,11 @@ internal sealed class CentralPlanner : AllocationInitiator
             new PlanMade(choice.Strategy, snapshot.Tasks.Count, answer.Placed, answer.Effort, thinking, choice.Load));
         if (double.IsFinite(answer.Bound))
         {
-            context.Emit(new PlanBounded(
-                snapshot.Tasks.Count, answer.Objective, answer.IsOptimal ? answer.Objective : answer.Bound));
+            // A strategy counts only the metres that tasks add to the ways home.
+            double home = snapshot.Problem.Objective.Distance
+                * snapshot.Problem.Agents.Sum(agent => agent.MetresBetween(agent.Place, agent.Home));
+            double bound = answer.IsOptimal ? answer.Objective : answer.Bound;
+            context.Emit(new PlanBounded(snapshot.Tasks.Count, answer.Objective + home, bound + home));
         }
 
         _thought++;

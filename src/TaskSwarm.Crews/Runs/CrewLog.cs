@@ -415,6 +415,8 @@ internal sealed class AuctionLog : IRunReader
 internal sealed class ReauctionLog : IRunReader
 {
     private long _decided;
+    private long _central;
+    private bool _isByBids;
     private long _overtaken;
     private long _moved;
     private long _silent;
@@ -424,16 +426,21 @@ internal sealed class ReauctionLog : IRunReader
         if (record.Event is ReauctionDecided decided)
         {
             _decided++;
+            _central += _isByBids ? 0 : 1;
             _moved += decided.Moved;
             _silent += decided.Silent;
         }
 
         _overtaken += record.Event is ReauctionOvertaken ? 1 : 0;
+
+        // A market reports its messages just before its result.
+        _isByBids = record.Event is QueuesNegotiated;
     }
 
     public void Report(MetricSet metrics)
     {
         metrics.Set(CrewMetrics.ReauctionDecided, _decided);
+        metrics.Set(CrewMetrics.ReauctionCentral, _central);
         metrics.Set(CrewMetrics.ReauctionOvertaken, _overtaken);
         metrics.Set(CrewMetrics.ReauctionMoved, _moved);
         metrics.Set(CrewMetrics.ReauctionSilent, _silent);

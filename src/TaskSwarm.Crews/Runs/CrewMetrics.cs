@@ -125,6 +125,7 @@ internal static class CrewMetrics
 
     internal static readonly MetricDefinition PlanObjective = new("plan.objective", "objective of the plan");
 
+    internal static readonly MetricDefinition ReauctionCentral = new("reauction.central", "central re-auctions");
     internal static readonly MetricDefinition ReauctionDecided = new("reauction.decided", "re-auctions decided");
     internal static readonly MetricDefinition ReauctionMoved = new("reauction.moved", "tasks moved by re-auctions");
     internal static readonly MetricDefinition ReauctionOvertaken = new("reauction.overtaken", "outdated re-auctions");

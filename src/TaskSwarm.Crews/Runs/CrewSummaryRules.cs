@@ -10,8 +10,7 @@ internal class CrewSummaryRules : SummaryRules
     public override string? Planning(MetricSet metrics) => metrics.Find(CommonMetrics.NegotiationSessionMessages) switch
     {
         null => null,
-        _ when metrics.Find(CrewMetrics.Plans) > 0 => "central",
-        0 when metrics.Find(CrewMetrics.ReauctionDecided) > 0 => "central",
+        _ when metrics.Find(CrewMetrics.Plans) > 0 || metrics.Find(CrewMetrics.ReauctionCentral) > 0 => "central",
         _ => "bids only",
     };
 
@@ -28,7 +27,10 @@ internal class CrewSummaryRules : SummaryRules
         }
     }
 
-    private static string GapOf(MetricSet metrics) => metrics.Find(CrewMetrics.PlanGapPercent) switch
+    private static double? RoundedUp(double? percent) =>
+        percent is double exact ? Math.Ceiling(100 * exact) / 100 : null;
+
+    private static string GapOf(MetricSet metrics) => RoundedUp(metrics.Find(CrewMetrics.PlanGapPercent)) switch
     {
         null => ", and no bound is known",
         double gap when metrics.Find(CrewMetrics.Plans) == 1 => Invariant($"; the best is at most {gap:0.##} % better"),

@@ -122,7 +122,7 @@ internal static class ExplanationText
 
         if (answer.Terms?.Backlog is { Micros: > 0 } backlog)
         {
-            yield return $"{backlog} of other work first";
+            yield return $"{backlog} of other work queued";
         }
 
         if (answer.Terms is { Start: { } start, End: { } end })

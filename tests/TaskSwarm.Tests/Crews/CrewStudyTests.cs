@@ -79,6 +79,22 @@ public sealed class CrewStudyTests
         new CrewSummaryRules().Lines(run.Metrics).ShouldBe([("plan", "not proven optimal, and no bound is known")]);
     }
 
+    [Theory]
+    [InlineData("contract-net")]
+    [InlineData("genetic")]
+    public void An_optional_task_that_is_worth_less_than_its_way_is_left_out(string strategy) => Run("assignment", $$"""
+        allocation: { strategy: {{strategy}}, objective: { worth: 1, distance: 1, unplaced: 0 } }
+        agents: [{ name: a, at: [0m, 0m], home: [0m, 0m], speed: 1m/s }]
+        tasks: [{ name: near, at: [2m, 0m], value: 10 }, { name: far, at: [-50m, 0m], value: 10 }]
+        """).Metrics.Find("distance.km")!.Value.ShouldBe(0.004, 1e-9);
+
+    [Fact]
+    public void The_objective_of_a_plan_includes_the_way_home() => Run("assignment", """
+        allocation: { strategy: mip, objective: { distance: 1 } }
+        agents: [{ name: a, at: [0m, 0m], home: [100m, 0m], speed: 1m/s }]
+        tasks: [{ name: t, at: [150m, 0m] }]
+        """).Metrics.Find("plan.objective")!.Value.ShouldBe(150 + 50, 1e-6);
+
     [Fact]
     public void A_plan_that_is_proven_optimal_gets_no_warning() => new CrewSummaryRules().Lines(Run("assignment", """
         allocation: { strategy: mip }

@@ -80,6 +80,21 @@ public sealed class QueueMarketTests
         run.Ledger.Tasks.ShouldAllBe(task => task.State == TaskState.Done && task.Holder.Index != 1);
     });
 
+    /// <summary>One robot and one line of spots: any order but that of the line is longer.</summary>
+    [Theory]
+    [InlineData("reauction")]
+    [InlineData("central")]
+    public void A_lost_notice_of_a_new_order_is_repeated(string rule) => LawCases.ForSeeds(20, seed => Run($$"""
+        seed: {{seed}}
+        network: { loss: 30% }
+        allocation: { rule: {{rule}}, effort: 0.1, objective: { distance: 1 } }
+        planning: 5min
+        agents: [{ name: robot, at: [0m, 0m], speed: 1m/s }]
+        tasks:
+          - { name: spot, count: 6, area: [[10m, 0m], [190m, 0m]], duration: 10s }
+          - { name: end, at: [200m, 0m], duration: 10s }
+        """).Metrics.Find("distance.km")!.Value.ShouldBe(0.2, 1e-6));
+
     [Fact]
     [Trait("Category", "Long")]
     public void No_law_is_broken_and_every_task_comes_to_an_end_under_any_fault() =>

@@ -337,7 +337,7 @@ public sealed class SuccessionTests
 
         run.Metrics.Values["crew.makespan.seconds"].ShouldBeInRange(200, 301);
         run.Readers.OfType<ITroubleSource>().SelectMany(reader => reader.Troubles)
-            .ShouldBe(["a repeatedly promised 100 times its real speed, so its bids were raised"]);
+            .ShouldBe(["a repeatedly promised 100 times its real speed, so its later bids were raised"]);
     }
 
     /// <summary>Three slots in each of two formations, and three landings.</summary>
