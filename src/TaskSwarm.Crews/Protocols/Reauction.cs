@@ -36,7 +36,7 @@ internal sealed record CostAnswer(int Round, IReadOnlyList<TaskCost> Costs) : IN
     public static int BytesFor(int tasks) => 48 + (24 * tasks);
 }
 
-/// <summary>The reply of an agent whose <see cref="BidRule"/> changes some of its bids.</summary>
+/// <summary>The reply of an agent whose <see cref="BidRule"/> or lie changes some of its bids.</summary>
 /// <param name="Answer">The built-in costs.</param>
 /// <param name="Markups">For each task, the share of the built-in bid that the rule adds; infinity for a refusal.
 /// </param>
@@ -403,6 +403,13 @@ internal sealed class ReauctionParticipant(WorkerAgent worker) : AllocationParti
 
         var answer = new CostAnswer(call.Round, [.. call.Tasks.Select(t => CostOf(context, t.Task, t.Parts))]);
         double[] markups = OwnBids.AreMade(context) ? MarkupsOf(context, call) : [];
+
+        // The search computes travel itself, so the costs do not carry all of a lie.
+        if (Tasks.HasTravel && context.BidFactor > 1)
+        {
+            markups = [.. call.Tasks.Select((_, at) => (context.BidFactor * (1 + markups.ElementAtOrDefault(at))) - 1)];
+        }
+
         bool isChanged = markups.Any(static markup => markup != 0);
         context.Send(sender, isChanged ? new MarkedUpCosts(answer, markups) : (IMessage)answer);
     }

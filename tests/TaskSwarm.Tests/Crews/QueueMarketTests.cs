@@ -80,6 +80,18 @@ public sealed class QueueMarketTests
         run.Ledger.Tasks.ShouldAllBe(task => task.State == TaskState.Done && task.Holder.Index != 1);
     });
 
+    [Theory]
+    [InlineData("reauction", "")]
+    [InlineData("central", "")]
+    [InlineData("reauction", ", known: 1min, release: 2min")]
+    [InlineData("reauction", ", team: true")]
+    public void No_task_is_handed_to_a_near_robot_that_has_lost_by_lying(string rule, string more) => Run($$"""
+        allocation: { rule: {{rule}}, objective: { distance: 1 } }
+        faults: [{ at: 0s, lie: near, factor: 1000 }]
+        agents: [{ name: near, at: [0m, 0m], speed: 1m/s }, { name: far, at: [100m, 0m], speed: 1m/s }]
+        tasks: [{ name: valve, at: [10m, 0m]{{more}} }]
+        """).Metrics.Find("distance.km")!.Value.ShouldBe(0.09, 1e-9);
+
     /// <summary>One robot and one line of spots: any order but that of the line is longer.</summary>
     [Theory]
     [InlineData("reauction")]
