@@ -81,6 +81,7 @@ internal sealed class AgentSpans
         {
             span.Name = "chat";
             span.Call = CallOf(item);
+            span.IsOther = span.Call is null;
         }
         else if (!IsAgent(item))
         {
@@ -174,7 +175,10 @@ internal sealed class AgentSpans
     private List<(LinkedStep Step, long End)> Place(
         Span span, List<(LinkedStep Step, long End)> after, List<LinkedStep> steps)
     {
-        if (span.Name is not { } name || span.HasCallsInside() || (span.IsOther && span.HasToolsInside()))
+        bool isGroup = span.Call is null
+            ? span.HasCallsInside() || (span.IsOther && span.HasToolsInside())
+            : span.WrapsCall();
+        if (span.Name is not { } name || isGroup)
         {
             return PlaceSiblings(WithoutPartsOfCalls(span.Inner), after, steps);
         }
@@ -189,13 +193,14 @@ internal sealed class AgentSpans
         step.Links.AddRange(after.Select(before => new StepLink(before.Step, gap)));
         steps.Add(step);
         _foreign += span.IsForeign ? 1 : 0;
-        if (span.Call is null || !span.HasToolsInside())
+
+        // Some recorders end the span of a call only after the tools and agents that it has asked for.
+        List<Span> tools = span.Inner.FindAll(inner => inner.IsOrHasTool() || inner.IsOrHasCall());
+        if (span.Call is null || tools.Count == 0)
         {
             return [(step, span.End)];
         }
 
-        // Some recorders end the span of a call only after the tools that it has asked for.
-        List<Span> tools = span.Inner.FindAll(inner => inner.IsOrHasTool());
         List<(LinkedStep Step, long End)> last = PlaceSiblings(tools, [(step, tools.Min(tool => tool.Start))], steps);
         return [.. last.Select(tool => tool with { End = Math.Max(tool.End, span.End) })];
     }
@@ -304,7 +309,7 @@ internal sealed class AgentSpans
         /// <summary>Null for the span of an agent.</summary>
         public string? Name { get; set; }
 
-        /// <summary>Whether it is no call, tool or agent, but for example a query of a database.</summary>
+        /// <summary>Whether it is no counted call, tool or agent, but for example a query of a database.</summary>
         public bool IsOther { get; set; }
 
         /// <summary>Whether it names no operation of generative AI.</summary>
@@ -323,6 +328,11 @@ internal sealed class AgentSpans
         public bool HasCallsInside() => Inner.Exists(inner => inner.IsOrHasCall());
 
         public bool HasToolsInside() => Inner.Exists(inner => inner.IsOrHasTool());
+
+        /// <summary>Whether a call lies inside it that no tool or agent has made, and that it thus only repeats.
+        /// </summary>
+        public bool WrapsCall() =>
+            Inner.Exists(inner => inner.Call is not null || (inner.IsOther && inner.WrapsCall()));
 
         public bool IsOrHasCall() => Call is not null || HasCallsInside();
 

@@ -148,6 +148,25 @@ public sealed class AgentTraceTests
         Run(string.Join('\n', spans)).Latency().ShouldBe(seconds, 1e-3);
     }
 
+    [Theory]
+    [InlineData("execute_tool", 2)]
+    [InlineData("invoke_agent", 2)]
+    [InlineData("request", 1)]
+    public void A_call_with_a_call_inside_counts_only_if_a_tool_or_an_agent_has_made_that(string between, int calls)
+    {
+        RunResult run = Run(string.Join(
+            '\n', Otlp("outer", "", 0, 8000, "chat", 500, 100), Otlp("x", "outer", 3000, 8000, between),
+            Otlp("inner", "x", 3000, 8000, "chat", 500, 100)));
+
+        run.Metric("cost.usd").ShouldBe(calls * (500 + (2 * 100)) / 1e6, 1e-12);
+        run.Latency().ShouldBe(calls, 1e-3);
+    }
+
+    [Fact]
+    public void A_span_that_repeats_a_call_without_its_tokens_takes_no_time() =>
+        Run(Otlp("outer", "", 0, 4000, "chat", 500, 100) + "\n" + Otlp("inner", "outer", 2, 3998, "chat"))
+            .Latency().ShouldBe(1, 1e-3);
+
     [Fact]
     public void A_call_that_begins_just_after_another_runs_beside_it() =>
         Run(Otlp("a", "", 0, 10_000, "chat", 5, 100) + "\n" + Otlp("b", "", 200, 9000, "chat", 5, 100))
