@@ -23,6 +23,8 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
     /// <summary>Costs or profits as declared in the scenario.</summary>
     public PairTable Written { get; private set; } = PairTable.Same(0);
 
+    private double GreatestProfit => _tasks.Max(task => task.Cost?.Value.Max() ?? 0);
+
     private bool KeepsDeadlines => !scenario.Sections.IgnoreDeadlines;
 
     /// <summary>The plan; null if problems were reported.</summary>
@@ -58,7 +60,7 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
                 : double.PositiveInfinity),
             Need = TableOf((a, t) => At(_tasks[t].Need.Value, a)),
             Cost = scenario.Sections.Sense == Sense.Min ? Written : LossesAgainstBest(),
-            Objective = scenario.Allocation.Objective ?? DefaultObjective(),
+            Objective = WithLostProfit(scenario.Allocation.Objective ?? DefaultObjective()),
         };
         WarnOfUnfitTasks(whole);
         if (scenario.HasPeers || scenario.ShortestReach is null)
@@ -156,9 +158,15 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
     /// <summary>Strategies minimise, so a profit becomes its difference to the largest profit.</summary>
     private PairTable LossesAgainstBest()
     {
-        double greatest = _tasks.Max(task => task.Cost?.Value.Max() ?? 0);
+        double greatest = GreatestProfit;
         return TableOf((a, t) => greatest - Written[a, t]);
     }
+
+    /// <summary>An optional task that is left out has a profit of 0, so it loses all of the largest profit.</summary>
+    private AllocationObjective WithLostProfit(AllocationObjective objective) =>
+        scenario.Sections.Sense == Sense.Max && objective.Unplaced < AllocationObjective.ForCost.Unplaced
+            ? objective with { Unplaced = objective.Unplaced + (objective.Cost * GreatestProfit) }
+            : objective;
 
     /// <summary>Due times come first. The makespan says little about tasks that arrive one by one.</summary>
     private AllocationObjective DefaultObjective()

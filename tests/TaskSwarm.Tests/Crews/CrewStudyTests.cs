@@ -88,6 +88,16 @@ public sealed class CrewStudyTests
         tasks: [{ name: near, at: [2m, 0m], value: 10 }, { name: far, at: [-50m, 0m], value: 10 }]
         """).Metrics.Find("distance.km")!.Value.ShouldBe(0.004, 1e-9);
 
+    [Theory]
+    [InlineData("contract-net")]
+    [InlineData("mip")]
+    public void Optional_tasks_are_done_if_their_profit_is_above_zero(string strategy) => Run("assignment", $$"""
+        sense: max
+        allocation: { strategy: {{strategy}}, objective: { cost: 1, unplaced: 0 } }
+        agents: [{ name: r }]
+        tasks: [{ name: a, cost: 10 }, { name: b, cost: 7 }, { name: c, cost: -2 }]
+        """).Ledger.Done.ShouldBe(2);
+
     [Fact]
     public void The_objective_of_a_plan_includes_the_way_home() => Run("assignment", """
         allocation: { strategy: mip, objective: { distance: 1 } }
