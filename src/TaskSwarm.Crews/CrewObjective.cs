@@ -149,7 +149,7 @@ internal sealed class CrewObjective
     /// <summary>Whether leaving a task out costs less than a bid for it. Under a makespan, a bid is an end, and does
     /// not tell what the task adds.</summary>
     public bool IsLoss(double bid) => _weights is { Makespan: 0, Imbalance: 0 }
-        && _weights.Unplaced < AllocationObjective.ForCost.Unplaced && bid > _weights.Unplaced + TieBreakOfBid;
+        && _weights.HasOptionalTasks() && bid > _weights.Unplaced + TieBreakOfBid;
 
     /// <summary>The weighted value of a task, or of one of its parts, if it starts at the given time.</summary>
     public double WorthOf(int task, int parts, SimTime start) =>

@@ -74,7 +74,7 @@ internal sealed partial record CrewPlan
     /// worker's times depend on it. Nor do its prices know of tasks that are yet to arrive, or that may be left out.
     /// </summary>
     internal bool ReauctionsByBids => HasMarket && ImprovesQueues && Options.Rule != StrategyOptions.CentralRule
-        && !HasArrivals && Whole.Objective.Unplaced == AllocationObjective.ForCost.Unplaced && !Whole.HasPrecedence
+        && !HasArrivals && !Whole.Objective.HasOptionalTasks() && !Whole.HasPrecedence
         && !Whole.Tasks.Any(static task => task.IsCoalition);
 
     /// <summary>Whether the crew has no dispatcher, so that workers order their own queues.</summary>

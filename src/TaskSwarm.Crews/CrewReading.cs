@@ -23,6 +23,11 @@ internal static class CrewReading
         opening < scenario.End, "Planning", $"{opening} of planning in a run of {scenario.End}",
         "less than the run's duration");
 
+    /// <summary>Whether a task that is left out costs less than the default penalty, which outweighs all else.
+    /// </summary>
+    public static bool HasOptionalTasks(this AllocationObjective objective) =>
+        objective.Unplaced < AllocationObjective.ForCost.Unplaced;
+
     /// <summary>Numbers agents for <see cref="CrewPlan.AgentTypes"/>: equal keys get the same number, from 0.</summary>
     public static int[] TypesOf<TKey>(IEnumerable<TKey> keys)
         where TKey : notnull

@@ -164,7 +164,7 @@ internal sealed class AssignmentPlans(ScenarioReading<AssignmentSections> scenar
 
     /// <summary>An optional task that is left out has a profit of 0, so it loses all of the largest profit.</summary>
     private AllocationObjective WithLostProfit(AllocationObjective objective) =>
-        scenario.Sections.Sense == Sense.Max && objective.Unplaced < AllocationObjective.ForCost.Unplaced
+        scenario.Sections.Sense == Sense.Max && objective.HasOptionalTasks()
             ? objective with { Unplaced = objective.Unplaced + (objective.Cost * GreatestProfit) }
             : objective;
 

@@ -45,6 +45,11 @@ public sealed class QueueMarketTests
     }
 
     [Fact]
+    public void A_higher_penalty_for_unplaced_tasks_leaves_the_plan_to_bids() => new CrewSummaryRules()
+        .Planning(Run(Misled.Replace("distance: 1", "distance: 1, unplaced: 1e12", StringComparison.Ordinal)).Metrics)
+        .ShouldBe("bids only");
+
+    [Fact]
     public void Explain_gives_the_bid_by_which_a_task_has_moved() =>
         Explainer.Task(LiveHistory.Of(Load(Misled)), "middle").Lines
             .ShouldContain(entry => entry.Sentence.ToString().Contains("east wins with 60", StringComparison.Ordinal));
