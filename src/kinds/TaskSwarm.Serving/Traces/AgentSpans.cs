@@ -8,8 +8,7 @@ namespace TaskSwarm.Serving.Traces;
 
 /// <summary>
 /// Reads spans of OpenTelemetry with its conventions for generative AI, as OTLP JSON or as a flat list. Each trace is a
-/// session. Spans state no dependencies, so a span waits for its siblings that had ended when it began. Whatever is no
-/// call, and has no calls or tools inside, takes its recorded time as a tool does.
+/// session, whose steps <see cref="SpanTree"/> and <see cref="SpanDependencies"/> infer.
 /// </summary>
 internal sealed class AgentSpans
 {
@@ -18,28 +17,25 @@ internal sealed class AgentSpans
     /// <summary>A rule of thumb for English text.</summary>
     private const int CharactersPerToken = 4;
 
-    /// <summary>Spans that are nested deeper count as siblings, which bounds the recursion.</summary>
-    private const int MaxDepth = 200;
-
     private static readonly string[] CallOperations = ["chat", "text_completion", "generate_content"];
 
     /// <summary>These only group other spans, also if those do not name them as their parents.</summary>
     private static readonly string[] AgentOperations = ["invoke_agent", "invoke_workflow"];
 
-    private readonly List<Span> _spans = [];
-    private readonly HashSet<(string Trace, string Response, long Start)> _responses = [];
+    private readonly List<RecordedSpan> _spans = [];
+
+    /// <summary>The index of the first span of each call.</summary>
+    private readonly Dictionary<(string Trace, string Response, long Start), int> _responses = [];
     private int _repeated;
     private int _estimated;
     private int _uncounted;
-    private int _overlapping;
     private int _foreign;
 
     /// <summary>What was inferred, for the user.</summary>
     public IEnumerable<string> Notes => new (int Count, string Text)[]
     {
-        (_spans.Count, "spans have no dependencies or prefixes: each waits for those that had ended when it began, all "
-            + "but calls take their recorded time, and no prompt is cached"),
-        (_overlapping, Invariant($"spans that began near the end of a call, and wait for that end: {_overlapping}")),
+        (_spans.Count, "spans have no dependencies or prefixes: each waits for those that had just ended, all but "
+            + "calls take their recorded time, and no prompt is cached"),
         (_foreign, Invariant($"spans that are not of GenAI, and take their recorded time as tools: {_foreign}")),
         (_repeated, Invariant($"calls that are logged twice, and count once: {_repeated}")),
         (_estimated, Invariant($"calls whose tokens are estimated from their texts: {_estimated}")),
@@ -60,43 +56,46 @@ internal sealed class AgentSpans
         item["spanId"].Or(item["span_id"]).Exists && !item["input_length"].Exists;
 
     /// <summary>Looks at a span that may be left out.</summary>
-    public static TraceEntry Survey(JsonPart span) =>
-        new(IsAgent(span) ? null : TimeOf(span, "start"), IsCall(span), [TraceOf(span)]);
+    public static TraceEntry Survey(JsonPart span) => new(TimeOf(span, "start"), IsCall(span), [TraceOf(span)]);
 
     public void Add(JsonPart item)
     {
         long start = TimeOf(item, "start");
-        var span = new Span(
+        var span = new RecordedSpan(
             TraceOf(item), item["spanId"].Or(item["span_id"]).Word(),
             item["parentSpanId"].Or(item["parent_span_id"]).Value.ToString(), start,
             Math.Max(start, TimeOf(item, "end")));
-        if (Attribute(item, "response.id").Text is { } response && IsCall(item)
-            && !_responses.Add((span.Trace, response, start)))
+        if (IsCall(item))
         {
-            _repeated++;
+            AddCall(span with { Name = "chat", Kind = SpanKind.Other }, item);
             return;
         }
 
-        if (IsCall(item))
-        {
-            span.Name = "chat";
-            span.Call = CallOf(item);
-            span.IsOther = span.Call is null;
-        }
-        else if (!IsAgent(item))
+        if (!IsAgent(item))
         {
             string? own = item["name"].Text?.Replace($"{ToolOperation} ", "", StringComparison.Ordinal);
-            span.Name = Attribute(item, "tool.name").Text ?? own ?? "tool";
             string? operation = Attribute(item, "operation.name").Text;
-            span.IsOther = operation != ToolOperation;
-            span.IsForeign = operation is null;
+            span = span with
+            {
+                Name = Attribute(item, "tool.name").Text ?? own ?? "tool",
+                Kind = operation == ToolOperation ? SpanKind.Tool : SpanKind.Other,
+                IsForeign = operation is null,
+            };
         }
 
         _spans.Add(span);
     }
 
     /// <summary>The steps of each session, each after those that it waits for.</summary>
-    public IEnumerable<List<LinkedStep>> Sessions() => _spans.GroupBy(span => span.Trace).Select(SessionOf);
+    public IEnumerable<List<LinkedStep>> Sessions()
+    {
+        foreach (IGrouping<string, RecordedSpan> trace in _spans.GroupBy(span => span.Trace))
+        {
+            List<SpanNode> nodes = SpanTree.Of([.. trace]);
+            _foreign += nodes.Count(node => node.IsStep && node.Span.IsForeign);
+            yield return SpanDependencies.StepsOf(nodes);
+        }
+    }
 
     /// <summary>Microseconds, from nanoseconds since 1970 or from a date.</summary>
     private static long TimeOf(JsonPart span, string end)
@@ -127,130 +126,36 @@ internal sealed class AgentSpans
     private static bool HasKey(JsonElement attribute, string key) =>
         JsonInstance.Find(attribute, "key") is { ValueKind: JsonValueKind.String } name && name.ValueEquals(key);
 
-    private List<LinkedStep> SessionOf(IEnumerable<Span> trace)
+    private void AddCall(RecordedSpan span, JsonPart item)
     {
-        Span[] spans = [.. trace.OrderBy(span => span.Start).ThenByDescending(span => span.End)];
-        var byId = spans.DistinctBy(span => span.Id).ToDictionary(span => span.Id, StringComparer.Ordinal);
-        var root = new Span("", "", "", spans[0].Start, long.MaxValue);
-        foreach (Span span in spans)
+        if (Attribute(item, "response.id").Text is { } response
+            && !_responses.TryAdd((span.Trace, response, span.Start), _spans.Count))
         {
-            Nest(span, byId, root, MaxDepth);
+            AddRepetition(span, _responses[(span.Trace, response, span.Start)]);
+            return;
         }
 
-        var steps = new List<LinkedStep>();
-        Place(root, [], steps);
-        return steps;
+        _spans.Add(CallOf(item) is { } call ? span with { Kind = SpanKind.Call, Call = call } : span);
     }
 
-    /// <summary>Puts a span into the nearest of its ancestors that was under way when it began. Some recorders name the
-    /// span before as the parent.</summary>
-    private static void Nest(Span span, Dictionary<string, Span> byId, Span root, int depthLeft)
+    /// <summary>Makes the second span of a call a part of the first, since other spans may name it as their parent.
+    /// </summary>
+    private void AddRepetition(RecordedSpan second, int index)
     {
-        if (span.IsNested)
+        _repeated++;
+        RecordedSpan first = _spans[index];
+        if (second.Id == first.Id)
         {
             return;
         }
 
-        span.IsNested = true;
-        Span outer = root;
-        if (depthLeft > 0 && byId.TryGetValue(span.Parent, out Span? parent))
+        if (first.Parent == second.Id || (second.End > first.End && second.Parent != first.Id))
         {
-            Nest(parent, byId, root, depthLeft - 1);
-            outer = parent.Outer is null ? root : parent;
+            first = first with { Parent = second.Parent };
         }
 
-        while (outer != root && (span.Start < outer.Start || span.Start >= outer.End || outer.Depth >= MaxDepth))
-        {
-            outer = outer.Outer!;
-        }
-
-        span.Outer = outer;
-        span.Depth = outer.Depth + 1;
-        outer.Inner.Add(span);
-    }
-
-    /// <summary>Adds the steps of a span, which begin after some others. A span with calls in it only groups them.
-    /// </summary>
-    /// <returns>Its last steps with their recorded ends; none if it has no step.</returns>
-    private List<(LinkedStep Step, long End)> Place(
-        Span span, List<(LinkedStep Step, long End)> after, List<LinkedStep> steps)
-    {
-        bool isGroup = span.Call is null
-            ? span.HasCallsInside() || (span.IsOther && span.HasToolsInside())
-            : span.WrapsCall();
-        if (span.Name is not { } name || isGroup)
-        {
-            return PlaceSiblings(WithoutPartsOfCalls(span.Inner), after, steps);
-        }
-
-        var step = new LinkedStep(Invariant($"{steps.Count + 1}-{name.Replace(' ', '-')}"))
-        {
-            Call = span.Call,
-            Takes = span.Call is null ? span.End - span.Start : null,
-            NotBefore = after.Count == 0 ? span.Start : null,
-        };
-        long gap = Math.Max(0, span.Start - after.Select(before => before.End).DefaultIfEmpty().Max());
-        step.Links.AddRange(after.Select(before => new StepLink(before.Step, gap)));
-        steps.Add(step);
-        _foreign += span.IsForeign ? 1 : 0;
-
-        // Some recorders end the span of a call only after the tools and agents that it has asked for.
-        List<Span> tools = span.Inner.FindAll(inner => inner.IsOrHasTool() || inner.IsOrHasCall());
-        if (span.Call is null || tools.Count == 0)
-        {
-            return [(step, span.End)];
-        }
-
-        List<(LinkedStep Step, long End)> last = PlaceSiblings(tools, [(step, tools.Min(tool => tool.Start))], steps);
-        return [.. last.Select(tool => tool with { End = Math.Max(tool.End, span.End) })];
-    }
-
-    /// <summary>As <see cref="Place"/>, for the spans inside one.</summary>
-    private List<(LinkedStep Step, long End)> PlaceSiblings(
-        IEnumerable<Span> siblings, List<(LinkedStep Step, long End)> after, List<LinkedStep> steps)
-    {
-        // The siblings so far, without those that one which has ended has waited for.
-        var latest = new List<(Span Span, List<(LinkedStep Step, long End)> Last)>();
-        foreach (Span inner in siblings.OrderBy(inner => inner.Start).ThenBy(inner => inner.End))
-        {
-            // A gap is replayed as it was recorded, so it must not hold the time of a call. A span therefore also
-            // follows a call whose end is nearer to its start than anything that had happened before.
-            long since = latest.Min(one => (long?)inner.Start - one.Span.LastEventBy(inner.Start)) ?? 0;
-            bool Follows(Span other) =>
-                other.End <= inner.Start || (other.End - inner.Start < since && other.IsOrHasCall());
-
-            long begun = latest.Where(one => Follows(one.Span)).Max(one => (long?)one.Span.Start) ?? -1;
-            latest.RemoveAll(one => one.Span.End <= begun && one.Span.Start < begun);
-            List<(LinkedStep Step, long End)> ended =
-                [.. latest.Where(one => Follows(one.Span)).SelectMany(one => one.Last)];
-            if (Place(inner, ended.Count > 0 ? ended : after, steps) is [_, ..] last)
-            {
-                _overlapping += ended.Exists(one => one.End > inner.Start) ? 1 : 0;
-                latest.Add((inner, last));
-            }
-        }
-
-        return [.. latest.SelectMany(one => one.Last)];
-    }
-
-    /// <summary>Siblings without the foreign spans that lie mostly within a call, such as its HTTP request.</summary>
-    private static IEnumerable<Span> WithoutPartsOfCalls(List<Span> siblings)
-    {
-        Span? call = null;
-        foreach (Span span in siblings.OrderBy(span => span.Call is null ? span.Middle : span.Start))
-        {
-            if (span.Call is not null && (call is null || span.End > call.End))
-            {
-                call = span;
-            }
-
-            bool isPart = span.IsForeign && call is not null && !span.HasCallsInside() && !span.HasToolsInside()
-                && 2 * (Math.Min(span.End, call.End) - Math.Max(span.Start, call.Start)) >= span.End - span.Start;
-            if (!isPart)
-            {
-                yield return span;
-            }
-        }
+        _spans[index] = first with { End = Math.Max(first.End, second.End) };
+        _spans.Add(second with { Parent = first.Id });
     }
 
     private static string TraceOf(JsonPart span) => span["traceId"].Or(span["trace_id"]).Value.ToString();
@@ -289,56 +194,5 @@ internal sealed class AgentSpans
         }
 
         return text.Exists ? (text.Value.ToString().Length + CharactersPerToken - 1) / CharactersPerToken : null;
-    }
-
-    /// <summary>A span, with its times in microseconds.</summary>
-    private sealed class Span(string trace, string id, string parent, long start, long end)
-    {
-        public string Trace => trace;
-
-        public string Id => id;
-
-        public string Parent => parent;
-
-        public long Start => start;
-
-        public long End => end;
-
-        public long Middle => start + ((end - start) / 2);
-
-        /// <summary>Null for the span of an agent.</summary>
-        public string? Name { get; set; }
-
-        /// <summary>Whether it is no counted call, tool or agent, but for example a query of a database.</summary>
-        public bool IsOther { get; set; }
-
-        /// <summary>Whether it names no operation of generative AI.</summary>
-        public bool IsForeign { get; set; }
-
-        public TracedCall? Call { get; set; }
-
-        public bool IsNested { get; set; }
-
-        public int Depth { get; set; }
-
-        public Span? Outer { get; set; }
-
-        public List<Span> Inner { get; } = [];
-
-        public bool HasCallsInside() => Inner.Exists(inner => inner.IsOrHasCall());
-
-        public bool HasToolsInside() => Inner.Exists(inner => inner.IsOrHasTool());
-
-        /// <summary>Whether a call lies inside it that no tool or agent has made, and that it thus only repeats.
-        /// </summary>
-        public bool WrapsCall() =>
-            Inner.Exists(inner => inner.Call is not null || (inner.IsOther && inner.WrapsCall()));
-
-        public bool IsOrHasCall() => Call is not null || HasCallsInside();
-
-        public bool IsOrHasTool() => (Name is not null && !IsOther) || HasToolsInside();
-
-        /// <summary>Its end, or its start if it is still under way at an instant.</summary>
-        public long LastEventBy(long instant) => end <= instant ? end : start;
     }
 }

@@ -121,8 +121,8 @@ public sealed class AgentTraceTests
     [Theory]
     [InlineData("retrieval", 0, 4000, 4 + 1)]
     [InlineData("chat", 0, 4010, 1 + 1)]
-    [InlineData("invoke_agent", 0, 9000, 1)]
-    public void Any_span_but_an_agent_delays_the_call_after_it_also_if_their_clocks_differ(
+    [InlineData("invoke_agent", 0, 9000, 4 + 1)]
+    public void A_span_delays_the_call_after_it_also_if_their_clocks_differ(
         string operation, int fromMs, int untilMs, double seconds) =>
         Run(Otlp("a", "", fromMs, untilMs, operation, 5, 100) + "\n" + Otlp("b", "", 4000, 9000, "chat", 5, 100))
             .Latency().ShouldBe(seconds, 1e-3);
@@ -130,12 +130,14 @@ public sealed class AgentTraceTests
     /// <summary>Two calls of 10 s in the recording take 1 s each here.</summary>
     [Theory]
     [InlineData("execute_tool", "", 9998, 10_050, 1 + 0.052 + 1)]
-    [InlineData("execute_tool", "", 9500, 10_050, 1 + 0.55 + 1)]
+    [InlineData("execute_tool", "", 9500, 10_050, 9.5 + 0.55 + 1)]
     [InlineData("execute_tool", "a", 8000, 10_000, 1 + 2 + 0.05 + 1)]
-    [InlineData(null, "", 0, 10_001, 1 + 0.05 + 1)]
-    [InlineData(null, "", 13_000, 13_010, 1 + 0.05 + 1)]
+    [InlineData(null, "a", 0, 10_001, 1 + 0.05 + 1)]
+    [InlineData(null, "b", 13_000, 13_010, 1 + 0.05 + 1)]
+    [InlineData(null, "", 0, 10_001, 10.001 + 0.049 + 1)]
+    [InlineData(null, "", 13_000, 13_010, 1 + 3 + 0.01)]
     [InlineData(null, "", 20_050, 23_050, 1 + 0.05 + 1 + 3)]
-    public void A_span_that_overlaps_a_call_does_not_keep_the_recorded_time_of_that_call(
+    public void A_span_moves_with_a_call_only_if_it_is_inside_it_or_begins_at_its_end(
         string? operation, string parent, int fromMs, int untilMs, double seconds)
     {
         string span = Otlp("x", parent, fromMs, untilMs, operation ?? "");
@@ -149,18 +151,71 @@ public sealed class AgentTraceTests
     }
 
     [Theory]
-    [InlineData("execute_tool", 2)]
-    [InlineData("invoke_agent", 2)]
-    [InlineData("request", 1)]
-    public void A_call_with_a_call_inside_counts_only_if_a_tool_or_an_agent_has_made_that(string between, int calls)
+    [InlineData("execute_tool", 2, 1 + 1)]
+    [InlineData("invoke_agent", 2, 1 + 1)]
+    [InlineData("request", 1, 3 + 1)]
+    public void A_call_with_a_call_inside_counts_only_if_a_tool_or_an_agent_has_made_that(
+        string between, int calls, double seconds)
     {
         RunResult run = Run(string.Join(
             '\n', Otlp("outer", "", 0, 8000, "chat", 500, 100), Otlp("x", "outer", 3000, 8000, between),
             Otlp("inner", "x", 3000, 8000, "chat", 500, 100)));
 
         run.Metric("cost.usd").ShouldBe(calls * (500 + (2 * 100)) / 1e6, 1e-12);
-        run.Latency().ShouldBe(calls, 1e-3);
+        run.Latency().ShouldBe(seconds, 1e-3);
     }
+
+    /// <summary>Recorded, one branch takes 1 + 6 s and the other 2 + 5 s. The last case makes the first call slow, and
+    /// the second call of the other branch.</summary>
+    [Theory]
+    [InlineData(100, 600, 200, 500)]
+    [InlineData(600, 100, 200, 500)]
+    public void Branches_without_parents_do_not_wait_for_each_other(int a1, int a2, int b1, int b2) => Run(string.Join(
+        '\n', Otlp("a1", "", 0, 1000, "chat", 5, a1), Otlp("a2", "", 1000, 7000, "chat", 5, a2),
+        Otlp("b1", "", 0, 2000, "chat", 5, b1), Otlp("b2", "", 2000, 7000, "chat", 5, b2)))
+        .Latency().ShouldBeInRange(7, 7.05);
+
+    [Fact]
+    public void A_query_beside_a_call_keeps_its_time()
+    {
+        string query = Otlp("db", "", 0, 4000, "").Replace("gen_ai.", "db.", StringComparison.Ordinal);
+
+        Run(Otlp("call", "", 0, 2000, "chat", 5, 200) + "\n" + query).Latency().ShouldBe(4, 1e-3);
+    }
+
+    [Fact]
+    public void The_critical_path_of_spans_includes_the_time_of_their_agent_before_and_after_them()
+    {
+        string trace = Otlp("root", "", 0, 9000, "invoke_agent") + "\n" + Otlp("a", "root", 2000, 6000, "chat", 5, 100);
+
+        JobTrace job = Explainer.Task(LiveHistory.Of(Load(trace).Simulation!), "call-1").Job!;
+
+        job.CriticalPath.Select(job.StepOf).ShouldBe(["1-chat", "end (delay)"]);
+        job.Parts.Select(part => part.Took.Seconds).ShouldBe([0, 1, 2 + 3], 1e-3);
+    }
+
+    [Theory]
+    [InlineData("root", "root")]
+    [InlineData("second", "root")]
+    [InlineData("root", "first")]
+    public void The_request_of_a_call_that_is_logged_twice_is_a_part_of_it(string ofFirst, string ofSecond)
+    {
+        static string Call(string id, string parent) => Otlp(id, parent, 0, 4000, "chat", 5, 100)
+            .Replace("[", "[{'key':'gen_ai.response.id','value':{'stringValue':'r'}},", StringComparison.Ordinal);
+
+        RunResult run = Run(string.Join(
+            '\n', Call("first", ofFirst), Call("second", ofSecond), Otlp("post", "second", 0, 4000, "request"),
+            Otlp("root", "", 0, 4000, "invoke_agent")));
+
+        run.Latency().ShouldBe(1, 1e-3);
+    }
+
+    [Theory]
+    [InlineData("b", "a")]
+    [InlineData("a", "b")]
+    public void Spans_whose_parents_form_a_cycle_are_replayed(string ofA, string ofB) =>
+        Run(Otlp("a", ofA, 0, 4000, "chat", 5, 100) + "\n" + Otlp("b", ofB, 4000, 8000, "chat", 5, 100))
+            .Latency().ShouldBe(1 + 1, 1e-3);
 
     [Fact]
     public void A_span_that_repeats_a_call_without_its_tokens_takes_no_time() =>
