@@ -80,6 +80,7 @@ internal sealed class AgentSpans
                 Name = Attribute(item, "tool.name").Text ?? own ?? "tool",
                 Kind = operation == ToolOperation ? SpanKind.Tool : SpanKind.Other,
                 IsForeign = operation is null,
+                IsPost = MethodOf(item) == "POST",
             };
         }
 
@@ -114,9 +115,13 @@ internal sealed class AgentSpans
     }
 
     /// <summary>An attribute of generative AI, from a map or from OTLP's list of keys and typed values.</summary>
-    private static JsonPart Attribute(JsonPart span, string name)
+    /// <summary>The method of an HTTP request, by the present or the former convention.</summary>
+    private static string? MethodOf(JsonPart span) =>
+        Attribute(span, "request.method", "http.").Or(Attribute(span, "method", "http.")).Text;
+
+    private static JsonPart Attribute(JsonPart span, string name, string prefix = "gen_ai.")
     {
-        string key = "gen_ai." + name;
+        string key = prefix + name;
         JsonPart attributes = span["attributes"];
         return attributes.Items.Where(attribute => HasKey(attribute.Value, key))
             .SelectMany(attribute => attribute["value"].Members, (_, typed) => typed.Value)

@@ -31,4 +31,7 @@ internal sealed record RecordedSpan(string Trace, string Id, string Parent, long
 
     /// <summary>Whether it names no operation of generative AI.</summary>
     public bool IsForeign { get; init; }
+
+    /// <summary>Whether it is an HTTP request with the method POST, by which a model is called.</summary>
+    public bool IsPost { get; init; }
 }

@@ -8,7 +8,7 @@ internal static class SpanTree
     /// up, and stands for the whole trace.</summary>
     public static List<SpanNode> Of(IReadOnlyList<RecordedSpan> trace)
     {
-        List<SpanNode> nodes = TopDown([.. trace, .. MissingParents(trace)]);
+        List<SpanNode> nodes = TopDown([.. WithRequestsInCalls(trace), .. MissingParents(trace)]);
         for (int i = nodes.Count - 1; i > 0; i--)
         {
             nodes[i].Parent!.Include(nodes[i]);
@@ -30,6 +30,25 @@ internal static class SpanTree
         }
 
         return replayed;
+    }
+
+    /// <summary>Makes a POST request the child of a sibling call that encloses it. Recorders that work by callbacks do
+    /// not make a call's span the current one, so that its own request lands beside it.</summary>
+    private static IEnumerable<RecordedSpan> WithRequestsInCalls(IReadOnlyList<RecordedSpan> trace)
+    {
+        Dictionary<string, RecordedSpan> lastToEnd = [];
+        foreach (RecordedSpan span in trace.OrderBy(span => (span.Start, span.Call is null)))
+        {
+            RecordedSpan? call = lastToEnd.GetValueOrDefault(span.Parent);
+            if (span.Call is not null && (call is null || span.End > call.End))
+            {
+                lastToEnd[span.Parent] = span;
+            }
+
+            yield return span.IsPost && call is not null && new SpanNode(call).Encloses(new SpanNode(span))
+                ? span with { Parent = call.Id }
+                : span;
+        }
     }
 
     /// <summary>A span for each parent that is named but not recorded, as long as its children together. If the trace

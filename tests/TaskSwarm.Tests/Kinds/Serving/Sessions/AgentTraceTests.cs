@@ -175,6 +175,19 @@ public sealed class AgentTraceTests
         Otlp("b1", "", 0, 2000, "chat", 5, b1), Otlp("b2", "", 2000, 7000, "chat", 5, b2)))
         .Latency().ShouldBeInRange(7, 7.05);
 
+    /// <summary>The call took 10 s in the recording, and takes 1 s here.</summary>
+    [Theory]
+    [InlineData("POST", 10_001, 1)]
+    [InlineData("POST", 12_000, 12)]
+    [InlineData("GET", 9000, 9)]
+    public void A_POST_request_that_is_recorded_beside_its_call_is_a_part_of_it(string method, int untilMs, int seconds)
+    {
+        string request = Otlp("x", "", 0, untilMs, method)
+            .Replace("gen_ai.operation.name", "http.request.method", StringComparison.Ordinal);
+
+        Run(request + "\n" + Otlp("a", "", 0, 10_000, "chat", 5, 100)).Latency().ShouldBe(seconds, 2e-3);
+    }
+
     [Fact]
     public void A_query_beside_a_call_keeps_its_time()
     {
