@@ -107,6 +107,7 @@ internal static class KeyFigureRules
     private static IEnumerable<string> Ranked(Simulation run, MetricSet metrics) =>
         new MetricCatalog(run.MetricGoals).Rank(metrics.Values.Keys)
             .Where(key => key != CommonMetrics.CompletionRate && key != CommonMetrics.NetworkMessages)
+            .Except(CommonMetrics.NegotiationCostKeys)
             .DistinctBy(key => run.Vocabulary.DefinitionOf(key).Quantity)
             .Take(MaxRanked).Union([CommonMetrics.CostTotal.Key]);
 }

@@ -153,8 +153,7 @@ internal static class CrewMetrics
         Compared =
         [
             MakespanSeconds, TardinessSeconds, Cost, Worth, Utilisation.Mean, OptimumRatio, OptimumExcess,
-            OptimumTasksMissed, OptimumObjective, CommonMetrics.DistanceKm, CommonMetrics.NegotiationMessages,
-            CommonMetrics.NegotiationBytes, CommonMetrics.NegotiationSeconds,
+            OptimumTasksMissed, OptimumObjective, CommonMetrics.DistanceKm,
         ],
         Secondary =
         [

@@ -59,7 +59,7 @@ internal sealed record ComparisonResult(
         var catalog = new MetricCatalog(runs.SelectMany(c => c).SelectMany(r => r.Goals).Distinct());
         IReadOnlyList<string> names = plan.Metrics.Count > 0
             ? plan.Metrics
-            : catalog.Choose(NamesIn(runs.SelectMany(c => c)));
+            : catalog.Choose(NamesWithOneMessageCount([.. runs.SelectMany(c => c)]));
         MetricComparison[] metrics =
             [.. names.Select(n => MetricComparison.Of(n, MetricLabel.Of(plan.Vocabulary, n), runs, catalog))];
         return new ComparisonResult(
@@ -119,6 +119,15 @@ internal sealed record ComparisonResult(
            where column != reference && here?.Count + there?.Count > 0
            select Divergence.Find(column, here!, reference, there!),
     ];
+
+    /// <summary>Heartbeats outnumber bids in most runs, so all messages are compared only if no run negotiates.
+    /// </summary>
+    private static IEnumerable<string> NamesWithOneMessageCount(ComparedRun[] runs)
+    {
+        bool negotiates = runs.Any(run => run.Metrics.GetValueOrDefault(CommonMetrics.NegotiationMessages) > 0);
+        return NamesIn(runs)
+            .Except(negotiates ? [CommonMetrics.NetworkMessages.Key] : CommonMetrics.NegotiationCostKeys);
+    }
 
     private static string[] NamesIn(IEnumerable<ComparedRun> runs) =>
         [.. runs.SelectMany(r => r.Metrics.Keys).Distinct().Order(StringComparer.Ordinal)];

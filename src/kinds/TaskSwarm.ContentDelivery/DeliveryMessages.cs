@@ -48,17 +48,28 @@ internal sealed record CacheReport(
 internal sealed record CallForBids(int Auction, int Round, ImmutableArray<int> Lots, int Won, int Winner) : IMessage
 {
     public int SizeBytes => DeliveryPlan.HeaderBytes + (sizeof(int) * Lots.Length);
+
+    NegotiationRole IMessage.NegotiationRole => NegotiationRole.Call;
 }
 
 /// <summary>A cache's bid for its most valuable content. The saving is the waiting time of clients saved per second if
 /// the cache holds it, s; above 0.</summary>
-internal sealed record ContentBid(int Auction, int Round, int Content, double Saving) : IMessage;
+internal sealed record ContentBid(int Auction, int Round, int Content, double Saving) : IMessage
+{
+    NegotiationRole IMessage.NegotiationRole => NegotiationRole.Reply;
+}
 
 /// <summary>A cache has no positive bid for any lot.</summary>
-internal sealed record BidRefused(int Auction, int Round) : IMessage;
+internal sealed record BidRefused(int Auction, int Round) : IMessage
+{
+    NegotiationRole IMessage.NegotiationRole => NegotiationRole.Reply;
+}
 
 /// <summary>The origin awards a content to a cache, which has to fetch and store it.</summary>
-internal sealed record AwardContent(int Content) : IMessage;
+internal sealed record AwardContent(int Content) : IMessage
+{
+    NegotiationRole IMessage.NegotiationRole => NegotiationRole.Notice;
+}
 
 /// <summary>A cache has stored the awarded content, or has dropped it for a better award.</summary>
 internal sealed record AwardSettled(int Content) : IMessage;

@@ -149,11 +149,7 @@ internal static class FleetMetrics
             StopsOnTimeShare, CommonMetrics.CostTotal, CommonMetrics.DistanceKm, VehiclesUsed, GapVehicles,
             GapDistancePercent,
         ],
-        Compared =
-        [
-            RequestsServed, VehiclesUsed, CommonMetrics.DistanceKm, QueuesWaitSeconds,
-            CommonMetrics.NegotiationMessages, CommonMetrics.NegotiationBytes, CommonMetrics.NegotiationSeconds,
-        ],
+        Compared = [RequestsServed, VehiclesUsed, CommonMetrics.DistanceKm, QueuesWaitSeconds],
         Secondary =
         [
             StopsOnTimeShare, StopsLate, StopsTardinessSeconds, StopsLatenessSeconds, VehiclesStandingHours,

@@ -270,7 +270,6 @@ internal sealed class LogisticsKind : IScenarioKind<LogisticsSections>
                 .. plan.Kept.IsNone ? [] : new[] { new MovedOrders(plan.Kept) },
                 new VainTrips(plan),
                 .. plan.Places.HasQueues ? new[] { new QueueReader(plan) } : [],
-                .. scenario.HasPeers || plan.Kept.IsAsIs ? [] : new[] { new FleetNegotiationCost() },
                 .. FerryTrips.ArePossible(plan) ? new[] { new FerryTrips(plan) } : [],
                 .. RestrictedStreets.ArePossible(plan) ? new[] { new RestrictedStreets(plan) } : [],
             ],

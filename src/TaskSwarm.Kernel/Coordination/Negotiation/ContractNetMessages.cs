@@ -17,6 +17,15 @@ public abstract record ContractNetMessage(ConversationId Conversation, int Round
 {
     /// <inheritdoc/>
     public virtual int SizeBytes => 96;
+
+    /// <inheritdoc/>
+    NegotiationRole IMessage.NegotiationRole => this switch
+    {
+        CallForProposals => NegotiationRole.Call,
+        Propose or Refuse => NegotiationRole.Reply,
+        AcceptProposal or RejectProposal => NegotiationRole.Notice,
+        _ => NegotiationRole.None,
+    };
 }
 
 /// <summary><c>cfp</c>: calls for proposals for a task.</summary>

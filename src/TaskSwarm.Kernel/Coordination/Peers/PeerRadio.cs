@@ -35,10 +35,19 @@ internal sealed class PeerRadio(PeerWork work)
             throw new ArgumentException($"{context.Name} sends {message.GetType().Name} to {to}, which is no peer.");
         }
 
-        if (Plan.Settings.Links?.Contains((context.Self, to)) != false)
+        if (Plan.Settings.Links?.Contains((context.Self, to)) == false)
         {
-            context.Send(to, message is ContractNetMessage ? message : PacketOf(message));
+            return;
         }
+
+        if (message is ContractNetMessage)
+        {
+            context.Send(to, message);
+            return;
+        }
+
+        context.Send(to, PacketOf(message));
+        context.CountNegotiationUntil(context.Now + Plan.Arrival);
     }
 
     /// <summary>
@@ -52,6 +61,7 @@ internal sealed class PeerRadio(PeerWork work)
         _airtime = context.TimeToSend(Plan.Settings.Agents, packet.SizeBytes) * 2;
         _broadcastAt = context.Now;
         context.Broadcast(work.Contacts.InReach(context), packet);
+        context.CountNegotiationUntil(NextRound(context));
     }
 
     /// <summary>

@@ -305,6 +305,10 @@ public sealed class AgentContext
     internal void RecordOwn(IMessage message, bool isSent) =>
         Acting.RecordMessage(Acting.Reacting, isSent, Self, message);
 
+    /// <summary>Counts the time until an instant as negotiation, in a protocol that has rounds instead of calls.
+    /// </summary>
+    internal void CountNegotiationUntil(SimTime until) => Acting.Reacting.Negotiation.Wait(Now, until);
+
     /// <summary>Whether another agent is within the range of the link to it.</summary>
     internal bool IsInRange(AgentId other) => Reading.Run.Simulation.Network.IsInRange(
         new(Self, Reading.Reacting.NetworkGroup, other, Reading.Run.Agents.NetworkGroupOf(other), 0, Now), World);

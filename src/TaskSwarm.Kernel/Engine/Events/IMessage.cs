@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Kernel.Events;
@@ -15,18 +16,52 @@ public interface IMessage
     /// Size on the simulated wire, headers included; determines the transmission time where bandwidth is finite.
     /// </summary>
     int SizeBytes => 64;
+
+    /// <summary>How the message counts in <c>negotiation.messages</c>, <c>.bytes</c> and <c>.seconds</c>. Implement it
+    /// explicitly, or views list it as a field.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    NegotiationRole NegotiationRole => NegotiationRole.None;
+}
+
+/// <summary>The part that a message has in allocating tasks.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public enum NegotiationRole
+{
+    /// <summary>It does not count: a heartbeat, a report or data.</summary>
+    None,
+
+    /// <summary>Its sender waits from now until the last reply.</summary>
+    Call,
+
+    /// <summary>A bid or a refusal, for which its receiver has waited since its latest call.</summary>
+    Reply,
+
+    /// <summary>It counts, but nobody waits for it, as with an award.</summary>
+    Notice,
+
+    /// <summary>A call if a leader sends it, a reply if a leader receives it, and else a notice.</summary>
+    ByDirection,
 }
 
 /// <summary>
 /// A message of a protocol that monitors check: message readers (<see cref="Runs.IMessageReader"/>) receive it when it
 /// is sent and when it is handled. Other messages are never passed to readers, which keeps them cheap.
 /// </summary>
-public interface INegotiationMessage : IMessage;
+public interface INegotiationMessage : IMessage
+{
+    /// <inheritdoc/>
+    NegotiationRole IMessage.NegotiationRole => NegotiationRole.ByDirection;
+}
 
 /// <summary>A message that is never stored with a window, since it is neither a negotiation message nor a part of one.
 /// So such a type can be added or get new fields, and older runs still resume under their own id.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public interface IUnrecordedMessage : IMessage;
+public interface IUnrecordedMessage : IMessage
+{
+    /// <summary>The messages of an allocation strategy are negotiation, even if they are too many to store.</summary>
+    NegotiationRole IMessage.NegotiationRole =>
+        this is IStrategyPart ? NegotiationRole.ByDirection : NegotiationRole.None;
+}
 
 /// <summary>An act on the environment, such as freeing a place, or its effect. It needs no radio, so it arrives even if
 /// its sender is silent.</summary>
@@ -38,6 +73,8 @@ internal interface IPhysicalMessage : IMessage;
 internal interface INegotiationWrapper : IUnrecordedMessage
 {
     IMessage Content { get; }
+
+    NegotiationRole IMessage.NegotiationRole => Content.NegotiationRole;
 }
 
 /// <summary>A sign of life, or the answer to one. It is sent between the packets of large messages, so that an agent is
@@ -62,6 +99,9 @@ public interface IDataMessage : INegotiationMessage
     /// <summary>What it carries, in a word or two for users: <c>model</c>; null if nothing, so that it is not recorded.
     /// </summary>
     string? Content { get; }
+
+    /// <inheritdoc/>
+    NegotiationRole IMessage.NegotiationRole => NegotiationRole.None;
 }
 
 /// <summary>What is recorded of an <see cref="IDataMessage"/>.</summary>

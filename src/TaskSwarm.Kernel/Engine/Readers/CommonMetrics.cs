@@ -20,7 +20,7 @@ public static class CommonMetrics
     public static readonly MetricDefinition NegotiationMessages =
         new("negotiation.messages", "messages of negotiation") { Direction = Lower, GainsByUndoneTasks = true };
 
-    /// <summary>The simulated time for which a dispatcher has waited for bids.</summary>
+    /// <summary>The longest simulated time that one agent has spent waiting for bids, or in rounds.</summary>
     public static readonly MetricDefinition NegotiationSeconds =
         new("negotiation.seconds", "time of negotiation", "s") { Direction = Lower, GainsByUndoneTasks = true };
 
@@ -193,6 +193,10 @@ public static class CommonMetrics
     internal static readonly MetricDefinition SamplesAverage = new("samples.*.average", "mean");
     internal static readonly MetricDefinition SamplesLast = new("samples.*.last", "last value");
     internal static readonly MetricDefinition SamplesPeak = new("samples.*.peak", "peak");
+
+    /// <summary>The keys of the messages, bytes and time of negotiation.</summary>
+    internal static IReadOnlyList<string> NegotiationCostKeys =>
+        field ??= [NegotiationMessages.Key, NegotiationBytes.Key, NegotiationSeconds.Key];
 
     internal static IReadOnlyList<MetricDefinition> All => field ??= MetricDefinition.AllIn(typeof(CommonMetrics));
 

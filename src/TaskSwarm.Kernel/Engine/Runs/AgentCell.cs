@@ -24,6 +24,7 @@ public sealed partial class AgentCell
     [Transient]
     private RandomStream? _firstStream;
     private RareState? _rare;
+    private NegotiationMeter? _negotiation;
     [Transient]
     private Agent? _agent;
 
@@ -64,6 +65,8 @@ public sealed partial class AgentCell
 
     internal bool IsEnvironment => _blueprint.IsEnvironment;
 
+    internal bool IsLeader => _blueprint.IsLeader;
+
     internal int Incarnation { get; private set; } = 1;
 
     internal long Sequence { get; set; }
@@ -72,6 +75,11 @@ public sealed partial class AgentCell
 
     /// <summary>How many messages it has sent through the network.</summary>
     internal long Sent { get; set; }
+
+    /// <summary>Allocated when the agent first negotiates.</summary>
+    internal NegotiationMeter Negotiation => _negotiation ??= new NegotiationMeter();
+
+    internal NegotiationCost NegotiationCost => _negotiation?.Cost ?? default;
 
     internal LinkQueue Link;
 
@@ -164,6 +172,11 @@ public sealed partial class AgentCell
     internal void EndRemotely(ulong digest, long emitted, AgentStatus status, AgentMessagesAndDistance tally)
     {
         Sent = tally.Sent;
+        if (tally.Negotiation != NegotiationCost)
+        {
+            _negotiation = NegotiationMeter.Of(tally.Negotiation);
+        }
+
         if (tally.Metres is not null)
         {
             Rare.RemoteMetres = tally.Metres;
@@ -183,7 +196,7 @@ public sealed partial class AgentCell
     {
         SimTime until = Status == AgentStatus.Up ? end : _rare?.CrashedAt ?? end;
         return new AgentMessagesAndDistance(
-            Sent, _agent is null ? _rare?.RemoteMetres : _agent.Embodied.MetresUntil(until));
+            Sent, _agent is null ? _rare?.RemoteMetres : _agent.Embodied.MetresUntil(until), NegotiationCost);
     }
 
     internal void Cancel(TimerId timer) => (Rare.CancelledTimers ??= []).Add(timer.Sequence);
@@ -369,6 +382,7 @@ public sealed partial class AgentCell
                 Agent.OnMessage(context, envelope.Sender, envelope.Payload);
                 if (!isRecorded)
                 {
+                    _negotiation?.OnReceived(region.Now, envelope.Payload, IsLeader);
                     region.RecordMessage(this, isSent: false, envelope.Sender, envelope.Payload);
                 }
             }

@@ -66,6 +66,8 @@ public sealed partial class RegionCore
 
         _run.Tap?.OnSent(cell, message.To, message.Sequence, message.Payload, _now);
         int size = message.Payload.SizeBytes;
+        NegotiationRole role = message.Payload.NegotiationRole;
+        long bytesBefore = _outbox.Traffic.Bytes;
         _outbox.Traffic.Sent++;
         _outbox.Traffic.Bytes += size;
         cell.Sent++;
@@ -81,6 +83,13 @@ public sealed partial class RegionCore
         else
         {
             CommitBetweenMachines(cell, message, size);
+        }
+
+        if (role != NegotiationRole.None)
+        {
+            // Only now are its bytes known: a shared channel carries the copies of a broadcast for free.
+            bool isCall = role == NegotiationRole.Call || (role == NegotiationRole.ByDirection && cell.IsLeader);
+            cell.Negotiation.OnSent(_now, message.Payload, _outbox.Traffic.Bytes - bytesBefore, isCall);
         }
     }
 

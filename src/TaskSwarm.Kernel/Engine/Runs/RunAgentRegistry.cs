@@ -62,9 +62,14 @@ internal sealed class RunAgentRegistry
     /// The messages and distance of each agent, except environment agents; empty if any is unknown in this process.
     /// </summary>
     public IReadOnlyList<AgentMessagesAndDistance> Tallies =>
-        LacksTallies || Ids.Any(agent => Cells.Find(agent) is null)
-            ? []
-            : [.. Cells.Where(static cell => !cell.IsEnvironment).Select(cell => cell.TallyAt(_run.Now))];
+        HasTallies ? [.. Cells.Where(static cell => !cell.IsEnvironment).Select(cell => cell.TallyAt(_run.Now))] : [];
+
+    /// <summary>What all agents have spent on negotiation; null if any is unknown in this process.</summary>
+    public NegotiationCost? NegotiationCost => HasTallies
+        ? Cells.Aggregate(default(NegotiationCost), static (sum, cell) => sum.Beside(cell.NegotiationCost))
+        : null;
+
+    private bool HasTallies => !LacksTallies && Ids.All(agent => Cells.Find(agent) is not null);
 
     private Simulation Simulation => _run.Simulation;
 

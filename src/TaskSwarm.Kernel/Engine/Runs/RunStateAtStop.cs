@@ -47,5 +47,6 @@ internal sealed record RunStateAtStop(
     };
 }
 
-/// <summary>The messages that one agent has sent, and its <see cref="Agents.Agent.MetresUntil"/>.</summary>
-internal readonly record struct AgentMessagesAndDistance(long Sent, double? Metres);
+/// <summary>The messages that one agent has sent, its <see cref="Agents.Agent.MetresUntil"/>, and its share of the
+/// negotiation.</summary>
+internal readonly record struct AgentMessagesAndDistance(long Sent, double? Metres, NegotiationCost Negotiation);

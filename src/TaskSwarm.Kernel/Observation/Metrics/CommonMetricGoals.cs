@@ -26,6 +26,9 @@ internal static class CommonMetricGoals
         MetricGoal.Of(TasksSatisfaction),
         new("*.utilisation*", Higher),
         new("*utilisation*", Higher),
+        MetricGoal.Of(NegotiationMessages),
+        MetricGoal.Of(NegotiationBytes),
+        MetricGoal.Of(NegotiationSeconds),
         MetricGoal.Of(NetworkMessages),
         new("*thinking*", Lower),
     ];

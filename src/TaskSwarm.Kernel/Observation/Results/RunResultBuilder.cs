@@ -92,6 +92,7 @@ internal static class RunResultBuilder
 
         ReportTraffic(run, stop.Traffic, metrics);
         ReportTallies(run.Agents.Tallies, metrics);
+        ReportNegotiation(run, metrics);
         metrics.Set(CommonMetrics.KernelLookaheadSeconds, run.Simulation.Network.Lookahead.Seconds);
         metrics.Set(
             CommonMetrics.KernelEventsPerWindow, run.Window.Number == 0 ? 0 : (double)stop.Events / run.Window.Number);
@@ -109,6 +110,24 @@ internal static class RunResultBuilder
         metrics.Set(CommonMetrics.NetworkPerAgentMessages, traffic.Sent / agents);
         metrics.Set(CommonMetrics.NetworkPerAgentBytes, traffic.Bytes / agents);
         metrics.Set(CommonMetrics.NetworkWaitingSecondsMean, traffic.Waited / 1e6 / Math.Max(1, traffic.Sent));
+    }
+
+    private static void ReportNegotiation(RunCore run, MetricSet metrics)
+    {
+        if (run.Agents.NegotiationCost is not NegotiationCost cost)
+        {
+            return;
+        }
+
+        metrics.Set(CommonMetrics.NegotiationMessages, cost.Messages);
+        metrics.Set(CommonMetrics.NegotiationBytes, cost.Bytes);
+        metrics.Set(CommonMetrics.NegotiationSeconds, cost.Waited.Seconds);
+
+        // Only a dispatcher holds sessions, and a summary tells by this metric that there was one.
+        if (!run.Simulation.HasPeers)
+        {
+            metrics.Set(CommonMetrics.NegotiationSessionMessages, cost.Unstored);
+        }
     }
 
     private static void ReportTallies(IReadOnlyList<AgentMessagesAndDistance> tallies, MetricSet metrics)

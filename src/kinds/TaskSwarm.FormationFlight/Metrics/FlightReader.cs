@@ -237,7 +237,6 @@ internal sealed class FlightReader(FlightPlan plan, IReadOnlyList<Fault> faults)
         _verdict.Report(metrics);
         _coverage.Report(metrics);
         _clearance.Report(metrics);
-        Visits.Report(metrics);
         metrics.Set(DroneMetrics.BatteryLowestShare, _battery.Share);
         metrics.Set(DroneMetrics.HeightHighestM, _highest);
         metrics.Set(DroneMetrics.SpeedHighestMetresPerSecond, Math.Round(_fastest, 3));

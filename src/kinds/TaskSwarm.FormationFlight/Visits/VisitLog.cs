@@ -2,7 +2,6 @@ using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Metrics;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
-using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.FormationFlight.Visits;
@@ -18,7 +17,6 @@ internal sealed class VisitLog(FlightPlan plan)
 
     /// <summary>How many points each delayed drone has given back.</summary>
     private readonly SortedDictionary<int, int> _givenBack = [];
-    private long _messages;
 
     /// <summary>The stays in the order of their ends.</summary>
     public IEnumerable<Stay> Stays => _stays.OrderBy(static stay => stay.Until);
@@ -45,17 +43,6 @@ internal sealed class VisitLog(FlightPlan plan)
             case PointsGivenBack given:
                 _givenBack[record.Agent.Index] = _givenBack.GetValueOrDefault(record.Agent.Index) + given.Points;
                 break;
-            case PointsNegotiated session:
-                _messages += session.Messages;
-                break;
-        }
-    }
-
-    public void Report(MetricSet metrics)
-    {
-        if (_messages > 0)
-        {
-            metrics.Set(CommonMetrics.NegotiationSessionMessages, _messages);
         }
     }
 }

@@ -14,11 +14,16 @@ internal readonly record struct SessionId(int Leg, SimTime Began);
 internal sealed record SessionCall(SessionId Session, RoundCall Call) : IUnrecordedMessage, IStrategyPart
 {
     public int SizeBytes => Call.SizeBytes;
+
+    // The station is a leader only if the drones would go on without it.
+    NegotiationRole IMessage.NegotiationRole => NegotiationRole.Call;
 }
 
 internal sealed record SessionReply(SessionId Session, RoundReply Reply) : IUnrecordedMessage, IStrategyPart
 {
     public int SizeBytes => Reply.SizeBytes;
+
+    NegotiationRole IMessage.NegotiationRole => NegotiationRole.Reply;
 }
 
 /// <summary>Opens a session. Points are indices into those of the leg, in ascending order.</summary>

@@ -99,14 +99,23 @@ internal readonly record struct TrafficReport(
 /// <param name="Next">Number of the next road.</param>
 /// <param name="After">Number of the road after that; -1 if there is none.</param>
 internal readonly record struct GreenBid(
-    int Vehicle, int Lane, int Exit, int Arrival, double Amount, bool Pays, int Next, int After) : IMessage;
+    int Vehicle, int Lane, int Exit, int Arrival, double Amount, bool Pays, int Next, int After) : IMessage
+{
+    NegotiationRole IMessage.NegotiationRole => NegotiationRole.Notice;
+}
 
 /// <summary>A vehicle has to pay for green that it had.</summary>
-internal readonly record struct GreenCharged(double Amount) : IMessage;
+internal readonly record struct GreenCharged(double Amount) : IMessage
+{
+    NegotiationRole IMessage.NegotiationRole => NegotiationRole.Notice;
+}
 
 /// <summary>A signal announces to the next one the vehicles that it releases, so that they can bid early.</summary>
 /// <param name="Bids">Their bids, as they will be on the road between the two; lanes are not known yet.</param>
-internal sealed record PlatoonAnnounced(ImmutableArray<GreenBid> Bids) : IMessage;
+internal sealed record PlatoonAnnounced(ImmutableArray<GreenBid> Bids) : IMessage
+{
+    NegotiationRole IMessage.NegotiationRole => NegotiationRole.Notice;
+}
 
 /// <summary>The controller of a signal wants to show a phase.</summary>
 internal readonly record struct PhaseOrder(int Phase) : IMessage;
