@@ -150,6 +150,7 @@ internal static class CrewMetrics
     {
         Metrics = MetricDefinition.AllIn(typeof(CrewMetrics)),
         Rules = new CrewSummaryRules(),
+        BidUnit = static run => run.Facts is CrewScenarioFacts facts ? CrewObjectiveTerms.BidUnit(facts.Tasks) : "",
         Compared =
         [
             MakespanSeconds, TardinessSeconds, Cost, Worth, Utilisation.Mean, OptimumRatio, OptimumExcess,

@@ -43,6 +43,29 @@ internal static class CrewObjectiveTerms
         ];
     }
 
+    /// <summary>The unit of a bid, if the objective is one time or the distance, with a weight of 1; else empty.
+    /// </summary>
+    public static string BidUnit(CrewTaskTable tasks)
+    {
+        if (Of(tasks) is not [{ Metric: var metric }])
+        {
+            return "";
+        }
+
+        AllocationObjective weights = tasks.Plan.Whole.Objective;
+        if (metric == CommonMetrics.DistanceKm.Key && weights.Distance == 1)
+        {
+            return "m";
+        }
+
+        bool isTime = (metric == CrewMetrics.MakespanSeconds.Key && weights.Makespan == 1)
+            || (metric == CrewMetrics.TardinessSeconds.Key && weights.Tardiness == 1)
+            || (metric == CommonMetrics.TasksResponseSeconds.Mean.Key && weights.Response == 1);
+
+        // A priority weighs the seconds of its task.
+        return isTime && !tasks.Objective.HasPriorities ? "s" : "";
+    }
+
     /// <summary>How much longer the busiest agent worked than the average agent, in seconds.</summary>
     private static double? Imbalance(MetricSet metrics) => metrics.Find(CrewMetrics.MakespanSeconds)
         * (metrics.Find(CrewMetrics.Utilisation.Max) - metrics.Find(CrewMetrics.Utilisation.Mean));

@@ -35,6 +35,9 @@ internal sealed record RunMetadata
 
     public Reason Ending { get; init; }
 
+    /// <summary>The unit of the run's bids, such as <c>s</c>; empty if they have none.</summary>
+    public string BidUnit => field ??= Simulation.Vocabulary.BidUnit(Simulation);
+
     /// <summary>Whether the run is still executing; <see cref="SimulatedTime"/> is then the end of its last committed
     /// epoch.</summary>
     public bool IsRunning { get; init; }

@@ -30,6 +30,8 @@ internal sealed class EventSentenceBuilder(SentenceValueFormatter writer)
     /// <summary>The failure detections that were false alarms; null if that is unknown.</summary>
     public IReadOnlySet<(SimTime At, AgentId Suspect)>? FalseAlarms { get; init; }
 
+    private string BidUnit => field ??= writer.Simulation.Vocabulary.BidUnit(writer.Simulation);
+
     /// <summary>The sentence, without a full stop, for the next event in an excerpt of a run. For a whole run, use
     /// <see cref="RunNarrator"/>, which has more context.</summary>
     public string Of(in EventRecord record)
@@ -82,7 +84,7 @@ internal sealed class EventSentenceBuilder(SentenceValueFormatter writer)
 
     public List<SentencePart> PartsOf(in EventRecord record, in EventWordingContext known)
     {
-        if (KernelWordingAttribute.SentenceOf(record, known) is not FormattableString sentence)
+        if (KernelWordingAttribute.SentenceOf(record, known with { BidUnit = BidUnit }) is not { } sentence)
         {
             return writer.PartsOf($"{record.Agent} {PredicateOf(record.Agent, record.Event)}");
         }

@@ -147,17 +147,21 @@ internal sealed class KernelWordingAttribute : EventWordingAttribute
     {
         { Bid.HasPart: true } => $", which has it already",
         { Call: { } c, Bid.Offer: { } offer } =>
-            $" for {offer}, scored {e.Cost} ({c.Proposals} of {c.Called} bid{Rival(e, known.Rival)})",
-        { Call: { } call } => $" for a bid of {e.Cost} ({call.Proposals} of {call.Called} bid{Rival(e, known.Rival)})",
+            $" for {offer}, scored {e.Cost} ({c.Proposals} of {c.Called} bid{Rival(e, known)})",
+        { Call: { } c } => $" for a bid of {Bid(e.Cost, known)} ({c.Proposals} of {c.Called} bid{Rival(e, known)})",
         _ => (FormattableString)$"",
     };
 
-    private static FormattableString Rival(TaskAwarded e, LosingBid? rival) => rival switch
+    private static FormattableString Rival(TaskAwarded e, in EventWordingContext known) => known.Rival switch
     {
-        { IsStale: true } when rival.Cost < e.Cost => $"; {rival.Bidder} bid {rival.Cost}, but has won another task",
-        not null => $"; {rival.Bidder} bid {rival.Cost}",
+        { IsStale: true } rival when rival.Cost < e.Cost =>
+            $"; {rival.Bidder} bid {Bid(rival.Cost, known)}, but has won another task",
+        { } rival => $"; {rival.Bidder} bid {Bid(rival.Cost, known)}",
         _ => (FormattableString)$"",
     };
+
+    private static FormattableString Bid(double cost, in EventWordingContext known) =>
+        $"{cost}{If(known.BidUnit is [_, ..], $" {known.BidUnit}")}";
 
     private static FormattableString Cause(Reason? cause) => If(cause is not null, $": {cause}");
 
@@ -214,6 +218,9 @@ internal readonly record struct EventWordingContext
 
     /// <summary>The lowest of the other bids in that round.</summary>
     public LosingBid? Rival { get; init; }
+
+    /// <summary>The unit of bids, such as <c>s</c>; null or empty if they have none.</summary>
+    public string? BidUnit { get; init; }
 }
 
 /// <summary>A bid that has not won. It is stale if its agent has got another award since the call.</summary>

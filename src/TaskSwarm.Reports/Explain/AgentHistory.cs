@@ -194,7 +194,7 @@ internal sealed class AgentHistory(RunMetadata facts, RunTimes times, AgentId ag
         }
 
         _timeline.Add(exchange.Answered.SentAt, EntryKind.Bid, agent,
-            $"bids {BidOf(answer)} for {name}{Terms(answer)}");
+            $"bids {facts.BidOf(exchange)} for {name}{Terms(answer)}");
         if (exchange.Answered.IsLost)
         {
             return AddLoss($"its bid for {name}", agent, exchange.Round.Initiator, exchange.Answered);
@@ -227,22 +227,22 @@ internal sealed class AgentHistory(RunMetadata facts, RunTimes times, AgentId ag
         }
 
         Mention winner = facts.Mention(award.Winner);
-        string won = Number(award.Cost);
+        string won = facts.Bid(award.Cost, exchange.Round);
         bool isAuction = exchange.Round.Market.Length > 0;
-        double own = exchange.Answer!.Cost;
+        string own = facts.Bid(exchange.Answer!.Cost, exchange.Round);
         Diagnosis why;
         if (exchange.Round.Find(award.Winner) is { Answer.HasPart: true })
         {
             why = new(Cause.Outbid, $"loses {name} to {winner}, which has it already");
         }
-        else if (!isAuction && own < award.Cost)
+        else if (!isAuction && exchange.Answer.Cost < award.Cost)
         {
-            why = new(Cause.Plan, $"does not get {name}: it goes to {winner} at {won}, though {Number(own)} is less; "
+            why = new(Cause.Plan, $"does not get {name}: it goes to {winner} at {won}, though {own} is less; "
                 + $"it was decided together with others");
         }
         else if (isAuction || exchange.Rejection is RejectionReason.Outbid or null)
         {
-            why = new(Cause.Outbid, $"loses {name} to {winner}: {Number(own)} against {won}");
+            why = new(Cause.Outbid, $"loses {name} to {winner}: {own} against {won}");
         }
         else
         {
@@ -255,8 +255,9 @@ internal sealed class AgentHistory(RunMetadata facts, RunTimes times, AgentId ag
 
     private void AddAward(TaskLife history, Mention name, AwardRecord award)
     {
+        string bid = facts.Bid(award.Cost, history.RoundOf(award));
         _timeline.Add(award.At, EntryKind.Award, agent,
-            award.IsDirect ? (Sentence)$"is assigned {name}" : $"wins {name} for {Number(award.Cost)}");
+            award.IsDirect ? (Sentence)$"is assigned {name}" : $"wins {name} for {bid}");
         if (award.Message.IsLost)
         {
             AddLoss($"is not told so: the assignment", award.Initiator, agent, award.Message);

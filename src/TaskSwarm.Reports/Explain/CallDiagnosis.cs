@@ -108,7 +108,9 @@ internal sealed class CallDiagnosis(RunMetadata facts, RunAccount account)
         if (furthest.FirstOrDefault(e => e.Answer is { IsBid: true }) is Exchange lost)
         {
             // Without separators of thousands: route sheets export this sentence.
-            Sentence bid = $"the bid of {facts.Mention(lost.Agent)} ({lost.Answer!.Cost:0.###})";
+            string number = FormattableString.Invariant($"{lost.Answer!.Cost:0.###}");
+            string value = lost.Round.HighestWins ? number : facts.WithBidUnit(number);
+            Sentence bid = $"the bid of {facts.Mention(lost.Agent)} ({value})";
             return account.Fates.Explain(facts, bid, lost.Agent, lost.Round.Initiator, lost.Answered.SentAt);
         }
 

@@ -270,8 +270,8 @@ internal sealed class DelayDiagnosis(RunMetadata facts, RunTimes times)
             return null;
         }
 
-        Sentence bid = $"the better bid of {facts.Mention(best.Agent)} ({Number(best.Answer!.Cost)} against "
-            + $"{Number(won)})";
+        Sentence bid = $"the better bid of {facts.Mention(best.Agent)} ({facts.Bid(best.Answer!.Cost, round)} "
+            + $"against {facts.Bid(won, round)})";
         if (best.WasNotAwaited)
         {
             return new Diagnosis(Cause.BidTooLate, $"{bid} came after the decision, which had not waited for it");

@@ -71,8 +71,17 @@ internal static class ExplanationText
     public static string Enumerate(IReadOnlyList<string> words) =>
         words.Count == 0 ? "nobody" : Readable.List(words, MaxNames);
 
-    /// <summary>What an agent bids: a typed offer, or else a cost.</summary>
-    public static string BidOf(Reply answer) => answer.Offer?.Shortened() ?? Number(answer.Cost);
+    /// <summary>A written number with the unit of the run's bids, if they have one.</summary>
+    public static string WithBidUnit(this RunMetadata facts, string number) =>
+        facts.BidUnit.Length == 0 ? number : $"{number} {facts.BidUnit}";
+
+    /// <summary>A bid with its unit. Where the highest wins, it is a score, which has none.</summary>
+    public static string Bid(this RunMetadata facts, double value, CallRound? round) =>
+        round is { HighestWins: true } ? Number(value) : facts.WithBidUnit(Number(value));
+
+    /// <summary>What an agent that has answered bids: a typed offer, or else a cost.</summary>
+    public static string BidOf(this RunMetadata facts, Exchange bid) =>
+        bid.Answer!.Offer?.Shortened() ?? facts.Bid(bid.Answer.Cost, bid.Round);
 
     /// <summary>The components of a bid, in brackets; null if the bidder did not report them.</summary>
     public static Sentence? Terms(Reply answer) => ListedTerms(answer) is { } terms ? (Sentence)$" ({terms})" : null;

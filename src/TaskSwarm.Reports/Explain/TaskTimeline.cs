@@ -109,7 +109,7 @@ internal sealed class TaskTimeline(RunMetadata facts, TaskLife task, RunAccount 
             Mention name = facts.Mention(bid.Agent);
             string score = round.HighestWins ? "claims it with a score of" : "bids";
             _timeline.Add(bid.Answered.SentAt, EntryKind.Bid, bid.Agent,
-                $"{name} {score} {BidOf(bid.Answer!)}{Terms(bid.Answer!)}");
+                $"{name} {score} {facts.BidOf(bid)}{Terms(bid.Answer!)}");
             AddIfLost($"the bid of {name}", bid.Agent, round.Initiator, bid.Answered);
             if (bid.IsLate)
             {
@@ -172,7 +172,7 @@ internal sealed class TaskTimeline(RunMetadata facts, TaskLife task, RunAccount 
         }
         else
         {
-            what = $"assigned to {name} for {Number(award.Cost)}";
+            what = $"assigned to {name} for {facts.Bid(award.Cost, round)}";
         }
 
         Sentence? by = If(award.IsByInterim, $" by the interim leader {facts.Mention(award.Initiator)}");
@@ -231,8 +231,8 @@ internal sealed class TaskTimeline(RunMetadata facts, TaskLife task, RunAccount 
             return $"whoever bid as well or better has given it back before";
         }
 
-        if (round.Market.Length == 0 && !award.IsDirect && Number(bids[rank - 1].Answer!.Cost) is var stated
-            && stated != Number(award.Cost))
+        if (round.Market.Length == 0 && !award.IsDirect && facts.Bid(bids[rank - 1].Answer!.Cost, round) is var stated
+            && stated != facts.Bid(award.Cost, round))
         {
             return $"its bid of {stated}, as the initiator has weighed it";
         }
@@ -244,7 +244,7 @@ internal sealed class TaskTimeline(RunMetadata facts, TaskLife task, RunAccount 
                 $"level with the best, whose bidder got something else, costs more or has scarcer skills",
             > 1 => $"its bid ranked {rank} of {bids.Count}; better bidders won other work or were not eligible",
             _ when bids.Count == 1 => $"the only bid",
-            _ when ahead > 0 => $"the best of {Readable.Of(bids.Count, "bid")}, ahead by {Number(ahead)}",
+            _ when ahead > 0 => $"the best of {Readable.Of(bids.Count, "bid")}, ahead by {facts.Bid(ahead, round)}",
             _ => $"the best of {Readable.Of(bids.Count, "bid")}, in a tie with the next",
         };
     }

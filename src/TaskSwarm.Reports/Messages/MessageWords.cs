@@ -10,6 +10,7 @@ using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
+using TaskSwarm.Reports.Explain;
 
 namespace TaskSwarm.Reports.Messages;
 
@@ -34,6 +35,8 @@ internal sealed class MessageWords(MessageTrace trace, string? subject)
         ? Shorten($"{NameOf(message)} {string.Join(", ", TasksIn(message).Select(trace.NameOf))}".Trim())
         : NameOf(message));
 
+    private string Bid(double cost) => trace.Facts.WithBidUnit(Readable.Digits(cost));
+
     private string? DetailsOf(IMessage message) => message switch
     {
         Refuse refusal => $"{refusal.UnmetConstraint?.Detail ?? refusal.Reason}",
@@ -50,8 +53,8 @@ internal sealed class MessageWords(MessageTrace trace, string? subject)
         CallForProposals call => $"call for {call.Task.Name}",
         InterimCall call => $"call for {call.Task.Name}",
         ProposeOffer { Offer: Payload offer } bid => $"bid of {offer.Shortened()} for {TaskOf(bid)}",
-        Propose bid => $"bid of {Readable.Digits(bid.Cost)} for {TaskOf(bid)}",
-        InterimBid { Cost: double cost } bid => $"bid of {Readable.Digits(cost)} for {trace.NameOf(bid.Task)}",
+        Propose bid => $"bid of {Bid(bid.Cost)} for {TaskOf(bid)}",
+        InterimBid { Cost: double cost } bid => $"bid of {Bid(cost)} for {trace.NameOf(bid.Task)}",
         InterimBid refusal => $"no bid for {trace.NameOf(refusal.Task)}",
         Refuse refusal => $"no bid for {TaskOf(refusal)}",
         AcceptProposal { Round: 0 } award => $"award of {award.Task.Name}, after a plan or a re-auction",

@@ -189,7 +189,7 @@ internal sealed class TaskCalls(RunMetadata facts, TaskLife task, RunAccount acc
         award.HasFailed ? Plain(new AwardDiagnosis(facts, account).Of(award).Clause) : "");
 
     private CallAnswer AnswerOf(Exchange exchange, AnswerOutcome outcome) => new(
-        facts.NameOf(exchange.Agent), outcome.Word(), exchange.Answer is { IsBid: true } bid ? BidOf(bid) : "",
+        facts.NameOf(exchange.Agent), outcome.Word(), exchange.Answer is { IsBid: true } ? facts.BidOf(exchange) : "",
         NoteOn(exchange, outcome));
 
     private string NoteOn(Exchange exchange, AnswerOutcome outcome)

@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 
 namespace TaskSwarm.Kernel.Metrics;
@@ -32,6 +33,9 @@ public sealed record KindVocabulary
     /// <summary>The figures that a summary lists by group where they differ much; null if work has no groups.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public GroupFigures? GroupFigures { get; init; }
+
+    /// <summary>The unit of a scenario's bids, such as <c>s</c>; empty for a cost, or a mix of units.</summary>
+    internal Func<Simulation, string> BidUnit { get; init; } = static _ => "";
 
     /// <summary>The vocabulary of a kind that declares none.</summary>
     internal static KindVocabulary Default { get; } = new();
