@@ -256,8 +256,9 @@ internal sealed class AgentHistory(RunMetadata facts, RunTimes times, AgentId ag
     private void AddAward(TaskLife history, Mention name, AwardRecord award)
     {
         string bid = facts.Bid(award.Cost, history.RoundOf(award));
+        Sentence? team = If(award.Partners.Count > 0, $" in a team with {facts.Mention(award.Partners)}");
         _timeline.Add(award.At, EntryKind.Award, agent,
-            award.IsDirect ? (Sentence)$"is assigned {name}" : $"wins {name} for {bid}");
+            award.IsDirect ? (Sentence)$"is assigned {name}{team}" : $"wins {name}{team} for {bid}");
         if (award.Message.IsLost)
         {
             AddLoss($"is not told so: the assignment", award.Initiator, agent, award.Message);

@@ -160,6 +160,7 @@ internal sealed class TaskTimeline(RunMetadata facts, TaskLife task, RunAccount 
     {
         CallRound? round = task.RoundOf(award);
         Mention name = facts.Mention(award.Winner);
+        Sentence holders = $"{facts.Mention(award.Team)}{If(award.Partners.Count > 0, $" as a team")}";
         AwardRecord? before = task.Awards.TakeWhile(a => a != award).LastOrDefault();
         Sentence what;
         if (award.IsDirect && before is { HasFailed: false } && before.Winner != award.Winner)
@@ -168,18 +169,17 @@ internal sealed class TaskTimeline(RunMetadata facts, TaskLife task, RunAccount 
         }
         else if (award.IsDirect)
         {
-            what = $"assigned to {name}";
+            what = $"assigned to {holders}";
         }
         else
         {
-            what = $"assigned to {name} for {facts.Bid(award.Cost, round)}";
+            what = $"assigned to {holders} for {facts.Bid(award.Cost, round)}";
         }
 
         Sentence? by = If(award.IsByInterim, $" by the interim leader {facts.Mention(award.Initiator)}");
         string joint = round is null && award.Cause is null ? ", " : ": ";
         Sentence? why = Margin(award, round) is { } margin ? (Sentence)$"{joint}{margin}" : null;
         _timeline.Add(award.At, EntryKind.Award, award.Winner, $"{what}{by}{why}");
-        AddTeam(award);
         AddIfLost($"the assignment to {name}", award.Initiator, award.Winner, award.Message, award.Winner);
         string begins = award.Resumes is null ? "begins" : "goes on where it is";
         _timeline.AddIfReached(award.StartedAt, EntryKind.Work, award.Winner, $"{name} {begins}");
@@ -218,6 +218,12 @@ internal sealed class TaskTimeline(RunMetadata facts, TaskLife task, RunAccount 
             return null;
         }
 
+        // The leader's own bid decides nothing: a team is chosen as a whole.
+        if (award.Partners.Count > 0)
+        {
+            return $"chosen from {Readable.Of(bids.Count, "bid")}, and led by {facts.Mention(award.Winner)}";
+        }
+
         if (bids[rank - 1].Answer!.HasPart)
         {
             return $"it has the part already";
@@ -247,15 +253,6 @@ internal sealed class TaskTimeline(RunMetadata facts, TaskLife task, RunAccount 
             _ when ahead > 0 => $"the best of {Readable.Of(bids.Count, "bid")}, ahead by {facts.Bid(ahead, round)}",
             _ => $"the best of {Readable.Of(bids.Count, "bid")}, in a tie with the next",
         };
-    }
-
-    private void AddTeam(AwardRecord award)
-    {
-        foreach (Exchange bid in task.BidsFor(award)
-            .Where(bid => bid.Agent != award.Winner && bid.Rejection == RejectionReason.Joined))
-        {
-            _timeline.Add(award.At, EntryKind.Work, bid.Agent, $"{facts.Mention(bid.Agent)} joins the team");
-        }
     }
 
     /// <summary>Each outage once, although an agent may get the task again while it is down.</summary>
