@@ -88,11 +88,14 @@ internal static class SummaryFacts
         }
 
         var counts = TaskCounts.Of(result);
+        int leftOut = UndoneTasks.Of(result).Where(alike => alike.Why.IsLeftOut).Sum(alike => alike.Tasks.Count);
         IEnumerable<string> others =
             from state in Enum.GetValues<ReportedState>()
-            where state != ReportedState.Done && counts[state] > 0
-            select $", {Readable.Count(counts[state])} {Word(state)}";
-        string text = $"{Readable.Count(counts[ReportedState.Done])} of {Readable.Count(counts.Total)} done";
+            let count = counts[state] - (state == ReportedState.Failed ? leftOut : 0)
+            where state != ReportedState.Done && count > 0
+            select $", {Readable.Count(count)} {Word(state)}";
+        string text = $"{Readable.Count(counts[ReportedState.Done])} of {Readable.Count(counts.Total)} done"
+            + (leftOut > 0 ? $", {Readable.Count(leftOut)} left out" : "");
         facts.Add(new Fact(task + "s", text + string.Concat(others), ledger.IsAllDone ? Ink.Good : Ink.Warning));
     }
 

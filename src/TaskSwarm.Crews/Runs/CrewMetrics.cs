@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Tasks;
 using static TaskSwarm.Kernel.Metrics.MetricDirection;
 
 namespace TaskSwarm.Crews.Runs;
@@ -151,6 +152,7 @@ internal static class CrewMetrics
         Metrics = MetricDefinition.AllIn(typeof(CrewMetrics)),
         Rules = new CrewSummaryRules(),
         BidUnit = static run => run.Facts is CrewScenarioFacts facts ? CrewObjectiveTerms.BidUnit(facts.Tasks) : "",
+        IsLeftOut = static (run, task) => run.Facts is CrewScenarioFacts facts && IsLeftOut(facts, task),
         Compared =
         [
             MakespanSeconds, TardinessSeconds, Cost, Worth, Utilisation.Mean, OptimumRatio, OptimumExcess,
@@ -162,6 +164,14 @@ internal static class CrewMetrics
             PlanGapPercent, PlanBound, PlanObjective, CommonMetrics.DistanceMaxKm,
         ],
     };
+
+    /// <summary>Each strategy has its own word for a task that it does not want. One that nobody can do has failed.
+    /// </summary>
+    private static bool IsLeftOut(CrewScenarioFacts facts, TaskRecord task) =>
+        facts.Tasks.Plan.Whole.Objective.HasOptionalTasks()
+        && task.Why?.Code is ReasonCode.NoSufficientBid or ReasonCode.NotPlanned or ReasonCode.NoBidInAuction
+            or ReasonCode.NotClaimed
+        && facts.Workers.Any(worker => facts.WhyUnable(worker, task.Id) is null);
 
     private static bool HasLostWork(MetricSet metrics) => metrics.Find(WorkLostSeconds) > 0;
 }

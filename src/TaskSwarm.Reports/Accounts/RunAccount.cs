@@ -134,7 +134,8 @@ internal sealed class RunAccount
 
     /// <summary>The tasks that are not done, by the reasons that the summary gives. Needs <see cref="Close"/>.
     /// </summary>
-    public UndoneTasks[] Undone(RunMetadata facts) => UndoneTasks.In(Ledger, facts.Ending, facts.Audit, facts.IsOver);
+    public UndoneTasks[] Undone(RunMetadata facts) =>
+        UndoneTasks.In(_simulation, Ledger, facts.Ending, facts.Audit, facts.IsOver);
 
     /// <summary>The reason of one of the <see cref="Undone"/> tasks; null for other tasks.</summary>
     public UndoneReason? WhyUndone(RunMetadata facts, TaskId task)

@@ -114,8 +114,10 @@ internal sealed class TaskDiagnosis(RunMetadata facts, RunTimes times)
     private Conclusion Undone(TaskLife task)
     {
         Diagnosis diagnosis = NotDone(task);
+        UndoneReason reason = times.Account.WhyUndone(facts, task.Id) ?? default;
         Sentence how = task.End switch
         {
+            TaskFailed when reason.IsLeftOut => $"was left out at {task.EndedAt}",
             TaskFailed => $"was given up at {task.EndedAt}",
             TaskExpired => $"expired at {task.EndedAt}",
             TaskCancelled when task.IsDropped => $"was dropped at {task.EndedAt}",
@@ -129,7 +131,6 @@ internal sealed class TaskDiagnosis(RunMetadata facts, RunTimes times)
                 Causes = causes,
             };
 
-        UndoneReason reason = times.Account.WhyUndone(facts, task.Id) ?? default;
         if (reason.IsAudited)
         {
             var found = new Diagnosis(Cause.Audit, $"{reason.Why}");

@@ -12,6 +12,9 @@ internal readonly record struct UndoneReason(TaskState? State, Reason? Why, bool
     /// <summary>Whether <see cref="Why"/> is what an audit has found out from the whole run.</summary>
     public bool IsAudited { get; init; }
 
+    /// <summary>Whether the task is optional, and was given up by choice.</summary>
+    public bool IsLeftOut { get; init; }
+
     /// <summary>Whether an agent held the task when its leader was lost for good.</summary>
     public bool IsLeaderless => IsHeld && Ending is CommonEnding.OutOfTime { Leaderless.IsJournalCutOff: false }
         or CommonEnding.NoEventsLeft { Leaderless.IsJournalCutOff: false };
@@ -20,8 +23,13 @@ internal readonly record struct UndoneReason(TaskState? State, Reason? Why, bool
     /// </summary>
     public bool IsOutOfTime => IsHeld && Ending is CommonEnding.OutOfTime && !IsLeaderless;
 
-    /// <summary>As <see cref="Cause"/>, and says so if the task has failed.</summary>
-    public FormattableString Words => State == TaskState.Failed ? $"failed, {Cause}" : Cause;
+    /// <summary>As <see cref="Cause"/>, and says so if the task has failed or was left out.</summary>
+    public FormattableString Words => this switch
+    {
+        { IsLeftOut: true } => $"left out, {Cause}",
+        { State: TaskState.Failed } => $"failed, {Cause}",
+        _ => Cause,
+    };
 
     public string Text => Wording.TextOf(Words);
 

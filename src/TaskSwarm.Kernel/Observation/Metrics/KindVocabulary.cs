@@ -37,6 +37,9 @@ public sealed record KindVocabulary
     /// <summary>The unit of a scenario's bids, such as <c>s</c>; empty for a cost, or a mix of units.</summary>
     internal Func<Simulation, string> BidUnit { get; init; } = static _ => "";
 
+    /// <summary>Whether a task that was given up is optional, and was left out by choice.</summary>
+    internal Func<Simulation, TaskRecord, bool> IsLeftOut { get; init; } = static (_, _) => false;
+
     /// <summary>The vocabulary of a kind that declares none.</summary>
     internal static KindVocabulary Default { get; } = new();
 
