@@ -1,4 +1,5 @@
 using TaskSwarm.Hosting.Runs;
+using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Routing;
@@ -54,7 +55,15 @@ internal sealed class DelayDiagnosis(RunMetadata facts, RunTimes times)
             orderby took descending
             select _parts.Measured(task, time, use);
         Diagnosis[] first = AnnouncedLate(task) is Diagnosis late ? [late] : Decisive(task, award, time);
-        return [.. first.Concat(others).DistinctBy(cause => cause.Cause).Take(MaxCauses)];
+        IEnumerable<Diagnosis> causes = first.Concat(others);
+        if (task.Missed is null && SlowedInAll(task, time) is Diagnosis slowed)
+        {
+            // A queue or a way is long only because of the slow-down, if the task would have been in time without it.
+            bool isDecisive = slowed.Took >= task.Late && first[0].Cause is Cause.Queue or Cause.Plan or Cause.Work;
+            causes = isDecisive ? causes.Prepend(slowed) : causes.Append(slowed);
+        }
+
+        return [.. causes.DistinctBy(cause => cause.Cause).Take(MaxCauses)];
     }
 
     /// <summary>How long a task that is in time waited to begin. It has causes only if that took longer than the rest.
@@ -99,11 +108,27 @@ internal sealed class DelayDiagnosis(RunMetadata facts, RunTimes times)
 
     /// <summary>The time of a use since the task last had to wait for its release, its window or its input anyway.
     /// </summary>
-    private static SimDuration Unabsorbed(TimeDivision time, TimeUse use)
+    private static SimDuration Unabsorbed(TimeDivision time, TimeUse use) =>
+        IsNotReady(use) ? time.Of(use) : time.Of(use, ReadyAt(time), time.Until);
+
+    private static bool IsNotReady(TimeUse use) => use is TimeUse.Release or TimeUse.Window or TimeUse.Input;
+
+    private static SimTime ReadyAt(TimeDivision time) => time.Counted.LastOrDefault(part => IsNotReady(part.Use)).Until;
+
+    /// <summary>A slow-down of the holder that accounts for a notable share of the lateness, over the tasks ahead, the
+    /// way and the work together.</summary>
+    private Diagnosis? SlowedInAll(TaskLife task, TimeDivision time)
     {
-        static bool IsNotReady(TimeUse use) => use is TimeUse.Release or TimeUse.Window or TimeUse.Input;
-        SimTime ready = time.Counted.LastOrDefault(part => IsNotReady(part.Use)).Until;
-        return IsNotReady(use) ? time.Of(use) : time.Of(use, ready, time.Until);
+        if (times.HasStops)
+        {
+            return null;
+        }
+
+        TimeUse[] uses = time.PlannedIncludesTravel
+            ? [TimeUse.Busy, TimeUse.Planned, TimeUse.Work]
+            : [TimeUse.Busy, TimeUse.Work];
+        (Fault.SlowDown? slow, SimDuration lost) = _parts.Slowest(task, time, uses, ReadyAt(time));
+        return slow is not null && lost.Micros >= NotableShare * task.Late.Micros ? _parts.Of(slow, lost) : null;
     }
 
     /// <summary>An outage that has delayed the announcement by at least half of the lateness. It lies before the parts

@@ -104,6 +104,9 @@ internal sealed class PartDiagnosis(RunMetadata facts, RunTimes times)
         Cause.SlowDown,
         $"a fault slowed {facts.Mention(slow.Agent)} to {100 * slow.Factor:0.#} % of its speed from {slow.At} on");
 
+    public Diagnosis Of(Fault.SlowDown slow, SimDuration lost) =>
+        new(Cause.SlowDown, $"{Of(slow).Clause}: that cost {lost}") { Took = lost };
+
     /// <summary>Why a completed task was announced more than once.</summary>
     public Diagnosis Reannounced(TaskLife task)
     {
@@ -127,11 +130,19 @@ internal sealed class PartDiagnosis(RunMetadata facts, RunTimes times)
     }
 
     /// <summary>The slow-down of the holder that has added most to one use of a task's time.</summary>
-    public (Fault.SlowDown? Fault, SimDuration Lost) Slowest(TaskLife task, TimeDivision time, TimeUse use)
+    public (Fault.SlowDown? Fault, SimDuration Lost) Slowest(TaskLife task, TimeDivision time, TimeUse use) =>
+        Slowest(task, time, use == TimeUse.Traffic ? [use, TimeUse.Travel] : [use], SimTime.Zero);
+
+    /// <summary>The same for several uses together, from an instant on.</summary>
+    public (Fault.SlowDown? Fault, SimDuration Lost) Slowest(
+        TaskLife task, TimeDivision time, TimeUse[] uses, SimTime from)
     {
-        TimeUse[] slowed = use == TimeUse.Traffic ? [use, TimeUse.Travel] : [use];
-        SimDuration LostBy(Fault.SlowDown slow) =>
-            new((long)Math.Round((1 - slow.Factor) * slowed.Sum(part => time.Of(part, slow.At, slow.Until).Micros)));
+        SimDuration LostBy(Fault.SlowDown slow)
+        {
+            long slowed = uses.Sum(use => time.Of(use, SimTime.Max(from, slow.At), slow.Until).Micros);
+            return new SimDuration((long)Math.Round((1 - slow.Factor) * slowed));
+        }
+
         Fault.SlowDown? worst = facts.Simulation.Faults.OfType<Fault.SlowDown>()
             .Where(slow => slow.Agent == task.FinalAward!.Winner).MaxBy(LostBy);
         return (worst, worst is null ? SimDuration.Zero : LostBy(worst));
@@ -153,7 +164,7 @@ internal sealed class PartDiagnosis(RunMetadata facts, RunTimes times)
             return null;
         }
 
-        return new Diagnosis(Cause.SlowDown, $"{Of(slow).Clause}: that cost {lost}") { Took = lost };
+        return Of(slow, lost);
     }
 
     /// <summary>The other member of its team that was last at other work during a wait; null if none was.</summary>
