@@ -48,6 +48,29 @@ public sealed class MainFigureComparisonTests : CommandLineTest
         figures.Repeats.Select(repeat => repeat.Metric.Label.Title).ShouldBe(["time to finish"]);
     }
 
+    [Theory]
+    [InlineData(6, "negotiation.messages negotiation.bytes negotiation.seconds")]
+    [InlineData(0, "network.messages")]
+    public void All_messages_are_compared_only_if_no_run_negotiates(double bids, string compared)
+    {
+        static ComparedRun Run(int column, double bids) => new(column, 0)
+        {
+            Outcome = RunState.Completed,
+            Metrics = new Dictionary<string, double>
+            {
+                ["negotiation.messages"] = bids,
+                ["negotiation.bytes"] = 96 * bids,
+                ["negotiation.seconds"] = bids / 10,
+                ["network.messages"] = 100 + bids,
+            },
+        };
+        ComparisonPlan plan = SomeComparison.Of(["a", "b"], [[], []], seeds: 1).Plan with { Metrics = [] };
+
+        var result = ComparisonResult.Of(plan, [[Run(0, 0)], [Run(1, bids)]]);
+
+        result.Metrics.Select(metric => metric.Metric).ShouldBe(compared.Split(' '));
+    }
+
     [Fact]
     public void A_chart_has_a_panel_for_each_main_figure_and_a_row_for_each_strategy()
     {
