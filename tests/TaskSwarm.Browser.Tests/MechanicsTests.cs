@@ -38,7 +38,7 @@ public sealed class MechanicsTests(WatchedStore store) : PageTest(store)
         await Expect(page.Locator(".sequence .about")).ToContainTextAsync("folded away");
         await Expect(page.Locator(".diagram p")).ToContainTextAsync(
         [
-            "ben → dispatcher bid of 100 for repair-2", "are cut off from ben and cleo", "timeout: ben is wrongly",
+            "ben → dispatcher bid of 100 s for repair-2", "are cut off from ben and cleo", "timeout: ben is wrongly",
             "anna → dispatcher bid of 300", "repair-2 is done; lost, since the link was cut", "repair-2 done twice",
         ]);
         string[] awards = await page.EvaluateAsync<string[]>(EventsCalled, "TaskAwarded  task repair-2,");
@@ -118,7 +118,7 @@ public sealed class MechanicsTests(WatchedStore store) : PageTest(store)
         await OpenTabAsync(page, "Messages");
 
         await Expect(page.Locator(".sequence")).ToContainTextAsync("a report has only some messages");
-        await Expect(page.Locator(".diagram")).ToContainTextAsync("anna → dispatcher bid of 300 for repair-2");
+        await Expect(page.Locator(".diagram")).ToContainTextAsync("anna → dispatcher bid of 300 s for repair-2");
     }
 
     /// <summary>After a sixth of the tickets, their share of all could be 17 % at most.</summary>

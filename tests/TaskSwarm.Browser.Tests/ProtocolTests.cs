@@ -29,8 +29,8 @@ public sealed class ProtocolTests(WatchedStore store) : PageTest(store)
     {
         IPage page = await ShowAsync(await Store.RunOfTextAsync(Yard), "t=5&task=job");
 
-        await Expect(page.Locator(".tag")).ToHaveTextAsync(["★ near wins: 110", "far: 140"]);
-        await Expect(page.Locator(".pane .outcome")).ToHaveTextAsync("★ near wins: the best of 2 bids, ahead by 30");
+        await Expect(page.Locator(".tag")).ToHaveTextAsync(["★ near wins: 110 s", "far: 140 s"]);
+        await Expect(page.Locator(".pane .outcome")).ToHaveTextAsync("★ near wins: the best of 2 bids, ahead by 30 s");
         await Expect(page.Locator(".handover.head")).ToHaveCountAsync(0);
 
         await PressAsync(page, "Next call");
@@ -81,7 +81,7 @@ public sealed class ProtocolTests(WatchedStore store) : PageTest(store)
             }
             """);
 
-        await Expect(page.Locator(".story .card .bid")).ToHaveTextAsync(["110", "140"]);
+        await Expect(page.Locator(".story .card .bid")).ToHaveTextAsync(["110 s", "140 s"]);
         await Expect(page.Locator(".lines")).ToContainTextAsync("near crashed");
         LocatorBoundingBoxResult? notice = await page.Locator(".lines").BoundingBoxAsync();
         LocatorBoundingBoxResult? world = await page.Locator("#world").BoundingBoxAsync();

@@ -17,7 +17,7 @@ public sealed class ReplayStoryTests : TwoRobotsTest
         string events = Do("replay", "last");
 
         story.ShouldMatch(
-            @"(?s)assigns pump to anna for a bid of 110 \(2 of 2 bid; ben bid 130\).*"
+            @"(?s)assigns pump to anna for a bid of 110 s \(2 of 2 bid; ben bid 130 s\).*"
             + $"{Crash}.*dispatcher notices that anna has failed.*{Takeover}");
         events.ShouldContain("50.000000  anna  AgentCrashed  cause");
         Try(isOnTerminal: true, "replay", "last");

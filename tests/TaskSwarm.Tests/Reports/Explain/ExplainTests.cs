@@ -256,7 +256,7 @@ public sealed class ExplainTests
         Explanation found = Explainer.Agent(history, "slow");
         found.Conclusion.Cause.ShouldBe(Cause.Outbid, found.ToText());
         found.Lines.Single(l => l.Kind == EntryKind.Defeat).Sentence.ToText()
-            .ShouldBe("loses job to fast: 20 against 10");
+            .ShouldBe("loses job to fast: 20 s against 10 s");
         Explainer.Task(history, "job").Lines.Single(l => l.Kind == EntryKind.Award).Sentence.ToText()
             .ShouldContain("the best of 2 bids, ahead by 10");
     }

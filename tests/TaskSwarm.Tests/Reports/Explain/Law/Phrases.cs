@@ -18,7 +18,7 @@ internal static class Phrases
         new(", (but picked up )?{span} late(?=, because)", IsLate),
         new("{span} after its release", s => s.Span.Is(s.Run.EndOf(s.Task) - s.Run.Seconds(s.Task, "release_s"))),
         new("{span} to spare", s => s.Run.EndOf(s.Task) + s.Span.Earliest <= s.Run.Seconds(s.Task, "due_s")),
-        new("{task} (was given up|expired|was cancelled|was dropped) at {at}", EndsUndone),
+        new("{task} (was given up|was left out|expired|was cancelled|was dropped) at {at}", EndsUndone),
         new("{task} was not done when the run ended at {at}", EndsUndone),
         new("^{agent} was asked about .* won {number}", s => s.Number <= Won(s) && (s.Number > 0 || !HasDoneAny(s))),
         new("It waited {span} for {agent} to begin", s => s.IsHolder && Starts(s).Any(
@@ -106,14 +106,18 @@ internal static class Phrases
         new("^{agent} calls {agents} for bids(.*due by {until})?", s => s.SentBy(s.Agent).Any()
             && s.Agents.All(called => s.Run.Messages(s.Agent, s.Task).Any(m => m.IsSent && m.Peer == called
                 && (!s.Has("until") || m.Task is null || s.Until.Is(m.Seconds("reply_by_s")))))),
-        new("^({agent} )?(bids|claims it with a score of) {number}( for {task})?(.*from {at} to {until})?", Bids),
+        new("^({agent} )?(bids|claims it with a score of) {number}( [sm])?( for {task})?(.*from {at} to {until})?",
+            Bids),
         new("^{agents}( refuses?)?: ", s => s.Agents.All(agent => s.HasSent(agent, "Refuse"))
             && s.Agents.Any(agent => s.Agents.Length > 4 || s.SentBy(agent).Any())),
         new("^refuses {task}|^the answer of {agent}", s => s.SentBy(s.Agent).Any()),
         new(@"^(refuses|misses) \d+ calls until {until}|\d+ times, until {until}", IsLater),
-        new("^its bid for {task}|^does not get {task}: no|^{agent} joins", s => s.HasSent(s.Agent, "Propose")),
+        new("^its bid for {task}|^does not get {task}: no", s => s.HasSent(s.Agent, "Propose")),
         new("^is called for {task}", s => IsCalled(s, s.Agent)),
         new("^loses {task} to {agent}|^does not get {task}: it goes to {agent}", IsAwarded),
+        new("^assigned to {agent}(, | and ){agents} as a team|^(wins|is assigned) {task} in a team with {agents}",
+            s => IsAwarded(s) && s.Agents.All(member => IsTeamMember(s, member))),
+        new("and led by {agent}", IsAwarded),
         new("^assigned to {agent}|^(wins|is assigned) {task}", IsAwarded),
         new("^is in the team of {agent} for {task}", IsAwarded),
         new("^passed on from {other} to {agent}", s => IsAwarded(s) && s.Other != s.Agent
@@ -187,6 +191,10 @@ internal static class Phrases
 
     private static bool TakesOver(Statement s, string successor, string leader, PrintedTime at) =>
         s.Run.OfAgent[leader].Any(e => e.Name == "RoleTakenOver" && e.Text("holder") == successor && at.Is(e.Time));
+
+    /// <summary>A central plan takes no bids, so its teams show only in their work.</summary>
+    private static bool IsTeamMember(Statement s, string agent) => s.HasSent(agent, "Propose")
+        || s.Run.Events(s.Task, "WorkBegan").Any(work => s.Run.IsInTeam(work, agent));
 
     private static bool IsDone(Statement s) => s.Run.IsDone(s.Task) && s.IsHolder && s.At.Is(s.Run.EndOf(s.Task));
 
