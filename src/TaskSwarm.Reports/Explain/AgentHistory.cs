@@ -237,7 +237,7 @@ internal sealed class AgentHistory(RunMetadata facts, RunTimes times, AgentId ag
         }
         else if (!isAuction && exchange.Answer.Cost < award.Cost)
         {
-            why = new(Cause.Plan, $"does not get {name}: it goes to {winner} at {won}, though {own} is less; "
+            why = new(Cause.Plan, $"does not get {name}: it goes to {winner} for {won}, though {own} is less; "
                 + $"it was decided together with others");
         }
         else if (isAuction || exchange.Rejection is RejectionReason.Outbid or null)
