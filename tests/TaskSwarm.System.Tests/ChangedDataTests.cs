@@ -49,8 +49,8 @@ public sealed class ChangedDataTests : JobCluster
     [Theory]
     [InlineData("table")]
     [InlineData("captured")]
-    [InlineData("created")]
-    [InlineData("static")]
+    [MoreData("created")]
+    [MoreData("static")]
     public void Resume_and_fork_give_what_the_changed_file_gives_from_the_start(string file)
     {
         string old = CopyKilledRun();

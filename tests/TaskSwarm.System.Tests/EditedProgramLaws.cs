@@ -63,7 +63,7 @@ public sealed class EditedProgramLaws : JobCluster
     private static readonly Lazy<string> KilledStore = new(KillAfterASnapshot);
 
     /// <summary>Each bit of a case stands for one of the <see cref="Edits"/>.</summary>
-    public static TheoryData<int> Cases => [.. LawSeeds.From(1, TestExtent.Of(2, 16)).Select(seed => seed * 27 % 64)];
+    public static TheoryData<int> Cases => [.. LawSeeds.From(1, TestExtent.Of(1, 16)).Select(seed => seed * 27 % 64)];
 
     private string Store => Path.Combine(_folder, "runs.db");
 

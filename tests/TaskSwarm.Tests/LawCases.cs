@@ -9,9 +9,9 @@ internal static class LawCases
 {
     private static FSharpOption<Replay> Start => new Replay(new Rnd(PropertyAttribute.Seed, 1), null);
 
-    /// <summary>The number of cases, given that of the full <see cref="TestExtent"/>. The usual sample is a quarter.
+    /// <summary>The number of cases, given that of the full <see cref="TestExtent"/>. The usual sample is a sixth.
     /// </summary>
-    public static int Or(int all) => LawSeeds.Count ?? TestExtent.Of((int)Math.Ceiling(all / 4.0), all);
+    public static int Or(int all) => LawSeeds.Count ?? TestExtent.Of((int)Math.Ceiling(all / 6.0), all);
 
     /// <summary>Consecutive seeds, given the law's own first seed and their number at the full extent.</summary>
     public static IEnumerable<int> Seeds(int first, int all) => LawSeeds.From(first, Or(all));

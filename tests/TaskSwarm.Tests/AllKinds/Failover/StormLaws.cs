@@ -23,7 +23,7 @@ public sealed partial class StormLaws
     [MemberData(nameof(Families))]
     public void No_storm_breaches_safety_or_liveness(string family)
     {
-        foreach (int seed in LawSeeds.From(1, TestExtent.Of(2, 15)))
+        foreach (int seed in LawSeeds.From(1, TestExtent.Of(1, 15)))
         {
             ShouldWeather(ScenarioOf(family, seed), StormsPerScenario);
         }
@@ -33,7 +33,7 @@ public sealed partial class StormLaws
     [Trait("Category", "Long")]
     public void No_storm_breaches_safety_or_liveness_of_a_program()
     {
-        foreach (int seed in LawSeeds.From(1, TestExtent.Of(8, 50)))
+        foreach (int seed in LawSeeds.From(1, TestExtent.Of(4, 50)))
         {
             BreachesOf(StormScenarios.SearchOf(StormScenarios.Programs, seed), StormsPerScenario)
                 .ShouldBeEmpty($"program {seed}");

@@ -13,7 +13,7 @@ namespace TaskSwarm.Tests.AllKinds.Nonsense;
 [Trait("Category", "Long")]
 public sealed class NonsenseLaws(NonsenseBuild nonsense) : IClassFixture<NonsenseBuild>, IDisposable
 {
-    private const int SampleSeeds = 8;
+    private const int SampleSeeds = 4;
     private const int ExplainedTasks = 3;
 
     /// <summary>Fields that differ between any two executions.</summary>
@@ -25,9 +25,11 @@ public sealed class NonsenseLaws(NonsenseBuild nonsense) : IClassFixture<Nonsens
 
     public static TheoryData<int> MoreSeeds => [.. LawSeeds.From(1, 200).Skip(SampleSeeds)];
 
-    public static TheoryData<string> Scenarios => [.. PublicFiles.OneOfEachKind];
+    public static TheoryData<string> Scenarios => [.. SampleScenarios];
 
-    public static TheoryData<string> MoreScenarios => [.. PublicFiles.Scenarios.Except(PublicFiles.OneOfEachKind)];
+    public static TheoryData<string> MoreScenarios => [.. PublicFiles.Scenarios.Except(SampleScenarios)];
+
+    private static IEnumerable<string> SampleScenarios => PublicFiles.OneOfEachKind.Where((_, at) => at % 2 == 0);
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
