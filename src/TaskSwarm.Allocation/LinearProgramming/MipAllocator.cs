@@ -61,7 +61,7 @@ internal sealed class MipAllocator : IAllocator
             ? double.NegativeInfinity
             : model.Objective.BoundOf(solver.BestObjectiveBound);
         long effort = (long)Math.Ceiling((solver.Response?.DeterministicTime ?? 0) * EffortPerSecond);
-        return best.BoundedBy(bound) with { Effort = start.Effort + effort };
+        return best.BoundedBy(bound).WithQuickBound(problem) with { Effort = start.Effort + effort };
     }
 
     /// <summary>

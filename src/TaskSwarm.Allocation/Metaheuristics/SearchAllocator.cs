@@ -18,7 +18,9 @@ internal abstract class SearchAllocator(string name, long maxPairs) : IAllocator
             return new Timetable(problem).ToAssignment(0);
         }
 
-        return GapModel.Fits(problem) ? Assign(new GapModel(problem), random) : Schedule(problem, random);
+        return GapModel.Fits(problem)
+            ? Assign(new GapModel(problem), random)
+            : Schedule(problem, random).WithQuickBound(problem);
     }
 
     protected abstract Assignment Assign(GapModel model, RandomStream random);

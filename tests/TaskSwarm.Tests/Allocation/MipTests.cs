@@ -1,4 +1,5 @@
 using Shouldly;
+using TaskSwarm.Allocation;
 using TaskSwarm.Allocation.LinearProgramming;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
@@ -58,6 +59,18 @@ public sealed class MipTests
             answer.Objective.ShouldBe(optimum, 1e-6 * Math.Max(1, Math.Abs(optimum)));
             answer.Bound.ShouldBeLessThanOrEqualTo(optimum + 1e-6);
         });
+
+    [Fact]
+    public void The_quick_bound_is_never_above_the_optimum() => LawCases.ForSeeds(200, seed =>
+    {
+        AllocationProblem problem = seed % 2 == 0
+            ? Some((ulong)seed)
+            : SomeProblem.Of(SomeProblem.Shapes[seed % SomeProblem.Shapes.Length], seed, maxAgents: 3, maxTasks: 4);
+        Assignment plan = WarmStart.Of(problem, new RandomStream((ulong)seed, "test", "bound"));
+        double optimum = ExhaustiveSearch.Optimum(problem);
+
+        plan.WithQuickBound(problem).Bound.ShouldBeLessThanOrEqualTo(optimum + (1e-6 * Math.Max(1, optimum)));
+    });
 
     /// <summary>Agent 0 works 2 s, the data travel 3 s, and agent 1 works 2 s. The team's 2 s fit into the transfer,
     /// unless it has to wait for the second task.</summary>

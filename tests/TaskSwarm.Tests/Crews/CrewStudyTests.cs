@@ -71,13 +71,21 @@ public sealed class CrewStudyTests
     [Theory]
     [InlineData("genetic")]
     [InlineData("annealing")]
-    public void A_search_walks_each_row_from_its_start_and_says_that_nothing_is_proven(string strategy)
+    public void A_search_walks_each_row_from_its_start_and_proves_that_this_is_best(string strategy)
     {
         RunResult run = Run("assignment", $"allocation: {{ strategy: {strategy}, effort: 0.1 }}\n{Rows}");
 
         run.Metrics.Find("crew.makespan.seconds")!.Value.ShouldBe(1000 + (10 * 10), 1e-3);
-        new CrewSummaryRules().Lines(run.Metrics).ShouldBe([("plan", "not proven optimal, and no bound is known")]);
+        new CrewSummaryRules().Lines(run.Metrics).ShouldBeEmpty();
     }
+
+    /// <summary>The robot needs 300 m for both spots. The bound sees only the 200 m that join them to it.</summary>
+    [Fact]
+    public void A_search_says_by_how_much_its_plan_may_be_off() => new CrewSummaryRules().Lines(Run("assignment", """
+        allocation: { strategy: genetic, effort: 0.1, objective: { distance: 1 } }
+        agents: [{ name: robot, at: [0m, 0m], speed: 1m/s }]
+        tasks: [{ name: east, at: [100m, 0m] }, { name: west, at: [-100m, 0m] }]
+        """).Metrics).ShouldBe([("plan", "not proven optimal; the best is at most 33.34 % better")]);
 
     [Theory]
     [InlineData("contract-net")]
