@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using TaskSwarm.Crews.Recovery;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Time;
@@ -63,9 +64,7 @@ internal sealed class AgentScheduleForecast(
     public SimDuration Load { get; private set; }
 
     /// <summary>When the agent has finished all tasks and, if it has a home, has returned there.</summary>
-    public SimTime Finish => _self.Home is Vec3 home && tasks.HasTravel
-        ? FreeFrom + new SimDuration(AllocationProblem.PlannedMicros(Position.DistanceTo(home) / _self.Speed * 1e6))
-        : FreeFrom;
+    public SimTime Finish => tasks.HasTravel ? HomeAt(Position, FreeFrom) : FreeFrom;
 
     /// <summary>
     /// Distance travelled until <see cref="Finish"/>, in metres; complete only if the objective weighs distance.
@@ -74,12 +73,37 @@ internal sealed class AgentScheduleForecast(
 
     private Vec3 Position => Leg.PositionAt(FreeFrom);
 
+    public static AgentScheduleForecast Of(CrewTaskTable tasks, RestorePoints restorePoints, SavedForecast saved)
+    {
+        var forecast = new AgentScheduleForecast(
+            tasks, restorePoints, saved.Agent, saved.Now, saved.SpeedFactor, saved.Leg, saved.FreeFrom)
+        {
+            _memory = saved.Memory,
+        };
+        saved.Slots.CopyTo(forecast._slots);
+        forecast.AddDone(saved.Count, saved.Spent, saved.Load);
+        return forecast;
+    }
+
+    /// <summary>What further tasks depend on, in a form that an agent's state can hold.</summary>
+    public SavedForecast Save() =>
+        new(agent, now, speedFactor, Leg, freeFrom, [.. _slots], _memory, _spent, _count, Load);
+
     public AgentScheduleForecast Copy()
     {
         var copy = new AgentScheduleForecast(tasks, restorePoints, agent, now, speedFactor, Leg, freeFrom);
         copy.CopyFrom(this);
         return copy;
     }
+
+    /// <summary>The <see cref="Finish"/> if a task that ends at the given time is appended.</summary>
+    public SimTime FinishWith(int task, SimTime end) => tasks.HasTravel
+        ? HomeAt(tasks[task].Place ?? Position, SimTime.Max(FreeFrom, end))
+        : SimTime.Max(FreeFrom, end);
+
+    /// <summary>When the agent reaches a task, or is set up for it, from where it is when it gets free.</summary>
+    public SimTime ArrivalAt(int task, in Leg from, SimTime free) =>
+        from.ArrivalAt(tasks, agent, task, SimTime.Max(free, freeFrom), speedFactor);
 
     /// <summary>Overwrites this forecast's state with that of another forecast of the same agent and instant.</summary>
     public void CopyFrom(AgentScheduleForecast other)
@@ -218,4 +242,13 @@ internal sealed class AgentScheduleForecast(
             Leg = Leg.After(tasks, task);
         }
     }
+
+    private SimTime HomeAt(Vec3 from, SimTime leaves) => _self.Home is Vec3 home
+        ? leaves + new SimDuration(AllocationProblem.PlannedMicros(from.DistanceTo(home) / _self.Speed * 1e6))
+        : leaves;
 }
+
+/// <summary>See the members of the same names in <see cref="AgentScheduleForecast"/>.</summary>
+internal sealed record SavedForecast(
+    int Agent, SimTime Now, double SpeedFactor, Leg Leg, SimTime FreeFrom, ImmutableArray<long> Slots,
+    MemoryAvailabilityTracker Memory, double Spent, int Count, SimDuration Load);

@@ -33,11 +33,10 @@ internal sealed class CheapestTeamSelector(AllocationProblem problem, int task)
             : AwardDecision.Nobody;
     }
 
-    public void Add(int agent, double cost)
-    {
-        double own = problem.Objective.Cost * problem.Cost[agent, task];
-        _bids.Add((agent, own, cost - own));
-    }
+    /// <summary>Adds a bid, of which <paramref name="own"/> is the placement cost.</summary>
+    public void Add(int agent, double cost, double own) => _bids.Add((agent, own, cost - own));
+
+    public void Add(int agent, double cost) => Add(agent, cost, problem.Objective.Cost * problem.Cost[agent, task]);
 
     /// <summary>The members of the cheapest team, ascending; null if the bids do not cover all skills.</summary>
     public IReadOnlyList<int>? Compose(out double cost)

@@ -199,8 +199,7 @@ internal static class CrewAgents
                 [
                     readerOf(log, simulation.Faults), new CrewMonitor(log, simulation.Faults),
                     new OptimumReader(log, simulation.Faults),
-                    .. hasPeers ? [] : ReadersOfProtocol(plan).Append(new CrewWaits(facts.Tasks, link))
-                        .Append(new CrewNegotiationCost()),
+                    .. hasPeers ? [] : ReadersOfProtocol(plan).Append(new CrewWaits(facts.Tasks, link)),
                     .. simulation.Faults.OfType<Fault.Lie>().Take(1).Select(_ => new PromiseLog(plan)),
                 ];
             },

@@ -80,6 +80,7 @@ internal sealed class CrewObjective
         FinishWeight = plan.HasArrivals
             ? (0.3 * _weights.Response) + (0.25 * makespan) + (0.01 * tardiness)
             : 10 * TieWeight * makespan;
+        EndWeight = 2 * TieWeight * makespan;
         double forArrivals = plan.HasArrivals ? (0.2 * _weights.Response) + (0.03 * tardiness) : 0;
 
         // Any task may straggle and become the last to end, so no task should wait while an agent is idle.
@@ -93,7 +94,15 @@ internal sealed class CrewObjective
     /// <summary>The weight of each second until an agent is free, which future tasks would have to wait.</summary>
     public double FinishWeight { get; }
 
+    /// <summary>The weight of each second until a task ends, in bids for a makespan. Without it, a task could wait for
+    /// hours to save its agent a second.</summary>
+    public double EndWeight { get; }
+
     public double MeanSeconds { get; }
+
+    /// <summary>Whether the objective depends on how long tasks take, so that a false bid is a false duration.
+    /// </summary>
+    public bool CountsDurations => _weights.IsTimed || _weights.Imbalance > 0;
 
     /// <summary>Whether some task is more urgent than another.</summary>
     public bool HasPriorities { get; }

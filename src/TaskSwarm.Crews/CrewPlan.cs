@@ -70,12 +70,14 @@ internal sealed partial record CrewPlan
     /// <summary>Whether the kind's workers can price their queues in a <see cref="Lots.QueueMarket"/>.</summary>
     internal bool HasMarket { get; init; }
 
-    /// <summary>Whether re-auctions are by bids, and not a central search. A worker can price a queue only if no other
-    /// worker's times depend on it. Nor do its prices know of tasks that are yet to arrive, or that may be left out.
-    /// </summary>
-    internal bool ReauctionsByBids => HasMarket && ImprovesQueues && Options.Rule != StrategyOptions.CentralRule
-        && !HasArrivals && !Whole.Objective.HasOptionalTasks() && !Whole.HasPrecedence
-        && !Whole.Tasks.Any(static task => task.IsCoalition);
+    /// <summary>Whether re-auctions are by bids, and not a central search.</summary>
+    internal bool ReauctionsByBids => ImprovesQueues && Options.Rule != StrategyOptions.CentralRule;
+
+    /// <summary>Whether such re-auctions trade lots, or else are a <see cref="Passes.PassMarket"/>. A worker can price
+    /// a queue only if no other worker's times depend on it. Nor does that price know of tasks that are yet to arrive,
+    /// or that may be left out.</summary>
+    internal bool TradesLots => HasMarket && !HasArrivals && !Whole.Objective.HasOptionalTasks()
+        && !Whole.HasPrecedence && !Whole.Tasks.Any(static task => task.IsCoalition);
 
     /// <summary>Whether the crew has no dispatcher, so that workers order their own queues.</summary>
     internal bool HasPeers { get; init; }

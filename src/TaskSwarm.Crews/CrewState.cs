@@ -350,6 +350,21 @@ internal sealed class CrewState
 
     public double CostOf(int agent, int task) => Tasks.CostOf(agent, task, PartCountOf(task), SpeedFor(agent, task));
 
+    /// <summary>What a re-auction adds to the price of a task on an agent: for ties, for the tasks that are yet to
+    /// arrive, and for the time that handing it over takes, which a move must gain.</summary>
+    /// <param name="agent">The agent.</param>
+    /// <param name="task">The task.</param>
+    /// <param name="now">The current time.</param>
+    /// <param name="agents">The agents of the re-auction. Only one ends last, so they share the makespan's weight.
+    /// </param>
+    /// <param name="handOver">0 if the task stays, or if there is time enough.</param>
+    public double PremiumOf(int agent, int task, SimTime now, int agents, SimDuration handOver)
+    {
+        AllocationObjective weights = Plan.Whole.Objective;
+        double tie = (weights.Response + (weights.Makespan / agents)) * Tasks.TieBreaks.SecondsOf(agent, task);
+        return (Tasks.Objective.Pace * handOver.Seconds) + tie + (weights.Response * Load.DelayBy(agent, task, now));
+    }
+
     private CrewTaskIndex NewIndex()
     {
         var index = new CrewTaskIndex(Agents);

@@ -17,6 +17,7 @@ internal sealed class CrewTaskTable
     private readonly AllocationProblem _whole;
     private readonly AllocationTask[] _declared;
     private readonly Lazy<CrewObjective> _objective;
+    private readonly Lazy<string> _bidUnit;
     private readonly Lazy<TieBreaks> _tieBreaks;
     private readonly Lazy<Reservations> _reservations;
     private readonly int[] _wholeOf;
@@ -58,6 +59,7 @@ internal sealed class CrewTaskTable
         _wholeOf = [.. wholeOf];
         _declared = [.. wholeOf.Select(whole => _whole.Tasks[whole])];
         _objective = new(() => new CrewObjective(this));
+        _bidUnit = new(() => Runs.CrewObjectiveTerms.BidUnit(this));
         _tieBreaks = new(() => new TieBreaks(this));
         _reservations = new(() => new Reservations(this));
         HasTravel = _whole.HasTravel;
@@ -80,6 +82,9 @@ internal sealed class CrewTaskTable
     public CrewAbilities Abilities { get; }
 
     public CrewObjective Objective => _objective.Value;
+
+    /// <inheritdoc cref="Runs.CrewObjectiveTerms.BidUnit"/>
+    public string BidUnit => _bidUnit.Value;
 
     public AgentLatencyClassifier Links { get; }
 

@@ -55,7 +55,8 @@ internal sealed class CrewWordingAttribute : EventWordingAttribute
         // For a single worker this only repeats the task's start event.
         WorkBegan { Team.Count: <= 1 } => EventImportance.Sample,
         WorkBegan or HomeReached or CheckpointWritten or AgentUnblocked or TravelBegan or SplitJudged
-            or BundleClaimed or QueuesNegotiated or TaskAuctioned => EventImportance.Routine,
+            or BundleClaimed or QueuesNegotiated or TaskAuctioned or TaskWonInPass
+            or TaskMovedAhead => EventImportance.Routine,
         _ => base.ImportanceOf(domainEvent),
     };
 

@@ -78,6 +78,18 @@ internal sealed class Link
         return new LinkTurn(end - length, end);
     }
 
+    /// <summary>What <see cref="Reserve"/> would return.</summary>
+    public SimTime EndIfReserved(SimTime from, SimDuration length)
+    {
+        for (int next = FirstEndingFrom(from); next < _used.Count && _used[next].From < from + length; next++)
+        {
+            length -= SimTime.Max(from, _used[next].From) - from;
+            from = SimTime.Max(from, _used[next].Until);
+        }
+
+        return from + length;
+    }
+
     /// <summary>Frees the time slot of an interrupted transfer.</summary>
     public void Release(LinkTurn turn)
     {
@@ -103,12 +115,7 @@ internal sealed class Link
             _used.RemoveAt(0);
         }
 
-        int first = _used.Count;
-        while (first > 0 && _used[first - 1].Until >= from)
-        {
-            first--;
-        }
-
+        int first = FirstEndingFrom(from);
         SimTime begin = from;
         SimTime at = from;
         while (first < _used.Count && _used[first].From < at + length)
@@ -121,5 +128,16 @@ internal sealed class Link
 
         _used.Insert(first, (begin, at + length));
         return at + length;
+    }
+
+    private int FirstEndingFrom(SimTime from)
+    {
+        int first = _used.Count;
+        while (first > 0 && _used[first - 1].Until >= from)
+        {
+            first--;
+        }
+
+        return first;
     }
 }

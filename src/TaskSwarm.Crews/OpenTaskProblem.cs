@@ -134,18 +134,21 @@ internal sealed record OpenTaskProblem(
     }
 
     /// <summary>The tasks that can be planned: their inputs are all known, and placed or to be placed.</summary>
-    private static int[] TasksToPlace(CrewState crew, Func<int, bool> isFree)
+    public static int[] TasksToPlace(CrewState crew, Func<int, bool> isFree)
     {
-        bool[] chosen = new bool[crew.Tasks.Count];
+        HashSet<int> chosen = [];
         foreach (int task in crew.In(TaskPhase.Open).Concat(crew.In(TaskPhase.Held)).Where(isFree)
             .OrderBy(crew.Tasks.RankOf).ThenBy(t => t))
         {
-            chosen[task] = crew.HasKnownInputs(task) && crew.InputsOf(task).All(i =>
-                chosen[i.Task] || crew[i.Task].Phase is TaskPhase.Done or TaskPhase.Running
-                || (crew[i.Task].Phase == TaskPhase.Held && !isFree(i.Task)));
+            if (crew.HasKnownInputs(task) && crew.InputsOf(task).All(i => chosen.Contains(i.Task)
+                || crew[i.Task].Phase is TaskPhase.Done or TaskPhase.Running
+                || (crew[i.Task].Phase == TaskPhase.Held && !isFree(i.Task))))
+            {
+                chosen.Add(task);
+            }
         }
 
-        return [.. Enumerable.Range(0, chosen.Length).Where(i => chosen[i])];
+        return [.. chosen.Order()];
     }
 
     public static int[] Inverse(IReadOnlyList<int> places, int count)

@@ -122,6 +122,32 @@ internal sealed class Reservations
         return Math.Max(0, slack);
     }
 
+    /// <summary>The latest end, in seconds, of each task of a plan: its end there, plus the slack of its reservation
+    /// against the tasks that have arrived after it.</summary>
+    /// <param name="plan">The tasks with their ends.</param>
+    /// <param name="waitOf">Null for a task that no queue has yet.</param>
+    public double[] LatestEndsOf(IReadOnlyList<(int Task, SimTime End)> plan, Func<int, WaitingTask?> waitOf)
+    {
+        double[] latest = new double[plan.Count];
+        TaskUrgency? ofLater = null;
+        foreach (IEnumerable<int> together in Enumerable.Range(0, plan.Count).GroupBy(at => ArrivalOf(plan[at].Task))
+            .OrderByDescending(static together => together.Key))
+        {
+            TaskUrgency? rivals = ofLater;
+            foreach (int at in together)
+            {
+                (int task, SimTime end) = plan[at];
+                latest[at] = rivals is TaskUrgency later && waitOf(task) is WaitingTask wait
+                    ? end.Seconds + SlackOf(wait, later)
+                    : double.PositiveInfinity;
+                TaskUrgency own = UrgencyOf(task, end);
+                ofLater = ofLater?.With(own) ?? own;
+            }
+        }
+
+        return latest;
+    }
+
     private bool MayMakeOthersLate(in WaitingTask wait) => wait.AwaitsRoom
         || wait.Now.Seconds - _earliest[_tasks.WholeOf(wait.Task)]
             > WaitFactorWithDueTasks * Math.Max(AllowedWaitOf(wait), _tasks.Objective.MeanSeconds);

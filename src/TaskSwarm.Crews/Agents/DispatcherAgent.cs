@@ -20,6 +20,7 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
     private readonly TaskSplitter _splitter;
     private readonly TaskArrivals _arrivals;
     private readonly CrewQueues _queues;
+    private readonly HandOvers _handOvers;
     private readonly WorkerUpdates _updates;
     private readonly StragglerWatch _stragglers;
     private readonly SilentTeams _silentTeams;
@@ -41,6 +42,7 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
         _splitter = new TaskSplitter(Crew);
         _arrivals = new TaskArrivals(Crew);
         _queues = new CrewQueues(Crew);
+        _handOvers = new HandOvers(Crew, ContractNet);
         _updates = new WorkerUpdates(Crew, ContractNet);
         _stragglers = new StragglerWatch(Crew, ContractNet);
         _silentTeams = new SilentTeams(Crew, ContractNet);
@@ -176,7 +178,8 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
         Note(AllocationChange.PutOff);
 
         // The limit on attempts stops repeated awards to an agent that finds its gap shorter than the forecast does.
-        if (!Tasks[task].IsCoalition && Tasks.HasWindow(task)
+        // Workers that bid for everything have already tried their gaps.
+        if (!Plan.ReauctionsByBids && !Tasks[task].IsCoalition && Tasks.HasWindow(task)
             && ContractNet.AttemptOf(spec.Id) <= Plan.ContractNet.MaxReannouncements)
         {
             // Enqueued after the other decisions of this reaction, which may fill the gaps.
@@ -388,6 +391,9 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
             case QueueNotices.RepeatTag repeat:
                 _queues.Notices.OnTimer(context, repeat);
                 break;
+            case HandOvers.RepeatTag again:
+                _handOvers.OnTimer(context, again);
+                break;
             case SilentTeams.AskTag ask:
                 _silentTeams.OnTimer(context, ask);
                 break;
@@ -564,7 +570,7 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
         {
             // Record the new position now, so that successors are queued behind it while the task is being returned.
             progress.Schedule(_queues.BehindInputs(task, award.Order));
-            ContractNet.AskBack(context, award.Task, ReasonCode.Replanned, award);
+            _handOvers.Begin(context, award);
         }
         else if (progress.Phase == TaskPhase.Held)
         {

@@ -149,7 +149,9 @@ internal sealed class Supplies(WorkerPlanView member, WorkQueue queue)
     /// <summary>Repeats the requests for a job's overdue inputs; false if there are none.</summary>
     public bool AskAgain(AgentContext context, Job job)
     {
-        InputSource[] overdue = [.. job.Terms.Inputs.Where(i => Lacks(i.Task) && context.Now >= DueOf(i))];
+        // A re-auction may have moved a job and its inputs ahead of the times that its award stated.
+        bool isDue = context.IsNetworkLossy && context.Now >= job.Order.Start;
+        InputSource[] overdue = [.. job.Terms.Inputs.Where(i => Lacks(i.Task) && (isDue || context.Now >= DueOf(i)))];
         foreach (InputSource input in overdue)
         {
             Subscribe(context, input.Task, input.Agent);

@@ -22,6 +22,7 @@ internal sealed class QueueMarket : ISessionAgenda
     private const double Rounding = 1e-9;
 
     private readonly CrewState _crew;
+    private readonly PlanningWindow _window;
     private readonly SessionTasks _tasks;
     private readonly LotAuction _auction;
 
@@ -35,9 +36,9 @@ internal sealed class QueueMarket : ISessionAgenda
     private int _stage;
     private bool _isImproved;
 
-    public QueueMarket(CrewState crew)
+    public QueueMarket(CrewState crew, PlanningWindow window)
     {
-        _crew = crew;
+        (_crew, _window) = (crew, window);
         _tasks = new SessionTasks(crew.Tasks);
         _auction = new LotAuction(_tasks);
     }
@@ -65,12 +66,13 @@ internal sealed class QueueMarket : ISessionAgenda
 
         SimDuration airtime = context.TimeToSend([.. agents.Select(CrewAgents.AgentOf)], RoundCall.TaskBytes);
         SimDuration roundTrip = (agents.Max(_crew.Tasks.Links.ArrivalAround) + airtime) * 2;
-        SessionSchedule schedule = _schedule = SessionSchedule.Of(_crew, numbers.Length, context.Now, roundTrip);
+        SessionSchedule schedule = _schedule = SessionSchedule.Of(_crew, numbers.Length, context, roundTrip, _window);
         ILookup<int, int> held = Enumerable.Range(0, numbers.Length).ToLookup(HolderOf);
         _before.Clear();
         _latest.Clear();
         _offers.Clear();
         (_sessions, _called, _stage, _isImproved) = (_sessions + 1, agents.Length, -1, false);
+        _auction.ExpectLoss(context.IsNetworkLossy);
         _auction.Open(agents, held[Allotment.Nobody], (agent, at) => new OpenQueue(
             at, context.Now, numbers, [.. held[agent]], schedule.HandedOver, _crew.Promises.DiscountOf(agent)));
         return true;
@@ -178,7 +180,8 @@ internal sealed class QueueMarket : ISessionAgenda
             (string? runnerUp, double nextBid) =
                 bid.RunnerUp == Allotment.Nobody ? (null, 0) : (NameOf(bid.RunnerUp), bid.NextPrice);
             context.Emit(new TaskAuctioned(
-                id, bid.Round, bid.Together, NameOf(winner), bid.Price, runnerUp, nextBid, -bid.Change));
+                id, bid.Round, bid.Together, NameOf(winner), bid.Price, runnerUp, nextBid, -bid.Change,
+                _crew.Tasks.BidUnit));
         }
 
         decisions.AddRange(

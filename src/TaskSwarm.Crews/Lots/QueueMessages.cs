@@ -9,14 +9,14 @@ namespace TaskSwarm.Crews.Lots;
 
 /// <summary>Opens a session, and asks a worker for the price of its queue.</summary>
 /// <param name="At">The step.</param>
-/// <param name="Began">Tells sessions apart, also after the dispatcher has restarted.</param>
+/// <param name="Began">See <see cref="OpenMarket"/>.</param>
 /// <param name="Tasks">The tasks that may move, ascending.</param>
 /// <param name="Held">Those that the dispatcher has awarded to this worker.</param>
 /// <param name="HandedOver">When the awards of the session will have arrived.</param>
 /// <param name="Discount">The factor on the worker's prices, from the promises that it has broken.</param>
 internal sealed record OpenQueue(
     RoundStep At, SimTime Began, ImmutableArray<int> Tasks, ImmutableArray<int> Held, SimTime HandedOver,
-    double Discount) : RoundCall(At)
+    double Discount) : OpenMarket(At, Began)
 {
     public override int SizeBytes => HeaderBytes + (NumberBytes * (Tasks.Length + Held.Length));
 }

@@ -18,6 +18,8 @@ internal sealed class QueueTerms(CrewTaskTable tasks) : IRestorable
     private QueueValuation? _valuation;
     [Transient]
     private QueueValue _empty;
+    [Transient]
+    private double _endWeight;
 
     public PeakPrice Finish { get; set; }
 
@@ -50,6 +52,7 @@ internal sealed class QueueTerms(CrewTaskTable tasks) : IRestorable
         _valuation = null;
         if (_state is { } state)
         {
+            _endWeight = tasks.Objective.EndWeight;
             AllocationProblem problem = state.ToProblem(tasks);
             _valuation = new QueueValuation(problem, agent: 0, tasks.HasTravel, state.ReadyAt, ValueOf);
             _empty = _valuation.ValueOf([])!.Value;
@@ -85,16 +88,17 @@ internal sealed class QueueTerms(CrewTaskTable tasks) : IRestorable
 
     private double ValueOf(int at, long start, long end)
     {
-        double markup = _markups.IsEmpty ? 0 : _markups[at];
+        var until = new SimTime(end);
+        double value = _markups.IsEmpty ? 0 : _markups[at];
+        value += _endWeight > 0 ? _endWeight * (until - _state!.From).Seconds : 0;
         if (IsDetourEnough)
         {
-            return markup;
+            return value;
         }
 
         // Urgent tasks go first, even where their times cost nothing.
         int task = _state!.Tasks[at].Task;
-        var until = new SimTime(end);
-        return markup + tasks.Objective.Of(task, until) - tasks.Objective.WorthOf(task, 1, new SimTime(start))
+        return value + tasks.Objective.Of(task, until) - tasks.Objective.WorthOf(task, 1, new SimTime(start))
             + (QueueForecast.LeastPace * tasks[task].Priority * (until - _state.From).Seconds);
     }
 }

@@ -1,3 +1,4 @@
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Routing.Lots;
 
@@ -18,7 +19,11 @@ internal sealed record SessionSchedule(
     /// <see cref="FullEffortFrom"/> get fewer lots for each.</summary>
     private const double LotsPerTask = 150, MaxLots = 15_000, FullEffortFrom = 30;
 
-    /// <summary>The share of those lots that a session gets while work is under way.</summary>
+    /// <summary>The most lots if only the distance counts. A few agents then take all tasks, and each bid values one of
+    /// their long queues.</summary>
+    private const double MaxLotsOfTours = 7_000;
+
+    /// <summary>The share of those lots that a session gets while work is under way, or if others follow it.</summary>
     private const double WorkShare = 0.15;
 
     /// <summary>The share of the mean duration of a task that such a session may take.</summary>
@@ -48,24 +53,27 @@ internal sealed record SessionSchedule(
     /// <summary>So often the workers are told a new <see cref="PeakPrice"/>.</summary>
     private const int Stages = 8;
 
-    public static SessionSchedule Of(CrewState crew, int tasks, SimTime now, SimDuration roundTrip)
+    public static SessionSchedule Of(
+        CrewState crew, int tasks, AgentContext context, SimDuration roundTrip, PlanningWindow window)
     {
+        SimTime now = context.Now;
         SimDuration round = roundTrip * LotAuction.StepsOfRound;
         SimDuration closing = roundTrip * StepsToClose;
-        bool isBeforeOpening = now + round + closing <= crew.Plan.Opening;
-        double lots = crew.Plan.Options.Effort * (isBeforeOpening ? 1 : WorkShare)
-            * Math.Min(MaxLots, LotsPerTask * tasks * Math.Min(1, tasks / FullEffortFrom));
+        SimTime opening = window.Begin(context);
+        bool isBeforeOpening = now + round + closing <= opening;
+        double most = crew.Plan.Whole.Objective is { Distance: > 0, Makespan: 0 } ? MaxLotsOfTours : MaxLots;
+        double lots = crew.Plan.Options.Effort * (isBeforeOpening && !window.WasLimited ? 1 : WorkShare)
+            * Math.Min(most, LotsPerTask * tasks * Math.Min(1, tasks / FullEffortFrom));
 
         // One or two tasks leave little to try.
         double wanted = Math.Min(2.0 * tasks * tasks, Math.Clamp(2 * lots / tasks, MinRounds, MaxRounds));
 
         // An idle worker waits for the result, so it gets that of one round first.
         double spare = crew.Up.Any(crew.IsIdle) ? 0 : TimeShare * crew.Tasks.Objective.MeanSeconds;
-        double seconds = isBeforeOpening
-            ? (crew.Plan.Opening - closing - now).Seconds
-            : Math.Min(spare, wanted * closing.Seconds);
-        int rounds = (int)Math.Clamp(seconds / round.Seconds, 1, wanted);
-        SimTime until = isBeforeOpening ? crew.Plan.Opening - closing : now + SimDuration.FromSeconds(seconds);
+        SimTime until = isBeforeOpening
+            ? window.Limited(now, opening - closing)
+            : now + SimDuration.FromSeconds(Math.Min(spare, wanted * closing.Seconds));
+        int rounds = (int)Math.Clamp((until - now).Seconds / round.Seconds, 1, wanted);
         return new(
             rounds, (int)wanted, (int)Math.Clamp(lots / rounds, 2, MaxLotsOfRound * tasks), now, until,
             until + closing, isBeforeOpening);

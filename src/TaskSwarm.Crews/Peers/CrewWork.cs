@@ -119,6 +119,11 @@ internal sealed partial class CrewWork(CrewPeerTaskPlan plan, int index) : PeerW
         BidDecision bid = IsRetired
             ? BidDecision.Refuse(new CrewReason.Retired())
             : _worker.ForecastQueue(context).Bid(task.Id.Number, parts: 1, InputsAt(context, task));
+        if (bid.Refusal is null && !task.IsTeamwork && Tasks.Objective.IsLoss(bid.Cost))
+        {
+            return BidDecision.Refuse(ReasonCode.NoSufficientBid);
+        }
+
         return bid.Refusal is null ? BidDecision.Propose(bid.Cost + PenaltyFor(task.Id), bid.Terms) : bid;
     }
 

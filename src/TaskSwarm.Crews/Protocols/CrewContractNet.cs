@@ -13,7 +13,7 @@ namespace TaskSwarm.Crews.Protocols;
 /// <summary>
 /// The contract net of a crew: calls for proposals in the <see cref="TaskAnnouncementOrder"/>, as many at once as it
 /// takes to keep up with the tasks. When no calls are left, held tasks are auctioned again, by bids
-/// (<see cref="QueueMarket"/>) or by a central search (<see cref="Reauction"/>); new calls take precedence.
+/// (<see cref="CrewMarkets"/>) or by a central search (<see cref="Reauction"/>); new calls take precedence.
 /// </summary>
 [FormerName("TaskSwarm.Crews.Protocols.SequentialContractNet")]
 internal sealed class CrewContractNet : AllocationInitiator
@@ -28,8 +28,9 @@ internal sealed class CrewContractNet : AllocationInitiator
     /// <summary>Caps <see cref="TasksPerRoundTrip"/> for tasks that take almost no time.</summary>
     private const double MaxTasksPerSlot = 8;
 
+    private readonly ReauctionInterval _interval;
     private readonly Reauction _reauction;
-    private readonly QueueMarket _agenda;
+    private readonly CrewMarkets _agenda;
     private readonly MarketSession _market;
     private readonly Recall _recall;
 
@@ -43,8 +44,9 @@ internal sealed class CrewContractNet : AllocationInitiator
     public CrewContractNet(CrewState crew, ContractNetInitiator contractNet)
         : base(crew, contractNet)
     {
-        _reauction = new Reauction(crew);
-        _agenda = new QueueMarket(crew);
+        _interval = new ReauctionInterval(crew);
+        _reauction = new Reauction(crew, _interval);
+        _agenda = new CrewMarkets(crew, _interval);
         _market = new MarketSession(_agenda, new DispatcherSessionLink(
             CrewAgents.AgentOf, CrewAgents.PlaceOf, Plan.ContractNet.ReplyWithin, Plan.TalkTime));
         _recall = new Recall(crew, contractNet);
@@ -62,7 +64,7 @@ internal sealed class CrewContractNet : AllocationInitiator
     {
         bool isUrgent = (changes & Urgent) != 0;
         _mayGain |= isUrgent || (changes & AllocationChange.Awarded) != 0;
-        _reauction.Note(changes);
+        _interval.Note(changes);
 
         // Awards made by an external rule, such as a Python function, are never recalled.
         if (!_reauction.IsEnabled && !context.HasOutsideAwards)
@@ -73,6 +75,11 @@ internal sealed class CrewContractNet : AllocationInitiator
         if (!isUrgent && (_reauction.IsOpen || _market.IsOpen))
         {
             return [];
+        }
+
+        if (_market.IsOpen)
+        {
+            _agenda.OnAborted(context.Now);
         }
 
         _reauction.Reset();
@@ -119,8 +126,11 @@ internal sealed class CrewContractNet : AllocationInitiator
     }
 
     /// <summary>The moves of a re-auction; if there are none, continues with the calls.</summary>
-    private IReadOnlyList<Decision> Apply(AgentContext context, IReadOnlyList<Decision> moves) =>
-        moves.Count > 0 ? moves : Advance(context);
+    private IReadOnlyList<Decision> Apply(AgentContext context, IReadOnlyList<Decision> moves)
+    {
+        QueueChanges.Report(context, Crew, moves);
+        return moves.Count > 0 ? moves : Advance(context);
+    }
 
     private Decision[] Advance(AgentContext context)
     {

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using TaskSwarm.Crews.Agents;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Answers;
@@ -8,7 +9,27 @@ namespace TaskSwarm.Crews.Protocols;
 /// <summary>Asks a worker's <see cref="BidRule"/> about the tasks of a re-auction.</summary>
 internal static class OwnBids
 {
+    /// <summary>A larger amount would leave no digits for the others in the price of a queue.</summary>
+    private const double MaxMarkup = 1e9;
+
     public static bool AreMade(AgentContext context) => context.BidRule is not null && context.IsAmongBidders;
+
+    /// <summary>What the rule adds to the bid for each task; infinity if it refuses one that the worker does not hold.
+    /// Empty without a rule.</summary>
+    public static ImmutableArray<double> MarkupsOf(
+        WorkerAgent worker, AgentContext context, QueueForecast queue, IEnumerable<(int Task, int Parts)> tasks,
+        Predicate<int> isHeld)
+    {
+        double MarkupOf((int Task, int Parts) one) => Of(worker, context, queue, one.Task, one.Parts) switch
+        {
+            null => 0,
+            (double builtIn, double own) when double.IsFinite(own) || isHeld(one.Task) =>
+                Math.Clamp(own - builtIn, -MaxMarkup, MaxMarkup),
+            _ => double.PositiveInfinity,
+        };
+
+        return AreMade(context) ? [.. tasks.Select(MarkupOf)] : [];
+    }
 
     /// <summary>The rule is given the bid that the worker would make if it did not hold the task or, if that is a
     /// refusal, with an empty queue.</summary>

@@ -189,7 +189,6 @@ internal sealed class QueuePlanEvaluator
     /// </summary>
     private void Reserve()
     {
-        Reservations reservations = _tasks.Reservations;
         Dictionary<int, WaitingTask> waits = [];
         foreach (int holder in _entries.Select(static entry => entry.Holders[0]).Distinct())
         {
@@ -200,21 +199,11 @@ internal sealed class QueuePlanEvaluator
             }
         }
 
-        TaskUrgency? ofLater = null;
-        foreach (IGrouping<SimTime, Entry> together in _entries.GroupBy(entry => reservations.ArrivalOf(entry.Task))
-            .OrderByDescending(static together => together.Key))
+        double[] latest = _tasks.Reservations.LatestEndsOf(
+            [.. _entries.Select(static entry => (entry.Task, entry.End))], task => waits[task]);
+        foreach ((Entry entry, double end) in _entries.Zip(latest))
         {
-            TaskUrgency? rivals = ofLater;
-            foreach (Entry entry in together)
-            {
-                if (rivals is TaskUrgency later)
-                {
-                    entry.LatestEnd = entry.End.Seconds + reservations.SlackOf(waits[entry.Task], later);
-                }
-
-                TaskUrgency own = reservations.UrgencyOf(entry.Task, entry.End);
-                ofLater = ofLater?.With(own) ?? own;
-            }
+            entry.LatestEnd = end;
         }
     }
 
@@ -340,20 +329,13 @@ internal sealed class QueuePlanEvaluator
             _transfers is null && !Array.Exists(entry.Inputs, input => _entries[input.Task].Task == maker);
         SimTime ready = _crew.InputsAt(entry.Task, _begun[agent].Agent, moves ? _handedOver : _now, IsOutside);
 
-        // Handing a task over takes messages, so a move must gain more than the message delay costs.
-        double effort = moves && entry.Holders.Length > 0 && _handedOver > _tasks.Plan.Opening
-            ? _tasks.Objective.Pace * _arrival.Seconds
+        bool isHandedOver = moves && entry.Holders.Length > 0 && _handedOver > _tasks.Plan.Opening;
+        double premium = Problem.CanDo(agent, t)
+            ? _crew.PremiumOf(_begun[agent].Agent, entry.Task, _now, _begun.Length, isHandedOver ? _arrival : default)
             : 0;
-
-        // The makespan counts only one agent's end, so its weight is divided by the number of agents to keep the sum of
-        // all tie-breaks small.
-        double tie = (_weights.Response + (_weights.Makespan / _begun.Length))
-            * _tasks.TieBreaks.SecondsOf(_begun[agent].Agent, entry.Task);
-        double delay = Problem.CanDo(agent, t) ? _crew.Load.DelayBy(_begun[agent].Agent, entry.Task, _now) : 0;
         return new Offer(
             Problem.CanDo(agent, t), (long)Problem.Duration[agent, t],
-            (_weights.Cost * Problem.Cost[agent, t]) + effort + tie + (_weights.Response * delay),
-            Problem.Need[agent, t],
+            (_weights.Cost * Problem.Cost[agent, t]) + premium, Problem.Need[agent, t],
             moves ? SimTime.Max(ready, _handedOver) : ready);
     }
 

@@ -53,33 +53,19 @@ internal sealed record MarkedUpCosts(CostAnswer Answer, IReadOnlyList<double> Ma
 /// costs, the dispatcher searches for a better assignment, and moves tasks only if the joint objective falls. Agents
 /// that do not reply keep their tasks. A result that later events have made invalid is discarded.
 /// </summary>
-internal sealed class Reauction(CrewState crew)
+internal sealed class Reauction(CrewState crew, ReauctionInterval interval)
 {
     /// <summary>Limit on placements tried before the opening, at effort 1.</summary>
     public const long Tries = 1_000_000;
 
-    /// <summary>
-    /// Limit on placements tried during execution, per award since the last re-auction. This keeps a run's time
-    /// proportional to its number of tasks.
-    /// </summary>
+    /// <summary>Limit on placements tried during execution, per award since the last re-auction.</summary>
     private const long TriesPerAward = 30_000;
-
-    /// <summary>
-    /// A failure or a change of speed counts as this many awards, which is also the cap on the count.
-    /// </summary>
-    private const int MaxAwards = 4;
 
     /// <summary>From this many awards on, the re-auction also makes plans from scratch.</summary>
     private const int ManyAwards = 3;
 
     /// <summary>The share of the mean duration of a task that a re-auction may take during execution.</summary>
     private const double TimeShare = 0.01;
-
-    /// <summary>A crew with fewer agents than this holds a re-auction after every award.</summary>
-    private const int ManyAgents = 24;
-
-    /// <summary>A larger crew waits between re-auctions for at most one award per this many agents.</summary>
-    private const int AgentsPerAward = 6;
 
     /// <summary>
     /// Before the opening, a distant agent takes part if this many round trips to it fit into the remaining time.
@@ -93,8 +79,6 @@ internal sealed class Reauction(CrewState crew)
 
     private readonly List<int> _tasks = [];
     private readonly Inquiry<MarkedUpCosts> _costs = new("re-auction");
-    private int _awards;
-    private int _speedChanges;
     private long _tries;
 
     /// <summary>The longest time that a message to or from an agent of the re-auction takes.</summary>
@@ -109,49 +93,10 @@ internal sealed class Reauction(CrewState crew)
 
     private CrewPlan Plan => crew.Plan;
 
-    /// <summary>
-    /// The number of awards between re-auctions. It grows with the crew, because a re-auction asks all agents while an
-    /// award changes one queue. It also grows as queues get shorter, because there is less to gain.
-    /// </summary>
-    private int Interval
-    {
-        get
-        {
-            long byQueues = (long)crew.Agents * crew.Agents / ManyAgents / Math.Max(1, crew.In(TaskPhase.Held).Count);
-            return crew.Agents < ManyAgents ? 1 : (int)Math.Clamp(byQueues, 1, crew.Agents / AgentsPerAward);
-        }
-    }
-
-    /// <summary>Counts changes since the last re-auction; they determine the search budget of the next.</summary>
-    public void Note(AllocationChange changes)
-    {
-        if ((changes & (AllocationChange.Lost | AllocationChange.Back)) != 0 || _speedChanges != crew.SpeedChanges)
-        {
-            _speedChanges = crew.SpeedChanges;
-            _awards += MaxAwards * Interval;
-        }
-        else if ((changes & AllocationChange.Outdated) != 0)
-        {
-            _awards += Interval;
-        }
-        else if ((changes & AllocationChange.Awarded) != 0)
-        {
-            _awards++;
-        }
-
-        _awards = Math.Min(MaxAwards * Interval, _awards);
-    }
-
     /// <summary>Starts a re-auction by asking all agents for their costs, unless it cannot improve anything.</summary>
     public void Open(AgentContext context)
     {
-        if (!IsEnabled)
-        {
-            return;
-        }
-
-        // Open tasks have found no bidder, and may fit after a move.
-        if (Interval > 1 && _awards < Interval && context.Now >= Plan.Opening && crew.In(TaskPhase.Open).Count == 0)
+        if (!IsEnabled || !interval.IsDue(context.Now))
         {
             return;
         }
@@ -163,9 +108,8 @@ internal sealed class Reauction(CrewState crew)
         int[] tasks =
             [.. crew.In(TaskPhase.Open).Concat(crew.In(TaskPhase.Held)).Where(t => IsFree(context, t)).Order()];
         long pairs = (long)agents.Length * tasks.Length;
-        bool hasChoice = agents.Length > 1 || (tasks.Length > 1 && Plan.Whole.Objective.IsTimed)
-            || tasks.Any(task => crew[task].Phase == TaskPhase.Open);
-        if (pairs == 0 || pairs > _tries || !hasChoice || WouldJamNetwork(context, agents, tasks.Length))
+        if (pairs == 0 || pairs > _tries || !HasChoice(crew, agents, tasks)
+            || WouldJamNetwork(context, agents, tasks.Length))
         {
             return;
         }
@@ -181,6 +125,11 @@ internal sealed class Reauction(CrewState crew)
         _costs.Ask(context, bidders, _ => call, wait * calls);
         _costs.KeepAsking(context, new ResendPolicy(wait) { MaxRepeats = calls - 1 });
     }
+
+    /// <summary>Whether some agents could do some tasks in another way than now.</summary>
+    public static bool HasChoice(CrewState crew, int[] agents, int[] tasks) =>
+        agents.Length > 1 || (tasks.Length > 1 && crew.Plan.Whole.Objective.IsTimed)
+        || tasks.Any(task => crew[task].Phase == TaskPhase.Open);
 
     /// <summary>Aborts the current re-auction.</summary>
     public void Reset()
@@ -265,7 +214,7 @@ internal sealed class Reauction(CrewState crew)
     {
         double TriesIn(double micros) => micros / Math.Max(1e-9, Plan.ThinkingStep.Micros);
         double effort = Plan.Options.Effort;
-        long most = TriesPerAward * Math.Max(1, _awards / Interval);
+        long most = TriesPerAward * interval.Awards;
         double hurried =
             effort * Math.Clamp(TriesIn(TimeShare * crew.Tasks.Objective.MeanSeconds * 1e6), 20_000, most);
 
@@ -291,8 +240,8 @@ internal sealed class Reauction(CrewState crew)
         var board = new QueuePlanEvaluator(
             crew, snapshot with { Problem = AsAnswered(snapshot) }, context.Now, HandedOver(context), _arrival);
         var found = new ReauctionOptimizer(Plan, board, context.Stream(StreamPurposes.Reauction), _tries);
-        found.Run(isThorough: _awards >= ManyAwards * Interval || context.Now < Plan.Opening);
-        _awards = 0;
+        found.Run(isThorough: interval.Awards >= ManyAwards || context.Now < Plan.Opening);
+        interval.Reset();
         double present = board.PresentPrice;
         SimDuration thinking = Plan.ThinkingStep * found.Effort;
         Move[] moves = found.IsBetter
@@ -385,15 +334,17 @@ internal sealed class ReauctionParticipant(WorkerAgent worker) : AllocationParti
     /// <summary>Keeps the markup on a bid of 0 finite.</summary>
     private const double LeastBid = 1e-9;
 
-    private readonly QueueBidder? _bidder = worker.Member.Plan.HasMarket ? new QueueBidder(worker) : null;
+    private readonly MarketBidder _bidder = new(worker);
 
-    public override void OnStart(AgentContext context) => _bidder?.OnRestart();
+    public override void OnStart(AgentContext context) => _bidder.OnRestart();
+
+    public override void OnTimer(AgentContext context, IMessage tag) => _bidder.OnTimer(tag);
 
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
     {
         if (message is RoundCall step)
         {
-            _bidder?.Answer(context, sender, step);
+            _bidder.Answer(context, sender, step);
         }
 
         if (message is not CostCall call)
@@ -431,7 +382,7 @@ internal sealed class ReauctionParticipant(WorkerAgent worker) : AllocationParti
     {
         double need = Tasks.NeedOf(Index, task, parts);
         double speedFactor = Worker.RestorePoints.SpeedFor(task, context.SpeedFactor);
-        double stated = speedFactor / (Tasks.Plan.Whole.Objective.IsTimed ? context.BidFactor : 1);
+        double stated = speedFactor / (Tasks.Objective.CountsDurations ? context.BidFactor : 1);
         return Tasks.CanDo(Index, task)
             ? new TaskCost(
                 Tasks.DurationOf(Index, task, parts, stated),

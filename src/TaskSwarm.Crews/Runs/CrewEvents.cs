@@ -220,12 +220,39 @@ internal sealed record QueuesNegotiated(SimTime Began, long Messages, long Bytes
 /// <param name="RunnerUp">The worker with the next bid that could have won; null for none.</param>
 /// <param name="NextBid">That worker's bid.</param>
 /// <param name="Saving">What the lot has saved; negative if it was kept in the hope of a better plan.</param>
+/// <param name="Unit">The unit of the bids, such as <c>s</c>; null or empty if they have none.</param>
 internal sealed record TaskAuctioned(
-    TaskId Task, int Round, int Together, string Winner, double Bid, string? RunnerUp, double NextBid, double Saving)
+    TaskId Task, int Round, int Together, string Winner, double Bid, string? RunnerUp, double NextBid, double Saving,
+    string? Unit = null) : DomainEvent, IExplainedEvent
+{
+    public EventExplanation Explain() => AuctionWords.Explain(
+        Task, AuctionWords.InLot(Task, Round, Together, Saving), Winner, Bid, RunnerUp, NextBid, Unit);
+}
+
+/// <summary>The bid by which a task changes hands in a re-auction by passes, in the unit of the objective.</summary>
+/// <param name="Task">The task.</param>
+/// <param name="Pass">The pass in which that bid won, from 1.</param>
+/// <param name="Team">The names of the winners.</param>
+/// <param name="Bid">The winning bid.</param>
+/// <param name="RunnerUp">The worker with the next bid; null for none, and for a team.</param>
+/// <param name="NextBid">That worker's bid.</param>
+/// <param name="Unit">The unit of the bids, such as <c>s</c>; empty if they have none.</param>
+internal sealed record TaskWonInPass(
+    TaskId Task, int Pass, IReadOnlyList<string> Team, double Bid, string? RunnerUp, double NextBid, string Unit)
     : DomainEvent, IExplainedEvent
 {
-    public EventExplanation Explain() =>
-        AuctionWords.Explain(Task, AuctionWords.InLot(Task, Round, Together, Saving), Winner, Bid, RunnerUp, NextBid);
+    public EventExplanation Explain() => AuctionWords.Explain(
+        Task, $"auctions {Task} again in pass {Pass}{OfTeam}", Team[0], Bid, RunnerUp, NextBid, Unit);
+
+    private string OfTeam => Team.Count > 1 ? $", for the team of {string.Join(" and ", Team)}" : "";
+}
+
+/// <summary>A re-auction puts a task ahead of another in the queue of its holder, to start at a time.</summary>
+internal sealed record TaskMovedAhead(TaskId Task, string Holder, string Overtaken, SimTime Start)
+    : DomainEvent, IExplainedEvent
+{
+    public EventExplanation Explain() => EventExplanation.Of(
+        ExplanationKind.Plan, Task, $"agrees that {Holder} does {Task} ahead of {Overtaken}, from {Start}");
 }
 
 /// <summary>The result of a re-auction was discarded, since later events had made it invalid.</summary>

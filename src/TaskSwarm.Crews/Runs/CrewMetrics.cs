@@ -151,7 +151,7 @@ internal static class CrewMetrics
     {
         Metrics = MetricDefinition.AllIn(typeof(CrewMetrics)),
         Rules = new CrewSummaryRules(),
-        BidUnit = static run => run.Facts is CrewScenarioFacts facts ? CrewObjectiveTerms.BidUnit(facts.Tasks) : "",
+        BidUnit = static run => run.Facts is CrewScenarioFacts facts ? facts.Tasks.BidUnit : "",
         IsLeftOut = static (run, task) => run.Facts is CrewScenarioFacts facts && IsLeftOut(facts, task),
         Compared =
         [

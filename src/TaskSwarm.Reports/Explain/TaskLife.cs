@@ -221,10 +221,10 @@ internal sealed partial class TaskLife(TaskId id, IScenarioFacts? scenario)
                 {
                     Initiator = record.Agent,
                     Number = awarded.Task,
-                    Sale = _lastSale?.At == record.Time && _lastSale.Bids[0].Agent == awarded.Winner ? _lastSale : null,
+                    Sale = _lastSale?.Bids[0].Agent == awarded.Winner ? _lastSale : null,
                     Cause = _causeOfNextAward,
                 });
-                _causeOfNextAward = null;
+                (_causeOfNextAward, _lastSale) = (null, null);
                 Change(record.Time, TaskChangeKind.Awarded, awarded.Winner);
                 NoteResumption(Awards[^1]);
                 break;
@@ -305,7 +305,8 @@ internal sealed partial class TaskLife(TaskId id, IScenarioFacts? scenario)
 
     public void OnTransfer(TaskTransferred transfer) => _causeOfNextAward = transfer.Cause;
 
-    /// <summary>Notes the bids for the award that follows at the same instant.</summary>
+    /// <summary>Notes the bids for the next award, which may have to wait until the holder has returned the task.
+    /// </summary>
     public void OnSale(TaskSale sale) => _lastSale = sale;
 
     /// <summary>Notes that the work of an agent has missed the task's service level.</summary>

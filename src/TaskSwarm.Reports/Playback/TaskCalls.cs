@@ -83,10 +83,15 @@ internal sealed class TaskCalls(RunMetadata facts, TaskLife task, RunAccount acc
                 int own = Array.FindIndex(calls, rounds => rounds.Contains(won, ReferenceEqualityComparer.Instance));
                 bool isNew = own >= first || !award.IsDirect;
                 listed.AddRange(InVain(calls[first..Math.Clamp(own < first ? next : own, first, next)], before));
-                TaskCall call = award.Sale is TaskSale sale
-                    ? Of(sale, award, before)
-                    : Of(own >= 0 && isNew ? calls[own] : [], award, before);
-                listed.Add(own >= first ? call : call with { At = award.At.Seconds });
+                if (award.Sale is TaskSale sale && (award.IsDirect || sale.At == award.At))
+                {
+                    listed.Add(Of(sale, award, before));
+                }
+                else
+                {
+                    TaskCall call = Of(own >= 0 && isNew ? calls[own] : [], award, before);
+                    listed.Add(own >= first ? call : call with { At = award.At.Seconds });
+                }
             }
 
             before = award;
@@ -131,8 +136,8 @@ internal sealed class TaskCalls(RunMetadata facts, TaskLife task, RunAccount acc
     {
         string seller = facts.NameOf(sale.Seller);
         IEnumerable<CallAnswer> answers = sale.Bids.Select((bid, rank) => new CallAnswer(
-            facts.NameOf(bid.Agent), (rank == 0 ? AnswerOutcome.Won : AnswerOutcome.Outbid).Word(), Number(bid.Cost),
-            Note: ""));
+            facts.NameOf(bid.Agent), (rank == 0 ? AnswerOutcome.Won : AnswerOutcome.Outbid).Word(),
+            facts.Bid(bid.Cost, round: null), Note: ""));
         return new TaskCall(sale.At.Seconds, seller, HighestWins: false, [.. answers], LeftOut: "")
         {
             Award = new CallAward(award.At.Seconds, facts.NameOf(award.Winner), Plain($"{seller} {sale.How}")),

@@ -14,10 +14,12 @@ internal static class AuctionWords
     }
 
     public static EventExplanation Explain(
-        TaskId task, FormattableString how, string winner, double bid, string? runnerUp, double nextBid)
+        TaskId task, FormattableString how, string winner, double bid, string? runnerUp, double nextBid,
+        string? unit = null)
     {
-        string rival = runnerUp is null ? "" : Invariant($", {runnerUp} bids {nextBid:#,0.###}");
-        FormattableString words = $"{how}: {winner} wins with {bid:#,0.###}{rival}";
+        string suffix = string.IsNullOrEmpty(unit) ? "" : $" {unit}";
+        string rival = runnerUp is null ? "" : Invariant($", {runnerUp} bids {nextBid:#,0.###}{suffix}");
+        FormattableString words = $"{how}: {winner} wins with {bid:#,0.###}{suffix}{rival}";
         return EventExplanation.Of(ExplanationKind.Plan, task, words) with
         {
             Bids = runnerUp is null ? [(winner, bid)] : [(winner, bid), (runnerUp, nextBid)],

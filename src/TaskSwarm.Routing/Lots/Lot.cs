@@ -124,7 +124,7 @@ internal sealed class Lot(int number)
         Change = _changes.Sum(static own => own.Change);
     }
 
-    /// <summary>Whether the settled lot changes an agent's plan.</summary>
+    /// <summary>Whether an agent has offered or won a task; once settled, whether its plan changes.</summary>
     public bool Changes(int agent) => _changes.Exists(own => own.Agent == agent);
 
     public Share ShareOf(int agent) =>

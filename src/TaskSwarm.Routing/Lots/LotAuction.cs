@@ -123,6 +123,24 @@ internal sealed class LotAuction(ILotTasks tasks) : Market(tasks)
         }
     }
 
+    /// <summary>Offers and bids change no plan, so a silent agent can sit out the rest of a round.</summary>
+    protected override bool TrySkip(int[] agents)
+    {
+        if (_phase is not (Phase.Offering or Phase.Bidding))
+        {
+            return false;
+        }
+
+        foreach (Lot lot in _lots)
+        {
+            lot.Bidders.RemoveAll(agents.Contains);
+        }
+
+        _selling.RemoveAll(lot => agents.Any(lot.Changes));
+        _sold.RemoveAll(lot => agents.Any(lot.Changes));
+        return true;
+    }
+
     protected override void OnAnswered(RandomStream random)
     {
         switch (_phase)

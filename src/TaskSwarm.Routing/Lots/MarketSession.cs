@@ -67,6 +67,7 @@ internal sealed class MarketSession(ISessionAgenda agenda, ISessionLink link) : 
         }
 
         Negotiation.CheckProgress(ResendPolicyOf(context));
+        Negotiation.SkipSilent(() => context.Stream(StreamPurposes.Market));
         return AdvanceAndWatch(context);
     }
 

@@ -59,6 +59,16 @@ internal abstract class PlanNegotiation : RoundInitiator
         EndStageIfAnswered();
     }
 
+    /// <summary>Goes on without the agents whose links are down, if the step can do without them.</summary>
+    public void SkipSilent(Func<RandomStream> random)
+    {
+        if (_stage == Stage.Bidding && AreLinksDown && TrySkip([.. Awaited.Keys]))
+        {
+            base.Abort();
+            Advance(random());
+        }
+    }
+
     public override void Abort()
     {
         base.Abort();
@@ -78,6 +88,9 @@ internal abstract class PlanNegotiation : RoundInitiator
 
     /// <summary>Goes on once a step of the protocol has all its replies. It may call agents again.</summary>
     protected abstract void OnAnswered(RandomStream random);
+
+    /// <summary>Prepares to end a step without the replies of some agents; false if it needs them.</summary>
+    protected virtual bool TrySkip(int[] agents) => false;
 
     /// <summary>Called instead of <see cref="OnAnswered"/> if an agent has stayed silent.</summary>
     protected abstract void OnUnanswered();

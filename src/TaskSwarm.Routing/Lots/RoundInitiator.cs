@@ -15,6 +15,14 @@ internal abstract class RoundInitiator
     /// <summary>Reply times for which a call is repeated before its agent is excluded.</summary>
     private const int MaxReplyTimes = 3;
 
+    /// <summary>The same on a network that is known to lose messages, since it may do so in bursts.</summary>
+    private const int MaxReplyTimesIfLossy = 20;
+
+    /// <summary>If a fifth of all messages are lost by chance, so many calls in a row fail once in 170 times.
+    /// </summary>
+    private const int RepeatsOfLinkDown = 5;
+
+    private bool _expectsLoss;
     private RoundStep _watched;
     private int _repeats;
 
@@ -29,11 +37,19 @@ internal abstract class RoundInitiator
     /// <summary>Whether a repeated call has been answered, so that messages get lost.</summary>
     public bool HasSeenLoss { get; private set; }
 
+    /// <summary>Whether the unanswered calls have been repeated so often that their links seem to be down for a while.
+    /// </summary>
+    protected bool AreLinksDown => _expectsLoss && _watched == Current && _repeats >= RepeatsOfLinkDown;
+
     /// <summary>Unanswered calls, by agent.</summary>
     protected SortedDictionary<int, RoundCall> Awaited { get; } = [];
 
     /// <summary>Whether a reply is neither repeated nor late.</summary>
     public bool Awaits(int agent, RoundReply reply) => reply.At == Current && Awaited.ContainsKey(agent);
+
+    /// <summary>Repeats calls early from the start, and for longer, if the network is known to lose messages. This
+    /// suits an owner that aborts a round when an agent fails, and does not wait for its end.</summary>
+    public void ExpectLoss(bool isLossy) => (_expectsLoss, HasSeenLoss) = (isLossy, HasSeenLoss || isLossy);
 
     /// <summary>Numbers the next round after one of another initiator.</summary>
     public void ResumeAfter(RoundStep last) => Current = last;
@@ -47,7 +63,8 @@ internal abstract class RoundInitiator
     {
         long roundTrip = (2 * talkTime.Micros) + 1;
         int checks = HasSeenLoss ? (int)Math.Clamp(replyWithin.Micros / roundTrip, 1, MaxChecksPerReplyTime) : 1;
-        return new ResendPolicy(new SimDuration(replyWithin.Micros / checks)) { MaxRepeats = MaxReplyTimes * checks };
+        int replyTimes = _expectsLoss ? MaxReplyTimesIfLossy : MaxReplyTimes;
+        return new ResendPolicy(new SimDuration(replyWithin.Micros / checks)) { MaxRepeats = replyTimes * checks };
     }
 
     /// <summary>How long the radio needs for what it has queued, and for the unanswered calls or their replies,

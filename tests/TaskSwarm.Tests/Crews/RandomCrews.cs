@@ -42,11 +42,12 @@ internal sealed class RandomCrews
     /// <summary>The simulation of a seed.</summary>
     /// <param name="seed">The seed.</param>
     /// <param name="strategy">The strategy; null to draw one that supports the case.</param>
-    public static Simulation Of(ulong seed, string? strategy = null)
+    /// <param name="rule">Its rule; null for the default.</param>
+    public static Simulation Of(ulong seed, string? strategy = null, string? rule = null)
     {
         var made = new RandomCrews(seed);
         CrewPlan plan = made.Plan(seed, made.Problem(), strategy);
-        return made.Simulation(plan);
+        return made.Simulation(rule is null ? plan : plan with { Options = plan.Options with { Rule = rule } });
     }
 
     /// <summary>The simulation of a seed with a contract net whose dispatcher asks a directory.</summary>

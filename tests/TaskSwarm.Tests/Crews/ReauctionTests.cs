@@ -12,7 +12,7 @@ using Xunit;
 
 namespace TaskSwarm.Tests.Crews;
 
-/// <summary>Contract nets that re-auction awarded tasks.</summary>
+/// <summary>Contract nets that re-auction awarded tasks, by bids or centrally.</summary>
 public sealed class ReauctionTests
 {
     private static readonly string[] Nets = ["contract-net", "iterated-contract-net"];
@@ -20,20 +20,18 @@ public sealed class ReauctionTests
     [Fact]
     [Trait("Category", "Long")]
     public void No_law_is_broken_and_every_task_comes_to_an_end_under_any_fault() =>
-        LawCases.ForSeeds(150, seed => CrewLaws.Check((ulong)seed, Nets[seed % 2]));
+        LawCases.ForSeeds(150, seed => CrewLaws.Check(RandomCrew(seed)));
 
     [Fact]
     [Trait("Category", "Long")]
     public void A_crew_captured_in_any_window_is_restored_whole() => LawCases.ForSeeds(30, seed =>
-        CaptureCheck.Run(
-                RandomCrews.Of((ulong)seed, Nets[seed % 2]), n => n % (1 + (seed % 50)) == 0,
-                SomeCrews.IsIndex).ShouldBeEmpty());
+        CaptureCheck.Run(RandomCrew(seed), n => n % (1 + (seed % 50)) == 0, SomeCrews.IsIndex).ShouldBeEmpty());
 
     [Fact]
     [Trait("Category", "Long")]
     public void The_digest_does_not_depend_on_the_partition() => LawCases.ForSeeds(30, seed =>
     {
-        Simulation simulation = RandomCrews.Of((ulong)seed, Nets[seed % 2]);
+        Simulation simulation = RandomCrew(seed);
         SequentialHost.Run(new RunCore(simulation, 2 + (seed % 5))).Digest.ShouldBe(
             SequentialHost.Run(simulation).Digest);
     });
@@ -66,10 +64,10 @@ public sealed class ReauctionTests
     }
 
     [Fact]
-    public void A_silent_agent_keeps_its_tasks_in_a_re_auction()
+    public void A_silent_agent_keeps_its_tasks_in_a_central_re_auction()
     {
         // The silence starts after the calls for proposals and ends before a failure is detected.
-        CrewPlan plan = Tight("contract-net");
+        CrewPlan plan = Under(StrategyOptions.CentralRule, Tight("contract-net"));
         var from = SimTime.FromSeconds(0.065);
         Fault[] faults = [new Fault.Silence(new AgentId(1), from, from + SimDuration.FromSeconds(1.2))];
 
@@ -113,6 +111,9 @@ public sealed class ReauctionTests
         ActorHost.Run(new RunCore(simulation, 4), new ActorHostOptions { Workers = 2 }).Digest.ShouldBe(oracle.Digest);
     }
 
+    private static Simulation RandomCrew(int seed) =>
+        RandomCrews.Of((ulong)seed, Nets[seed % 2], seed % 3 == 0 ? StrategyOptions.CentralRule : null);
+
     private static RunResult Run(CrewPlan plan)
     {
         RunResult result = SequentialHost.Run(SomeCrews.Run(plan));
@@ -122,10 +123,10 @@ public sealed class ReauctionTests
         return result;
     }
 
-    private static CrewPlan Plain(CrewPlan plan) => plan with
-    {
-        Options = plan.Options with { Rule = StrategyOptions.PlainRule },
-    };
+    private static CrewPlan Plain(CrewPlan plan) => Under(StrategyOptions.PlainRule, plan);
+
+    private static CrewPlan Under(string rule, CrewPlan plan) =>
+        plan with { Options = plan.Options with { Rule = rule } };
 
     private static double ObjectiveOf(RunResult result, CrewPlan plan) =>
         (plan.Whole.Objective.Unplaced * (result.Ledger.Count - result.Ledger.Done))

@@ -195,8 +195,9 @@ internal static class SomeCrews
         };
 
     /// <summary>Whether a field is one of the agents' indexes, which are built at their first use.</summary>
-    public static bool IsIndex(FieldInfo field) =>
-        StateFieldSelector.IsTransient(field) && field.Name is "_index" or "_onMoved" or "_order" or "_specs";
+    public static bool IsIndex(FieldInfo field) => StateFieldSelector.IsTransient(field)
+        && (field.Name is "_index" or "_onMoved" or "_order" or "_specs"
+            || field.DeclaringType!.Namespace == typeof(TaskSwarm.Crews.Passes.Pass).Namespace);
 
     /// <summary>Leaves out the exact solution that small runs are compared with, which takes longer than they do.
     /// </summary>

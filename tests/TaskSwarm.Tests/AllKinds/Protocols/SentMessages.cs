@@ -13,6 +13,9 @@ internal sealed class SentMessages(string prefix) : IMessageTap
 {
     public List<IMessage> Messages { get; } = [];
 
+    /// <summary>The only receiver that counts; null for any.</summary>
+    public AgentId? To { get; init; }
+
     /// <summary>Whether a message of the shared protocols tells only prices, sets of tasks, progress and refusals. A
     /// type that is not named here fails, so that somebody has to look at its fields.</summary>
     public static bool IsPublic(IMessage message) => message switch
@@ -36,7 +39,7 @@ internal sealed class SentMessages(string prefix) : IMessageTap
 
     public void OnSent(AgentCell sender, AgentId to, long sequence, IMessage message, SimTime at)
     {
-        if (sender.Name.StartsWith(prefix, StringComparison.Ordinal) && to != sender.Id)
+        if (sender.Name.StartsWith(prefix, StringComparison.Ordinal) && to != sender.Id && to == (To ?? to))
         {
             Messages.Add(MessageBoxPool.Keep(message));
         }

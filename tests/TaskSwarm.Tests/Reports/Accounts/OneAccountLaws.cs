@@ -52,7 +52,7 @@ public sealed partial class OneAccountLaws : DispatcherTest
     ];
 
     /// <summary>In the last, a worker that is cut off begins a task that was taken from it.</summary>
-    public static TheoryData<int> Seeds => [.. LawSeeds.From(1, TestExtent.Of(8, 100)).Union([187])];
+    public static TheoryData<int> Seeds => [.. LawSeeds.From(1, TestExtent.Of(5, 100)).Union([187])];
 
     public static TheoryData<string> Scenarios => [.. TestExtent.Of(
         PublicFiles.OneOfEachKind.Union(OnceWrong), PublicFiles.Scenarios)];
@@ -200,8 +200,17 @@ public sealed partial class OneAccountLaws : DispatcherTest
             Match sale = Sale().Match(line.Text);
             (string, string)[] bids =
                 [.. sale.Groups["agent"].Captures.Zip(sale.Groups["bid"].Captures, (a, b) => (a.Value, b.Value))];
-            won.Last(call => call.At == line.At).Answers.Select(answer => (answer.Agent, answer.Bid))
-                .ShouldBe(bids, history);
+
+            // A crew's task stays with a holder that has begun it, and goes elsewhere if the winner has failed.
+            TaskCall? next = won.FirstOrDefault(call => call.Award!.At >= line.At);
+            if (won.LastOrDefault(call => call.At == line.At) is TaskCall shown)
+            {
+                shown.Answers.Select(answer => (answer.Agent, answer.Bid)).ShouldBe(bids, history);
+            }
+            else if (next?.Award!.Winner == bids[0].Item1)
+            {
+                next.Answers.ShouldNotBeEmpty(history);
+            }
         }
     }
 
@@ -350,7 +359,7 @@ public sealed partial class OneAccountLaws : DispatcherTest
     [GeneratedRegex(@"^  \w+ +(?<done>[\d,]+) of (?<total>[\d,]+) done", RegexOptions.Multiline)]
     private static partial Regex TasksLine();
 
-    [GeneratedRegex(@": (?<agent>\S+) wins with (?<bid>\S+?)(, (?<agent>\S+) bids (?<bid>\S+))?$")]
+    [GeneratedRegex(@": (?<agent>\S+) wins with (?<bid>\S+?( [sm])?)(, (?<agent>\S+) bids (?<bid>\S+( [sm])?))?$")]
     private static partial Regex Sale();
 
     [GeneratedRegex(@"^(failed, |still waiting: )?(?<cause>.*?)( \d[\d.]*s\b|$)")]

@@ -183,7 +183,8 @@ public sealed class AgentTraceTests
     public void A_POST_request_that_is_recorded_beside_its_call_is_a_part_of_it(string method, int untilMs, int seconds)
     {
         string request = Otlp("x", "", 0, untilMs, method)
-            .Replace("gen_ai.operation.name", "http.request.method", StringComparison.Ordinal);
+            .Replace("gen_ai.operation.name", "http.request.method", StringComparison.Ordinal)
+            .Replace("gen_ai.", "http.", StringComparison.Ordinal);
 
         Run(request + "\n" + Otlp("a", "", 0, 10_000, "chat", 5, 100)).Latency().ShouldBe(seconds, 2e-3);
     }

@@ -160,8 +160,11 @@ internal static class Phrases
     private static Phrase[] Notes() =>
     [
         new("^({agent}|{task}:) (auctions it|gets the claims to it)[^:]*: {other} wins with {number}"
-            + @"(, {agents} bids [-\d,.]+)?",
-            s => s.Run.Awards(s.Task, s.Other).Any(e => s.Now.Is(e.Time)) && !s.Agents.Contains(s.Other)),
+            + @"( [sm])?(, {agents} bids [-\d,.]+( [sm])?)?",
+            s => IsSold(s) && !s.Agents.Contains(s.Other)),
+        new("^({agent}|{task}:) agrees that {other} does it ahead of {tasks}, from {at}",
+            s => s.Run.OfTask[s.Task].Any(e => e.Name == "TaskMovedAhead" && s.Now.Is(e.Time)
+                && e.Text("holder") == s.Other && e.Text("overtaken") == s.Tasks[0] && s.At.Is(e.Seconds("start_s")))),
         new("^{agent} (re-auctions|ends a re-auction|plans)", s => EmitsNow(s) && s.Run.OfTask[s.Task].Any(
             e => e.Name is "TaskAwarded" or "TaskReannounced" or "TaskFailed" && e.Time >= s.Now.Earliest)),
         new("^{task}: splits it into {number}", s => Splits(s, s.Number)),
@@ -173,6 +176,11 @@ internal static class Phrases
         new("^({agent} |{task}: (.*: {agent})?)",
             s => s.Run.OfTask[s.Task].Any(e => e.Agent == s.Agent && s.Now.Is(e.Time))),
     ];
+
+    /// <summary>In a crew, the award follows only when the holder has returned the task.</summary>
+    private static bool IsSold(Statement s) => s.Run.Awards(s.Task, s.Other)
+        .Concat(s.Run.OfTask[s.Task].Where(e => e.Name is "TaskAuctioned" or "TaskWonInPass"))
+        .Any(e => s.Now.Is(e.Time));
 
     private static Phrase Outage(string end, Func<Statement, bool> isTrue) =>
         new("^({agent} )?(crashes|leaves the run|stops leading).* and " + end, s => Outages(s).Any() && isTrue(s));

@@ -1,0 +1,68 @@
+using Shouldly;
+using TaskSwarm.Actors;
+using TaskSwarm.Crews;
+using TaskSwarm.Crews.Agents;
+using TaskSwarm.Crews.Passes;
+using TaskSwarm.Crews.Runs;
+using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
+using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Tests.AllKinds.Protocols;
+using TaskSwarm.Tests.Kernel.Agents;
+using Xunit;
+
+namespace TaskSwarm.Tests.Crews;
+
+/// <summary>Laws of robots, units and machines that only bid, on <see cref="BiddingCrews"/>.</summary>
+[Trait("Category", "Long")]
+public sealed class CrewBiddingLaws
+{
+    [Fact]
+    public void No_law_is_broken_and_every_task_comes_to_an_end_under_any_fault() =>
+        LawCases.ForSeeds(90, seed => CrewLaws.Check(BiddingCrews.Harsh(seed)));
+
+    [Fact]
+    public void Only_prices_times_sets_of_tasks_and_progress_reach_the_dispatcher() => LawCases.ForSeeds(60, seed =>
+    {
+        var sent = new SentMessages("agent") { To = CrewAgents.DispatcherId };
+
+        RunResult run = SequentialHost.Run(new RunCore(BiddingCrews.Harsh(seed), regions: 1) { Tap = sent });
+
+        sent.Messages.Where(message => !IsPublic(message)).Select(message => message.GetType()).ShouldBeEmpty();
+        new CrewSummaryRules().Planning(run.Metrics).ShouldBe("bids only");
+    });
+
+    [Fact]
+    public void An_agent_that_bids_a_thousand_times_its_cost_gets_no_task() => LawCases.ForSeeds(60, seed =>
+        CrewLaws.Check(BiddingCrews.WithLiar(seed)).Ledger.Tasks
+            .ShouldAllBe(task => task.State == TaskState.Done && task.Holder.Index != 1));
+
+    [Fact]
+    public void A_crew_captured_in_any_window_is_restored_whole() => LawCases.ForSeeds(16, seed =>
+        CaptureCheck.Run(BiddingCrews.Harsh(seed), n => n % (7 + (seed % 50)) == 0, StateFieldSelector.IsTransient)
+            .ShouldBeEmpty());
+
+    [Fact]
+    public void The_digest_is_the_same_on_all_hosts() => LawCases.ForSeeds(12, seed =>
+    {
+        Simulation simulation = BiddingCrews.Harsh(seed);
+        string digest = SequentialHost.Run(simulation).Digest;
+        SequentialHost.Run(Forgetful.Of(simulation)).Digest.ShouldBe(digest);
+        ActorHost.Run(new RunCore(simulation, 3), new ActorHostOptions { Workers = 2 }).Digest.ShouldBe(digest);
+    });
+
+    private static bool IsPublic(IMessage message) => message switch
+    {
+        Propose or PassesOpened or PassBidsMade or QueueNoticeHeard => true,
+
+        // Progress, and where the worker is.
+        WorkStarted or StillWaiting or SpeedChanged or LegChanged => true,
+        Fetch or FetchRest or WhereIs or TeamBroken => true,
+        ParticipantHeartbeat beat => beat.Description is null,
+        INegotiationWrapper wrapper => IsPublic(wrapper.Content),
+        UnansweredHeartbeat again => IsPublic(again.Heartbeat),
+        _ => SentMessages.IsPublic(message),
+    };
+}
