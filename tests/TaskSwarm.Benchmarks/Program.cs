@@ -39,6 +39,7 @@ async Task<int> RunAsync() => (Option("--workload") ?? "") switch
     RoutingWorkload.Name => RoutingWorkload.Run(Option),
     VroomWorkload.Name => VroomWorkload.Run(Option("--out")),
     MarketWorkload.Name => MarketWorkload.Run(Option("--only") ?? "", Count("--first", 1001), Count("--count", 10)),
+    CrewMarketWorkload.Name => CrewMarketWorkload.Run(Count("--first", 1001), Count("--count", 20)),
     RoundsWorkload.Name => RoundsWorkload.Run(Option("--benchmarks"), Count("--count", 2)),
     AddressesWorkload.Name => AddressesWorkload.Run(Option("--benchmarks")),
     StreetsWorkload.Name => StreetsWorkload.Run(Option("--benchmarks")),

@@ -15,7 +15,7 @@ public sealed class BenchmarkPageTests
     private static readonly string[] Headlines =
     [
         "market", "vroom", "survival", "throughput", "scaling", "regret", "planning", "routing", "li-lim", "bidding",
-        "idle", "queue",
+        "idle", "queue", "crews",
     ];
 
     private static readonly SortedDictionary<string, BenchmarkResult> Results = BenchmarkResult.ReadAll();
@@ -28,6 +28,7 @@ public sealed class BenchmarkPageTests
         ("storms", Without()),
         ("gaps", Without()),
         ("market", Without()),
+        ("crews", Without()),
         ("vroom", Without()),
         ("survival", Without()),
         ("routing", Without("goal", "seconds", "MB")),
