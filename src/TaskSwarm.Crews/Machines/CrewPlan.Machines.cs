@@ -31,6 +31,11 @@ internal sealed partial record CrewPlan
     /// <summary>For each agent how it degrades, or null; empty if none does.</summary>
     public IReadOnlyList<ConditionModel?> Conditions { get; init; } = [];
 
+    /// <summary>Whether work can wait for something that an allocation problem does not have, so that a bound on that
+    /// problem says nothing about the run.</summary>
+    internal bool HasUnplannedWaits =>
+        Shifts is not null || Absences.Count > 0 || SharesLinks || Buffer is not null || Wear is not null;
+
     /// <summary>Share of tasks that fail the check at their end, and are awarded and done again.</summary>
     public double ReworkShare { get; init; }
 

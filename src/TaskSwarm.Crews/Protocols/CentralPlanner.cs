@@ -81,7 +81,7 @@ internal sealed class CentralPlanner : AllocationInitiator
         SimDuration thinking = Plan.ThinkingStep * answer.Effort;
         context.Emit(
             new PlanMade(choice.Strategy, snapshot.Tasks.Count, answer.Placed, answer.Effort, thinking, choice.Load));
-        if (double.IsFinite(answer.Bound))
+        if (double.IsFinite(answer.Bound) && !Plan.HasUnplannedWaits)
         {
             // A strategy counts only the metres that tasks add to the ways home.
             double home = snapshot.Problem.Objective.Distance

@@ -79,6 +79,14 @@ public sealed class CrewStudyTests
         new CrewSummaryRules().Lines(run.Metrics).ShouldBeEmpty();
     }
 
+    [Fact]
+    public void No_gap_is_stated_under_shared_links() => new CrewSummaryRules().Lines(Run("workflow", """
+        allocation: { strategy: genetic, effort: 0.1 }
+        sharedLinks: true
+        units: [{ name: u, count: 2, bandwidth: 8Mbit/s }]
+        tasks: [{ name: a, work: 1 }, { name: b, work: 1, inputs: [{ from: a, bytes: 1MB }] }]
+        """).Metrics).ShouldBe([("plan", "not proven optimal, and no bound is known")]);
+
     /// <summary>The robot needs 300 m for both spots. The bound sees only the 200 m that join them to it.</summary>
     [Fact]
     public void A_search_says_by_how_much_its_plan_may_be_off() => new CrewSummaryRules().Lines(Run("assignment", """
