@@ -76,13 +76,14 @@ internal sealed class QueuePlanEvaluator
             Problem, Enumerable.Range(0, _entries.Length).OrderBy(t => crew[snapshot.Tasks[t]].Order),
             _entries.Select(entry => entry.Holders));
         PresentPrice = Price(Present);
+        static bool IsHeld(Entry entry) => entry.Holders.Length > 0 && entry.End < SimTime.Never;
         foreach (Entry entry in _entries)
         {
-            entry.MustStay = entry.Holders.Length > 0 && entry.End < SimTime.Never;
+            entry.MustStay = IsHeld(entry) && !_weights.HasOptionalTasks();
         }
 
         // No task is left undone for the sake of a reservation.
-        if (_tasks.Reservations.AreMade && Array.TrueForAll(_entries, static entry => entry.MustStay))
+        if (_tasks.Reservations.AreMade && Array.TrueForAll(_entries, IsHeld))
         {
             Reserve();
         }
@@ -99,7 +100,7 @@ internal sealed class QueuePlanEvaluator
     public long Tried { get; private set; }
 
     /// <summary>
-    /// The price of a plan; lower is better. Infinite if the plan cannot place a task that is placed now.
+    /// The price of a plan; lower is better. Infinite if the plan drops a placed task that is not optional.
     /// <paramref name="changed"/> names the only two agents whose queues differ from the plan saved by
     /// <see cref="Keep"/>; null if any queue may differ.
     /// </summary>
@@ -137,7 +138,8 @@ internal sealed class QueuePlanEvaluator
     public void Keep() => _shares.CopyTo(_kept, 0);
 
     /// <summary>
-    /// The awards of a plan. A held task that the plan does not place stays with its holders, behind all other tasks.
+    /// The awards of a plan. A held task that the plan does not place stays with its holders, behind all other tasks;
+    /// an optional one gets an award without a team.
     /// </summary>
     public IEnumerable<PlannedAward> AwardsOf(QueuePlan plan)
     {
@@ -147,10 +149,12 @@ internal sealed class QueuePlanEvaluator
         {
             bool isPlaced = entry.End < SimTime.Never;
             (SimTime start, SimTime end) = isPlaced ? (entry.Start, entry.End) : (behind, behind);
+            int[] staying = _weights.HasOptionalTasks() ? [] : entry.Holders;
             return new PlannedAward(
-                new TaskId(entry.Task), [.. (isPlaced ? plan.Teams[t] : entry.Holders).Select(a => _begun[a].Agent)],
+                new TaskId(entry.Task), [.. (isPlaced ? plan.Teams[t] : staying).Select(a => _begun[a].Agent)],
                 new QueuePosition(start, end, _tasks.RankOf(entry.Task)));
-        }).Where(award => award.Team.Count > 0).OrderBy(award => award.Order).ThenBy(award => award.Task.Number);
+        }).Where((award, t) => award.Team.Count + _entries[t].Holders.Length > 0)
+            .OrderBy(award => award.Order).ThenBy(award => award.Task.Number);
     }
 
     /// <summary>

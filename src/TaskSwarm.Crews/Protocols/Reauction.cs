@@ -7,6 +7,7 @@ using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Protocols;
 using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Routing.Lots;
 using static TaskSwarm.Crews.CrewAgents;
@@ -140,7 +141,7 @@ internal sealed class Reauction(CrewState crew, ReauctionInterval interval)
     }
 
     /// <returns>The resulting awards if the re-auction is over, else null.</returns>
-    public IReadOnlyList<PlannedAward>? OnMessage(AgentContext context, AgentId sender, IMessage message)
+    public IReadOnlyList<Decision>? OnMessage(AgentContext context, AgentId sender, IMessage message)
     {
         MarkedUpCosts? costs = message is CostAnswer plain ? new(plain, Markups: []) : message as MarkedUpCosts;
         return costs is not null && _costs.Take(sender, costs.Answer.Round, costs) && _costs.TryEnd()
@@ -149,7 +150,7 @@ internal sealed class Reauction(CrewState crew, ReauctionInterval interval)
     }
 
     /// <returns>The resulting awards if the re-auction is over, else null.</returns>
-    public IReadOnlyList<PlannedAward>? OnTimer(AgentContext context, IMessage tag)
+    public IReadOnlyList<Decision>? OnTimer(AgentContext context, IMessage tag)
     {
         if (tag is ThoughtTag thought && IsOpen && thought.Round == _costs.Number)
         {
@@ -225,7 +226,7 @@ internal sealed class Reauction(CrewState crew, ReauctionInterval interval)
 
     /// <summary>Computes new queues from the reported costs.</summary>
     /// <returns>The resulting awards; null if the computation takes simulated time.</returns>
-    private PlannedAward[]? Optimize(AgentContext context)
+    private Decision[]? Optimize(AgentContext context)
     {
         int silent = _costs.Awaited.Count;
         CrewAvailabilityForecast.UpdateExpectedTimes(crew, context.Now);
@@ -306,12 +307,18 @@ internal sealed class Reauction(CrewState crew, ReauctionInterval interval)
 
     /// <summary>Ends the re-auction.</summary>
     /// <returns>The awards of all moves; empty if any move has become invalid.</returns>
-    private PlannedAward[] Close(AgentContext context, IReadOnlyList<Move> moves)
+    private Decision[] Close(AgentContext context, IReadOnlyList<Move> moves)
     {
         Reset();
         if (moves.All(IsStillPossible))
         {
-            return [.. moves.Select(m => m.Award)];
+            return
+            [
+                .. from move in moves
+                   where move.Award.Team.Count == 0
+                   select new Decision.Abandon(move.Award.Task, ReasonCode.NotPlanned),
+                .. moves.Select(move => move.Award).Where(award => award.Team.Count > 0),
+            ];
         }
 
         context.Emit(new ReauctionOvertaken(_costs.Number));

@@ -170,7 +170,7 @@ internal static class CrewMetrics
     private static bool IsLeftOut(CrewScenarioFacts facts, TaskRecord task) =>
         facts.Tasks.Plan.Whole.Objective.HasOptionalTasks()
         && task.Why?.Code is ReasonCode.NoSufficientBid or ReasonCode.NotPlanned or ReasonCode.NoBidInAuction
-            or ReasonCode.NotClaimed
+            or ReasonCode.NotClaimed or ReasonCode.NoBids
         && facts.Workers.Any(worker => facts.WhyUnable(worker, task.Id) is null);
 
     private static bool HasLostWork(MetricSet metrics) => metrics.Find(WorkLostSeconds) > 0;

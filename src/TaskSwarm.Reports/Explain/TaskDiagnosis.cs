@@ -245,6 +245,7 @@ internal sealed class TaskDiagnosis(RunMetadata facts, RunTimes times)
         return use switch
         {
             TimeUse.Planned or TimeUse.Work => null,
+            TimeUse.Release when goesOn => null,
             TimeUse.Input when goesOn =>
                 new Diagnosis(Cause.Input, $"it still needed the output of {times.Mention(wait.Task!.Value)}"),
             TimeUse.Input or TimeUse.Release when last.StartedAt < SimTime.Never => null,

@@ -80,9 +80,11 @@ public sealed class PassMarketTests
     });
 
     /// <summary>The most valuable task is called first, and leaves no room for the two others.</summary>
-    [Fact]
-    public void An_optional_task_gives_way_to_two_that_are_worth_more() => Run("assignment", """
-        allocation: { objective: { worth: 1, unplaced: 0 } }
+    [Theory]
+    [InlineData("reauction")]
+    [InlineData("central")]
+    public void An_optional_task_gives_way_to_two_that_are_worth_more(string rule) => Run("assignment", $$"""
+        allocation: { rule: {{rule}}, objective: { worth: 1, unplaced: 0 } }
         agents: [{ name: a, budget: 10 }]
         tasks: [{ name: x, value: 10, need: 6 }, { name: y, value: 7, need: 5 }, { name: z, value: 7, need: 5 }]
         """).Metrics.Find("crew.worth").ShouldBe(14);
