@@ -108,25 +108,25 @@ public sealed partial class StartPageTests(WatchedStore store) : PageTest(store)
         await page.GetByLabel("seed").FillAsync("lucky");
         await Expect(page.GetByRole(AriaRole.Alert))
             .ToHaveTextAsync("seed: found \"lucky\"; expected a whole number from 0");
-        await page.GetByLabel("seed").FillAsync("183");
+        await page.GetByLabel("seed").FillAsync("108");
         await page.GetByRole(AriaRole.Slider, new() { Name = "messages lost" }).PressAsync("End");
         await Expect(page.Locator("#launcher code"))
-            .ToHaveTextAsync("taskswarm run three-tasks --set network.loss=20% --seed 183 --host sequential");
+            .ToHaveTextAsync("taskswarm run three-tasks --set network.loss=20% --seed 108 --host sequential");
         await RunAndGoBackAsync(page);
 
         ILocator rows = page.Locator("#recent tbody tr");
-        await Expect(rows).ToContainTextAsync(["seed 183", "seed 1"]);
+        await Expect(rows).ToContainTextAsync(["seed 108", "seed 1"]);
         // The scenario states 15 s as the best that is possible, and its own run reaches it.
         await Expect(rows.Last).ToContainTextAsync("15 s");
         // Runs that tie would keep their order.
         await Expect(rows.First).Not.ToContainTextAsync("15 s");
         await PressAsync(page, "total time (makespan)");
-        await Expect(rows).ToContainTextAsync(["seed 1", "seed 183"]);
+        await Expect(rows).ToContainTextAsync(["seed 1", "seed 108"]);
 
         // Links to the last run name none.
         await page.GotoAsync($"{_address}#t=12&panel=curves");
         await page.WaitForFunctionAsync(
-            "() => window.taskswarm?.session?.runs[0]?.header.run.seed === '183' && taskswarm.session.time === 12");
+            "() => window.taskswarm?.session?.runs[0]?.header.run.seed === '108' && taskswarm.session.time === 12");
         await page.GetByRole(AriaRole.Link, new() { Name = "Start" }).ClickAsync();
         await Expect(rows).ToHaveCountAsync(2);
     }

@@ -2,6 +2,7 @@ taskswarm: 1
 kind: manufacturing
 name: regret
 seed: 18
+allocation: { rule: central }
 duration: 60d
 network: { latency: 10ms, jitter: 5ms }
 machines:
