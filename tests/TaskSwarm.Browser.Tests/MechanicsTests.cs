@@ -118,7 +118,7 @@ public sealed class MechanicsTests(WatchedStore store) : PageTest(store)
         await OpenTabAsync(page, "Messages");
 
         await Expect(page.Locator(".sequence")).ToContainTextAsync("a report has only some messages");
-        await Expect(page.Locator(".diagram")).ToContainTextAsync("anna → dispatcher bid of 300 s for repair-2");
+        await Expect(page.Locator(".diagram")).ToContainTextAsync("anna → dispatcher bid of 300 for repair-2");
     }
 
     /// <summary>After a sixth of the tickets, their share of all could be 17 % at most.</summary>
