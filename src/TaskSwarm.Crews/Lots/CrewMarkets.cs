@@ -34,7 +34,8 @@ internal sealed class CrewMarkets : ISessionAgenda
 
     public bool TryOpen(AgentContext context, AllocationChange changes)
     {
-        (_isOfLots, _began) = (_crew.Plan.TradesLots, context.Now);
+        _isOfLots = _crew.Plan.TradesLots;
+        _began = context.Now;
         return Present.TryOpen(context, changes);
     }
 

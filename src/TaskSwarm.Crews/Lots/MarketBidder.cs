@@ -28,7 +28,8 @@ internal sealed class MarketBidder(WorkerAgent worker) : IStrategyPart
     /// <summary>Leaves the session, since the tasks of its drafts are lost.</summary>
     public void OnRestart()
     {
-        (_isInLots, _lastAnswer) = (false, null);
+        _isInLots = false;
+        _lastAnswer = null;
         _passes.Leave();
     }
 
@@ -37,7 +38,8 @@ internal sealed class MarketBidder(WorkerAgent worker) : IStrategyPart
         if (call is OpenMarket open && (open.Began, open.At).CompareTo((_began, _lastAt)) > 0)
         {
             OnRestart();
-            (_began, _lastAt) = (open.Began, call.At);
+            _began = open.Began;
+            _lastAt = call.At;
             _lastAnswer = Open(context, open);
             _isInLots = _lastAnswer is QueuePriced;
         }

@@ -38,7 +38,8 @@ internal sealed class QueueMarket : ISessionAgenda
 
     public QueueMarket(CrewState crew, PlanningWindow window)
     {
-        (_crew, _window) = (crew, window);
+        _crew = crew;
+        _window = window;
         _tasks = new SessionTasks(crew.Tasks);
         _auction = new LotAuction(_tasks);
     }

@@ -42,7 +42,10 @@ internal sealed class Pass
 
     public Pass(PassTasks tasks, PassPlan plan, int number, int lane)
     {
-        (_tasks, Plan, Number, Lane) = (tasks, plan, number, lane);
+        _tasks = tasks;
+        Plan = plan;
+        Number = number;
+        Lane = lane;
         _links = tasks.Links is null ? null : new PassLinks(tasks);
         _times = new (SimTime, SimTime)[tasks.Count];
         _isSettled = new bool[tasks.Count];

@@ -14,7 +14,7 @@ internal static class PassAwards
     public static void Decide(PassTasks tasks, Pass pass, int task, ReadOnlySpan<CandidateBid> bids)
     {
         PassAward? kept = pass.Plan.Holdings[task];
-        PassAward? holding = kept is null ? Winner(tasks, pass, task, bids) : kept;
+        PassAward? holding = kept ?? Winner(tasks, pass, task, bids);
         if (holding is not null && bids.Length >= holding.Team.Length && TryPlace(tasks, pass, task, holding, bids))
         {
             return;

@@ -47,7 +47,10 @@ internal sealed class PassBidder(WorkerAgent worker)
 
     public void Leave()
     {
-        (_tasks, _markups, _empty, _stated) = ([], [], null, null);
+        _tasks = [];
+        _markups = [];
+        _empty = null;
+        _stated = null;
         _lanes.Clear();
     }
 
@@ -87,7 +90,10 @@ internal sealed class PassBidder(WorkerAgent worker)
         if (lane.Draft is null)
         {
             lane.Draft = new PassDraft(Stated);
-            lane.Taken.ForEach(taken => lane.Draft.Take(taken));
+            foreach (PassRequest taken in lane.Taken)
+            {
+                lane.Draft.Take(taken);
+            }
         }
 
         if (lane.Pass != request.Pass)

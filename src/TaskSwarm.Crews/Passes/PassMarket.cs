@@ -35,7 +35,9 @@ internal sealed class PassMarket : ISessionAgenda
 
     public PassMarket(CrewState crew, ReauctionInterval interval, PlanningWindow window)
     {
-        (_crew, _interval, _window) = (crew, interval, window);
+        _crew = crew;
+        _interval = interval;
+        _window = window;
         _tasks = new PassTasks(crew);
         _auction = new PassAuction(_tasks);
     }
@@ -64,8 +66,10 @@ internal sealed class PassMarket : ISessionAgenda
             return false;
         }
 
-        (_offered, _search) = ([.. tasks], null);
-        (_sessions, _called) = (_sessions + 1, agents.Length);
+        _offered = [.. tasks];
+        _search = null;
+        _sessions = _sessions + 1;
+        _called = agents.Length;
         ImmutableArray<int> parts = [.. tasks.Select(_crew.PartCountOf)];
         _auction.ExpectLoss(context.IsNetworkLossy);
         _auction.Open(agents, (agent, at) => new OpenPasses(
@@ -101,7 +105,8 @@ internal sealed class PassMarket : ISessionAgenda
     {
         context.Emit(new QueuesNegotiated(began, traffic.Messages, traffic.Bytes));
         Decide(context, _search!, decisions);
-        (_offered, _search) = ([], null);
+        _offered = [];
+        _search = null;
         _auction.Clear();
         _interval.Reset();
     }

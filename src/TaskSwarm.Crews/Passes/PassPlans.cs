@@ -1,7 +1,15 @@
-using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Random;
 
 namespace TaskSwarm.Crews.Passes;
+
+/// <summary>A priority rule. A task's path is that to the end of all its successors.</summary>
+internal enum CallOrder
+{
+    DueTime,
+    ShortestPath,
+    LongestPath,
+    Release,
+}
 
 /// <summary>Draws what passes try: an auction of all tasks in the order of a priority rule, or of a few that start at
 /// about the same time in a good pass (ruin and recreate; Schrimpf et al. 2000).</summary>
@@ -39,15 +47,22 @@ internal readonly struct PassPlans(PassTasks tasks, RandomStream random)
         return new PassPlan(tasks.InOrderOf(keys), holdings, Haste: 1, Rent: 0, NoneBarred);
     }
 
-    /// <summary>The number of priority rules that suit the objective.</summary>
-    public int Rules => 2 + (tasks.Weights.Tardiness > 0 ? 1 : 0) + (tasks.Weights.Response > 0 ? 1 : 0);
+    /// <summary>The priority rules that suit the objective, the best first.</summary>
+    public CallOrder[] Rules => (tasks.Weights.Tardiness > 0, tasks.Weights.Response > 0) switch
+    {
+        (true, true) => [CallOrder.DueTime, CallOrder.ShortestPath, CallOrder.LongestPath, CallOrder.Release],
+        (true, false) => [CallOrder.DueTime, CallOrder.LongestPath, CallOrder.Release],
+        (false, true) => [CallOrder.ShortestPath, CallOrder.LongestPath, CallOrder.Release],
+        (false, false) => [CallOrder.LongestPath, CallOrder.Release],
+    };
 
     /// <param name="drawn">How many such passes came before. The first follow their rules exactly.</param>
     public PassPlan OfAllTasks(int drawn)
     {
-        bool isExact = drawn < Rules;
+        CallOrder[] rules = Rules;
+        bool isExact = drawn < rules.Length;
         double shift = isExact ? 0 : random.NextDouble() * MeanSeconds;
-        int rule = isExact || random.NextInt(2) == 0 ? drawn % Rules : 0;
+        CallOrder rule = rules[isExact || random.NextInt(2) == 0 ? drawn % rules.Length : 0];
         double[] keys = new double[tasks.Count];
         for (int task = 0; task < keys.Length; task++)
         {
@@ -138,18 +153,16 @@ internal readonly struct PassPlans(PassTasks tasks, RandomStream random)
         return starts;
     }
 
-    /// <summary>In seconds: by the longest path to the end, by release, by due time, or shortest first. The rule that
-    /// suits the objective best has the number 0. Priorities come before all of them.</summary>
-    private double KeyOf(int task, int rule)
+    /// <summary>In seconds. Priorities come before any rule.</summary>
+    private double KeyOf(int task, CallOrder rule)
     {
         const double SecondsOfPriority = 1e9, NeverDue = 1e8;
-        AllocationObjective weights = tasks.Weights;
         double rank = Objective.RankOf(task);
-        double key = (rule - (weights.Tardiness > 0 ? 1 : 0) - (weights.Response > 0 ? 1 : 0)) switch
+        double key = rule switch
         {
-            0 => -rank,
-            1 => tasks.Table.EarliestOf(task).Seconds,
-            _ when rule == 0 && weights.Tardiness > 0 => Math.Min(Objective.DueOf(task), NeverDue + rank),
+            CallOrder.LongestPath => -rank,
+            CallOrder.Release => tasks.Table.EarliestOf(task).Seconds,
+            CallOrder.DueTime => Math.Min(Objective.DueOf(task), NeverDue + rank),
             _ => rank,
         };
         return key - (SecondsOfPriority * Objective.PriorityOf(task));

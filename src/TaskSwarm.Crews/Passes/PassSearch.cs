@@ -90,7 +90,7 @@ internal sealed class PassSearch(PassTasks tasks, long budget)
             return restored ?? Next(plans);
         }
 
-        if (_bids < AllTasksShare * budget || (_ofAllTasks < plans.Rules && _bids < budget / 2))
+        if (_bids < AllTasksShare * budget || (_ofAllTasks < plans.Rules.Length && _bids < budget / 2))
         {
             return plans.OfAllTasks(_ofAllTasks++);
         }
@@ -121,7 +121,8 @@ internal sealed class PassSearch(PassTasks tasks, long budget)
         double rounding = Rounding * Math.Abs(BestPrice);
         if (pass.IsPresent || price < BestPrice + (pass.Number == _restoring ? rounding : -rounding))
         {
-            (Best, BestPrice) = (pass, price);
+            Best = pass;
+            BestPrice = price;
         }
 
         CrewObjective objective = tasks.Table.Objective;
@@ -129,7 +130,8 @@ internal sealed class PassSearch(PassTasks tasks, long budget)
         double threshold = Tolerance * (1 - progress) * pace * objective.MeanSeconds;
         if (pass.IsPresent || price <= Math.Max(_variedPrice, BestPrice + threshold))
         {
-            (_varied, _variedPrice) = (pass, price);
+            _varied = pass;
+            _variedPrice = price;
         }
     }
 }

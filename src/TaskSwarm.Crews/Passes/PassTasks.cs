@@ -76,7 +76,9 @@ internal sealed class PassTasks(CrewState crew)
     /// <summary>Forgets the session, so that snapshots do not carry it.</summary>
     public void Clear()
     {
-        (_tasks, Equal, Links) = ([], [], null);
+        _tasks = [];
+        Equal = [];
+        Links = null;
         Workers.Clear();
     }
 
@@ -101,34 +103,8 @@ internal sealed class PassTasks(CrewState crew)
     }
 
     /// <summary>All tasks by ascending keys, as far as their inputs allow.</summary>
-    public int[] InOrderOf(double[] keys)
-    {
-        var ready = new PriorityQueue<int, (double Key, int Task)>(Count);
-        int[] lacking = new int[Count];
-        for (int task = 0; task < Count; task++)
-        {
-            lacking[task] = _tasks[task].Inputs.Length;
-            if (lacking[task] == 0)
-            {
-                ready.Enqueue(task, (keys[task], task));
-            }
-        }
-
-        int[] order = new int[Count];
-        for (int at = 0; at < Count; at++)
-        {
-            order[at] = ready.Dequeue();
-            foreach (int next in _tasks[order[at]].Successors)
-            {
-                if (--lacking[next] == 0)
-                {
-                    ready.Enqueue(next, (keys[next], next));
-                }
-            }
-        }
-
-        return order;
-    }
+    public int[] InOrderOf(double[] keys) =>
+        [.. TopologicalOrder.Of(Count, task => _tasks[task].Successors, task => keys[task])];
 
     /// <summary>Notes what every pass must keep of the present plan: its tasks, unless they are optional, and their
     /// reservations. No task is left undone for the sake of a reservation.</summary>
