@@ -49,7 +49,8 @@ internal sealed class FlightForkPolicy(FormationFlightSections sections) : ForkP
         if (before is { Mission: null, Search: { } old } && after.Search is { } search)
         {
             if (!old.Area.SequenceEqual(search.Area)
-                || (old.Swath, old.Overlap, old.Height) != (search.Swath, search.Overlap, search.Height))
+                || (old.Swath, old.Overlap, old.Height) != (search.Swath, search.Overlap, search.Height)
+                || old.FollowGround != search.FollowGround)
             {
                 yield return new ForkLimit(
                     "search", "area, swath, overlap and height give the strips, which are announced at the start");

@@ -68,7 +68,8 @@ internal sealed class FormationControl : ILegControl
     {
         SimTime now = context.Now;
         IReadOnlyList<TaskSpec> tasks = _slots.Begin(leg.Number, now);
-        _phase = new Forming(new FrameStart(Leg.Route.OnTheWay ? now + Notice : SimTime.Never), now);
+        _phase = new Forming(
+            new FrameStart(Leg.Route.OnTheWay ? Leg.Route.DepartureFrom(now + Notice) : SimTime.Never), now);
         _arrivals.Clear();
         _halts.Begin();
         if (_plan.HasPads && leg.Number > 0
@@ -176,7 +177,7 @@ internal sealed class FormationControl : ILegControl
         int[] missing = _arrivals.Review(context.Now);
         if (_phase is Forming forming && (missing.Length == 0 || IsOverdue(forming, context.Now, missing)))
         {
-            Apply(new FormationTrigger.Ready(context.Now + Notice), context.Now);
+            Apply(new FormationTrigger.Ready(Leg.Route.DepartureFrom(context.Now + Notice)), context.Now);
             context.Emit(new FormationReady(Leg.Number, missing.Length == 0));
         }
 
@@ -239,7 +240,8 @@ internal sealed class FormationControl : ILegControl
         }
 
         context.Emit(new FormationResumed((now - halted.Since).Seconds));
-        SimTime departure = now + Notice + SimDuration.FromSeconds(FrameHalt.Loss - Halt.Seconds);
+        SimTime departure =
+            Leg.Route.DepartureFrom(now + Notice) + SimDuration.FromSeconds(FrameHalt.Loss - Halt.Seconds);
         Apply(new FormationTrigger.Resume(new FrameStart(departure, IsIncomplete: missing.Length > 0)), now);
         _halts.Resume();
     }

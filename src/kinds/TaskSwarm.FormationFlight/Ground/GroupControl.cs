@@ -112,7 +112,7 @@ internal sealed class GroupControl(FlightPlan plan, int number, Fleet fleet, Con
         return [];
     }
 
-    /// <summary>Begins its next leg, unless that needs drones which are not free yet.</summary>
+    /// <summary>Begins its next leg, unless that is not due, or needs drones which are not free yet.</summary>
     /// <returns>The tasks to announce.</returns>
     public IReadOnlyList<TaskSpec> Begin(AgentContext context, MissionLeg next)
     {
@@ -122,7 +122,9 @@ internal sealed class GroupControl(FlightPlan plan, int number, Fleet fleet, Con
             LandingLeg when fleet.AwayFrom(next) > 0 => 0,
             _ => 1,
         };
-        if (fleet.FreeFor(next).Count() < wanted)
+        bool isEarly = next is FormationLeg timed && context.Now.Seconds < timed.WaitsOnGroundUntil(plan)
+            && !Drones.Any(fleet.IsAirborne);
+        if (isEarly || fleet.FreeFor(next).Count() < wanted)
         {
             return [];
         }

@@ -346,7 +346,7 @@ internal sealed class FlightReader(FlightPlan plan, IReadOnlyList<Fault> faults)
         foreach ((AgentId drone, DroneSampled sample) in _open)
         {
             double height = plan.Airspace.Terrain.HeightOf(sample.Position);
-            _clearance.OnSample(drone.Index, sample, height);
+            _clearance.OnSample(drone.Index, sample, height, isDown: _down.Contains(drone));
             if (height > 0 && !_down.Contains(drone))
             {
                 flying.Add((drone, sample));

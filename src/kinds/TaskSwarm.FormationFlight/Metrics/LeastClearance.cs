@@ -33,8 +33,9 @@ internal sealed class LeastClearance(FlightPlan plan)
     /// <summary>The least distance from an obstacle, m; infinite without any.</summary>
     public double FromObstacles => _obstacles;
 
-    /// <summary>Takes the sample of a drone that is <paramref name="height"/> metres above the ground.</summary>
-    public void OnSample(int drone, DroneSampled sample, double height)
+    /// <summary>Takes the sample of a drone that is <paramref name="height"/> metres above the ground. One whose
+    /// computer is down may settle on an obstacle, so only a hit counts against it.</summary>
+    public void OnSample(int drone, DroneSampled sample, double height, bool isDown)
     {
         ref HeightTrend trend = ref CollectionsMarshal.GetValueRefOrAddDefault(_trends, drone, out _);
         if (height <= 0)
@@ -49,7 +50,7 @@ internal sealed class LeastClearance(FlightPlan plan)
             _ground = Math.Min(_ground, height);
         }
 
-        if (plan.Obstacles.Count > 0)
+        if (plan.Obstacles.Count > 0 && !isDown)
         {
             MeasureObstacles(drone, sample.Position);
         }

@@ -77,13 +77,13 @@ internal sealed class TimeOnStation(FlightPlan plan, MissionProgress progress)
     {
         switch (record.Event)
         {
-            case LegBegan began when plan.LegAt(began.Leg) is FormationLeg:
-                _holds.TryAdd(began.Leg, new LegHold(record.Time));
+            case LegBegan began when plan.LegAt(began.Leg) is FormationLeg flown:
+                _holds.TryAdd(began.Leg, new LegHold(flown.Route.DepartureFrom(record.Time)));
                 break;
             case FormationReady ready when _holds.TryGetValue(ready.Leg, out LegHold hold):
                 _holds[ready.Leg] = hold with { IsReady = true };
                 var leg = (FormationLeg)plan.Legs[ready.Leg];
-                SimTime departure = leg.Route.OnTheWay ? hold.Began : record.Time;
+                SimTime departure = leg.Route.OnTheWay ? hold.Began : leg.Route.DepartureFrom(record.Time);
                 _spans.TryAdd(ready.Leg, new HoldSpan(departure + SimDuration.FromSeconds(leg.Course.Seconds)));
                 break;
             case LegEnded ended when _holds.TryGetValue(ended.Leg, out LegHold hold):

@@ -51,7 +51,10 @@ internal static class CornerReport
 
         // Skip hazards that a detour passes: the report names those in a line of their own.
         HashSet<string> passed =
-            [.. leg.Detours.SelectMany(way => plan.Airspace.Blocking(way.From, way.To)).Select(h => h.Solid.Name)];
+        [
+            .. leg.Detours.Where(way => way.Past is null).SelectMany(way => plan.Airspace.Blocking(way.From, way.To))
+                .Select(hazard => hazard.Solid.Name),
+        ];
         return leg.Course.Pieces.Where(timed => timed.Piece.Turns)
             .SelectMany(timed => SlotPositionSampler.FramesOn(leg.Course, timed))
             .SelectMany(frame => offsets.Select(frame.Place)).Take(MaxPlaces)

@@ -7,8 +7,9 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm.FormationFlight.Missions;
 
 /// <summary>Plans a formation's course from waypoint to waypoint, with its speeds and accelerations.</summary>
-/// <remarks>Between corners the frame keeps to the straight line, and drones dodge what is in their way, so that a fork
-/// can add a hazard without moving the frame. It takes the detour itself only if they might miss a waypoint.</remarks>
+/// <remarks>The frame takes the ways of <see cref="LegWays"/>. Drones dodge what is still in their way, so that a fork
+/// can add a hazard without moving the frame. It takes such a detour itself only if they might miss a waypoint.
+/// </remarks>
 internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots, IReadOnlyList<Vec3> ground)
 {
     /// <summary>
@@ -27,12 +28,13 @@ internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots, 
     /// </summary>
     private CornerRounding Widest => leg.Swath is null ? CornerRounding.Wide : CornerRounding.Tight;
 
+    private bool Avoids => !plan.Ideal && (plan.Control.Separation > 0 || plan.Airspace.Fence is not null);
+
     /// <summary>
     /// Plans the leg from a frame at rest. <paramref name="before"/> is the leg that ended in that frame, if any.
     /// </summary>
-    public FormationLeg Plan(FormationCache shape, Reference start, FormationLeg? before)
+    public FormationLeg Plan(FormationCache shape, LegWays ways, Reference start, FormationLeg? before)
     {
-        bool avoids = !plan.Ideal && (plan.Control.Separation > 0 || plan.Airspace.Fence is not null);
         List<Course.Step> frame = [];
         List<Course.Step> flown = [];
         List<Detour> detours = [];
@@ -50,28 +52,30 @@ internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots, 
                 from = above;
             }
 
-            List<Vec3>? way = avoids ? Dodge(from, to, leg.SpeedTo(i)) : [to];
-
-            // Assume four times the shortest detour: a drone chases its slot, so it may enter a dead end or pass on the
-            // far side.
-            bool isLate = way is [var turn, _, ..] && i + 1 < leg.Waypoints.Count
-                && (((4 * PathPlanner.Length(turn, way)) - (3 * turn.DistanceTo(to)))
-                        / EnergyBudget.SpeedAlong(plan, (to - turn).Normalized(), plan.CruiseSpeed))
-                    + (DodgeSeconds * (way.Count - 2)) > turn.DistanceTo(to) / leg.SpeedTo(i);
-
-            // A drone that is still behind after a detour would cut a wide corner by more than the frame does.
-            CornerRounding passing = way is [_] ? Widest : CornerRounding.Tight;
-            CornerRounding atEnd = stops.Contains(i + 1) ? CornerRounding.Stop : passing;
-            frame.AddRange(Steps(from, isLate ? way! : [to], leg.SpeedTo(i), atEnd));
-            flown.AddRange(Steps(from, way ?? [to], leg.SpeedTo(i), atEnd));
-            if (way is not [_])
+            (List<Vec3> corners, Detour? planned) = ways.To(i, from, to, Avoids);
+            detours.AddRange(planned is null ? [] : [planned]);
+            foreach (Vec3 corner in corners)
             {
-                detours.Add(new Detour(i, from, to, PathPlanner.Length(from, way)));
+                List<Vec3>? way = Avoids ? Dodge(from, corner, leg.SpeedTo(i)) : [corner];
+                bool isLate = i + 1 < leg.Waypoints.Count && MayBeLate(way, leg.SpeedTo(i));
+
+                // A drone that is still behind after a detour would cut a wide corner by more than the frame does.
+                CornerRounding passing = way is [_] ? Widest : CornerRounding.Tight;
+                CornerRounding atEnd = corner == to && stops.Contains(i + 1) ? CornerRounding.Stop : passing;
+                frame.AddRange(Steps(from, isLate ? way! : [corner], leg.SpeedTo(i), atEnd));
+                flown.AddRange(Steps(from, way ?? [corner], leg.SpeedTo(i), atEnd));
+                if (way is not [_])
+                {
+                    detours.Add(new Detour(i, from, corner, PathPlanner.Length(from, way)));
+                }
+
+                from = corner;
             }
         }
 
+        start = detours is [{ Past: not null }, ..] ? FacingDetour(start, frame) : start;
         Course course = CourseOf(shape, start, frame, before);
-        Course detoured = detours.Count == 0 ? course : CourseOf(shape, start, flown, before);
+        Course detoured = flown.SequenceEqual(frame) ? course : CourseOf(shape, start, flown, before);
         return new FormationLeg(shape, leg, course, slots, EnergyBudget.ForCourse(plan, detoured), detoured, detours);
     }
 
@@ -99,6 +103,23 @@ internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots, 
     /// </summary>
     private double Brisk(double braking) =>
         plan.Control.Law == LawFamily.VirtualStructure ? (slots == 1 ? 0.8 : 0.4) * braking : Gentle(braking);
+
+    /// <summary>Whether a drone that dodges on a way might not be back in its slot at the end. This assumes four times
+    /// the shortest detour: a drone chases its slot, so it may enter a dead end or pass on the far side.</summary>
+    private bool MayBeLate(List<Vec3>? way, double speed) => way is [var turn, .., var to]
+        && (((4 * PathPlanner.Length(turn, way)) - (3 * turn.DistanceTo(to)))
+                / EnergyBudget.SpeedAlong(plan, (to - turn).Normalized(), plan.CruiseSpeed))
+            + (DodgeSeconds * (way.Count - 2)) > turn.DistanceTo(to) / speed;
+
+    /// <summary>Turns a frame that faces its first waypoint towards the first line that it really flies.</summary>
+    private Reference FacingDetour(Reference start, List<Course.Step> steps)
+    {
+        Vec3 First(IEnumerable<Vec3> points) => Course.HeadingsAlong(start.Origin, points, plan.Control.Tolerance)
+            .FirstOrDefault(heading => heading is not null) ?? start.Heading;
+        return leg.Heading is null && First(leg.Waypoints).DistanceTo(start.Heading) < Course.Shortest
+            ? start with { Heading = First(steps.Select(step => step.To)) }
+            : start;
+    }
 
     /// <summary>
     /// The top of the vertical take-off that precedes a line which would climb from the ground at a slant; else null.
@@ -195,4 +216,8 @@ internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots, 
 /// A blocked straight line to a waypoint. <paramref name="Metres"/> is the length of the path round the hazard;
 /// infinite if there is none.
 /// </summary>
-internal sealed record Detour(int Waypoint, Vec3 From, Vec3 To, double Metres);
+internal sealed record Detour(int Waypoint, Vec3 From, Vec3 To, double Metres)
+{
+    /// <summary>The hazards that the whole formation flies round; null if each drone finds its own way.</summary>
+    public IReadOnlyList<string>? Past { get; init; }
+}

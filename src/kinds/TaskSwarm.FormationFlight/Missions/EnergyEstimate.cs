@@ -228,12 +228,20 @@ internal sealed class EnergyEstimate
         double fromOtherPad = EnergyBudget.ForHover(_plan, BeyondOwnPad(leg) / _plan.CruiseSpeed);
         double farther = EnergyBudget.ForHover(_plan, outermost) + fromOtherPad;
         Vec3 lift = to - leg.Course.At(0).Origin;
+        if (_plan.Airspace.Terrain.HeightOf(from) <= 0)
+        {
+            double onGround = Math.Max(0, leg.WaitsOnGroundUntil(_plan) - _flown);
+            _flown += onGround;
+            Joules += _plan.Model.Avionics * onGround;
+        }
+
         Hover(SignalSeconds);
 
         // A bid counts the way to the slot as well as the way home. Either may begin at another drone's place.
         Require(ForBid(leg, from) + fromOtherPad + (leg.Awaits.Count == 0 ? fromOtherPad : farther));
         Hover(leg.Slots > 1 ? Math.Min(outermost, Lateness(leg)) + (SettlingSeconds / 2) : 0);
         Travel(from, to);
+        Hover(Math.Max(0, leg.Route.Departure.Seconds - _flown));
         IReadOnlyList<Course.Line> lines = leg.Detoured.Lines;
         Hover(leg.Detoured.Seconds - lines.Sum(line => line.Profile.Seconds));
         Joules += SlotPositionSampler.Outermost(leg).Select(offset => ForTurns(leg.Detoured, offset)).Append(0).Max();
@@ -347,7 +355,11 @@ internal sealed class EnergyEstimate
 
             Hover(SurveyTimeEstimator.AwardSeconds);
             Travel(at, strip.From);
-            Fly(strip.From, strip.Direction, Searcher.ProfileOf(_plan, leg.Search, strip));
+            foreach (Strip line in leg.Heights.LinesOf(strip))
+            {
+                Fly(line.From, line.Direction, Searcher.ProfileOf(_plan, leg.Search, line));
+            }
+
             at = strip.To;
         }
     }

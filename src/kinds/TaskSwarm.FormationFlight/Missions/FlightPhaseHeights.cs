@@ -15,7 +15,7 @@ internal sealed class FlightPhaseHeights(FlightPlan plan)
     public double Asked => plan.Legs.Select(leg => leg switch
     {
         FormationLeg flown => TopOf(flown.Detoured) + flown.Shape.With(flown.Slots).Offsets.Max(offset => offset.Z),
-        SearchLeg search => search.Search.Height,
+        SearchLeg search => search.Lines.Max(line => Math.Max(line.From.Z, line.To.Z)),
         VisitLeg visit => visit.Height,
         ShowLeg show => show.Paths.Max(path => path.Points.Max(point => point.Position.Z)),
         _ => 0,
@@ -57,7 +57,8 @@ internal sealed class FlightPhaseHeights(FlightPlan plan)
 
     /// <summary>The height at which the finds of a search are inspected; null without targets.</summary>
     public double? Visits => plan.Legs.OfType<SearchLeg>().Where(leg => leg.Search.Targets.Count > 0)
-        .SelectMany(leg => leg.VisitsTo(plan, 0, SimTime.Zero)).Max(visit => (double?)visit.Locations[0].Z);
+        .SelectMany(leg => leg.Search.Targets.SelectMany((_, target) => leg.VisitsTo(plan, target, SimTime.Zero)))
+        .Max(visit => (double?)visit.Locations[0].Z);
 
     private static double TopOf(Course course) =>
         course.Lines.Select(line => line.From.Z).Append(course.End.Origin.Z).Max();
@@ -66,8 +67,8 @@ internal sealed class FlightPhaseHeights(FlightPlan plan)
     /// place.</summary>
     private IEnumerable<Approach> Approaches()
     {
-        Strip[] strips = plan.Search is { Strips: var all } search
-            ? [new Strip(all[0].From, all[^1].To with { Z = Visits ?? search.Search.Height })]
+        Strip[] strips = plan.Search is { Strips: var all }
+            ? [new Strip(all[0].From, all[^1].To with { Z = Visits ?? all[^1].To.Z })]
             : [];
         return Enumerable.Range(0, plan.Drones.Count)
             .GroupBy(plan.GroupsOf, (_, drones) => drones.MaxBy(drone => plan.Pads[drone].Z))

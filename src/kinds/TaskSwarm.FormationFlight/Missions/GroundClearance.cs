@@ -100,7 +100,7 @@ internal readonly record struct GroundClearance(string Name, Vec3 At, double Met
 
         if (way.Leg is SearchLeg search)
         {
-            yield return search.Strips.Select(strip => At("along a strip", terrain.LowestOn(strip.From, strip.To)));
+            yield return search.Lines.Select(line => At("along a strip", terrain.LowestOn(line.From, line.To)));
             yield break;
         }
 

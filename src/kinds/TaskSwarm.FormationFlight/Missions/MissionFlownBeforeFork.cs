@@ -77,6 +77,7 @@ internal sealed record MissionFlownBeforeFork(
         (old.Formation?.Value, old.Speed.Value) == (now.Formation?.Value, now.Speed.Value)
         && old.Waypoints.SequenceEqual(now.Waypoints)
         && old.Stops.SequenceEqual(now.Stops)
+        && (old.FollowGround, old.Departure) == (now.FollowGround, now.Departure)
         && old.Speeds.Select(speed => speed.Value).SequenceEqual(now.Speeds.Select(speed => speed.Value))
         && (old.Heading, old.Hold, old.FormWithin, old.ArriveWithin, old.OnTheWay, old.Light, old.Swath)
             == (now.Heading, now.Hold, now.FormWithin, now.ArriveWithin, now.OnTheWay, now.Light, now.Swath);

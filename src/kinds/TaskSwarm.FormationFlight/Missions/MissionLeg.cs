@@ -1,6 +1,7 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.FormationFlight.Piloting;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
@@ -90,6 +91,22 @@ internal sealed record FormationLeg(
 
     /// <summary>Where the slots come to rest if only <paramref name="slots"/> are left, m.</summary>
     public Vec3[] EndPlacesOf(int slots) => [.. EndPlaces.Take(slots)];
+
+    /// <summary>Until when drones that are all on the ground wait there for a late departure, s of the run.</summary>
+    public double WaitsOnGroundUntil(FlightPlan plan)
+    {
+        const double FormingSeconds = 30;
+        if (Route.Departure == SimDuration.Zero)
+        {
+            return 0;
+        }
+
+        Vec3 start = Course.At(0).Origin;
+        FlightPlan group = plan.For(Group);
+        double flight =
+            plan.DronesOf(this).Max(drone => Navigator.ProfileOf(group, start - plan.Pads[drone.Index]).Seconds);
+        return Route.Departure.Seconds - flight - (Shape.With(Slots).Radius / group.CruiseSpeed) - FormingSeconds;
+    }
 
     public int SparesIn(FlightPlan plan) => plan.DronesOf(this).Count - Slots;
 

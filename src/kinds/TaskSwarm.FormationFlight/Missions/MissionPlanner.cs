@@ -24,6 +24,11 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
 
     private int Drones => plan.Drones.Count;
 
+    /// <summary>The airspace without the hazards that forks have added, which no course can have allowed for.</summary>
+    private Airspace Known => field ??= plan.Airspace.With(
+        AtStart(nameof(Sections.Obstacles), Sections.Obstacles),
+        Sections.Fence is { } fence ? fence with { KeepOut = AtStart("fence.keepOut", fence.KeepOut) } : null);
+
     /// <summary>The legs in order; none for a flock. A search comes before the mission's last landing; without a
     /// mission, a landing at home follows it.</summary>
     public IReadOnlyList<MissionLeg> Legs(IReadOnlyList<TimedPath>? show)
@@ -60,6 +65,9 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
         return _groups.Linked(legs);
     }
 
+    private T[] AtStart<T>(string list, IReadOnlyList<T> items) =>
+        [.. items.Take(scenario.CountAtStart(list, items.Count))];
+
     private void RefuseMission(string with)
     {
         if (Sections.Mission is not null)
@@ -76,7 +84,7 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
     private List<MissionLeg> Flown(MissionSection mission)
     {
         List<MissionLeg> legs = [];
-        foreach (LegSection leg in mission.Legs)
+        foreach (LegSection leg in mission.Legs.Select(written => written.Unrolled()))
         {
             DroneGroup? group = leg.Group is { } name ? GroupOf(name) : null;
             if (group is { Drones.Count: 0 } || LegOf(leg, group, legs) is not { } flown)
@@ -129,7 +137,10 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
         CheckSpeed(leg, flight.Model);
         MissionLeg[] own = [.. earlier.Where(before => _groups.IsPartOf(group, before.Group))];
         FormationLeg[] lasts = LastFormationsOf(group, earlier);
-        Reference start = StartOf(leg, lasts, isFirst: Array.TrueForAll(own, before => before is VisitLeg));
+        bool isFirst = Array.TrueForAll(own, before => before is VisitLeg);
+        var ways = new LegWays(Known, leg, shape.With(slots));
+        leg = ways.WithTrueHeights(StartOf(leg, lasts, isFirst).Origin);
+        Reference start = StartOf(leg, lasts, isFirst);
         bool isRegrouped = lasts is [] ? group is not null : Array.Exists(lasts, last => last.Group != group);
         if (isRegrouped && leg.At is null)
         {
@@ -139,7 +150,7 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
         FormationLeg? continued = leg.At is null && !isRegrouped ? own.LastOrDefault() as FormationLeg : null;
 
         // Stored runs reserve a task number for every slot of the fleet in a leg, even if its shape has fewer slots.
-        return new CoursePlanner(flight, leg, slots, Sections.Mission!.Ground).Plan(shape, start, continued) with
+        return new CoursePlanner(flight, leg, slots, Sections.Mission!.Ground).Plan(shape, ways, start, continued) with
         {
             Tasks = group is null ? Sections.Drones.Slots ?? Drones : slots,
         };

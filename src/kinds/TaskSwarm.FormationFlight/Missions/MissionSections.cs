@@ -60,6 +60,13 @@ internal sealed record LegSection(
     [Place("where the formation forms up (default: where these drones have ended their last formation)")] Vec3? At,
     [Place("waypoints of the formation, in order", MaxItems = LegSection.MaxWaypoints, Default = "[]")]
     IReadOnlyList<Vec3> Waypoints,
+    [Field(
+        "whether the heights of at and waypoints count from the ground, which the formation follows between them",
+        Default = false)]
+    bool FollowGround,
+    [Field("how often the waypoints are flown", Min = 1, Max = LegSection.MaxWaypoints, Default = 1)] int Repeat,
+    [Instant("time of the run before which the formation does not set off", Max = "3650d", Default = "0s")]
+    SimDuration Departure,
     [Field("cruise speed", Above = "0m/s", Max = "100m/s", Default = "6m/s")] Located<double> Speed,
     [Field(
         "instead of speed: the speed on the way to each waypoint", Above = "0m/s", Max = "100m/s",
@@ -107,7 +114,7 @@ internal sealed record LegSection(
     [
         nameof(Formation), nameof(Land), nameof(At), nameof(Waypoints), nameof(Speed), nameof(Speeds),
         nameof(Heading), nameof(FormWithin), nameof(ArriveWithin), nameof(OnTheWay), nameof(Light), nameof(Swath),
-        nameof(Commands),
+        nameof(Commands), nameof(FollowGround), nameof(Repeat), nameof(Departure),
     ];
 
     private static readonly (string Name, int Rgb)[] Colours =
@@ -124,11 +131,37 @@ internal sealed record LegSection(
 
     public Located<double> Fastest { get; } = Speeds.DefaultIfEmpty(Speed).MaxBy(speed => speed.Value);
 
+    /// <summary>How many waypoints the scenario lists, also after the leg is <see cref="Unrolled"/>.</summary>
+    public int WaypointsInRound { get; } = Waypoints.Count;
+
     public double SpeedTo(int waypoint) => (Speeds.Count > 0 ? Speeds[waypoint] : Speed).Value;
 
     /// <summary>A waypoint's name in messages; both arguments count from 0.</summary>
-    public string NameOf(int waypoint, int leg) =>
-        Items.Count > 0 ? Invariant($"item {Items[waypoint]}") : Invariant($"waypoint {waypoint + 1} of leg {leg + 1}");
+    public string NameOf(int waypoint, int leg) => Items.Count > 0
+        ? Invariant($"item {Items[waypoint % WaypointsInRound]}")
+        : Invariant($"waypoint {(waypoint % WaypointsInRound) + 1} of leg {leg + 1}");
+
+    /// <summary>The leg with all the rounds of <see cref="Repeat"/> written out.</summary>
+    public LegSection Unrolled()
+    {
+        int[] rounds = [.. Enumerable.Range(0, Repeat).Select(round => round * Waypoints.Count)];
+        return this with
+        {
+            Waypoints = [.. rounds.SelectMany(_ => Waypoints)],
+            Speeds = [.. rounds.SelectMany(_ => Speeds)],
+            Stops = [.. rounds.SelectMany(_ => Stops, (before, stop) => before + stop)],
+            Commands =
+            [
+                .. from before in rounds
+                   from command in Commands
+                   where before == 0 || command.Waypoint > 0
+                   select command with { Waypoint = before + command.Waypoint },
+            ],
+        };
+    }
+
+    /// <summary>When the formation sets off if it is ready at a time.</summary>
+    public SimTime DepartureFrom(SimTime ready) => SimTime.Max(ready, SimTime.Zero + Departure);
 
     public void Check(SectionProblems problems)
     {
@@ -148,6 +181,17 @@ internal sealed record LegSection(
         if (Commands.FirstOrDefault(command => command.Waypoint > Waypoints.Count) is { Waypoint: int beyond })
         {
             problems.Add(nameof(Commands), $"waypoint {beyond}", $"at most {Waypoints.Count}, the leg's last one");
+        }
+
+        if (Repeat > 1 && Waypoints.Count < 2)
+        {
+            problems.Add(
+                nameof(Repeat), "a leg without a round to repeat", "at least two waypoints",
+                "each round flies from the last waypoint back to the first");
+        }
+        else if ((long)Repeat * Waypoints.Count > MaxWaypoints)
+        {
+            problems.Add(nameof(Repeat), $"{(long)Repeat * Waypoints.Count} waypoints in all", $"at most {MaxWaypoints}");
         }
 
         if (Formation is null && Land is null && Visit is null)
@@ -230,7 +274,8 @@ internal sealed record SearchSection(
     [Field("width of the ground that a drone sees, if that is as far below it as height", Above = "0m", Max = "10km")]
     double Swath,
     [Field("share of the swath that neighbouring strips have in common", Max = "90%", Default = "10%")] double Overlap,
-    [Field("flight height above the launch point", Above = "0m", Max = "10km", Default = "30m")] double Height,
+    [Field("flight height above the ground", Above = "0m", Max = "10km", Default = "30m")] double Height,
+    [Field("false: the strips are level, at their height above the launch point", Default = true)] bool FollowGround,
     [Field("speed along a strip", Above = "0m/s", Max = "100m/s", Default = "6m/s")] double Speed,
     [Field(
         "sensors for the search; drones without one do not bid for strips", MinItems = 1, MaxItems = 100,

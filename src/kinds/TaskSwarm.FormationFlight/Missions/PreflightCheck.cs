@@ -112,7 +112,7 @@ internal static class PreflightCheck
         Located<string> entry = leg.Route.Formation!.Value;
         Vec3 innermost = leg.Shape.With(leg.Slots).Offsets.MinBy(offset => offset.Length);
         int noted = 0;
-        foreach ((int i, Vec3 waypoint) in leg.Route.Waypoints.Index())
+        foreach ((int i, Vec3 waypoint) in leg.Route.Waypoints.Take(leg.Route.WaypointsInRound).Index())
         {
             // Test the innermost slot too: a ring may surround a zone, with its waypoint in the middle.
             Vec3 Slot() => leg.Course.At(leg.Course.Lines.Where(line => line.From == waypoint)

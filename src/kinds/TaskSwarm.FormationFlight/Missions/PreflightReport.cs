@@ -258,13 +258,16 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
             return;
         }
 
-        Vec3 lowest = leg.Strips.SelectMany(strip => terrain.Along(strip.From, strip.To)).MinBy(terrain.HeightOf);
+        Vec3 lowest = leg.Lines.SelectMany(line => terrain.Along(line.From, line.To)).MinBy(terrain.HeightOf);
         double height = terrain.HeightOf(lowest);
         if (height > 0 && leg.SwathAt(height) < leg.Spacing)
         {
             string where = Invariant($"at [{lowest.X:0}, {lowest.Y:0}] the strips are {height:0} m above the ground");
-            const string Remedy = "expect gaps, or raise search.height or search.overlap";
-            Add(Warning, $"{where}, where a drone sees only {leg.SwathAt(height):0.#} m; {Remedy}");
+            string lever = leg.Search.FollowGround && plan.Airspace.Fence?.Ceiling is not null
+                ? "fence.ceiling"
+                : "search.height";
+            string remedy = $"expect gaps, or raise {lever} or search.overlap";
+            Add(Warning, $"{where}, where a drone sees only {leg.SwathAt(height):0.#} m; {remedy}");
         }
     }
 
@@ -386,12 +389,13 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
             .Prepend((
                 way: new Detour(0, line.From, line.To, PathPlanner.Length(plan.Airspace, line.From, line.To)),
                 Name: line.Name)))
-        .Where(named => !plan.Airspace.IsClear(named.way.From, named.way.To)
-            && (plan.Airspace.Covering(named.way.From) ?? plan.Airspace.Covering(named.way.To)) is null);
+        .Where(named => named.way.Past is not null || (!plan.Airspace.IsClear(named.way.From, named.way.To)
+            && (plan.Airspace.Covering(named.way.From) ?? plan.Airspace.Covering(named.way.To)) is null));
 
     private string Describe(string where, Detour detour)
     {
-        string[] names = [.. plan.Airspace.Blocking(detour.From, detour.To).Select(h => h.Solid.Name).Distinct()];
+        string[] names =
+            [.. detour.Past ?? plan.Airspace.Blocking(detour.From, detour.To).Select(h => h.Solid.Name).Distinct()];
         string what = names.Length > 2 ? $"{names[0]} and {names.Length - 1} others" : string.Join(" and ", names);
         return double.IsFinite(detour.Metres)
             ? $"{where}: {Length(Math.Ceiling(detour.Metres - detour.From.DistanceTo(detour.To)))} longer, past {what}"

@@ -12,20 +12,25 @@ namespace TaskSwarm.FormationFlight.Missions;
 
 /// <summary>An area is swept. Its tasks are the strips, then for each target the visits of the drones called to it.
 /// </summary>
-/// <param name="Search">The search as written.</param>
+/// <param name="Heights">The search as written, and its heights.</param>
 /// <param name="Survey">Its strips and routes.</param>
 /// <param name="Spacing">The greatest distance between two neighbouring strips, m.</param>
 /// <param name="Detection">For each drone, the probability that it finds a target in one pass.</param>
-internal sealed record SearchLeg(SearchSection Search, Survey Survey, double Spacing, IReadOnlyList<double> Detection)
-    : MissionLeg("search", Survey.Strips.Count + (Search.Targets.Count * Search.Call))
+internal sealed record SearchLeg(StripHeights Heights, Survey Survey, double Spacing, IReadOnlyList<double> Detection)
+    : MissionLeg("search", Survey.Strips.Count + (Heights.Search.Targets.Count * Heights.Search.Call))
 {
+    public SearchSection Search => Heights.Search;
+
     public IReadOnlyList<Strip> Strips => Survey.Strips;
+
+    /// <summary>The straight lines in which all strips are flown.</summary>
+    public IEnumerable<Strip> Lines => Strips.SelectMany(Heights.LinesOf);
 
     /// <summary>Whether the ground station plans the routes. Otherwise drones bid for one strip at a time.</summary>
     public bool HasRoutes => Survey.HasRoutes;
 
     /// <summary>The targets, as seen from above.</summary>
-    public PointTree Targets { get; } = new(Search.Targets.Select(VectorMath.Horizontal));
+    public PointTree Targets { get; } = new(Heights.Search.Targets.Select(VectorMath.Horizontal));
 
     /// <summary>The width of the ground that a drone sees from a height above it, m.</summary>
     public double SwathAt(double height) => SensorFootprint.SwathAt(Search.Swath, Search.Height, height);
@@ -55,7 +60,7 @@ internal sealed record SearchLeg(SearchSection Search, Survey Survey, double Spa
     public IEnumerable<TaskSpec> VisitsTo(FlightPlan plan, int target, SimTime now)
     {
         double apart = Math.Max(plan.Scale, Math.Max(2 * plan.Control.Separation, Margins.SafeSpacing(plan)));
-        double height = Math.Min(plan.Airspace.Ceiling, Search.Height + apart);
+        double height = Math.Min(plan.Airspace.Ceiling, Heights.Above(Search.Targets[target]) + apart);
         Vec3 above = Search.Targets[target] + new Vec3(0, 0, height);
         return Polygon.Regular(above, apart, Search.Call).Select((place, k) => MakeTask(
             Strips.Count + (target * Search.Call) + k, Invariant($"target-{target + 1}-visit-{k + 1}"), now,

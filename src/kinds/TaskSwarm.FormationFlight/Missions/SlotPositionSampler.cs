@@ -11,10 +11,12 @@ internal static class SlotPositionSampler
 
     private const int MaxSamplesInPiece = 2000;
 
+    public static IEnumerable<Vec3> Outermost(FormationLeg leg) => Outermost(leg.Shape.With(leg.Slots));
+
     /// <summary>The leader's offset, the lowest, and the farthest ahead, behind and to each side.</summary>
-    public static IEnumerable<Vec3> Outermost(FormationLeg leg)
+    public static IEnumerable<Vec3> Outermost(Formation shape)
     {
-        IReadOnlyList<Vec3> offsets = leg.Shape.With(leg.Slots).Offsets;
+        IReadOnlyList<Vec3> offsets = shape.Offsets;
         Vec3[] outer =
         [
             offsets[0], offsets.MinBy(slot => slot.Z), offsets.MinBy(slot => slot.X), offsets.MaxBy(slot => slot.X),

@@ -64,7 +64,9 @@ internal sealed class PeerFormation(FlightPlan plan, AgentId self, PeerBoard boa
         _progress.Reset();
         _news.Remove(self);
         Slots = 0;
-        Departure = plan.LegAt(leg) is FormationLeg { Route.OnTheWay: true } ? now + Notice : SimTime.Never;
+        Departure = plan.LegAt(leg) is FormationLeg { Route: { OnTheWay: true } route }
+            ? route.DepartureFrom(now + Notice)
+            : SimTime.Never;
     }
 
     /// <summary>Records the news of any peer, including this one.</summary>
@@ -127,7 +129,7 @@ internal sealed class PeerFormation(FlightPlan plan, AgentId self, PeerBoard boa
             return null;
         }
 
-        Departure = now + Notice;
+        Departure = Leg.Route.DepartureFrom(now + Notice);
         return missing.Length == 0;
     }
 

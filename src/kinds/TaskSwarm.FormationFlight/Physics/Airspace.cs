@@ -110,6 +110,8 @@ internal sealed class Airspace(
 
     public const string FenceName = "the fence";
 
+    public IReadOnlyList<SolidObstacle> Obstacles { get; } = obstacles;
+
     public FenceSection? Fence { get; } = fence;
 
     public Terrain Terrain { get; init; } = new(0, [], Roofs.None);
@@ -121,7 +123,7 @@ internal sealed class Airspace(
     public double Clearance { get; } = clearance;
 
     /// <summary>The greatest height at which drones fly, m.</summary>
-    public double Ceiling { get; } =
+    public double Ceiling { get; private init; } =
         fence?.Ceiling is double top ? Math.Max(top / 2, top - fenceMargin) : double.PositiveInfinity;
 
     public IReadOnlyList<Hazard> Hazards { get; } =
@@ -131,6 +133,17 @@ internal sealed class Airspace(
         .. (fence?.KeepOut ?? []).SelectMany((p, i) => SidesOf(p, Invariant($"no-fly zone {i + 1}"), fenceMargin)),
     ];
 
+    private double FenceMargin { get; } = fenceMargin;
+
+    /// <summary>This airspace with other obstacles and another fence, from which a formation keeps its room.</summary>
+    public Airspace With(IReadOnlyList<SolidObstacle> solids, FenceSection? bounds, FormationRoom room = default) =>
+        new(solids, Clearance, bounds, FenceMargin + room.Aside)
+        {
+            Terrain = Terrain,
+            Scale = Scale,
+            Ceiling = Ceiling - room.Above,
+        };
+
     /// <summary>Whether a drone can stay at a place and keep all its distances.</summary>
     public bool IsFree(Vec3 place) => Terrain.HeightOf(place) >= 0 && place.Z <= Ceiling && Covering(place, 0) is null;
 
@@ -138,7 +151,7 @@ internal sealed class Airspace(
     /// <see cref="Nearby"/>.</summary>
     public Hazard? Covering(Vec3 place, double slack = double.PositiveInfinity)
     {
-        int first = obstacles.Count;
+        int first = Obstacles.Count;
         foreach (IReadOnlyList<Vec3> polygon in Fence?.Polygons ?? [])
         {
             if (Polygon.Contains(polygon, place) != ReferenceEquals(polygon, Fence!.Area))
@@ -173,7 +186,7 @@ internal sealed class Airspace(
     public (SolidObstacle Solid, double Top)? RoofUnder(Vec3 place)
     {
         (SolidObstacle Solid, double Top)? highest = null;
-        foreach (SolidObstacle solid in obstacles)
+        foreach (SolidObstacle solid in Obstacles)
         {
             if (solid.TopAt(place) is double top && top <= place.Z + Touching
                 && top > (highest?.Top ?? Terrain.LevelAt(place) + Touching))

@@ -2,6 +2,7 @@ using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.FormationFlight.Surveys;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.World;
 
@@ -114,7 +115,9 @@ internal static class EnergyBudget
                 end = leg.Course.End.Place(leg.Shape.With(leg.Slots).Offsets[leg.IndexOf(task.Id)]);
                 break;
             case SearchLeg leg:
-                joules += ForWay(plan, start, end, leg.Search.Speed) + ForHover(plan, task.Duration.Seconds);
+                joules += leg.Heights.LinesOf(new Strip(start, end))
+                    .Sum(line => ForWay(plan, line.From, line.To, leg.Search.Speed))
+                    + ForHover(plan, task.Duration.Seconds);
                 break;
         }
 

@@ -37,6 +37,9 @@ internal sealed class Searcher(FlightPlan plan) : IModePilot, IMovingTarget
     private Vec3 _to;
     private SimDuration _stay;
     private SpeedProfile _profile;
+
+    /// <summary>Where the way over the ground bends: how far along the strip, and how far above it, m.</summary>
+    private (double Along, double Rise)[] _bends = [];
     private SimTime _began;
 
     /// <summary>The index of the strip that the drone has taken last; -1 before the first.</summary>
@@ -81,7 +84,10 @@ internal sealed class Searcher(FlightPlan plan) : IModePilot, IMovingTarget
     {
         (double distance, double speed) = _profile.At(seconds - _began.Seconds);
         Vec3 direction = (_to - _from).Normalized();
-        return new Body(_from + Lift + (direction * distance), direction * speed);
+        (double rise, double slope) = RiseAt(distance);
+        return new Body(
+            _from + Lift + (direction * distance) + (VectorMath.Up * rise),
+            (direction + (VectorMath.Up * slope)) * speed);
     }
 
     public void Take(TaskSpec task, Vec3 position)
@@ -96,6 +102,12 @@ internal sealed class Searcher(FlightPlan plan) : IModePilot, IMovingTarget
         Advice = null;
         _lastStrip = IsOnStrip ? Leg.IndexOf(task.Id) : _lastStrip;
         _profile = ProfileOf(plan, Leg.Search, new Strip(_from, _to));
+        _bends = [];
+        if (IsOnStrip && Leg.Heights.FollowsGround && _from != _to)
+        {
+            FollowGround();
+        }
+
         _progress.Reset();
     }
 
@@ -114,7 +126,8 @@ internal sealed class Searcher(FlightPlan plan) : IModePilot, IMovingTarget
 
     public Setpoint? Steer(AgentContext context, DroneBody body, Navigator navigator)
     {
-        Vec3 position = body.Estimate.Position - Lift;
+        double flown = _profile.At(context.Now.Seconds - _began.Seconds).Distance;
+        Vec3 position = body.Estimate.Position - Lift - (VectorMath.Up * RiseAt(flown).Rise);
         bool hasBegun = _began < SimTime.Never;
         double left = position.DistanceTo(hasBegun ? _to : _from);
         bool isDue = !hasBegun || (context.Now - _began).Seconds >= _profile.Seconds + _stay.Seconds;
@@ -140,6 +153,36 @@ internal sealed class Searcher(FlightPlan plan) : IModePilot, IMovingTarget
         return OwnHeight - body.Estimate.Position.Z > plan.Control.Separation && body.Missing.Space.HasBoundaries
             ? new Setpoint(VectorMath.Up * Lander.ClimbSpeed)
             : navigator.Follow(context, body, this, plan.CruiseSpeed);
+    }
+
+    /// <summary>Raises the strip over the ground, and slows it down for its steepest part.</summary>
+    private void FollowGround()
+    {
+        IReadOnlyList<Strip> lines = Leg.Heights.LinesOf(new Strip(_from, _to));
+        (_from, _to) = (lines[0].From, lines[^1].To);
+        var strip = new Strip(_from, _to);
+        double level = VectorMath.Horizontal(_to - _from).Length;
+        double ShareOf(Vec3 from, Vec3 to) => VectorMath.Horizontal(to - from).Length / level;
+        (double, double) BendAt(Vec3 corner) => (
+            ShareOf(_from, corner) * strip.Length, corner.Z - _from.Z - (ShareOf(_from, corner) * (_to.Z - _from.Z)));
+        _bends = [(0, 0), .. lines.Select(line => BendAt(line.To))];
+        double speed = lines.Min(line => EnergyBudget.SpeedAlong(plan, line.Direction, Leg.Search.Speed)
+            * ShareOf(line.From, line.To) * strip.Length / line.Length);
+        _profile = SpeedProfile.Of(strip.Length, speed, _profile.Acceleration);
+    }
+
+    /// <summary>How far the way lies above the straight strip after some metres, m, and the slope of that.</summary>
+    private (double Rise, double Slope) RiseAt(double metres)
+    {
+        if (_bends is [])
+        {
+            return default;
+        }
+
+        int before = Math.Min(_bends.Length - 2, Sorted.LastUpTo(_bends, metres, static bend => bend.Along));
+        (double along, double rise) = _bends[before];
+        double slope = (_bends[before + 1].Rise - rise) / (_bends[before + 1].Along - along);
+        return (rise + (slope * (metres - along)), slope);
     }
 
     /// <summary>Whether a strip is flown in its planned direction, and not from its nearer end.</summary>

@@ -62,7 +62,7 @@ internal sealed class StripLog
         _gapTo = double.NegativeInfinity;
     }
 
-    /// <summary>Records the drone's estimated position.</summary>
+    /// <summary>Records the drone's estimated position, less the rise of its way above the straight strip.</summary>
     public void Note(SearchLeg leg, Vec3 position, double tolerance)
     {
         Vec3 along = (_to - _from).Normalized();
@@ -70,7 +70,8 @@ internal sealed class StripLog
         double aside = Math.Abs(VectorMath.RightOf(along).Dot(position - _from));
 
         // Only flying below the strip counts: a gap that high ground causes would stay in a second pass.
-        double narrower = (leg.Search.Swath - leg.SwathAt(position.Z)) / 2;
+        double below = _from.Z + (along.Z * flown) - position.Z;
+        double narrower = (leg.Search.Swath - leg.SwathAt(leg.Search.Height - below)) / 2;
         _flown = Math.Max(_flown, flown);
         if (aside + narrower > SlackOf(leg, tolerance))
         {

@@ -54,7 +54,10 @@ internal sealed class SearchLegBuilder(
             bool isByBids = searchers is [] || (strips.Count < searchers.Length && DiffersInMoreThanTime(detection));
             return ((isByBids ? null : planner.Plan(hasStation: !scenario.HasPeers)) ?? plain).ToText();
         });
-        return new SearchLeg(search, planned is null ? plain : Survey.Parse(planned), spacing, detection);
+        Survey level = planned is null ? plain : Survey.Parse(planned);
+        var heights = new StripHeights(search, plan.Airspace);
+        return new SearchLeg(
+            heights, level with { Strips = [.. level.Strips.Select(heights.Raised)] }, spacing, detection);
     }
 
     /// <summary>

@@ -37,7 +37,8 @@ internal static class SearchPattern
         double high = corners.Max(c => c.Y) + widening;
         double rows = Math.Ceiling(((high - low) / spacing) - 1e-9);
         double clearance = Math.Min(LeastHeight, search.Height / 2);
-        bool IsFree(Vec3 at) => plan.Airspace.IsFree(at)
+        var heights = new StripHeights(search, plan.Airspace);
+        bool IsFree(Vec3 level) => heights.Raised(level) is var at && plan.Airspace.IsFree(at)
             && (!plan.Airspace.Terrain.IsStated || plan.Airspace.Terrain.HeightOf(at) >= clearance);
         List<Strip> strips = [];
         for (int row = 0; row < rows && rows <= MaxStrips; row++)

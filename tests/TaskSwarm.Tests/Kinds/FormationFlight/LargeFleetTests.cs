@@ -3,6 +3,7 @@ using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Ground;
 using TaskSwarm.FormationFlight.Metrics;
 using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.FormationFlight.Surveys;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Random;
@@ -109,11 +110,12 @@ public sealed class LargeFleetTests
     [InlineData(51, 2, 1)]
     public void In_a_large_search_a_far_drone_leaves_a_strip_to_a_busy_one_nearby(int drones, int strips, int? chosen)
     {
-        var search = new SearchSection([], 20, 0, 30, 6, [], [], 1, SimDuration.Zero);
+        var search = new SearchSection([], 20, 0, 30, true, 6, [], [], 1, SimDuration.Zero);
         var survey = new Survey(
             [.. Enumerable.Range(0, strips).Select(i => new Strip(new Vec3(20 * i, 0, 0), new Vec3(20 * i, 100, 0)))],
             []);
-        var leg = new SearchLeg(search, survey, Spacing: 20, [.. Enumerable.Repeat(1.0, drones)]);
+        var leg = new SearchLeg(
+            new StripHeights(search, new Airspace([], 0, null, 0)), survey, Spacing: 20, [.. Enumerable.Repeat(1.0, drones)]);
         var plan = new FlightPlan
         {
             Model = null!,

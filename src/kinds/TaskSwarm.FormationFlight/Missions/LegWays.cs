@@ -1,0 +1,83 @@
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.FormationFlight.Missions;
+
+/// <summary>Turns the line to each waypoint of a leg into the way that its formation takes: round known hazards, and
+/// over the ground if the leg follows that.</summary>
+/// <param name="known">The airspace with the hazards that are known before take-off.</param>
+/// <param name="leg">The leg.</param>
+/// <param name="shape">Its formation.</param>
+internal sealed class LegWays(Airspace known, LegSection leg, Formation shape)
+{
+    private readonly DetourPlanner _detours = new(known, shape, leg.Heading?.Normalized());
+    private readonly Vec3[] _outermost = [.. SlotPositionSampler.Outermost(shape)];
+
+    private Terrain Terrain => known.Terrain;
+
+    private bool FollowsGround => leg.FollowGround && Terrain.IsStated;
+
+    /// <summary>The leg with the heights of its places counted from the launch point.</summary>
+    /// <param name="start">Where it begins unless it has a place of its own for that.</param>
+    public LegSection WithTrueHeights(Vec3 start)
+    {
+        if (!FollowsGround)
+        {
+            return leg;
+        }
+
+        Vec3 Raised(Vec3 place, Vec3 way) => place + (VectorMath.Up * LevelUnder(place, way));
+        start = leg.At ?? start;
+        return leg with
+        {
+            At = leg.At is null ? null : Raised(start, leg.Waypoints.FirstOrDefault(start) - start),
+            Waypoints = [.. leg.Waypoints.Prepend(start).Zip(leg.Waypoints, (from, to) => Raised(to, to - from))],
+        };
+    }
+
+    /// <summary>The corners of the way to a waypoint, without its start, and its detour if it has one. A survey keeps
+    /// to its lines, on which its coverage is measured.</summary>
+    public (List<Vec3> Corners, Detour? Detour) To(int waypoint, Vec3 from, Vec3 to, bool avoids)
+    {
+        if (avoids && leg.Swath is null && _detours.Find(from, to) is var (round, past)
+            && OverGround(from, round) is var way && StaysAloft(from, way))
+        {
+            return (way, new Detour(waypoint, from, to, PathPlanner.Length(from, round)) { Past = past });
+        }
+
+        return (OverGround(from, [to]), null);
+    }
+
+    /// <summary>Whether a detour keeps off the ground, of which its planner knows nothing.</summary>
+    private bool StaysAloft(Vec3 start, List<Vec3> way) => !Terrain.IsStated
+        || way.Prepend(start).Zip(way, Terrain.LowestOn).All(lowest => Terrain.HeightOf(lowest) >= 0);
+
+    private List<Vec3> OverGround(Vec3 from, List<Vec3> way)
+    {
+        if (!FollowsGround)
+        {
+            return way;
+        }
+
+        double height = way[^1].Z - LevelUnder(way[^1], way[^1] - from);
+        List<Vec3> corners = [];
+        foreach (Vec3 corner in way)
+        {
+            Vec3 ahead = corner - from;
+            double least = Math.Min(known.Ceiling, LevelUnder(corner, ahead) + height);
+            Vec3 to = corner == way[^1] ? corner : corner with { Z = Math.Max(corner.Z, least) };
+            corners.AddRange(GroundProfile.Corners(known, from, to, place => LevelUnder(place, ahead)));
+            from = to;
+        }
+
+        return corners;
+    }
+
+    /// <summary>The highest ground under the formation at a place, as it flies in a direction, m.</summary>
+    private double LevelUnder(Vec3 origin, Vec3 way)
+    {
+        Vec3 facing = leg.Heading?.Normalized() ?? Course.HeadingFor(way) ?? new Vec3(1, 0, 0);
+        return _outermost.Max(offset => Terrain.LevelAt(origin + VectorMath.Turn(offset, facing)));
+    }
+}

@@ -1,0 +1,54 @@
+using TaskSwarm.Kernel.World;
+
+namespace TaskSwarm.FormationFlight.Physics;
+
+/// <summary>Bends a line up and down, so that it keeps its height above the ground.</summary>
+internal static class GroundProfile
+{
+    /// <summary>The bent line may be off by this share of its height above the ground.</summary>
+    private const double Tolerance = 0.03;
+
+    /// <summary>The corners of the bent line, without its start and with its end. Its height above the ground changes
+    /// evenly from that of one end to that of the other.</summary>
+    /// <param name="airspace">The ground, and the ceiling below which the corners stay.</param>
+    /// <param name="from">The start of the line.</param>
+    /// <param name="to">Its end.</param>
+    /// <param name="levelAt">The height of the ground that counts for a place, m.</param>
+    public static List<Vec3> Corners(Airspace airspace, Vec3 from, Vec3 to, Func<Vec3, double> levelAt)
+    {
+        Vec3[] places = [.. airspace.Terrain.Along(from, to)];
+        double first = from.Z - levelAt(from);
+        double last = to.Z - levelAt(to);
+        for (int i = 1; i + 1 < places.Length; i++)
+        {
+            double height = first + ((last - first) * i / (places.Length - 1));
+            places[i] = places[i] with { Z = Math.Min(airspace.Ceiling, levelAt(places[i]) + height) };
+        }
+
+        places[^1] = to;
+        List<Vec3> corners = [];
+        AddCorners(places, Math.Max(Airspace.Touching, Tolerance * Math.Max(first, last)), corners);
+        return corners;
+    }
+
+    /// <summary>Douglas and Peucker (1973), on the heights of evenly spaced places.</summary>
+    private static void AddCorners(ReadOnlySpan<Vec3> places, double tolerance, List<Vec3> corners)
+    {
+        (int Place, double Metres) worst = (0, tolerance);
+        for (int i = 1; i + 1 < places.Length; i++)
+        {
+            double straight = places[0].Z + ((places[^1].Z - places[0].Z) * i / (places.Length - 1));
+            double off = Math.Abs(places[i].Z - straight);
+            worst = off > worst.Metres ? (i, off) : worst;
+        }
+
+        if (worst.Place == 0)
+        {
+            corners.Add(places[^1]);
+            return;
+        }
+
+        AddCorners(places[..(worst.Place + 1)], tolerance, corners);
+        AddCorners(places[worst.Place..], tolerance, corners);
+    }
+}
