@@ -94,6 +94,13 @@ internal static class DroneMetrics
     public static readonly MetricDefinition FormationHaltedSeconds =
         new("formation.halted.seconds", "time halted", "s") { Direction = Lower };
 
+    public static readonly MetricDefinition FormationTargetLostSeconds =
+        new("formation.target.lost.seconds", "time without the target", "s")
+        {
+            Direction = Lower,
+            Matters = static (value, _) => value != 0,
+        };
+
     public static readonly MetricDefinition FormationLeaders = new("formation.leaders", "leaders");
     public static readonly MetricDefinition FormationLosses = new("formation.losses", "drones lost from formation");
 
@@ -215,8 +222,8 @@ internal static class DroneMetrics
         Summary =
         [
             SearchTargetsFound, SearchCoverage, FormationCoverage, FormationTimeOnStationSeconds, FormationErrorMeanM,
-            FormationErrorLargestM, FormationOutOfSlotSeconds, FormationRmseFinalM, FormationShapeRmseFinalM,
-            OrderPhiCorrFinal, ConsensusRateMeasuredPerSecond, ConsensusRateTheoryPerSecond,
+            FormationErrorLargestM, FormationOutOfSlotSeconds, FormationTargetLostSeconds, FormationRmseFinalM,
+            FormationShapeRmseFinalM, OrderPhiCorrFinal, ConsensusRateMeasuredPerSecond, ConsensusRateTheoryPerSecond,
             ConsensusDelayMarginSeconds, CommonMetrics.DistanceKm, BatteryCharges, BatterySwaps, Collisions, EnergyKj,
             BatteryLowestShare, SeparationSmallestM, ClearanceObstaclesSmallestM, ClearanceGroundSmallestM,
             HeightHighestM, SpeedHighestMetresPerSecond,

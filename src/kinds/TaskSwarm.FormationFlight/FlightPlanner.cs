@@ -1,5 +1,6 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Escorts;
 using TaskSwarm.FormationFlight.LostLinks;
 using TaskSwarm.FormationFlight.Metrics;
 using TaskSwarm.FormationFlight.Missions;
@@ -72,6 +73,7 @@ internal static class FlightPlanner
             Wind = sections.Wind.Make(scenario.Seed),
             Air = air,
             Obstacles = sections.Obstacles,
+            Targets = MovingTarget.AllOf(scenario, sections.Targets),
             Airspace = Over(pads),
             Control = control,
             Flock = flock,
@@ -113,6 +115,11 @@ internal static class FlightPlanner
             Findings = show is null ? []
                 : new ShowPathLimitCheck(plan, show, scenario.States("drones", "maxClimb")).Findings(),
         };
+        if (legs.Any(leg => leg is FormationLeg { Escort: not null }))
+        {
+            plan = plan with { EscortForecast = new EscortForecast(plan) };
+        }
+
         if (legs.Any(leg => leg is VisitLeg))
         {
             plan = plan with { Visits = VisitSettings.Of(scenario, plan) };
@@ -123,16 +130,16 @@ internal static class FlightPlanner
             scenario.Note(sentence);
         }
 
-        PreflightCheck.Run(scenario, plan);
-        FlightConditionsCheck.Run(scenario, plan);
-        PadPlanner.Check(scenario, plan);
-        plan = WithReserves(plan with { LostLink = ProcedureOf(scenario, plan) });
+        PreflightCheck.Run(scenario, plan.Foreseen);
+        FlightConditionsCheck.Run(scenario, plan.Foreseen);
+        PadPlanner.Check(scenario, plan.Foreseen);
+        plan = WithReserves(plan with { LostLink = ProcedureOf(scenario, plan.Foreseen) });
         if (plan.Visits is not null)
         {
-            plan = plan with { VisitForecast = new VisitForecast(plan) };
+            plan = plan with { VisitForecast = new VisitForecast(plan.Foreseen) };
         }
 
-        return plan with { Clearances = [.. GroundClearance.Of(plan)] };
+        return plan with { Clearances = [.. GroundClearance.Of(plan.Foreseen)] };
     }
 
     private static LostLinkPlan? ProcedureOf(ScenarioReading scenario, FlightPlan plan) =>
@@ -148,7 +155,7 @@ internal static class FlightPlanner
             return plan;
         }
 
-        var check = new LostLinkCheck(plan, procedure);
+        var check = new LostLinkCheck(plan.Foreseen, procedure);
         DroneType[] types =
         [
             .. plan.Types.Select(type => type.HasStatedReserve || !type.Model.CanLift

@@ -123,7 +123,7 @@ internal sealed class FormationFlightKind : IScenarioKind<FormationFlightSection
         {
             BodyPeriod = plan.Tick,
             Unannounced = plan.Unannounced,
-            Briefing = () => new PreflightReport(plan, hasOwnClimb, simulation.End).ToBriefing(),
+            Briefing = () => new PreflightReport(plan.Foreseen, hasOwnClimb, simulation.End).ToBriefing(),
             CreateReaders = () => [new FlightReader(plan, simulation.Faults)],
             CreateAudits = () =>
                 [new WaypointAudit(plan), new TrackAudit(plan), new SeparationAudit(plan), new GroundAudit(plan)],

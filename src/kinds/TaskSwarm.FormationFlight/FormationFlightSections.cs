@@ -1,5 +1,6 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Escorts;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.Kernel.Random;
@@ -15,6 +16,8 @@ internal sealed record FormationFlightSections(
     [Field("the wind", Default = "{}")] WindSection Wind,
     [Field("elevation and temperature, which determine the density of the air", Default = "{}")] AirSection Air,
     [Field("obstacles to avoid", MaxItems = 10_000, Default = "[]")] IReadOnlyList<SolidObstacle> Obstacles,
+    [Field("things that move, for legs to follow", MaxItems = 100, Default = "[]")]
+    IReadOnlyList<TargetSection> Targets,
     [Field("formations by name", MaxItems = 1000, Default = "{}")]
     IReadOnlyList<KeyValuePair<string, FormationShape>> Formations,
     [Field("flight control", Default = "{}")] ControlSection Control,

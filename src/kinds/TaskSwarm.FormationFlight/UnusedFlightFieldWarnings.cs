@@ -37,6 +37,11 @@ internal static class UnusedFlightFieldWarnings
             scenario.WarnIfGiven("no leg has a swath", "mission.area");
         }
 
+        if (!plan.Legs.Any(leg => leg is FormationLeg { Escort.Target: not null }))
+        {
+            scenario.WarnIfGiven("no leg follows one; those of a search are search.targets", "targets");
+        }
+
         if (plan.Ground == AgentId.None)
         {
             scenario.WarnIfGiven("these drones have no tasks to bid for", "allocation.*", "faults.lie");

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using TaskSwarm.FormationFlight.Escorts;
 using TaskSwarm.FormationFlight.LostLinks;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;
@@ -145,6 +146,13 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
 
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
     {
+        if (message is WithSighting news)
+        {
+            OnMessage(context, sender, news.Content);
+            _pilot.Formation.Hear(news);
+            return;
+        }
+
         if (message is UnheardState unheard)
         {
             Link.Doubt(unheard.HeardAt);
@@ -371,7 +379,8 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
             Math.Round(error ?? 0, 3), Found, _pilot.Visit.Rest ?? _pilot.Search.Rest);
         _body.Missing.SendNotice(context);
         IMessage report = _plan.HasPads ? Battery.Report(status) : status;
-        context.Send(_plan.Ground, Link.Complete(context.Now, report, error, _body.Missing));
+        report = Link.Complete(context.Now, report, error, _body.Missing);
+        context.Send(_plan.Ground, _pilot.Formation.AddSighting(report));
     }
 
     /// <summary>Ticks fall on whole multiples of the period, so that all drones move synchronously.</summary>

@@ -35,7 +35,11 @@ internal sealed record MissionState(
 /// A synchronised change of formation: at each instant, every drone has flown the same fraction of its path. The speed
 /// profile is that of the drone with the longest path.
 /// </summary>
-internal readonly record struct Transit(SimTime From, SpeedProfile Longest);
+internal readonly record struct Transit(SimTime From, SpeedProfile Longest)
+{
+    /// <summary>The fraction that is flown at a time of the run, s.</summary>
+    public double ShareAt(double seconds) => Longest.At(seconds - From.Seconds).Distance / Longest.Length;
+}
 
 /// <summary>The leader's beacon.</summary>
 /// <param name="Term">Increases with each change of leadership; a lower term is out of date.</param>

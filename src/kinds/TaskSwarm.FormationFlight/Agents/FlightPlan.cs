@@ -1,4 +1,5 @@
 using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Escorts;
 using TaskSwarm.FormationFlight.LostLinks;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;
@@ -61,6 +62,8 @@ internal sealed record FlightPlan
 
     public IReadOnlyList<SolidObstacle> Obstacles { get; init; } = [];
 
+    public IReadOnlyList<MovingTarget> Targets { get; init; } = [];
+
     public required Airspace Airspace { get; init; }
 
     public required ControlSection Control { get; init; }
@@ -86,6 +89,12 @@ internal sealed record FlightPlan
 
     /// <summary>The legs of the mission; none for a flock.</summary>
     public IReadOnlyList<MissionLeg> Legs { get; init; } = [];
+
+    /// <summary>Null unless a leg follows or orbits.</summary>
+    public EscortForecast? EscortForecast { get; init; }
+
+    /// <summary>The plan for the checks before take-off, which may know where targets go.</summary>
+    public FlightPlan Foreseen => EscortForecast is null ? this : this with { Legs = EscortForecast.Legs };
 
     /// <summary>The field that legs with a swath are to cover; null for the ground along their course.</summary>
     public IReadOnlyList<Vec3>? Field { get; init; }
@@ -163,7 +172,8 @@ internal sealed record FlightPlan
     /// <summary>
     /// Whether the formation's position matters. For ideal drones without waypoints, only its shape does.
     /// </summary>
-    public bool HasPlaceToBe => Legs.OfType<FormationLeg>().Any(leg => !Ideal || leg.Route.Waypoints.Count > 0);
+    public bool HasPlaceToBe => Legs.OfType<FormationLeg>()
+        .Any(leg => !Ideal || leg.Route.Waypoints.Count > 0 || leg.Escort is not null);
 
     public SearchLeg? Search => Legs.OfType<SearchLeg>().FirstOrDefault();
 
@@ -320,11 +330,18 @@ internal static class BidCost
 {
     /// <summary>
     /// The cost of flying to a task. In a mixed fleet, a search strip also costs the flight along it, and the total is
-    /// divided by the drone's probability of detection.
+    /// divided by the drone's probability of detection. A move in a change of shape costs in proportion to its length,
+    /// so that the least sum of squared bids keeps the drones apart.
     /// </summary>
     public static double Of(FlightPlan plan, int drone, Vec3 position, TaskSpec task)
     {
         (Vec3 start, Vec3 end) = Searcher.EndsOf(task, position);
+        if (plan.Control.Bid != BidMeasure.Distance && plan.LegOf(task.Id) is FormationLeg { Change: { } change })
+        {
+            double perSecond = plan.Control.Bid == BidMeasure.Energy ? PowerModel.HoverWatts(plan.Model) : 1;
+            return perSecond * position.DistanceTo(start) / change.Speed;
+        }
+
         double way = Of(plan.Control.Bid, plan.Model, position, start);
         if (plan.Types.Count == 1 || plan.LegOf(task.Id) is not SearchLeg leg || !leg.IsStrip(task.Id))
         {

@@ -62,7 +62,7 @@ internal sealed class ArrivalCheck(FlightPlan plan)
             case DroneLanded landed:
                 _landedFromHome[record.Agent.Index] = landed.FromHome;
                 break;
-            case LegBegan began when ChecksSlots && plan.LegAt(began.Leg) is FormationLeg:
+            case LegBegan began when ChecksSlots && plan.LegAt(began.Leg) is FormationLeg { FliesThrough: false }:
                 _approaches[began.Leg] = [];
                 break;
             case SlotMissed missed:

@@ -40,7 +40,8 @@ internal sealed class FlightStormReferee(FlightPlan plan, Simulation simulation)
         new(DroneMetrics.OrderPhiCorr) { IsMaximised = true },
     ];
 
-    private LostLinkCheck? Foreseen => plan.LostLink is { } procedure ? new LostLinkCheck(plan, procedure) : null;
+    private LostLinkCheck? Foreseen =>
+        plan.LostLink is { } procedure ? new LostLinkCheck(plan.Foreseen, procedure) : null;
 
     public override void OnEvent(in EventRecord record)
     {

@@ -21,6 +21,10 @@ internal sealed class WaypointAudit(FlightPlan plan) : RunAudit
     /// <summary>The legs with waypoints that are under way.</summary>
     private readonly Dictionary<int, Passage> _passages = [];
 
+    /// <summary>For each leg that takes over in flight, the track until then. If the station is late, the formation
+    /// passes waypoints of the leg before it begins.</summary>
+    private readonly Dictionary<int, List<(Vec3 At, double Reach)>> _flownAhead = [];
+
     /// <summary>Whether a waypoint was missed, or drones have collided.</summary>
     private bool _isSpoilt;
 
@@ -37,6 +41,11 @@ internal sealed class WaypointAudit(FlightPlan plan) : RunAudit
                 break;
             case LegBegan began when RouteOf(began.Leg) is not null:
                 _passages[began.Leg] = new Passage { Offsets = OffsetsOf(began.Leg, began.Slots) };
+                if (_flownAhead.Remove(began.Leg, out List<(Vec3 At, double Reach)>? ahead))
+                {
+                    _passages[began.Leg].Places.AddRange(ahead);
+                }
+
                 break;
             case FormationShrank shrank when _passages.TryGetValue(shrank.Leg, out Passage? passage):
                 passage.Offsets = [.. OffsetsOf(shrank.Leg, shrank.Slots).Zip(passage.Offsets, Math.Max)];
@@ -55,6 +64,11 @@ internal sealed class WaypointAudit(FlightPlan plan) : RunAudit
             case LegEnded ended when _passages.Remove(ended.Leg, out Passage? passage) && passage.Places.Count > 0
                 && RouteOf(ended.Leg) is { } route:
                 Check(passage, route, ended.Leg, record.Time);
+                if (plan.Legs[ended.Leg] is FormationLeg { FliesThrough: true, Next: int next })
+                {
+                    _flownAhead[next] = passage.Places;
+                }
+
                 break;
         }
     }
@@ -72,7 +86,8 @@ internal sealed class WaypointAudit(FlightPlan plan) : RunAudit
         return
         [
             .. leg.Shape.With(slots).Offsets.Take(slots)
-                .Select(offset => Math.Max(offset.Length, (offset + leg.Course.Swap.WayOf(offset)).Length)),
+                .Select(offset => Math.Max(offset.Length, (offset + leg.Course.Swap.WayOf(offset)).Length)
+                    + (leg.Change?.Longest.Length ?? 0)),
         ];
     }
 

@@ -35,7 +35,7 @@ internal sealed class Course
             .. pieces.Where(timed => timed.Piece.SpotTurn is null).GroupBy(timed => timed.Piece.Segment)
                 .Select(same => LineOf(same.Key, [.. same])),
         ];
-        End = At(Seconds) with { Velocity = Vec3.Zero, TurnRate = 0, SwapRate = 0, Pace = 0 };
+        End = AtRest(At(Seconds));
         Vec3 heading = pieces.Count > 0 ? pieces[^1].Piece.Segment.Heading : start.Heading;
         Goal = new Reference(End.Origin, Vec3.Zero, heading, 0);
     }
@@ -57,6 +57,9 @@ internal sealed class Course
     /// a rounded corner, a line's speed profile has the true duration and peak, but only approximates the ramps.
     /// </summary>
     public IReadOnlyList<Line> Lines { get; }
+
+    /// <summary>The course into which this one goes on without a stop; null if it ends at rest.</summary>
+    private Course? Next { get; init; }
 
     /// <summary>The exact motion, in order.</summary>
     public IReadOnlyList<TimedPiece> Pieces => _pieces;
@@ -99,6 +102,11 @@ internal sealed class Course
             return _start;
         }
 
+        if (Next is not null && seconds >= Seconds)
+        {
+            return Next.At(Math.Max(double.Epsilon, seconds - Seconds));
+        }
+
         TimedPiece timed = _pieces[Sorted.LastUpTo(_pieces, seconds, static piece => piece.Begins)];
         (double distance, double speed) = timed.Profile.At(seconds - timed.Begins);
         Reference frame = timed.Piece.At(distance, speed);
@@ -106,6 +114,29 @@ internal sealed class Course
             ? frame with { Track = track, Flown = timed.Piece.Start + distance, Pace = speed }
             : frame;
     }
+
+    /// <summary>Cuts the course at waypoints into parts of the given lengths, m. Each goes on into the next, so a drone
+    /// that has not heard of the next leg still knows the frame.</summary>
+    public Course[] Split(double[] lengths)
+    {
+        var parts = new Course[lengths.Length];
+        int end = _pieces.Count;
+        for (int i = parts.Length - 1; i >= 0; i--)
+        {
+            double from = lengths.Take(i).Sum() - (Shortest / 2);
+            int first = _pieces.FindIndex(timed => timed.Piece.Segment.Start > from);
+            double begins = _pieces[first].Begins;
+            List<TimedPiece> own =
+                _pieces[first..end].ConvertAll(timed => timed with { Begins = timed.Begins - begins });
+            parts[i] = new Course(AtRest(At(begins)), own) { Next = parts.ElementAtOrDefault(i + 1) };
+            end = first;
+        }
+
+        return parts;
+    }
+
+    private static Reference AtRest(Reference frame) =>
+        frame with { Velocity = Vec3.Zero, TurnRate = 0, SwapRate = 0, Pace = 0 };
 
     private static Line LineOf(CourseSegment segment, TimedPiece[] pieces) => new(
         pieces[0].Begins, segment.From, segment.Direction,

@@ -28,11 +28,17 @@ internal sealed record Formation(string Name, IReadOnlyList<Vec3> Offsets)
     /// <summary>How far from the origin the farthest slot is, m.</summary>
     public double Radius { get; } = Offsets.Max(offset => offset.Length);
 
+    /// <summary>Level distance of the outermost slot from the origin, m.</summary>
+    public double Reach { get; } = Offsets.Max(offset => VectorMath.Horizontal(offset).Length);
+
     /// <summary>Whether the slot nearest to the centre is enclosed by others, unlike in a line or a ring.</summary>
     public bool HasInside => Neighbours(Offsets[_tree.Value.Nearest(_centre).First().Point]).Count() > 4;
 
     /// <summary>The same formation without the slots after the first <paramref name="count"/>.</summary>
     public Formation First(int count) => count < Count ? new Formation(Name, [.. Offsets.Take(count)]) : this;
+
+    public Formation Shifted(Vec3 shift) =>
+        shift == Vec3.Zero ? this : new Formation(Name, [.. Offsets.Select(offset => offset + shift)]);
 
     /// <summary>A slot's offset in a copy of the formation that is larger by a share. The copy grows sideways from the
     /// centre and upwards from the lowest slot.</summary>

@@ -1,5 +1,3 @@
-using TaskSwarm.FormationFlight.Physics;
-
 namespace TaskSwarm.FormationFlight.Control;
 
 /// <summary>How a formation turns at a stop.</summary>
@@ -30,8 +28,7 @@ internal sealed class TurnPlanner(Formation shape, double fastest, double accele
 
     public Formation Shape => shape;
 
-    /// <summary>Level distance of the outermost slot from the origin, m.</summary>
-    public double Reach { get; } = shape.Offsets.Max(offset => VectorMath.Horizontal(offset).Length);
+    public double Reach => shape.Reach;
 
     /// <summary>The side swap that is used in turns that swap sides.</summary>
     public FormationReversal Swap => _swap.Value.GetValueOrDefault();

@@ -1,5 +1,6 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Escorts;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Negotiation;
@@ -44,7 +45,10 @@ internal sealed class FormationControl : ILegControl
         _arrivals = new SlotArrivals(plan, fleet, _slots);
         _halts = new HaltPlanner(plan, fleet, _slots, _arrivals);
         _rota = new ReliefRota(plan, fleet);
+        Escort = new EscortControl(plan);
     }
+
+    public EscortControl Escort { get; }
 
     /// <summary>Whether no slot waits for a drone.</summary>
     public bool IsManned => !_slots.Vacant.Any();
@@ -67,18 +71,24 @@ internal sealed class FormationControl : ILegControl
     public IReadOnlyList<TaskSpec> Begin(AgentContext context, MissionLeg leg)
     {
         SimTime now = context.Now;
-        IReadOnlyList<TaskSpec> tasks = _slots.Begin(leg.Number, now);
-        _phase = new Forming(
-            new FrameStart(Leg.Route.OnTheWay ? Leg.Route.DepartureFrom(now + Notice) : SimTime.Never), now);
-        _arrivals.Clear();
+        var next = (FormationLeg)leg;
+        _phase = new Forming(new FrameStart(DepartureOf(next, now)), now);
         _halts.Begin();
-        if (_plan.HasPads && leg.Number > 0
+        if (next.Escort is not null)
+        {
+            Escort.Begin(next, now);
+        }
+
+        Reference start = FrameOf(next, now);
+        IReadOnlyList<TaskSpec> tasks = _slots.Begin(leg.Number, now, start);
+        _arrivals.Clear();
+        if (_plan.HasPads && leg.Number > 0 && next.Change is null
             && _fleet.FreeFor(leg).Count(drone => _fleet.ReportOf(drone)?.IsAirborne == true) < _slots.Count)
         {
             HaltAt(0, now);
         }
 
-        _assignment.Begin(Leg, _slots.Count, now + Notice);
+        _assignment.Begin(Leg, _slots.Count, start, now + Notice);
         context.Emit(new LegBegan(leg.Number, leg.Name, _slots.Count));
         return tasks;
     }
@@ -130,8 +140,13 @@ internal sealed class FormationControl : ILegControl
     /// <summary>Whether a free drone should fly along as a spare.</summary>
     public bool Wants(AgentId spare) => !_plan.HasPads || _rota.IsCalled(spare);
 
-    public void Note(SimTime now, AgentId drone, StatusReport report)
+    public void Note(SimTime now, AgentId drone, StatusReport report, Sighting? sighting)
     {
+        if (_plan.LegAt(_slots.LegNumber) is FormationLeg { Escort: not null } leg && leg.IsFlownBy(drone))
+        {
+            Escort.Hear(sighting);
+        }
+
         _arrivals.OnReport(drone, report, now);
         var task = new TaskId(report.Task);
         if (report.Task >= 0 && _plan.LegOf(task).Number == _slots.LegNumber)
@@ -153,6 +168,11 @@ internal sealed class FormationControl : ILegControl
             AwaitArrivals();
         }
 
+        if (Leg.Escort is not null)
+        {
+            Escort.Proceed(context, Departure);
+        }
+
         HaltForDelayed(context.Now);
         if (_plan.HasPads)
         {
@@ -166,6 +186,11 @@ internal sealed class FormationControl : ILegControl
         if (IsHalted)
         {
             return false;
+        }
+
+        if (Leg.FliesThrough && HasFlownCourse(context.Now))
+        {
+            return true;
         }
 
         if (_phase is Cruising && HasFlownCourse(context.Now))
@@ -188,9 +213,29 @@ internal sealed class FormationControl : ILegControl
 
     private double FlownAt(SimTime now) => Math.Max(Halt.Seconds, now.Seconds - _phase.Start.At.Seconds);
 
-    private Reference FrameAt(SimTime now) => Leg.Course.At(FlownAt(now));
+    private Reference FrameAt(SimTime now) => FrameOf(Leg, now);
 
-    private bool HasFlownCourse(SimTime now) => now >= Departure && (now - Departure).Seconds >= Leg.Course.Seconds;
+    private Reference FrameOf(FormationLeg leg, SimTime now) =>
+        leg.Escort is null ? leg.Course.At(FlownAt(now)) : Escort.FrameAt(now);
+
+    /// <summary>The departure of a leg that is about to begin. One that takes over in flight has set off already, when
+    /// the frame reached the end of the current leg.</summary>
+    private SimTime DepartureOf(FormationLeg next, SimTime now) => next switch
+    {
+        { Change: not null, Escort: null } => Departure + SimDuration.FromSeconds(Leg.Course.Seconds),
+        { MovesWhileForming: true } => next.Route.DepartureFrom(now + Notice),
+        _ => SimTime.Never,
+    };
+
+    /// <summary>A leg that flies through lasts until the frame has its speed back after a halt, since the next leg
+    /// knows nothing of that halt.</summary>
+    private bool HasFlownCourse(SimTime now)
+    {
+        double regained = Leg.FliesThrough && Halt.Seconds > 0 ? Halt.Seconds + FrameHalt.Loss : 0;
+        return Leg.Escort is null
+            ? now >= Departure && (now - Departure).Seconds >= Math.Max(Leg.Course.Seconds, regained)
+            : Escort.IsOver(Departure, now);
+    }
 
     private bool IsOverdue(Forming forming, SimTime now, int[] missing) =>
         (Leg.Route.FormWithin is not null || _plan.IsUnpinned
@@ -203,8 +248,14 @@ internal sealed class FormationControl : ILegControl
         _arrivals.ResetStall();
     }
 
+    /// <summary>Halts the frame, unless a target or an orbit moves it.</summary>
     private void HaltAt(double place, SimTime now, SimTime settledFrom = default)
     {
+        if (Leg.Escort is not null)
+        {
+            return;
+        }
+
         _halts.HaltAt(place);
         _arrivals.ForgetSilent(now);
         Apply(new FormationTrigger.Pause(settledFrom), now);
@@ -212,8 +263,8 @@ internal sealed class FormationControl : ILegControl
 
     private void HaltForDelayed(SimTime now)
     {
-        bool standsStill = IsHalted || (_phase is Forming && !Leg.Route.OnTheWay);
-        if (standsStill || _phase.Start.IsIncomplete || _plan.IsUnpinned)
+        bool standsStill = IsHalted || (_phase is Forming && !Leg.MovesWhileForming);
+        if (standsStill || Leg.Escort is not null || _phase.Start.IsIncomplete || _plan.IsUnpinned)
         {
             return;
         }

@@ -1,5 +1,6 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Escorts;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.Agents;
@@ -95,6 +96,8 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
 
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
     {
+        Sighting? sighting = (message as WithSighting)?.Sighting;
+        message = (message as WithSighting)?.Content ?? message;
         if ((uint)sender.Index < (uint)_plan.Drones.Count)
         {
             message = _fleet.Links.Hear(context, sender, message);
@@ -103,12 +106,12 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
         if (message is StatusReport report)
         {
             _fleet.Note(sender, report);
-            NoteSlot(context.Now, sender, report);
+            NoteSlot(context.Now, sender, report, sighting);
         }
         else if (message is PadReport padReport)
         {
             _fleet.Note(sender, padReport);
-            NoteSlot(context.Now, sender, padReport.Status);
+            NoteSlot(context.Now, sender, padReport.Status, sighting);
         }
         else if (message is SessionReply reply)
         {
@@ -247,11 +250,11 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
         }
     }
 
-    private void NoteSlot(SimTime now, AgentId drone, StatusReport report)
+    private void NoteSlot(SimTime now, AgentId drone, StatusReport report, Sighting? sighting)
     {
         foreach (GroupControl group in _groups)
         {
-            group.Formation.Note(now, drone, report);
+            group.Formation.Note(now, drone, report, sighting);
         }
     }
 
@@ -343,13 +346,17 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
         foreach (IGrouping<GroupControl, AgentId> drones in _plan.Drones.GroupBy(LatestGroupOf))
         {
             GroupControl group = drones.Key;
-            bool waits = !group.IsBusy && (isAnyBusy || group != _wholeFleet) && group.Leg is not LandingLeg;
+            bool waits = !group.IsBusy && (isAnyBusy || group != _wholeFleet)
+                && group.Leg is not (LandingLeg or FormationLeg { FliesThrough: true });
+            bool escorts = !waits && group.Leg is FormationLeg { Escort: not null };
             FrameHalt halt = group.Formation.Halt;
             bool mayHalt = _plan.HasPads || (group.Leg is FormationLeg && halt != default);
             foreach ((AgentId drone, MissionState state) in group.Describe(_version, drones))
             {
                 MissionState own = waits ? WhileWaiting(drone, state) : state;
-                _fleet.Links.Send(context, drone, mayHalt ? new PadState(own, halt, _pads.AwardOf(drone)) : own);
+                IMessage sent = _fleet.Links.StateFor(
+                    drone, mayHalt ? new PadState(own, halt, _pads.AwardOf(drone)) : own, context.Now);
+                context.Send(drone, escorts ? group.Formation.Escort.AddTo(sent) : sent);
             }
         }
     }

@@ -83,7 +83,8 @@ internal sealed class HaltPlanner(FlightPlan plan, Fleet fleet, SlotBook slots, 
     /// </summary>
     public double? ForStragglers(int[] missing, double flown)
     {
-        if (Leg.Route.OnTheWay || !missing.Any(slot => arrivals.ErrorOf(slot) > OnCourse * plan.Control.Tolerance))
+        if (Leg.MovesWhileForming
+            || !missing.Any(slot => arrivals.ErrorOf(slot) > OnCourse * plan.Control.Tolerance))
         {
             return null;
         }

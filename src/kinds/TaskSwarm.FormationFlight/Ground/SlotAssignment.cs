@@ -36,11 +36,11 @@ internal sealed class SlotAssignment(FlightPlan plan, Fleet fleet)
 
     /// <summary>Matches the free drones, of which there are at least <paramref name="slots"/>, to the slots of a leg
     /// and to the places in reserve. They can set off at <paramref name="from"/>.</summary>
-    public void Begin(FormationLeg leg, int slots, SimTime from)
+    public void Begin(FormationLeg leg, int slots, Reference frame, SimTime from)
     {
         _matched = [];
         _calls = new int[slots];
-        Transit = null;
+        Transit = leg.Change is { } change ? new Transit(from, change.Longest) : null;
         if (plan.Call == SlotBidderScope.All)
         {
             return;
@@ -51,7 +51,7 @@ internal sealed class SlotAssignment(FlightPlan plan, Fleet fleet)
         [
             .. leg.Shape.With(slots).Offsets
                 .Concat(Enumerable.Range(0, drones.Length - slots).Select(rank => leg.ReservePlace(plan, slots, rank)))
-                .Select(leg.Course.At(0).Place),
+                .Select(frame.Place),
         ];
         Vec3[] starts = [.. drones.Select(fleet.PositionOf)];
         FlightPlan[] types = [.. drones.Select(drone => plan.For(drone.Index))];
@@ -64,7 +64,7 @@ internal sealed class SlotAssignment(FlightPlan plan, Fleet fleet)
         _matched = [.. droneOf.Take(slots).Select(i => drones[i])];
         Vec3[] ways = [.. _matched.Select((drone, slot) => places[slot] - fleet.PositionOf(drone))];
         double longest = ways.Max(way => way.Length);
-        if (longest > plan.Control.Tolerance && !plan.IsUnpinned)
+        if (longest > plan.Control.Tolerance && !plan.IsUnpinned && leg.Change is null)
         {
             double cruiseSeconds = droneOf.Select(SecondsOf).Max();
             FlightPlan group = plan.For(leg.Group);

@@ -86,7 +86,7 @@ internal sealed class SlotBook(FlightPlan plan, Fleet fleet, ContractNetInitiato
 
     /// <summary>Opens one slot for each free drone, up to the leg's number of slots.</summary>
     /// <returns>The tasks to announce.</returns>
-    public IReadOnlyList<TaskSpec> Begin(int leg, SimTime now)
+    public IReadOnlyList<TaskSpec> Begin(int leg, SimTime now, Reference frame)
     {
         LegNumber = leg;
         _vacantSince = SimTime.Never;
@@ -94,7 +94,6 @@ internal sealed class SlotBook(FlightPlan plan, Fleet fleet, ContractNetInitiato
         _declined.Clear();
         _reserved.Clear();
         Count = Math.Min(fleet.FreeFor(Leg).Count(), Leg.Slots);
-        Reference frame = Leg.Course.At(0);
         List<TaskSpec> tasks = [];
         for (int slot = 0; slot < Count; slot++)
         {

@@ -89,11 +89,9 @@ internal sealed class DroneLinks(FlightPlan plan)
         }
     }
 
-    /// <summary>Sends the station's periodic message. A silent drone is also told when it was last heard.</summary>
-    public void Send(AgentContext context, AgentId drone, IMessage state)
-    {
-        context.Send(drone, IsSilent(drone, context.Now) ? new UnheardState(state, _heardAt[drone.Index]) : state);
-    }
+    /// <summary>The station's periodic message for a drone. A silent one is also told when it was last heard.</summary>
+    public IMessage StateFor(AgentId drone, IMessage state, SimTime now) =>
+        IsSilent(drone, now) ? new UnheardState(state, _heardAt[drone.Index]) : state;
 
     private static bool IsHeardDown(AgentContext context, AgentId drone) =>
         context.Broadcasts.DelayOf(drone, context.Self, context.Now, context.World) is not null

@@ -79,7 +79,7 @@ internal sealed class ReturnHeightSelector
         foreach (FormationLeg leg in legs)
         {
             IReadOnlyList<Vec3> offsets = leg.Shape.With(leg.Slots).Offsets;
-            double radius = offsets.Max(offset => VectorMath.Horizontal(offset).Length);
+            double radius = leg.Shape.With(leg.Slots).Reach;
             double lowest = offsets.Min(offset => offset.Z);
             double highest = layers.HighestIn(leg).Z;
             for (double seconds = 0; seconds < leg.Course.Seconds + interval; seconds += interval)

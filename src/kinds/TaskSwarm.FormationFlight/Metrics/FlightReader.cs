@@ -120,7 +120,8 @@ internal sealed class FlightReader(FlightPlan plan, IReadOnlyList<Fault> faults)
 
     /// <summary>The legs that are over, and never had all drones within the tolerance at once.</summary>
     public IEnumerable<int> LegsNeverFormed => Progress.Beginnings
-        .Where(leg => Progress.IsOver(leg.Leg) && SecondsToForm(leg) is null).Select(leg => leg.Leg);
+        .Where(leg => Progress.IsOver(leg.Leg) && SecondsToForm(leg) is null).Select(leg => leg.Leg)
+        .Where(leg => plan.LegAt(leg) is not FormationLeg { FliesThrough: true, Change: not null });
 
     public MissionProgress Progress => _verdict.Progress;
 
@@ -172,8 +173,7 @@ internal sealed class FlightReader(FlightPlan plan, IReadOnlyList<Fault> faults)
             return new MissionEnding.StationLost();
         }
 
-        bool fallsShort = _verdict.HasFallenDrone || _verdict.Holds.Trouble is not null;
-        return stated.Data is MissionEnding.Flown && fallsShort ? new MissionEnding.Over() : stated;
+        return stated.Data is MissionEnding.Flown && _verdict.FallsShort ? new MissionEnding.Over() : stated;
     }
 
     public override void OnEvent(in EventRecord record)

@@ -1,5 +1,6 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Escorts;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.Agents;
@@ -55,6 +56,7 @@ internal sealed class MissionVerdict(FlightPlan plan, IReadOnlyList<Fault> fault
     private readonly Whereabouts _whereabouts = new(plan);
     private readonly Setbacks _setbacks = new(plan, faults);
     private readonly SlotLags _lags = new(plan);
+    private readonly TargetLog _targets = new(plan);
     private readonly DroppedSlots _dropped = new(plan, progress);
 
     /// <summary>The reason of each drone that has withdrawn from the mission.</summary>
@@ -93,11 +95,13 @@ internal sealed class MissionVerdict(FlightPlan plan, IReadOnlyList<Fault> fault
     /// <summary>The drones that left a mission that was given up, and have not landed since.</summary>
     public IEnumerable<AgentId> Returning => _givenUp is null ? [] : _returning;
 
-    public bool HasFallenDrone => _falls.Count > 0;
+    /// <summary>Whether something went wrong that the station, which has ended every leg, does not know or count.
+    /// </summary>
+    public bool FallsShort => _falls.Count > 0 || Holds.Trouble is not null || _targets.HasGivenUp;
 
     public bool HasFailed => _falls.Exists(cause => cause.Data is not FlightReason.PowerLost)
         || _failedTasks + _breaches + _pathsLeft > 0 || _givenUp is not null || _groupsGivenUp.Count > 0
-        || HasNoDroneLeft || WaitsInVain || _landings.Exists(landing => landing.IsEmergency);
+        || HasNoDroneLeft || WaitsInVain || _targets.HasGivenUp || _landings.Exists(landing => landing.IsEmergency);
 
     public IReadOnlyList<string> Troubles => _hasRead
         ? [.. Accidents(), .. Omissions(), .. Interruptions(), .. DelaysThatAre(troubles: true), .. plan.Findings]
@@ -140,6 +144,7 @@ internal sealed class MissionVerdict(FlightPlan plan, IReadOnlyList<Fault> fault
         _setbacks.OnEvent(record);
         _lags.OnEvent(record, _setbacks);
         _dropped.OnEvent(record);
+        _targets.OnEvent(record);
         Holds.OnEvent(record);
         if (record.Agent.Index < plan.Drones.Count)
         {
@@ -218,6 +223,7 @@ internal sealed class MissionVerdict(FlightPlan plan, IReadOnlyList<Fault> fault
         Holds.Report(metrics);
         _lags.Report(metrics);
         _dropped.Report(metrics);
+        _targets.Report(metrics);
         metrics.Set(DroneMetrics.DronesFallen, _falls.Count);
         if (plan.Legs.Any(leg => leg is FormationLeg))
         {
@@ -374,6 +380,11 @@ internal sealed class MissionVerdict(FlightPlan plan, IReadOnlyList<Fault> fault
         foreach (GroupGivenUp group in _groupsGivenUp)
         {
             yield return Invariant($"group {group.Group} given up in leg {group.Leg + 1}: {group.Reason}");
+        }
+
+        foreach (string target in _targets.Troubles)
+        {
+            yield return target;
         }
 
         if (Holds.Trouble is string holds)

@@ -77,13 +77,13 @@ internal sealed class TimeOnStation(FlightPlan plan, MissionProgress progress)
     {
         switch (record.Event)
         {
-            case LegBegan began when plan.LegAt(began.Leg) is FormationLeg flown:
-                _holds.TryAdd(began.Leg, new LegHold(flown.Route.DepartureFrom(record.Time)));
+            case LegBegan began when plan.LegAt(began.Leg) is FormationLeg { Escort: null } flown:
+                _holds.TryAdd(began.Leg, new LegHold(EarliestDepartureOf(flown, record.Time)));
                 break;
             case FormationReady ready when _holds.TryGetValue(ready.Leg, out LegHold hold):
                 _holds[ready.Leg] = hold with { IsReady = true };
                 var leg = (FormationLeg)plan.Legs[ready.Leg];
-                SimTime departure = leg.Route.OnTheWay ? hold.Began : leg.Route.DepartureFrom(record.Time);
+                SimTime departure = leg.MovesWhileForming ? hold.Began : leg.Route.DepartureFrom(record.Time);
                 _spans.TryAdd(ready.Leg, new HoldSpan(departure + SimDuration.FromSeconds(leg.Course.Seconds)));
                 break;
             case LegEnded ended when _holds.TryGetValue(ended.Leg, out LegHold hold):
@@ -103,7 +103,8 @@ internal sealed class TimeOnStation(FlightPlan plan, MissionProgress progress)
 
         // Check the time too, since a course may pass through its end point, or begin there.
         var formation = (FormationLeg)plan.Legs[leg];
-        if ((at - hold.Began).Seconds >= formation.Course.Seconds && IsComplete(formation, samples))
+        if (!formation.FliesThrough && (at - hold.Began).Seconds >= formation.Course.Seconds
+            && IsComplete(formation, samples))
         {
             _holds[leg] = hold with { Held = hold.Held + plan.Control.Sample };
             if (_spans.TryGetValue(leg, out HoldSpan span) && span.From is null && at >= span.Earliest)
@@ -115,11 +116,18 @@ internal sealed class TimeOnStation(FlightPlan plan, MissionProgress progress)
 
     public void Report(MetricSet metrics)
     {
-        if (plan.Legs.Any(leg => leg is FormationLeg))
+        if (plan.Legs.Any(leg => leg is FormationLeg { Escort: null }))
         {
             metrics.Set(DroneMetrics.FormationTimeOnStationSeconds, _holds.Values.Sum(hold => hold.Held.Seconds));
         }
     }
+
+    /// <summary>A leg that takes over in flight has set off before the station begins it.</summary>
+    private SimTime EarliestDepartureOf(FormationLeg leg, SimTime began) =>
+        leg.Change is not null && plan.Legs.OfType<FormationLeg>().First(other => other.Next == leg.Number
+            && other.FliesThrough) is var before
+            ? _holds[before.Number].Began + SimDuration.FromSeconds(before.Course.Seconds)
+            : leg.Route.DepartureFrom(began);
 
     private double HoldOf(int leg) => ((FormationLeg)plan.Legs[leg]).Route.Hold.Seconds;
 

@@ -76,7 +76,10 @@ internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots, 
         start = detours is [{ Past: not null }, ..] ? FacingDetour(start, frame) : start;
         Course course = CourseOf(shape, start, frame, before);
         Course detoured = flown.SequenceEqual(frame) ? course : CourseOf(shape, start, flown, before);
-        return new FormationLeg(shape, leg, course, slots, EnergyBudget.ForCourse(plan, detoured), detoured, detours);
+        return new FormationLeg(shape, leg, course, slots, EnergyBudget.ForCourse(plan, detoured), detoured, detours)
+        {
+            Steps = frame,
+        };
     }
 
     /// <summary>The course of a formation that keeps its shape at the corners.</summary>

@@ -15,7 +15,7 @@ internal sealed class DetourPlanner(Airspace known, Formation shape, Vec3? headi
     private static readonly double[] Shares = [1, 0.5, 0];
 
     private readonly FormationRoom _room = new(
-        shape.Offsets.Max(offset => heading is null ? Math.Abs(offset.Y) : VectorMath.Horizontal(offset).Length),
+        heading is null ? shape.Offsets.Max(offset => Math.Abs(offset.Y)) : shape.Reach,
         -shape.Offsets.Min(offset => offset.Z), shape.Offsets.Max(offset => offset.Z));
 
     private Airspace Widened => field ??= For(_room, known.Obstacles.Select(solid => WidenedObstacle.Of(solid, _room)));

@@ -235,11 +235,12 @@ internal sealed class EnergyEstimate
             Joules += _plan.Model.Avionics * onGround;
         }
 
-        Hover(SignalSeconds);
+        bool formsUp = leg.Change is null;
+        Hover(formsUp ? SignalSeconds : 0);
 
         // A bid counts the way to the slot as well as the way home. Either may begin at another drone's place.
         Require(ForBid(leg, from) + fromOtherPad + (leg.Awaits.Count == 0 ? fromOtherPad : farther));
-        Hover(leg.Slots > 1 ? Math.Min(outermost, Lateness(leg)) + (SettlingSeconds / 2) : 0);
+        Hover(formsUp && leg.Slots > 1 ? Math.Min(outermost, Lateness(leg)) + (SettlingSeconds / 2) : 0);
         Travel(from, to);
         Hover(Math.Max(0, leg.Route.Departure.Seconds - _flown));
         IReadOnlyList<Course.Line> lines = leg.Detoured.Lines;
@@ -261,7 +262,25 @@ internal sealed class EnergyEstimate
         }
 
         Hover(leg.Route.Hold.Seconds);
+        AddOrbit(leg);
         Require(EnergyBudget.ForLanding(_plan, leg.Course.End.Origin + lift, _pad) + farther);
+    }
+
+    /// <summary>Adds what the outermost slot of an orbit needs beyond the origin, at worst.</summary>
+    private void AddOrbit(FormationLeg leg)
+    {
+        if (leg.OrbitSpeed <= 0)
+        {
+            return;
+        }
+
+        double seconds = leg.Course.Seconds + leg.Route.Hold.Seconds;
+        double metres = leg.Course.Lines.Sum(line => line.Profile.Length);
+        Vec3 upwind = VectorMath.DirectionOr(-VectorMath.Horizontal(_plan.Wind.Mean), new Vec3(1, 0, 0));
+        Vec3 inwards = VectorMath.RightOf(upwind) * (leg.OrbitSpeed * leg.Escort!.OrbitRate);
+        double watts = PowerModel.CruiseWatts(_plan.Model, upwind * leg.OrbitSpeed, _plan.Wind.Mean, inwards);
+        Joules += Math.Max(0, (watts * seconds) - EnergyBudget.ForHover(_plan, seconds));
+        Metres += Math.Max(0, (leg.OrbitSpeed * seconds) - metres);
     }
 
     /// <summary>The energy that a drone at a place must have to bid for the costliest slot of a leg.</summary>

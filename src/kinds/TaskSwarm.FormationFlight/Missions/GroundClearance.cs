@@ -116,7 +116,7 @@ internal readonly record struct GroundClearance(string Name, Vec3 At, double Met
             yield return (takesOff ? beyond.Prepend(way.From) : line).Select(place => At(way.Name, place));
         }
 
-        if (way.Leg is FormationLeg leg)
+        if (way.Leg is FormationLeg { Escort: null } leg)
         {
             string[] names = [.. leg.Route.Waypoints.Select((_, i) => "to " + leg.Route.NameOf(i, leg.Number))];
             foreach (Vec3 offset in SlotPositionSampler.Outermost(leg))

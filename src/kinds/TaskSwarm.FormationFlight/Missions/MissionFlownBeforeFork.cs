@@ -1,5 +1,6 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Escorts;
 using TaskSwarm.FormationFlight.Metrics;
 using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.Forks;
@@ -22,6 +23,12 @@ internal sealed record MissionFlownBeforeFork(
 
     public void RequireSame(FlightPlan before, FlightPlan after)
     {
+        if (before.Targets.Where((old, i) => i >= after.Targets.Count || !IsSameSoFar(old, after.Targets[i]))
+            .FirstOrDefault() is { } moved)
+        {
+            throw ForkPoint.ChangeOfPast($"removes the target {moved.Name}, or changes its way so far");
+        }
+
         foreach (MissionLeg leg in before.Legs.Where(leg => Progress.HasBegun(leg.Number)))
         {
             bool isOver = Progress.IsOver(leg.Number);
@@ -77,7 +84,7 @@ internal sealed record MissionFlownBeforeFork(
         (old.Formation?.Value, old.Speed.Value) == (now.Formation?.Value, now.Speed.Value)
         && old.Waypoints.SequenceEqual(now.Waypoints)
         && old.Stops.SequenceEqual(now.Stops)
-        && (old.FollowGround, old.Departure) == (now.FollowGround, now.Departure)
+        && (old.FollowGround, old.Departure, old.FlyThrough) == (now.FollowGround, now.Departure, now.FlyThrough)
         && old.Speeds.Select(speed => speed.Value).SequenceEqual(now.Speeds.Select(speed => speed.Value))
         && (old.Heading, old.Hold, old.FormWithin, old.ArriveWithin, old.OnTheWay, old.Light, old.Swath)
             == (now.Heading, now.Hold, now.FormWithin, now.ArriveWithin, now.OnTheWay, now.Light, now.Swath);
@@ -96,7 +103,12 @@ internal sealed record MissionFlownBeforeFork(
 
         if (isOver)
         {
-            return IsSame(old.Route, now.Route) ? null : "changes";
+            return IsSame(old.Route, now.Route) && old.Escort == now.Escort ? null : "changes";
+        }
+
+        if ((old.Escort?.Target, old.Escort is null) != (now.Escort?.Target, now.Escort is null))
+        {
+            return "changes what is followed in";
         }
 
         if (old.Route.Swath != now.Route.Swath)
@@ -149,6 +161,10 @@ internal sealed record MissionFlownBeforeFork(
         return old.Lines.Concat(now.Lines).Select(line => line.Begins).Append(old.Seconds).Append(flown)
             .All(at => at > flown || (IsSame(old.At(at), now.At(at)) && IsBentAlike(old.At(at), now.At(at), offsets)));
     }
+
+    private bool IsSameSoFar(MovingTarget old, MovingTarget now) =>
+        old.Path.Points.Concat(now.Path.Points).Select(point => Math.Min(point.Seconds, Now.Seconds)).Distinct()
+            .All(at => old.Path.PositionAt(at).DistanceTo(now.Path.PositionAt(at)) <= Rounding);
 
     /// <summary>
     /// Whether two show paths agree up to the fork, including the point that the drone is heading for.

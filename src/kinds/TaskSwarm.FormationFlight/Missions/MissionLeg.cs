@@ -1,5 +1,6 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Escorts;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.FormationFlight.Piloting;
 using TaskSwarm.Kernel.Agents;
@@ -71,6 +72,23 @@ internal sealed record FormationLeg(
     private const double ReserveGap = 15;
     private const int LongestColumn = 4;
 
+    /// <summary>What it follows or orbits; null if it flies its course. That course stands where it forms up.</summary>
+    public Escort? Escort { get; init; }
+
+    /// <summary>How it takes over from the leg before in flight; null if it forms up at rest.</summary>
+    public ShapeChange? Change { get; init; }
+
+    /// <summary>Whether the next leg takes over in flight.</summary>
+    public bool FliesThrough { get; init; }
+
+    /// <summary>The steps from which its course was planned.</summary>
+    public IReadOnlyList<Course.Step> Steps { get; init; } = [];
+
+    /// <summary>How fast its outermost slot circles the origin, m/s.</summary>
+    public double OrbitSpeed => (Escort?.OrbitRate ?? 0) * Shape.With(Slots).Reach;
+
+    public bool MovesWhileForming => Route.OnTheWay || Change is not null;
+
     /// <summary>Where the slots are when it forms up, m.</summary>
     public IEnumerable<Vec3> StartPlaces => Shape.With(Slots).Offsets.Select(Course.At(0).Place);
 
@@ -111,15 +129,17 @@ internal sealed record FormationLeg(
     public int SparesIn(FlightPlan plan) => plan.DronesOf(this).Count - Slots;
 
     /// <summary>The offset of a spare drone in the frame: behind and above the formation, in a column, or in a block if
-    /// there are many.</summary>
+    /// there are many. In an orbit it is above the centre, since it could not keep up outside.</summary>
     public Vec3 ReservePlace(FlightPlan plan, int slots, int rank)
     {
         int spares = SparesIn(plan);
         int width = spares <= LongestColumn ? 1 : (int)Math.Ceiling(Math.Sqrt(spares));
         double spacing = Math.Max(2 * plan.Control.Separation, Margins.ForWaiting(plan));
-        return new Vec3(
-            Shape.With(slots).Rear - (plan.Scale < 1 ? spacing : ReserveGap) - (spacing * (rank / width)),
-            spacing * ((rank % width) - ((width - 1) / 2.0)), spacing);
+        Formation shape = Shape.With(slots);
+        Vec3 first = Escort is { OrbitRate: > 0 }
+            ? VectorMath.Up * (shape.Offsets.Max(offset => offset.Z) + spacing)
+            : new Vec3(shape.Rear - (plan.Scale < 1 ? spacing : ReserveGap), Escort?.Offset.Y ?? 0, spacing);
+        return first + new Vec3(-spacing * (rank / width), spacing * ((rank % width) - ((width - 1) / 2.0)), 0);
     }
 }
 
@@ -137,9 +157,10 @@ internal sealed record ShowLeg(IReadOnlyList<TimedPath> Paths) : MissionLeg("sho
 /// Threads may race for an entry; each writes a complete formation, and equal slot counts give equal formations.
 /// </remarks>
 [Kernel.Codec.Immutable]
-internal sealed class FormationCache(FormationShape plan, string name, int planned)
+internal sealed class FormationCache(FormationShape plan, string name, int planned, Vec3 shift)
 {
-    private readonly Lazy<Formation> _whole = new(() => plan.Make(Math.Clamp(planned, 1, plan.MaxSlots)));
+    private readonly Lazy<Formation> _whole =
+        new(() => plan.Make(Math.Clamp(planned, 1, plan.MaxSlots)).Shifted(shift));
     private readonly Formation?[] _made = new Formation?[16];
 
     /// <summary>The key of the shape in <c>formations</c>.</summary>

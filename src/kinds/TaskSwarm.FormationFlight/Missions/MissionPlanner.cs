@@ -1,8 +1,10 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Escorts;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.FormationFlight.Surveys;
 using TaskSwarm.FormationFlight.Visits;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Format;
 using static System.FormattableString;
@@ -18,7 +20,7 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
     private readonly VisitLegBuilder _visits = new(scenario, plan);
 
     /// <summary>Each shape is drawn for the number of drones in the group that flies it.</summary>
-    private readonly Dictionary<(string Name, int Slots), FormationCache> _shapes = [];
+    private readonly Dictionary<(string Name, int Slots, Vec3 Shift), FormationCache> _shapes = [];
 
     private FormationFlightSections Sections => scenario.Sections;
 
@@ -62,7 +64,7 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
         }
 
         VisitLegBuilder.NumberAdded(legs);
-        return _groups.Linked(legs);
+        return new FlyThroughPlanner(scenario, plan, Sections.Mission?.Ground ?? []).Join(_groups.Linked(legs));
     }
 
     private T[] AtStart<T>(string list, IReadOnlyList<T> items) =>
@@ -127,7 +129,8 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
 
         int drones = group?.Drones.Count ?? Drones;
         int slots = Math.Min(Sections.Drones.Slots ?? drones, drones);
-        if (ShapeOf(leg.Formation!.Value, slots) is not { } shape)
+        var escort = Escort.Of(scenario, plan, leg);
+        if (ShapeOf(leg.Formation!.Value, slots, VectorMath.Horizontal(escort?.Offset ?? Vec3.Zero)) is not { } shape)
         {
             return null;
         }
@@ -138,6 +141,7 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
         MissionLeg[] own = [.. earlier.Where(before => _groups.IsPartOf(group, before.Group))];
         FormationLeg[] lasts = LastFormationsOf(group, earlier);
         bool isFirst = Array.TrueForAll(own, before => before is VisitLeg);
+        leg = leg with { At = leg.At ?? OwnStartOf(leg, escort, lasts) };
         var ways = new LegWays(Known, leg, shape.With(slots));
         leg = ways.WithTrueHeights(StartOf(leg, lasts, isFirst).Origin);
         Reference start = StartOf(leg, lasts, isFirst);
@@ -149,11 +153,46 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
 
         FormationLeg? continued = leg.At is null && !isRegrouped ? own.LastOrDefault() as FormationLeg : null;
 
+        FormationLeg planned = escort is null
+            ? new CoursePlanner(flight, leg, slots, Sections.Mission!.Ground).Plan(shape, ways, start, continued)
+            : Escorting(escort, shape, leg, start, slots);
+
         // Stored runs reserve a task number for every slot of the fleet in a leg, even if its shape has fewer slots.
-        return new CoursePlanner(flight, leg, slots, Sections.Mission!.Ground).Plan(shape, ways, start, continued) with
+        return planned with { Tasks = group is null ? Sections.Drones.Slots ?? Drones : slots };
+    }
+
+    private static FormationLeg Escorting(
+        Escort escort, FormationCache shape, LegSection leg, Reference start, int slots)
+    {
+        var rest = new Course(escort.Target is null ? start with { Origin = start.Origin + escort.Lift } : start, []);
+        return new FormationLeg(shape, leg with { Hold = SimDuration.Zero }, rest, slots, Joules: 0, rest, Detours: [])
         {
-            Tasks = group is null ? Sections.Drones.Slots ?? Drones : slots,
+            Escort = escort,
         };
+    }
+
+    /// <summary>Where a leg forms up that cannot do so at the end of the one before; null for any other. Nobody knows
+    /// beforehand where a target leads the drones.</summary>
+    private Vec3? OwnStartOf(LegSection leg, Escort? escort, FormationLeg[] lasts)
+    {
+        if (escort?.Target is int target)
+        {
+            return plan.Targets[target].Start + escort.Lift;
+        }
+
+        if (leg.Follow is not null || Array.TrueForAll(lasts, last => last.Escort?.Target is null))
+        {
+            return null;
+        }
+
+        if (leg.Waypoints is [])
+        {
+            scenario.Problem(leg.Formation!.Value.Problem(
+                "a leg without a place, after one that follows a target", "at, waypoints or follow in it",
+                "the drones cannot know where the target will have led them"));
+        }
+
+        return leg.Waypoints.FirstOrDefault();
     }
 
     /// <summary>The last formation of each drone of a group, each once.</summary>
@@ -216,7 +255,7 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
         return start;
     }
 
-    private FormationCache? ShapeOf(Located<string> name, int slots)
+    private FormationCache? ShapeOf(Located<string> name, int slots, Vec3 shift)
     {
         if (Sections.Formations.FirstOrDefault(named => named.Key == name.Value).Value is not { } drawn)
         {
@@ -226,8 +265,8 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
             return null;
         }
 
-        _shapes.TryAdd((name.Value, slots), new FormationCache(drawn, name.Value, slots));
-        FormationCache found = _shapes[(name.Value, slots)];
+        _shapes.TryAdd((name.Value, slots, shift), new FormationCache(drawn, name.Value, slots, shift));
+        FormationCache found = _shapes[(name.Value, slots, shift)];
         double spacing = found.With(slots).SmallestSpacing();
         if (!plan.Ideal && spacing < plan.Control.Separation - 1e-6)
         {

@@ -11,7 +11,7 @@ namespace TaskSwarm.FormationFlight.Missions;
 internal sealed record MissionSection(
     [Place(
         "initial position of the formation: that of its leader, or the centre of a line or circle; required if a leg "
-        + "has a formation")]
+        + "has a formation, and no at or follow")]
     Vec3? At,
     [Field(
         "initial heading; unless it is given, a leg with waypoints forms up facing the first", Min = -1e6, Max = 1e6,
@@ -36,7 +36,8 @@ internal sealed record MissionSection(
         RequireDirection(problems, nameof(Heading), Heading);
         IEnumerable<LegSection> firsts =
             Legs.Where(leg => leg.Formation is not null).DistinctBy(leg => leg.Group?.Value);
-        if (At is null && firsts.TakeWhile(leg => leg is not { Group: null, At: not null }).Any(leg => leg.At is null))
+        static bool HasOwnStart(LegSection leg) => leg.At is not null || leg.Follow is not null;
+        if (At is null && !firsts.TakeWhile(leg => leg.Group is not null || !HasOwnStart(leg)).All(HasOwnStart))
         {
             problems.Add(nameof(At), "nothing", "the place of the first formation, such as [0, 0, 30]");
         }
@@ -64,7 +65,22 @@ internal sealed record LegSection(
         "whether the heights of at and waypoints count from the ground, which the formation follows between them",
         Default = false)]
     bool FollowGround,
-    [Field("how often the waypoints are flown", Min = 1, Max = LegSection.MaxWaypoints, Default = 1)] int Repeat,
+    [Field("how often the waypoints or the orbit are flown", Min = 1, Max = LegSection.MaxWaypoints, Default = 1)]
+    int Repeat,
+    [Field("true: the formation flies on into the next leg, and changes its shape on the way", Default = false)]
+    bool FlyThrough,
+    [Name("instead of waypoints: the target to follow, by default until it has moved and then stands for 5s or hold")]
+    Located<string>? Follow,
+    [Duration(
+        "instead of waypoints: the time of one anticlockwise turn round the target, or round the leg's at",
+        Above = "0s")]
+    SimDuration? Orbit,
+    [Place(
+        "where the formation is from the target or the orbit's centre: ahead, to the left, up (default: 30 m above a "
+        + "target)")]
+    Vec3? Offset,
+    [Duration("how long the formation follows or orbits once it has formed", Above = "0s")] SimDuration? For,
+    [Place("the formation follows until the target has passed this place")] Vec3? Until,
     [Instant("time of the run before which the formation does not set off", Max = "3650d", Default = "0s")]
     SimDuration Departure,
     [Field("cruise speed", Above = "0m/s", Max = "100m/s", Default = "6m/s")] Located<double> Speed,
@@ -114,8 +130,12 @@ internal sealed record LegSection(
     [
         nameof(Formation), nameof(Land), nameof(At), nameof(Waypoints), nameof(Speed), nameof(Speeds),
         nameof(Heading), nameof(FormWithin), nameof(ArriveWithin), nameof(OnTheWay), nameof(Light), nameof(Swath),
-        nameof(Commands), nameof(FollowGround), nameof(Repeat), nameof(Departure),
+        nameof(Commands), nameof(FollowGround), nameof(Repeat), nameof(Departure), nameof(FlyThrough),
+        nameof(Follow), nameof(Orbit), nameof(Offset), nameof(For), nameof(Until),
     ];
+
+    private static readonly string[] OfCourses =
+        [nameof(Waypoints), nameof(Speed), nameof(OnTheWay), nameof(Swath)];
 
     private static readonly (string Name, int Rgb)[] Colours =
     [
@@ -183,17 +203,8 @@ internal sealed record LegSection(
             problems.Add(nameof(Commands), $"waypoint {beyond}", $"at most {Waypoints.Count}, the leg's last one");
         }
 
-        if (Repeat > 1 && Waypoints.Count < 2)
-        {
-            problems.Add(
-                nameof(Repeat), "a leg without a round to repeat", "at least two waypoints",
-                "each round flies from the last waypoint back to the first");
-        }
-        else if ((long)Repeat * Waypoints.Count > MaxWaypoints)
-        {
-            problems.Add(nameof(Repeat), $"{(long)Repeat * Waypoints.Count} waypoints in all", $"at most {MaxWaypoints}");
-        }
-
+        CheckRounds(problems);
+        CheckEscort(problems);
         if (Formation is null && Land is null && Visit is null)
         {
             problems.Add(
@@ -218,6 +229,50 @@ internal sealed record LegSection(
         }
 
         MissionSection.RequireDirection(problems, nameof(Heading), Heading);
+    }
+
+    private void CheckRounds(SectionProblems problems)
+    {
+        if (Repeat > 1 && Waypoints.Count < 2 && Orbit is null)
+        {
+            problems.Add(
+                nameof(Repeat), "a leg without a round to repeat", "an orbit, or at least two waypoints",
+                "each round flies from the last waypoint back to the first");
+        }
+
+        if (Repeat * Waypoints.Count > MaxWaypoints)
+        {
+            problems.Add(nameof(Repeat), $"{Repeat * Waypoints.Count} waypoints in all", $"at most {MaxWaypoints}");
+        }
+
+        if (FlyThrough && Waypoints.Count > 0 && problems.States(nameof(Hold)) && Hold > SimDuration.Zero)
+        {
+            problems.Add(nameof(Hold), "a hold in a leg with flyThrough", "only one of them");
+        }
+    }
+
+    private void CheckEscort(SectionProblems problems)
+    {
+        bool isEscort = Follow is not null || Orbit is not null;
+        foreach (string field in OfCourses.Where(field => isEscort && problems.States(field)))
+        {
+            problems.Add(field, "it in a leg with follow or orbit", "a leg of its own for a course");
+        }
+
+        foreach (string field in ((string[])[nameof(Offset), nameof(For)]).Where(problems.States).Where(_ => !isEscort))
+        {
+            problems.Add(field, "it in a leg without follow or orbit", "one of those beside it", "others have a hold");
+        }
+
+        if (Until is not null && Follow is null)
+        {
+            problems.Add(nameof(Until), "it in a leg that follows no target", "follow beside it");
+        }
+
+        if (FollowGround && Follow is not null)
+        {
+            problems.Add(nameof(FollowGround), "it in a leg with follow", "an offset from the target instead");
+        }
     }
 }
 

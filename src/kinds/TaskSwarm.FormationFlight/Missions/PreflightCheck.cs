@@ -22,6 +22,12 @@ internal static class PreflightCheck
     {
         foreach (FormationLeg leg in plan.Legs.OfType<FormationLeg>().Where(_ => !plan.IsUnpinned))
         {
+            NoteSpacing(scenario, plan, leg);
+            if (leg.Escort is not null)
+            {
+                continue;
+            }
+
             // Reported with Lack instead of Problem: older versions flew such missions, and their runs must still open.
             Problem[] wrong = [.. WrongWaypoints(scenario, plan, leg).Take(MaxNamed)];
             foreach (Problem problem in wrong.Length > 0 ? wrong : [.. WrongSlots(plan, leg).Take(MaxNamed)])
@@ -91,6 +97,7 @@ internal static class PreflightCheck
 
     public static IEnumerable<Vec3> Places(FlightPlan plan) => plan.Legs.SelectMany(leg => leg switch
     {
+        FormationLeg { Escort: not null } flown => flown.EndPlaces.Concat(flown.Course.Lines.Select(line => line.From)),
         FormationLeg flown => flown.EndPlaces.Concat(flown.Route.Waypoints),
         SearchLeg search => search.Strips.SelectMany(strip => new[] { strip.From, strip.To }),
         VisitLeg visit => visit.Places.Where(place => !plan.IsBeyondRadio(place)),
@@ -160,7 +167,7 @@ internal static class PreflightCheck
             Invariant($"slot {end.slot} at {end.place}, {end.Why}, at the end of the leg"),
             "slots that a drone can reach", "move the last waypoint, or change the formation"));
 
-    private static void NoteSlots(ScenarioReading scenario, FlightPlan plan, FormationLeg leg)
+    private static void NoteSpacing(ScenarioReading scenario, FlightPlan plan, FormationLeg leg)
     {
         Formation shape = leg.Shape.With(leg.Slots);
         double noise = plan.Guard is null ? 0 : Margins.ForNoise(plan);
@@ -170,7 +177,10 @@ internal static class PreflightCheck
                 + Invariant($"this GPS noise is {Margins.SafeSpacing(plan):0.##} m: drones may ")
                 + (spacing < plan.Control.Collision + noise ? "collide" : "come nearer than control.separation"));
         }
+    }
 
+    private static void NoteSlots(ScenarioReading scenario, FlightPlan plan, FormationLeg leg)
+    {
         // A drone that is held back by more than half the tolerance keeps stepping aside, and may never arrive.
         if (plan.PlansWays && leg.EndPlaces.Select(place => plan.Airspace.Nearby(place, plan.Control.Tolerance / 2))
             .FirstOrDefault(hazard => hazard is not null) is { } near)
@@ -188,7 +198,7 @@ internal static class PreflightCheck
                 + "drones land beside it");
         }
 
-        if (leg.StartPlaces.Select(place => Obstruction(plan, place))
+        if (leg.Change is null && leg.StartPlaces.Select(place => Obstruction(plan, place))
             .FirstOrDefault(why => why is not null) is { } first)
         {
             scenario.Note(Invariant($"leg {leg.Number + 1} begins with a slot {first}, so it sets off only after ")

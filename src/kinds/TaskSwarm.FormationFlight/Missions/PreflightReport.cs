@@ -53,6 +53,7 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
         AddGround();
         AddRates();
         AddSome("corners", CornerReport.Lines(plan));
+        AddMovingSlots();
         AddSpacing();
         AddSome("lost link", lostLink is null ? [] : [lostLink.Text]);
         AddStrips();
@@ -63,8 +64,8 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
             .ToLookup(named => double.IsFinite(named.Way.Metres), named => Describe(named.Name, named.Way));
         AddSome("detour", ways[true].Distinct());
         AddSome(Warning, ways[false].Distinct());
-        AddSome(Warning, Formations.Select(leg => SlotBeyondFence(leg) ?? CornerReport.Swing(plan, leg))
-            .OfType<string>());
+        AddSome(Warning, Formations.Where(leg => leg.Escort is null)
+            .Select(leg => SlotBeyondFence(leg) ?? CornerReport.Swing(plan, leg)).OfType<string>());
         foreach (DroneType type in plan.Ideal ? [] : plan.Types)
         {
             AddAircraft(type);
@@ -168,7 +169,8 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
     private void AddRates()
     {
         // In a turn, the outer slots are faster than the origin.
-        double speed = Formations.SelectMany(leg => leg.Course.Pieces).Select(timed => timed.SlotSpeed).Append(0).Max();
+        double speed = Formations.SelectMany(leg => leg.Course.Pieces).Select(timed => timed.SlotSpeed)
+            .Concat(Formations.Select(leg => leg.OrbitSpeed)).Append(0).Max();
         double climb = 0;
         double descent = 0;
         foreach (Vec3 v in plan.Legs.SelectMany(leg => leg switch
@@ -201,6 +203,19 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
             string transit = topic == "speed" && plan.Show is null ? $"; up to {top} in transit and on detours" : "";
             Add(topic, $"{value:0.#} m/s (limit {limit:0.#} m/s{transit})");
         }
+    }
+
+    private void AddMovingSlots()
+    {
+        MovingSlotReport[] reports = [.. Formations.Select(leg => new MovingSlotReport(plan, leg))];
+        foreach (IGrouping<string, string> rows in
+            reports.SelectMany(report => report.Rows()).GroupBy(row => row.Topic, row => row.Text))
+        {
+            AddSome(rows.Key, rows);
+        }
+
+        AddSome(Warning, plan.EscortForecast?.Warnings ?? []);
+        AddSome(Warning, reports.SelectMany(report => report.Warnings()));
     }
 
     private void AddSpacing()

@@ -167,6 +167,7 @@ internal sealed class DronePilot(FlightPlan plan, int number)
         }
 
         Lookout.Look(context, _mission.Leg, body);
+        Formation.Look(context, body);
         bool landsAtOnce = body.MustLand || PlannedLanding == LandingPlace.Here;
         bool isOnMission = !AimLander(context, body, failsafes, landsAtOnce);
         bool followsProcedure = body.IsAirborne
@@ -296,7 +297,7 @@ internal sealed class DronePilot(FlightPlan plan, int number)
             return (Show.At(now).Position, number, 0);
         }
 
-        return Formation.SlotPlace(now) is Vec3 place
+        return Formation.TrueSlotPlace(now) is Vec3 place
             ? (place, Formation.Slot, _mission.Leg)
             : (body.State.Position, -1, -1);
     }

@@ -108,6 +108,9 @@ internal static class EnergyBudget
         double joules = ForWay(plan, position, start, plan.CruiseSpeed) + ForHover(plan, SettlingSeconds);
         switch (plan.LegOf(task.Id))
         {
+            case FormationLeg { Escort: { } escort }:
+                joules += ForHover(plan, Math.Min(LongestHold, escort.For?.Seconds ?? 0));
+                break;
             case FormationLeg leg:
                 double course = plan.Types.Count > 1 ? ForCourse(plan, leg.Detoured) : leg.Joules;
                 joules += ForHover(plan, Math.Min(LongestHold, leg.Route.Hold.Seconds))

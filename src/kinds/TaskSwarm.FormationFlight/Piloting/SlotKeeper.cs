@@ -1,10 +1,12 @@
 using System.Runtime.InteropServices;
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Escorts;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 
@@ -20,6 +22,7 @@ internal sealed class SlotKeeper(FlightPlan plan) : IModePilot, IMovingTarget
     private readonly Leadership _lead = new();
     private readonly SlotEntry _entry = new(plan);
     private readonly LawHost _law = new(plan);
+    private readonly TargetTracker _tracker = new(plan);
     private readonly SortedDictionary<int, (Body Body, SimTime At)> _reports = [];
     [Transient]
     private readonly List<GraphNeighbour> _neighbours = [];
@@ -37,6 +40,12 @@ internal sealed class SlotKeeper(FlightPlan plan) : IModePilot, IMovingTarget
     /// <summary>The vector from the slot to where the drone began its transit; null before its first tick in the slot.
     /// </summary>
     private Vec3? _gap;
+
+    /// <summary>The offset from which the drone moves to its new one in a change of shape; null without one.</summary>
+    private Vec3? _former;
+
+    /// <summary>The share of that move that was left at the last tick.</summary>
+    private double _left;
 
     /// <summary>The number of consecutive ticks in which the control law had no drone to follow.</summary>
     private int _ticksUnguided;
@@ -68,21 +77,44 @@ internal sealed class SlotKeeper(FlightPlan plan) : IModePilot, IMovingTarget
     {
         Reference frame = FrameAt(seconds);
         var body = new Body(frame.Place(_offset!.Value), frame.VelocityAt(_offset.Value));
-        if (_gap is not Vec3 gap || _mission.Transit is not (SimTime from, SpeedProfile longest))
+        if ((_former ?? _gap) is null || _mission.Transit is not (SimTime from, SpeedProfile longest))
         {
             return body;
         }
 
         (double distance, double speed) = longest.At(seconds - from.Seconds);
+        double left = 1 - (distance / longest.Length);
+        Body gap = _former is Vec3 former
+            ? new Body(frame.Place(former) - body.Position, frame.VelocityAt(former) - body.Velocity)
+            : Body.At(_gap!.Value);
         return new Body(
-            body.Position + (gap * (1 - (distance / longest.Length))),
-            body.Velocity - (gap * (speed / longest.Length)));
+            body.Position + (gap.Position * left),
+            body.Velocity + (gap.Velocity * left) - (gap.Position * (speed / longest.Length)));
     }
 
-    /// <summary>Where its slot is at a time, s; null without a slot on the current leg.</summary>
-    public Vec3? SlotPlace(double seconds) => HasSlot ? FrameAt(seconds).Place(Shape.Offsets[Slot]) : null;
+    /// <summary>Where its slot truly is at a time, s, for the record; null without a slot on the current leg.</summary>
+    public Vec3? TrueSlotPlace(double seconds) => HasSlot
+        ? (Leg!.Escort is null ? FrameAt(seconds) : _tracker.TrueFrameAt(Leg, seconds)).Place(Shape.Offsets[Slot])
+        : null;
 
-    Vec3? IMovingTarget.PlannedAt(double seconds) => _offset is Vec3 offset ? FrameAt(seconds).Place(offset) : null;
+    /// <summary>Nobody has planned where a target leads, so a drone that follows one keeps off the ground itself.
+    /// </summary>
+    Vec3? IMovingTarget.PlannedAt(double seconds) =>
+        _offset is Vec3 offset && Leg!.Escort is null ? FrameAt(seconds).Place(offset) : null;
+
+    /// <summary>Senses the target of the leg, if it has one.</summary>
+    public void Look(AgentContext context, DroneBody body)
+    {
+        if (Leg is { Escort.Target: int target })
+        {
+            _tracker.Sense(context, body, target);
+        }
+    }
+
+    /// <summary>Adds the drone's own sighting of the target to its report.</summary>
+    public IMessage AddSighting(IMessage report) => _tracker.AddTo(report, onlyOwn: true);
+
+    public void Hear(WithSighting news) => _tracker.Hear(news, Leg?.Escort);
 
     public void Take(int leg, int slot)
     {
@@ -106,9 +138,17 @@ internal sealed class SlotKeeper(FlightPlan plan) : IModePilot, IMovingTarget
     {
         if (mission.Leg != _mission.Leg)
         {
+            var next = plan.LegAt(mission.Leg) as FormationLeg;
+            bool goesOn = Leg is { FliesThrough: true } && next?.Change is not null;
+            Vec3 lift = Leg?.Escort?.Lift - next?.Escort?.Lift ?? Vec3.Zero;
             _reports.Clear();
-            _offset = null;
+            _former = _offset = goesOn ? _offset + ((_former - _offset) * _left ?? Vec3.Zero) + lift : null;
+            _left = 1;
             _gap = null;
+            if (!goesOn || Leg!.Escort?.Target != next!.Escort?.Target)
+            {
+                _tracker.Forget();
+            }
         }
 
         _mission = mission;
@@ -146,10 +186,11 @@ internal sealed class SlotKeeper(FlightPlan plan) : IModePilot, IMovingTarget
 
         if (_lead.Leader == context.Self)
         {
+            var beacon =
+                new LeaderState(_lead.Term, _mission.Leg, _mission.Departure, body, HasSlot ? Slot : -1, context.Now);
             context.Broadcast(
                 [.. plan.DronesOf(plan.Legs[_lastLeg]).Where(drone => drone != context.Self)],
-                new LeaderState(
-                    _lead.Term, _mission.Leg, _mission.Departure, body, HasSlot ? Slot : -1, context.Now));
+                _tracker.AddTo(beacon, onlyOwn: false));
         }
     }
 
@@ -175,7 +216,7 @@ internal sealed class SlotKeeper(FlightPlan plan) : IModePilot, IMovingTarget
     /// that drifts, the largest disagreement with a neighbour about the formation's origin.</summary>
     public double? Error(SimTime at, Vec3 position)
     {
-        if (SlotPlace(at.Seconds) is not Vec3 place)
+        if (!HasSlot)
         {
             return null;
         }
@@ -184,7 +225,7 @@ internal sealed class SlotKeeper(FlightPlan plan) : IModePilot, IMovingTarget
         Vec3 own = position - frame.ArmOf(Shape.Offsets[Slot]);
         return plan.IsUnpinned && Neighbours(at, frame).Length > 0
             ? _neighbours.Max(other => own.DistanceTo(other.Position - other.Offset))
-            : position.DistanceTo(place);
+            : position.DistanceTo(frame.Place(Shape.Offsets[Slot]));
     }
 
     public Vec3? GoalAt(double seconds, DroneBody body) => At(seconds).Position;
@@ -197,7 +238,13 @@ internal sealed class SlotKeeper(FlightPlan plan) : IModePilot, IMovingTarget
         double transit = _mission.Transit is (SimTime from, SpeedProfile longest)
             ? (now - from.Seconds) / longest.Seconds
             : 1;
-        if (HasSlot)
+        _left = _former is null ? 0 : 1 - (_mission.Transit?.ShareAt(now) ?? 1);
+        if (HasSlot && _former is not null)
+        {
+            _offset = Shape.Offsets[Slot];
+            Light = leg.Route.Rgb ?? 0;
+        }
+        else if (HasSlot)
         {
             Reference frame = FrameAt(now);
             if (_gap is null)
@@ -252,7 +299,9 @@ internal sealed class SlotKeeper(FlightPlan plan) : IModePilot, IMovingTarget
         return (body.IsAirborne ? position : ground + (VectorMath.Up * TakeOff.HeightFor(plan, ground, place))) - place;
     }
 
-    private Reference FrameAt(double seconds) => Halt.FrameOn(Leg!.Course, SinceDeparture(seconds));
+    private Reference FrameAt(double seconds) => Leg is { Escort: not null } leg
+        ? _tracker.FrameAt(leg, seconds)
+        : Halt.FrameOn(Leg!.Course, SinceDeparture(seconds));
 
     /// <summary>The desired velocity by a law that depends on other drones, m/s; null for the virtual structure.
     /// </summary>

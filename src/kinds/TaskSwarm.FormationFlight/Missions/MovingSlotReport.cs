@@ -1,0 +1,133 @@
+using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Escorts;
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.FormationFlight.Piloting;
+using TaskSwarm.Kernel.World;
+using static System.FormattableString;
+
+namespace TaskSwarm.FormationFlight.Missions;
+
+/// <summary>What the pre-flight report says of a leg whose slots follow a target, orbit or change shape in flight. No
+/// planner slows these down or leads them round a hazard.</summary>
+/// <param name="plan">The <see cref="FlightPlan.Foreseen"/> plan.</param>
+/// <param name="leg">One of its legs.</param>
+internal sealed class MovingSlotReport(FlightPlan plan, FormationLeg leg)
+{
+    /// <summary>The most slots that are checked, the most instants, and the least time between two, s.</summary>
+    private const int MaxSlots = 32, MaxInstants = 2000;
+    private const double StepSeconds = 0.25;
+
+    private Formation Shape => leg.Shape.With(leg.Slots);
+
+    private string Name => Invariant($"leg {leg.Number + 1}");
+
+    private double Seconds => leg.Course.Seconds + leg.Route.Hold.Seconds;
+
+    private MovingTarget? Target => leg.Escort?.Target is int index ? plan.Targets[index] : null;
+
+    /// <summary>The lines on what the leg does; none for an ordinary one.</summary>
+    public IEnumerable<(string Topic, string Text)> Rows()
+    {
+        if (leg.Escort is not null)
+        {
+            Vec3 centre = leg.Course.End.Origin;
+            string around = Target?.Name ?? Invariant($"[{centre.X:0}, {centre.Y:0}]");
+            string turn = leg.Route.Orbit is { } period ? Invariant($", one turn in {period.Seconds:0.#} s") : "";
+            yield return (
+                Target is null ? "orbit" : "follow", Invariant($"{Name}: {around} for about {Seconds:0} s{turn}"));
+        }
+
+        if (leg.Change is { } change && change.Longest.Length > plan.Control.Tolerance)
+        {
+            yield return (
+                "reshape", Invariant($"{Name}: moves of up to {change.Longest.Length:0} m in its first ")
+                    + Invariant($"{change.Seconds:0} s"));
+        }
+    }
+
+    public IEnumerable<string> Warnings()
+    {
+        string?[] all = leg.Escort is null ? [Unfinished(), Blocked()] : [TooFast(), TooFar(), Unfinished(), Blocked()];
+        return all.OfType<string>();
+    }
+
+    private string? TooFast()
+    {
+        FlightPlan group = plan.For(leg.Group);
+        double rate = leg.Escort!.OrbitRate;
+        double orbit = leg.OrbitSpeed;
+        Vec3 upwind = VectorMath.DirectionOr(-VectorMath.Horizontal(plan.Wind.Mean), new Vec3(1, 0, 0));
+        (double needed, double limit) = leg.Course.Lines.Select(line => (line.Direction, line.Profile.Peak))
+            .Append((Direction: upwind, Peak: 0))
+            .Select(line => (line.Peak + orbit, EnergyBudget.SpeedAlong(group, line.Direction, group.Model.MaxSpeed)))
+            .MaxBy(speeds => speeds.Item1 - speeds.Item2);
+        if (needed >= limit && !plan.Ideal)
+        {
+            string remedy = orbit > 0 ? "lengthen the orbit, or use faster drones" : "use faster drones";
+            string job = Target is null ? "its orbit" : Target.Name;
+            return Invariant($"{Name} needs {needed:0.#} m/s to keep up with {job} (limit {limit:0.#} m/s), ")
+                + $"so drones fall behind; {remedy}";
+        }
+
+        return orbit * rate > group.Model.Braking && !plan.Ideal
+            ? Invariant($"the orbit of {Name} needs {orbit * rate:0.#} m/s2 (limit {group.Model.Braking:0.#}), so ")
+                + "drones leave their slots; lengthen it"
+            : null;
+    }
+
+    private string? TooFar()
+    {
+        double nearest = Shape.Offsets.Min(offset => (offset + leg.Escort!.Lift).Length);
+        return Target is { } target && nearest >= target.Range
+            ? Invariant($"the slots of {Name} are {nearest:0} m or more from {target.Name}, which drones sense only ")
+                + Invariant($"within {target.Range:0} m; raise its range, or fly nearer")
+            : null;
+    }
+
+    private string? Unfinished() => leg.FliesThrough && leg.Change is { } change && change.Seconds > Seconds
+        && change.Longest.Length > plan.Control.Tolerance
+        ? Invariant($"{Name} ends after {Seconds:0} s, before its shape is complete; lengthen it")
+        : null;
+
+    private string? Blocked()
+    {
+        if (plan.Ideal || (leg.Escort is null && leg.Change is null))
+        {
+            return null;
+        }
+
+        double span = leg.Escort is null ? Math.Min(Seconds, leg.Change!.Seconds) : Seconds;
+        double step = Math.Max(StepSeconds, span / MaxInstants);
+        for (double seconds = 0; seconds <= span; seconds += step)
+        {
+            foreach (Vec3 place in PlacesAfter(seconds))
+            {
+                if (WhyBlocked(place) is string why)
+                {
+                    string remedy = seconds < leg.Change?.Seconds ? ", since the shape is still changing" : "";
+                    return Invariant($"a drone of {Name} has to leave its place at [{(int)place.X}, {(int)place.Y}], ")
+                        + $"which lies {why}{remedy}";
+                }
+            }
+        }
+
+        return null;
+    }
+
+    private string? WhyBlocked(Vec3 place) => PreflightCheck.Obstruction(plan, place)
+        ?? (plan.Airspace.Terrain.HeightOf(place) < -Airspace.Touching ? "under the ground" : null)
+        ?? (plan.Airspace.Nearby(place, plan.Control.Tolerance) is { } near ? $"too near to {near.Solid.Name}" : null);
+
+    private IEnumerable<Vec3> PlacesAfter(double seconds)
+    {
+        Reference frame = leg.Course.At(seconds);
+        if (leg.Escort is { OrbitRate: > 0 and var rate })
+        {
+            frame = frame with { Heading = FrameHeading.DirectionOf(rate * seconds) };
+        }
+
+        IEnumerable<Vec3> offsets = leg.Change?.OffsetsAfter(seconds) ?? Shape.Offsets;
+        return offsets.Where((_, i) => i % (1 + (Shape.Count / MaxSlots)) == 0).Select(frame.Place);
+    }
+}
