@@ -107,6 +107,7 @@ internal sealed class IgnoredStatements(MemberUsageScanner program) : IMessageRe
             Fault.SlowDown f => (f.Agent, f.At, f.Until),
             Fault.Silence f => (f.Agent, f.At, f.Until),
             Fault.Lie f => (f.Agent, f.At, f.Until),
+            Fault.GpsOutage f => (f.Agent, f.At, f.Until),
             _ => (((Fault.RandomCrashes)fault).Agent, SimTime.Zero, SimTime.Never),
         };
         string name = $"{nameof(Fault)}.{fault.GetType().Name}";
@@ -120,6 +121,7 @@ internal sealed class IgnoredStatements(MemberUsageScanner program) : IMessageRe
                 ($"{name}.{nameof(Fault.Crash.RepairAfter)}", id, "the crash is permanent"),
             Fault.Crash { Then: not Aftermath.Descend } when agent is not IMovesWhileDown =>
                 ($"{name}.{nameof(Fault.Crash.Then)}", id, "only a drone moves while it is down"),
+            Fault.GpsOutage => (name, id, "only the drones of a formation-flight have a GPS"),
             Fault.SlowDown when !FollowsSpeed(agent) =>
                 (name, id, "the agent neither calls Work nor reads context.SpeedFactor"),
             Fault.Lie when agent is Participant { Types: not null }

@@ -107,6 +107,7 @@ internal static class RunWarnings
         Fault.SlowDown slow => slow.At,
         Fault.Silence silence => silence.At,
         Fault.Lie lie => lie.At,
+        Fault.GpsOutage outage => outage.At,
         _ => null,
     };
 }

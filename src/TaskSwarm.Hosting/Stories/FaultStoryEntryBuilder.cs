@@ -45,6 +45,7 @@ internal static class FaultStoryEntryBuilder
         Fault.Lie f => new(
             nameof(Fault.Lie), f.At, new(f.Until, [f.Agent], Factor: f.Factor),
             $"{f.Agent} bids {f.Factor} times its true cost"),
+        Fault.GpsOutage f => new(nameof(Fault.GpsOutage), f.At, new(f.Until, [f.Agent]), $"{f.Agent} has no GPS"),
         _ => null,
     };
 

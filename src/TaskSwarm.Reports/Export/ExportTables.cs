@@ -77,11 +77,12 @@ internal static class ExportTables
             .Column("bytes", "Its size on the simulated network.", r => r.Value.Message.SizeBytes, "B")
             .Column("data", AllFields, r => r.Run.JsonOf(r.Value.Message));
 
-    public static ExportTable<ExportRow<AgentPositionSample>> Trajectories { get; } =
-        new ExportTable<ExportRow<AgentPositionSample>>("trajectories", "One row per sampled position of an agent.")
+    public static ExportTable<ExportRow<ExportedPosition>> Trajectories { get; } =
+        new ExportTable<ExportRow<ExportedPosition>>(
+            "trajectories", "One row per sampled position of an agent, or of a target that drones follow.")
             .Column("time_s", "Simulated time.", r => r.Window.End.Seconds, "s")
-            .Column("agent", "The agent.", r => r.Run.NameOf(r.Value.Agent))
-            .Column("agent_id", NumberIs, r => r.Value.Agent.Index)
+            .Column("agent", "The agent or target.", r => r.Value.Target ?? r.Run.NameOf(r.Value.Agent))
+            .Column("agent_id", NumberIs + " A target has -1.", r => r.Value.Agent.Index)
             .Column("x_m", "Position along x, to the millimetre.", r => r.Value.Position.X, "m")
             .Column("y_m", "Position along y, to the millimetre.", r => r.Value.Position.Y, "m")
             .Column("z_m", "Position along z, to the millimetre.", r => r.Value.Position.Z, "m");

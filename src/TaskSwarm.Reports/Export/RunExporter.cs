@@ -10,6 +10,7 @@ using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 using TaskSwarm.Reports.Accounts;
 using TaskSwarm.Store;
 
@@ -136,6 +137,7 @@ internal sealed class RunExporter(RunArchive archive, PersistedRun run)
             : request.From - new SimDuration(1);
         var faults = new Queue<ExportedEvent>(FaultStoryEntryBuilder.Of(new SentenceValueFormatter(facts))
             .Where(fault => Includes(fault.Time) && fault.Time <= facts.SimulatedTime).Select(ExportedEvent.Of));
+        Mark[] targets = [.. facts.Simulation.Scene().Marks.Where(mark => mark.Path.Count > 0)];
         Window last = default;
         await foreach (WindowRecord window in archive.WindowsAsync(run, from, request.To, cancellation))
         {
@@ -157,14 +159,27 @@ internal sealed class RunExporter(RunArchive archive, PersistedRun run)
             events.AddRange(window.Events.Where(e => Includes(e.Time)).Select(ExportedEvent.Of));
             await folder.WriteAsync(ExportTables.Events, events.OrderBy(static e => e.Time).Select(Row));
             await folder.WriteAsync(ExportTables.Messages, window.Messages.Where(m => Includes(m.Time)).Select(Row));
-            IEnumerable<AgentPositionSample> bodies =
-                window.Bodies.Select(body => paths.Correct(body, window.Window.End));
+            IEnumerable<ExportedPosition> bodies = window.Bodies.Select(body => paths.Correct(body, window.Window.End))
+                .Select(static body => new ExportedPosition(body.Agent, body.Position))
+                .Concat(window.Bodies.Count > 0 ? targets.Select(mark => ExportedPosition.Of(mark, last.End)) : []);
             await folder.WriteAsync(ExportTables.Trajectories, Includes(window.Window.End) ? bodies.Select(Row) : []);
         }
 
         await folder.WriteAsync(ExportTables.Events, faults.Select(f => new ExportRow<ExportedEvent>(names, last, f)));
 
         bool Includes(SimTime time) => time >= request.From && time <= request.To;
+    }
+}
+
+/// <summary>The position of an agent, m, or of a target with a name, which is no agent.</summary>
+internal readonly record struct ExportedPosition(AgentId Agent, Vec3 Position, string? Target = null)
+{
+    public static ExportedPosition Of(Mark target, SimTime at)
+    {
+        const int Millimetres = 3;
+        (double x, double y, double z) = target.PlaceAt(at.Seconds);
+        var place = new Vec3(Math.Round(x, Millimetres), Math.Round(y, Millimetres), Math.Round(z, Millimetres));
+        return new ExportedPosition(AgentId.None, place, target.Name);
     }
 }
 

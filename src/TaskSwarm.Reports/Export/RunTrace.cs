@@ -72,6 +72,7 @@ internal sealed class TracedWork(RunAccount account, ExportedRun run, TraceTrack
                 Fault.SlowDown f => ($"{run.NameOf(f.Agent)} slowed down", f.At, f.Until),
                 Fault.Silence f => ($"{run.NameOf(f.Agent)} silent", f.At, f.Until),
                 Fault.Lie f => ($"{run.NameOf(f.Agent)} lies", f.At, f.Until),
+                Fault.GpsOutage f => ($"{run.NameOf(f.Agent)} without GPS", f.At, f.Until),
                 _ => null,
             };
             if (shown is var (what, at, until))

@@ -3,9 +3,12 @@ using System.IO.Compression;
 using System.Runtime.InteropServices;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Reports.Playback;
 
@@ -166,7 +169,41 @@ internal sealed record PlaybackFork(string Parent, double At, IReadOnlyList<Fork
 /// <summary>Corners of the world: stored coordinates go from 0 at the first to 65,535 at the second.</summary>
 internal sealed record PlaybackBox(double[] Min, double[] Max);
 
-internal sealed record PlaybackMark(string Name, string Kind, double[] At, double Radius);
+internal sealed record PlaybackMark(string Name, string Kind, double[] At, double Radius)
+{
+    /// <summary>The most points of a <see cref="Path"/>.</summary>
+    private const int MaxPoints = 2000;
+
+    /// <summary>Seconds, east, north and up of each point between which it moves; null if it stands.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<double[]>? Path { get; init; }
+
+    public static PlaybackMark Of(Mark mark, double[] at)
+    {
+        int stride = 1 + (mark.Path.Count / MaxPoints);
+        IEnumerable<double[]> points = mark.Path.Where((_, i) => i % stride == 0 || i == mark.Path.Count - 1)
+            .Select(point => new[] { point.Seconds, point.At.X, point.At.Y, point.At.Z });
+        return new PlaybackMark(mark.Name, mark.Kind.Word(), at, mark.Radius)
+        {
+            Path = mark.Path.Count > 0 ? [.. points] : null,
+        };
+    }
+
+    /// <summary>The mark as it is at a time, s.</summary>
+    public PlaybackMark MovedTo(double seconds)
+    {
+        if (Path is null)
+        {
+            return this;
+        }
+
+        Vec3 place = new Mark(Name, new Vec3(At[0], At[1], At[2]), MarkKind.Waypoint)
+        {
+            Path = [.. Path.Select(point => (point[0], new Vec3(point[1], point[2], point[3])))],
+        }.PlaceAt(seconds);
+        return this with { At = [place.X, place.Y, place.Z] };
+    }
+}
 
 /// <summary>An area. Only a polygon has corners, east and north; only one that is not always there has the seconds from
 /// and until which it is.</summary>

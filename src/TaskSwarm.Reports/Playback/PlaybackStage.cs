@@ -34,6 +34,7 @@ internal sealed class PlaybackStage
         _places = run.Scene.Agents.DistinctBy(a => a.Agent).ToDictionary(a => a.Agent.Index);
         Extent taken = run.Tasks.Extent.With(run.Movement.Extent.Corners)
             .With(run.Scene.Marks.Select(m => m.At)).With(run.Scene.Areas.SelectMany(a => new[] { a.Low, a.High }))
+            .With(run.Scene.Marks.SelectMany(m => m.Path, (_, point) => point.At))
             .With(_places.Values.Select(p => p.At)).With(run.Scene.Roads.SelectMany(r => r.Line));
         int[] homeless =
         [

@@ -72,7 +72,7 @@ internal sealed class PlaybackWriter(PlaybackBuilder run, RunMetadata facts, Pla
         return _file.ToBytes(new PlaybackHeader(
             RunOf(simulation, state, SimTimeFormatter.Of(simulation)), run.Clock.Tick, clock is null ? 0 : Begin(),
             now.Seconds, simulation.End.Seconds, clock?.Periods, stage.Space, stage.Grid.Box,
-            [.. run.Scene.Marks.Select(m => new PlaybackMark(m.Name, m.Kind.Word(), Numbers(m.At), m.Radius))],
+            [.. run.Scene.Marks.Select(m => PlaybackMark.Of(m, Numbers(m.At)))],
             [.. stage.Areas.Select(AreaOf)], SceneColumns.Write(_file, run, stage.Grid, limits), run.AgentCount,
             Agents: [.. Enumerable.Range(0, _isCrowd ? 0 : run.AgentCount).Select(a => facts.NameOf(new AgentId(a)))],
             Squads: [.. simulation.Squads.Select(s => s.Name)],

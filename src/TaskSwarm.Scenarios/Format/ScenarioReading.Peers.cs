@@ -122,6 +122,7 @@ public abstract partial class ScenarioReading
         Fault.SlowDown slow => slow.Agent,
         Fault.Silence silence => silence.Agent,
         Fault.Lie lie => lie.Agent,
+        Fault.GpsOutage outage => outage.Agent,
         _ => AgentId.None,
     };
 }

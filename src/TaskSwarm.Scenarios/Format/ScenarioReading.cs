@@ -235,6 +235,22 @@ public abstract partial class ScenarioReading
         return new LinkLatencies(network, groups, Link.Latency);
     }
 
+    /// <summary>The GPS outages of the first agents of the run, for a kind that needs them before it assembles it.
+    /// </summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public IEnumerable<Fault.GpsOutage> GpsOutagesOf(IReadOnlyList<string> names)
+    {
+        // The problems of all faults are reported when the run is assembled.
+        var unreported = new Problems();
+        var plan = new FaultPlan(new Roster(names, unreported), End, unreported);
+        foreach (GpsFault outage in _common.Faults.OfType<GpsFault>())
+        {
+            outage.AddTo(plan);
+        }
+
+        return plan.Faults.Cast<Fault.GpsOutage>();
+    }
+
     /// <inheritdoc cref="NetworkSection.ShortestReach"/>
     public double? ShortestReach => _common.Network.ShortestReach();
 
@@ -458,6 +474,7 @@ public abstract partial class ScenarioReading
         if (!HasFlyingAgents)
         {
             WarnIfGiven("only the drones of a formation-flight move after a crash", "faults.then");
+            WarnIfGiven("only the drones of a formation-flight have a GPS", "faults.gps");
         }
 
         if (agents.Count > ScenarioLimits.Agents)

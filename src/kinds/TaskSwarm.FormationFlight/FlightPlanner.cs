@@ -69,7 +69,7 @@ internal static class FlightPlanner
             SensorRange = types[0].SensorRange,
             Ideal = isIdeal,
             Gps = gps,
-            GpsErrors = new GpsErrors(scenario.Seed, pads.Count),
+            GpsErrors = new GpsErrors(scenario.Seed, pads.Count, DriftsOf(scenario, pads.Count)),
             Wind = sections.Wind.Make(scenario.Seed),
             Air = air,
             Obstacles = sections.Obstacles,
@@ -140,6 +140,12 @@ internal static class FlightPlanner
         }
 
         return plan with { Clearances = [.. GroundClearance.Of(plan.Foreseen)] };
+    }
+
+    private static GpsDrift[] DriftsOf(ScenarioReading scenario, int drones)
+    {
+        string[] names = [.. Enumerable.Range(0, drones).Select(drone => FlightPlan.NameOf(drone, drones))];
+        return [.. scenario.GpsOutagesOf(names).Select(one => GpsDrift.Of(one, scenario.Seed, names[one.Agent.Index]))];
     }
 
     private static LostLinkPlan? ProcedureOf(ScenarioReading scenario, FlightPlan plan) =>

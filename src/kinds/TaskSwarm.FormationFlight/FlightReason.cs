@@ -103,6 +103,9 @@ internal closed record FlightReason : ReasonData
 
     public sealed record Relieved : FlightReason;
 
+    [OfNewScenarios]
+    public sealed record NoTeam : FlightReason;
+
     public sealed record Parked : FlightReason;
 
     [FormerSentence("its drone is unheard, and the hold is nearly over")]
@@ -167,6 +170,7 @@ internal closed record FlightReason : ReasonData
         OnGround => $"is on the ground",
         OnRoof c => $"is on top of {c.Obstacle}",
         Unwanted => $"no longer needed",
+        NoTeam => $"its team cannot be completed",
         Relieved => $"relieved for a fresh battery",
         Parked => $"stands at its start",
         HolderUnheardInHold => $"contact with the drone is lost, and the hold is nearly over",

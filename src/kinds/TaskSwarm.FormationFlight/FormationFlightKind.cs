@@ -148,6 +148,12 @@ internal sealed class FormationFlightKind : IScenarioKind<FormationFlightSection
             scenario.Note("warning: the ground station plans strips by true distances, which undoes a lie");
         }
 
+        if (plan.Call == SlotBidderScope.Matched
+            && plan.Legs.OfType<FormationLeg>().Any(leg => leg.SparesIn(plan) == 0))
+        {
+            scenario.Note("warning: without a spare, control.call: matched undoes a lie; all offers every slot to all");
+        }
+
         if (plan.Visits is { IsCentral: true })
         {
             scenario.Note("warning: the ground station plans visits by the drones' true states, which undoes a lie");

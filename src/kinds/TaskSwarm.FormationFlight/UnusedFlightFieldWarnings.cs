@@ -15,6 +15,11 @@ internal static class UnusedFlightFieldWarnings
     {
         WarnOfStart(scenario);
         WarnOfSensor(scenario, plan);
+        if (plan.GpsErrors.Drifts.Any(drift => plan.TypeOf(drift.Outage.Agent.Index).Gps.Noise <= 0))
+        {
+            scenario.WarnIfGiven("a drone whose GPS has no noise always knows where it is", "faults.gps");
+        }
+
         if (plan.Visits is null)
         {
             scenario.WarnIfGiven("only the points of a visit ask for skills", "drones.skills");

@@ -46,6 +46,10 @@ public abstract record Fault
     /// underbids.</summary>
     public sealed record Lie(AgentId Agent, SimTime At, SimTime Until, double Factor) : Fault;
 
+    /// <summary>A drone gets no GPS fixes, so its estimate of its position drifts at <paramref name="Drift"/>, m/s.
+    /// Other agents have no GPS.</summary>
+    public sealed record GpsOutage(AgentId Agent, SimTime At, SimTime Until, double Drift) : Fault;
+
     /// <summary>
     /// An agent crashes at random: times between failures and repair times are exponential, from its own stream.
     /// </summary>

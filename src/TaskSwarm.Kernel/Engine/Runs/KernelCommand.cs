@@ -50,7 +50,7 @@ internal abstract record KernelCommand : IMessage
 /// <summary>A kernel command scheduled for a fault of the scenario.</summary>
 internal readonly record struct ScheduledFaultCommand(AgentId Agent, SimTime At, KernelCommand Command)
 {
-    /// <summary>The commands of a fault, in order; none for random crashes.</summary>
+    /// <summary>The commands of a fault, in order; none for random crashes, or one that only a kind reads.</summary>
     public static IReadOnlyList<ScheduledFaultCommand> Of(Fault fault, int number) => fault switch
     {
         Fault.Crash crash =>
@@ -72,7 +72,7 @@ internal readonly record struct ScheduledFaultCommand(AgentId Agent, SimTime At,
             new(silence.Agent, silence.At, new KernelCommand.Silence(true)),
             new(silence.Agent, silence.Until, new KernelCommand.Silence(false)),
         ],
-        Fault.RandomCrashes => [],
+        Fault.RandomCrashes or Fault.GpsOutage => [],
         _ => throw new InvalidOperationException($"The kernel has no rule for the fault {fault.GetType().Name}."),
     };
 }

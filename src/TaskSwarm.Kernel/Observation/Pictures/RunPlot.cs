@@ -110,6 +110,24 @@ public sealed record Mark(string Name, Vec3 At, MarkKind Kind, double Radius = 0
     /// <summary>The <see cref="Track.Colour"/> of the track to which the mark belongs; null for the default colour of
     /// its <see cref="MarkKind"/>.</summary>
     public int? Colour { get; init; }
+
+    /// <summary>For a mark of a <see cref="Scene"/> that moves: its places at seconds of the run, in order. It moves
+    /// straight between them, and stands before the first and after the last.</summary>
+    public IReadOnlyList<(double Seconds, Vec3 At)> Path { get; init; } = [];
+
+    /// <summary>Where the mark is at a time of the run, s.</summary>
+    public Vec3 PlaceAt(double seconds)
+    {
+        (int low, int high) = (0, Path.Count - 1);
+        while (high - low > 1)
+        {
+            int middle = (low + high) / 2;
+            (low, high) = Path[middle].Seconds <= seconds ? (middle, high) : (low, middle);
+        }
+
+        return high <= low ? At : Path[low].At + ((Path[high].At - Path[low].At)
+            * Math.Clamp((seconds - Path[low].Seconds) / (Path[high].Seconds - Path[low].Seconds), 0, 1));
+    }
 }
 
 /// <summary>The meaning of a mark.</summary>

@@ -69,6 +69,7 @@ internal sealed record TrajectoryFormat(
             !HasPlans && set.Agents.Any(agent => agent.RallyPoints.Count + agent.Commands.Count > 0)
                 ? "Camera commands and rally points are omitted: only qgc has them."
                 : null,
+            WriteAgent is not null && set.Targets.Count > 0 ? "Targets are omitted: geojson and csv have them." : null,
             .. HasPlans ? PlanFiles.Notes(set, onlyFile) : [],
             steps > MaxSteps
                 ? Invariant($"Each file has {steps} pieces, and a Crazyflie holds {MaxSteps}: lower --rate.")

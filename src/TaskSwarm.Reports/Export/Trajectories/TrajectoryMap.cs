@@ -1,4 +1,5 @@
 using System.Text.Json;
+using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Reports.Export.Routes;
 using static System.FormattableString;
@@ -6,7 +7,7 @@ using static System.FormattableString;
 namespace TaskSwarm.Reports.Export.Trajectories;
 
 /// <summary>Writes trajectories as GeoJSON (RFC 7946): a line for each agent, with a time and a light for each of its
-/// positions.</summary>
+/// positions, and one for each target that moves.</summary>
 internal static class TrajectoryMap
 {
     /// <summary>Decimals of a degree: about a millimetre.</summary>
@@ -28,8 +29,18 @@ internal static class TrajectoryMap
             });
         }
 
+        object WayOf(Mark target)
+        {
+            double from = set.Request.From.Seconds;
+            double until = from + (set.Millis / 1000.0);
+            double[] times = [from, .. target.Path.Select(p => p.Seconds).Where(at => at > from && at < until), until];
+            IEnumerable<double[]> coordinates = times.Select(at => PositionOf(map, target.PlaceAt(at)));
+            return RouteMap.Feature(
+                "LineString", coordinates, new { target = target.Name, times_s = times.Select(at => at - from) });
+        }
+
         double[] origin = PositionOf(map, Vec3.Zero)[..(map.Altitude is null ? 2 : 3)];
-        IEnumerable<object> features = set.Agents.Select(LineOf);
+        IEnumerable<object> features = set.Agents.Select(LineOf).Concat(set.Targets.Select(WayOf));
         JsonSerializer.Serialize(stream, new { type = "FeatureCollection", origin, features });
     }
 

@@ -38,6 +38,9 @@ internal sealed record TrajectorySet(IReadOnlyList<FlightPath> Agents, Trajector
     /// <summary>The greatest height at which they may fly, m; null if there is none.</summary>
     public double? Ceiling { get; private init; }
 
+    /// <summary>What moves beside the agents, such as a boat that they follow.</summary>
+    public IReadOnlyList<Mark> Targets { get; private init; } = [];
+
     public LaunchRoofs Roofs { get; private init; } = new([], []);
 
     /// <summary>Reads the trajectories of a run.</summary>
@@ -92,6 +95,7 @@ internal sealed record TrajectorySet(IReadOnlyList<FlightPath> Agents, Trajector
         {
             Fence = [.. scene.Areas.Where(a => a.Form == AreaForm.Polygon && (a.IsObstacle || a.IsFence))],
             Ceiling = scene.Ceiling,
+            Targets = [.. scene.Marks.Where(mark => mark.Path.Count > 0)],
             Roofs = new LaunchRoofs(scene.Areas, moving),
         };
         return set.Millis > 0 ? set : throw new RunArchiveException(Invariant(

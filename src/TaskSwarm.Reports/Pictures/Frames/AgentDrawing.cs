@@ -96,7 +96,7 @@ internal sealed class AgentDrawing(PlaybackReader run, Camera camera)
 
         foreach (PlaybackMark mark in run.Header.Marks.Take(MaxNames))
         {
-            WriteBeside(frame, camera.Show(mark), mark.Name, 0, Faint);
+            WriteBeside(frame, camera.Show(mark.MovedTo(frame.Tick * run.Header.Tick)), mark.Name, 0, Faint);
         }
     }
 

@@ -47,7 +47,8 @@ internal sealed class WorldDrawing(PlaybackReader run, Camera camera)
 
         foreach (PlaybackMark mark in run.Header.Marks)
         {
-            frame.Circle(camera.Show(mark), Math.Max(6, (float)mark.Radius * camera.Scale), Faint, 1.5f);
+            SKPoint at = camera.Show(mark.MovedTo(frame.Tick * run.Header.Tick));
+            frame.Circle(at, Math.Max(6, (float)mark.Radius * camera.Scale), mark.Path is null ? Faint : Open, 1.5f);
         }
 
         foreach ((SKPoint? start, SKPoint? end) in _links.Select(l => (frame.Places[l.From], frame.Places[l.To]))

@@ -10,7 +10,7 @@ namespace TaskSwarm.Scenarios.Format.Sections;
 /// <summary>An entry of <c>faults</c>; the key for the failing part determines its type.</summary>
 [Variants(
     "a fault", typeof(CrashFault), typeof(CutFault), typeof(PartitionFault), typeof(SlowFault), typeof(SilenceFault),
-    typeof(ByzantineFault), typeof(RandomFault))]
+    typeof(ByzantineFault), typeof(GpsFault), typeof(RandomFault))]
 internal abstract record FaultDeclaration
 {
     public abstract void AddTo(FaultPlan plan);
@@ -124,6 +124,18 @@ internal sealed record ByzantineFault(
 {
     public override void AddTo(FaultPlan plan) =>
         plan.AddEach(Lie, At, For, (id, from, until) => new Fault.Lie(id, from, until, Factor));
+}
+
+[Section("a GPS outage")]
+internal sealed record GpsFault(
+    [Instant("start time")] Located<SimDuration> At,
+    [Agents("drones that get no GPS fixes")] Names Gps,
+    [Field("how fast their estimates of their positions drift", Above = "0m/s", Max = "20m/s", Default = "0.2m/s")]
+    double Drift,
+    [Duration("duration (default: until the end)", Above = "0s")] SimDuration? For) : FaultDeclaration
+{
+    public override void AddTo(FaultPlan plan) =>
+        plan.AddEach(Gps, At, For, (id, from, until) => new Fault.GpsOutage(id, from, until, Drift));
 }
 
 [Section("a failure rate")]

@@ -194,6 +194,9 @@ internal sealed class DroneAgent : Agent, IParticipantHost, IMovesWhileDown
             case ConsensusState state:
                 _pilot.Formation.Hear(state, context.Now);
                 break;
+            case TeamPresent team:
+                _pilot.Visit.Hear(team, context.Now);
+                break;
             case SessionCall call:
                 _bidder.Answer(context, this, sender, call);
                 break;

@@ -54,7 +54,7 @@ internal sealed record FlightPlan
     /// <summary>The fleet's noisiest GPS receiver; in a plan from <see cref="For(int)"/>, that drone's own.</summary>
     public required GpsSection Gps { get; init; }
 
-    public GpsErrors GpsErrors { get; init; } = new(0, 0);
+    public GpsErrors GpsErrors { get; init; } = new(0, 0, []);
 
     public required WindField Wind { get; init; }
 
@@ -154,6 +154,8 @@ internal sealed record FlightPlan
 
     /// <inheritdoc cref="Airspace.Scale"/>
     public double Scale => Airspace.Scale;
+
+    public bool HasTeams => Legs.Any(leg => leg is VisitLeg { Teams.Count: > 0 });
 
     public bool HasPads => BatteryPads.Count > 0;
 

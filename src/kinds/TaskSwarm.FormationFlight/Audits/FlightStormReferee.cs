@@ -17,8 +17,8 @@ using static System.FormattableString;
 namespace TaskSwarm.FormationFlight.Audits;
 
 /// <summary>Judges a flight under random faults: collisions, falls and fence breaches are accidents. A collision is
-/// excused only if the pre-flight report warned of a lack of room or of energy, or if a drone whose computer was down
-/// could not be heard or avoided.</summary>
+/// excused only if the pre-flight report warned of a lack of room, of energy or of GPS, or if a drone whose computer
+/// was down could not be heard or avoided.</summary>
 internal sealed class FlightStormReferee(FlightPlan plan, Simulation simulation) : StormReferee
 {
     private readonly List<Accident> _accidents = [];
@@ -67,10 +67,11 @@ internal sealed class FlightStormReferee(FlightPlan plan, Simulation simulation)
                 break;
             case DroneFell { Cause.Data: not FlightReason.PowerLost } fell
                 when fell.Cause.Data is not FlightReason.HitDrone || plan.IsFlock:
-                Add(record, $"falls, {fell.Cause},");
+                bool hasHit = fell.Cause.Data is FlightReason.HitObstacle or FlightReason.HitGround;
+                Add(record, $"falls, {fell.Cause},", hasHit ? ExcuseOfGps(record.Agent, record.Time) : null);
                 break;
             case FenceBreached:
-                Add(record, "crosses the fence");
+                Add(record, "crosses the fence", ExcuseOfGps(record.Agent, record.Time));
                 break;
         }
     }
@@ -130,7 +131,15 @@ internal sealed class FlightStormReferee(FlightPlan plan, Simulation simulation)
     private string? ExcuseFor(AgentId one, AgentId other, SimTime at) =>
         IsUnavoidable(one, other, at) || IsUnavoidable(other, one, at)
             ? "a drone whose computer is down is hit by a drone that cannot hear it or whose computer is down too"
-            : Foreseen?.LackOfRoom ?? ExcuseOfBattery(one) ?? ExcuseOfBattery(other);
+            : Foreseen?.LackOfRoom ?? ExcuseOfBattery(one) ?? ExcuseOfBattery(other) ?? ExcuseOfGps(one, at)
+                ?? ExcuseOfGps(other, at);
+
+    /// <summary>The pre-flight warning of a drift, if the drone's estimate has drifted at an instant; else null.
+    /// </summary>
+    private string? ExcuseOfGps(AgentId drone, SimTime at) =>
+        plan.GpsErrors.Drifts.Any(drift => drift.Outage.Agent == drone && drift.At(at) != Vec3.Zero)
+            ? GpsOutageReport.Warning(plan, simulation.End)
+            : null;
 
     /// <summary>The pre-flight warning of a lack of energy, if the drone lost its link with less energy than a way out
     /// may need; else null.</summary>

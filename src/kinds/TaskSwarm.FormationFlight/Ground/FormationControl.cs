@@ -155,6 +155,11 @@ internal sealed class FormationControl : ILegControl
         }
     }
 
+    /// <inheritdoc cref="SlotAssignment.OnBid"/>
+    public void OnBid(TaskSpec task, Bid bid) => _assignment.OnBid(Leg.IndexOf(task.Id), task, bid);
+
+    public bool IsOverpriced(AgentId drone) => _assignment.IsOverpriced(drone);
+
     /// <inheritdoc cref="SlotBook.OnCallEnded"/>
     public void OnCallEnded(TaskId task, Reason? putOffFor) => _slots.OnCallEnded(task, putOffFor);
 

@@ -36,13 +36,13 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
     private bool _hasFailedTasks;
 
     public GroundAgent(FlightPlan plan, ContractNetOptions options, IAwardRule rule)
-        : this(plan, ground => new ContractNetInitiator(options, new FreeDroneRule(rule, ground.IsFree), ground))
+        : this(plan, ground => new ContractNetInitiator(options, new FreeDroneRule(rule, ground.MayWin), ground))
     {
     }
 
     /// <summary>A ground station that decides all simultaneous calls as one batch.</summary>
     public GroundAgent(FlightPlan plan, ContractNetOptions options, IBatchRule batch)
-        : this(plan, ground => new ContractNetInitiator(options, new FreeDroneBatch(batch, ground.IsFree), ground))
+        : this(plan, ground => new ContractNetInitiator(options, new FreeDroneBatch(batch, ground.MayWin), ground))
     {
     }
 
@@ -106,12 +106,12 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
         if (message is StatusReport report)
         {
             _fleet.Note(sender, report);
-            NoteSlot(context.Now, sender, report, sighting);
+            NotePlace(context.Now, sender, report, sighting);
         }
         else if (message is PadReport padReport)
         {
             _fleet.Note(sender, padReport);
-            NoteSlot(context.Now, sender, padReport.Status, sighting);
+            NotePlace(context.Now, sender, padReport.Status, sighting);
         }
         else if (message is SessionReply reply)
         {
@@ -122,6 +122,11 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
             if (message is Refuse refusal)
             {
                 Note(sender, refusal);
+            }
+            else if (message is Propose bid && _plan.LegOf(bid.Conversation.Task) is FormationLeg leg
+                && _contracts.Find(bid.Conversation.Task) is { } slot)
+            {
+                GroupOf(leg).Formation.OnBid(slot, new Bid(sender, bid.Cost));
             }
 
             _contracts.OnMessage(context, sender, message);
@@ -207,6 +212,9 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
 
     private bool IsFree(AgentId drone) => _fleet.IsFree(drone);
 
+    private bool MayWin(AgentId drone) => IsFree(drone) && !_groups.Exists(
+        group => group is { IsClosing: false, Leg: FormationLeg } && group.Formation.IsOverpriced(drone));
+
     private GroupControl GroupOf(MissionLeg leg) => _groups[leg.GroupNumber];
 
     private GroupControl GroupOf(TaskId task) => GroupOf(_plan.LegOf(task));
@@ -250,11 +258,12 @@ internal sealed class GroundAgent : Agent, IInitiatorHost
         }
     }
 
-    private void NoteSlot(SimTime now, AgentId drone, StatusReport report, Sighting? sighting)
+    private void NotePlace(SimTime now, AgentId drone, StatusReport report, Sighting? sighting)
     {
         foreach (GroupControl group in _groups)
         {
             group.Formation.Note(now, drone, report, sighting);
+            group.Visit.Teams.Note(now, drone, report);
         }
     }
 

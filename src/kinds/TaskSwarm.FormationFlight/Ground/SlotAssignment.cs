@@ -1,8 +1,10 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.FormationFlight.Piloting;
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
@@ -28,7 +30,13 @@ internal sealed class SlotAssignment(FlightPlan plan, Fleet fleet)
     /// <summary>How many calls go to the matched drone alone, before the nearest free drones are asked.</summary>
     private const int Tries = 3;
 
+    /// <summary>The reserve price of a matched slot, as a multiple of what the station reckons that it costs.</summary>
+    private const double ReserveFactor = 2;
+
+    /// <summary>The matched drones whose latest bids were above the reserve price.</summary>
+    private readonly SortedSet<AgentId> _overpriced = [];
     private AgentId[] _matched = [];
+    private bool _hasSpares;
     private int[] _calls = [];
 
     /// <summary>How drones fly to their slots; null if each flies at its own pace.</summary>
@@ -40,6 +48,8 @@ internal sealed class SlotAssignment(FlightPlan plan, Fleet fleet)
     {
         _matched = [];
         _calls = new int[slots];
+        _overpriced.Clear();
+        _hasSpares = fleet.FreeFor(leg).Count() > slots;
         Transit = leg.Change is { } change ? new Transit(from, change.Longest) : null;
         if (plan.Call == SlotBidderScope.All)
         {
@@ -85,8 +95,32 @@ internal sealed class SlotAssignment(FlightPlan plan, Fleet fleet)
             return plan.Call == SlotBidderScope.All ? [.. free] : fleet.Nearest(free, task);
         }
 
+        _overpriced.Remove(_matched[slot]);
         return _calls[slot]++ < Tries && fleet.IsFree(_matched[slot]) ? [_matched[slot]] : fleet.Nearest(free, task);
     }
+
+    /// <summary>Turns down the lone bid of a matched drone if it is above the reserve price and there are spares, so
+    /// that these may bid too. The price allows for the way that the drone may have flown since its last report.
+    /// </summary>
+    public void OnBid(int slot, TaskSpec task, Bid bid)
+    {
+        if (!_hasSpares || slot >= _matched.Length || _matched[slot] != bid.Bidder || _calls[slot] > Tries)
+        {
+            return;
+        }
+
+        Vec3 position = fleet.PositionOf(bid.Bidder);
+        Vec3 away = VectorMath.DirectionOr(position - task.Locations[0], VectorMath.Up);
+        double unseen = plan.TopSpeed * (plan.Control.Beacon + plan.TalkTime).Seconds;
+        int drone = bid.Bidder.Index;
+        if (bid.Cost > ReserveFactor * BidCost.Of(plan.For(drone), drone, position + (away * unseen), task))
+        {
+            _overpriced.Add(bid.Bidder);
+            _calls[slot] = Tries;
+        }
+    }
+
+    public bool IsOverpriced(AgentId drone) => _overpriced.Contains(drone);
 
     /// <summary>
     /// The time to fly a displacement at the drone's own cruising speed, without acceleration and braking.

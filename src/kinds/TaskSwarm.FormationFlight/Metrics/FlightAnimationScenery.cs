@@ -1,5 +1,6 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Coverage;
+using TaskSwarm.FormationFlight.Escorts;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.FormationFlight.Visits;
@@ -22,7 +23,7 @@ internal static class FlightAnimationScenery
     public static Scene Of(FlightPlan plan) => new()
     {
         Space = SceneSpace.Volume,
-        Marks = [.. MarksOf(plan)],
+        Marks = [.. MarksOf(plan), .. plan.Targets.Select(MarkOf)],
         Areas = [.. plan.Obstacles.Select(AreaOf), .. PolygonsOf(plan), .. WallsOf(plan)],
         Agents = plan.Ground == AgentId.None ? [] : [new AgentPlace(plan.Ground, plan.Station)],
         Tasks = [.. plan.Legs.SelectMany(leg => TasksOf(plan, leg))],
@@ -43,8 +44,14 @@ internal static class FlightAnimationScenery
     }).Concat(plan.BatteryPads.Select(
         (pad, i) => new Mark(Invariant($"pad {i + 1}"), pad.Section.At?.Value ?? pad.Spots[0], MarkKind.Waypoint)));
 
+    private static Mark MarkOf(MovingTarget target) => new(target.Name, target.Start, MarkKind.Waypoint)
+    {
+        Path = [.. target.Path.Points.Select(point => (point.Seconds, point.Position))],
+    };
+
     private static IEnumerable<TaskPlace> TasksOf(FlightPlan plan, MissionLeg leg) => leg switch
     {
+        FormationLeg { Escort: not null } => [],
         FormationLeg flown => flown.EndPlaces.Select((place, slot) => new TaskPlace(leg.TaskOf(slot), place)),
         SearchLeg search => search.Strips.Select((strip, i) => new TaskPlace(leg.TaskOf(i), strip.From, strip.To)),
         VisitLeg visit => visit.Places.Select((place, i) => new TaskPlace(leg.TaskOf(i), place)),

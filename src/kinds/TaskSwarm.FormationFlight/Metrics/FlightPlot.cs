@@ -1,5 +1,6 @@
 using TaskSwarm.FormationFlight.Agents;
 using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Escorts;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.FormationFlight.Visits;
@@ -47,6 +48,7 @@ internal static class FlightPlot
                 "search area", [.. leg.Search.Area, leg.Search.Area[0]], DashedBlack)),
             .. plan.Field is { } area ? [new Track("field", [.. area, area[0]], DashedBlack)] : Array.Empty<Track>(),
         ];
+        double seen = reader.Instants.Count > 0 ? reader.Instants[^1].At.Seconds : 0;
         Mark[] marks =
         [
             .. ways.Select(t => new Mark("", t.Points[0], MarkKind.Start)),
@@ -54,6 +56,7 @@ internal static class FlightPlot
             .. FlightAnimationScenery.MarksOf(plan),
             .. VisitPlotBuilder.Marks(plan, reader.Visits),
             .. slots.Select(s => new Mark("", s, MarkKind.Slot)),
+            .. plan.Targets.Select(target => new Mark(target.Name, target.Path.PositionAt(seen), MarkKind.Waypoint)),
             .. failures,
         ];
         TimedPath[] paths = [.. ways.Zip(reader.Heights, (way, heights) => new TimedPath(
@@ -66,6 +69,7 @@ internal static class FlightPlot
                 "Tracks and last slots",
                 [
                     .. ways.Select(way => TrackOf(way.Drone, way.Points)),
+                    .. plan.Targets.Select(target => WayOf(target, seen)),
                     .. outlines.Select(outline => outline with { IsOutline = true }),
                 ],
                 marks)
@@ -78,6 +82,12 @@ internal static class FlightPlot
             new SeriesPanel("Height", "m", [.. Heights(paths, seconds)], moments) { Caption = "altitude" },
         ]);
     }
+
+    /// <summary>The way of a target until a time, s.</summary>
+    private static Track WayOf(MovingTarget target, double until) => new(
+        target.Name,
+        [.. target.Path.Points.Where(p => p.Seconds < until).Select(p => p.Position), target.Path.PositionAt(until)],
+        DashedBlack);
 
     private static DroneGroup? GroupOf(FlightPlan plan, int drone) =>
         plan.Groups.FirstOrDefault(group => group.Has(plan.Drones[drone]));
@@ -111,7 +121,7 @@ internal static class FlightPlot
         }
 
         return
-            from leg in plan.Legs.OfType<FormationLeg>().DistinctBy(leg => leg.Name)
+            from leg in plan.Legs.OfType<FormationLeg>().Where(leg => leg.Escort is null).DistinctBy(leg => leg.Name)
             from last in reader.Instants.Where(instant => instant.Leg == leg.Number).TakeLast(1)
             let time = paths[0].Points.LastOrDefault(point => point.Seconds <= last.At.Seconds).Seconds
             let right = leg.Course.End.Place(Vec3.Zero) - leg.Course.End.Place(new Vec3(0, 1, 0))

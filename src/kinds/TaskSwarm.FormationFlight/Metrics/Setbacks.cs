@@ -3,6 +3,7 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Metrics;
 
@@ -25,6 +26,7 @@ internal sealed class Setbacks(FlightPlan plan, IReadOnlyList<Fault> faults)
         Fell,
         LeftForAFreshBattery,
         Slowed,
+        LostGps,
     }
 
     public void OnEvent(in EventRecord record)
@@ -76,9 +78,13 @@ internal sealed class Setbacks(FlightPlan plan, IReadOnlyList<Fault> faults)
         IEnumerable<Setback> slowed = faults.OfType<Fault.SlowDown>()
             .Where(slow => IsDrone(slow.Agent) && slow.Factor < 1 && slow.At <= until && slow.Until >= from)
             .Select(static slow => new Setback(slow.Agent, slow.At, Incident.Slowed));
+        IEnumerable<Setback> drifted = plan.GpsErrors.Drifts
+            .Where(drift => drift.Outage.At <= until && (drift.Outage.Until >= from || drift.At(from) != Vec3.Zero))
+            .Select(static drift => new Setback(drift.Outage.Agent, drift.Outage.At, Incident.LostGps));
         string[] clauses =
         [
-            .. _all.Where(one => one.At + plan.Control.LinkTimeout >= from && one.At <= until).Concat(slowed)
+            .. _all.Where(one => one.At + plan.Control.LinkTimeout >= from && one.At <= until)
+                .Concat(slowed).Concat(drifted)
                 .Where(one => only is null || (one.Agent == only && one.What != Incident.LeftForAFreshBattery))
                 .DistinctBy(static one => one.Agent)
                 .GroupBy(one => (one.What, IsDrone: IsDrone(one.Agent)), static one => one.Agent)
@@ -100,6 +106,7 @@ internal sealed class Setbacks(FlightPlan plan, IReadOnlyList<Fault> faults)
             Incident.RanLowOnBattery => " ran low on battery",
             Incident.LeftTheMission => " left the mission",
             Incident.Fell => " fell",
+            Incident.LostGps => " had no GPS",
             Incident.LeftForAFreshBattery => " left for a fresh battery",
             _ => $" {verb} slowed by a fault",
         };

@@ -408,7 +408,8 @@ internal sealed class EnergyEstimate
             at = point.At;
         }
 
-        if (WaitsInTheAir())
+        // The routes do not foresee the waits of teams, which end at the latest with the longest route.
+        if (WaitsInTheAir() || route.Any(point => point.Team is not null))
         {
             Hover(Math.Max(0, ends - _flown));
             Require(EnergyBudget.ForLanding(_plan, at, _pad));

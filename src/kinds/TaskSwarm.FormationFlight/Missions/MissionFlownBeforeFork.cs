@@ -29,6 +29,11 @@ internal sealed record MissionFlownBeforeFork(
             throw ForkPoint.ChangeOfPast($"removes the target {moved.Name}, or changes its way so far");
         }
 
+        if (!DriftsSoFar(before).SequenceEqual(DriftsSoFar(after)))
+        {
+            throw ForkPoint.ChangeOfPast("changes the GPS outages so far");
+        }
+
         foreach (MissionLeg leg in before.Legs.Where(leg => Progress.HasBegun(leg.Number)))
         {
             bool isOver = Progress.IsOver(leg.Number);
@@ -161,6 +166,9 @@ internal sealed record MissionFlownBeforeFork(
         return old.Lines.Concat(now.Lines).Select(line => line.Begins).Append(old.Seconds).Append(flown)
             .All(at => at > flown || (IsSame(old.At(at), now.At(at)) && IsBentAlike(old.At(at), now.At(at), offsets)));
     }
+
+    private IEnumerable<(int, Vec3)> DriftsSoFar(FlightPlan plan) => plan.GpsErrors.Drifts
+        .Where(drift => drift.Outage.At < Now).Select(drift => (drift.Outage.Agent.Index, drift.At(Now)));
 
     private bool IsSameSoFar(MovingTarget old, MovingTarget now) =>
         old.Path.Points.Concat(now.Path.Points).Select(point => Math.Min(point.Seconds, Now.Seconds)).Distinct()

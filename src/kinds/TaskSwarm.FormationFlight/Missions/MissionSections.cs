@@ -1,4 +1,5 @@
 using System.Globalization;
+using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Format;
@@ -119,7 +120,7 @@ internal sealed record LegSection(
     [Field("width of the ground that each drone sees from its slot; gives the coverage", Above = "0m", Max = "10km")]
     double? Swath,
     [Field(
-        "instead of a formation: points that the drones share out and visit, each by one drone", MinItems = 1,
+        "instead of a formation: points that the drones share out and visit", MinItems = 1,
         MaxItems = LegSection.MaxWaypoints)]
     IReadOnlyList<Located<VisitPointSection>>? Visit)
     : ICheckedSection
@@ -304,6 +305,10 @@ internal sealed record VisitPointSection(
     [Duration("time for which the drone stays there (default: the leg's hold)")] SimDuration? Stay,
     [Name("name of its task (default: by the numbers of leg and point)")] Located<string>? Name,
     [Name("skills that the drone needs", MaxItems = 64, Default = "[]")] IReadOnlyList<string> Skills,
+    [Field(
+        "instead of one drone: several that must be there at the same time, each in a place of its own", MinItems = 2,
+        MaxItems = PointTeam.MaxSize)]
+    IReadOnlyList<TeamMemberSection>? Team,
     [Instant("time of the run at which it becomes known", Max = "3650d", Default = "0s")] SimDuration Known,
     [Instant("earliest start of the stay", Max = "3650d", Default = "0s")] SimDuration Release,
     [Instant("latest start of the stay", Max = "3650d")] SimDuration? LatestStart,

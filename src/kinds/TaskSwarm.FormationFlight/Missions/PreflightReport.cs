@@ -74,6 +74,7 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
         }
 
         AddReserves();
+        AddSome(Warning, GpsOutageReport.Warning(plan, end) is string drift ? [drift] : []);
         AddSome(Warning, lostLink?.Warnings ?? WarningsWithoutProcedure());
         IEnumerable<string> rows = _rows.OrderBy(row => row.Topic != Warning)
             .Select(row => $"  {row.Topic,-10}{row.Text}");

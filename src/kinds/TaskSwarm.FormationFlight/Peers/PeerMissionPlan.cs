@@ -28,6 +28,7 @@ internal sealed class PeerMissionPlan(PeerSettings settings, FlightPlan flight) 
             "drones are peers in a search, or in a mission with a visit; not in formations alone, shows or flocks",
         { Search: not null } => "peers fly a search or visits, not both",
         { EscortForecast: not null } => "only a ground station steers a formation that follows or orbits",
+        { HasTeams: true } => "only a ground station brings the team of a point together",
         { Groups.Count: > 0 } =>
             "only a ground station coordinates groups; let skills decide which drone takes a point",
         _ => null,

@@ -133,7 +133,8 @@ internal sealed class Airspace(
         .. (fence?.KeepOut ?? []).SelectMany((p, i) => SidesOf(p, Invariant($"no-fly zone {i + 1}"), fenceMargin)),
     ];
 
-    private double FenceMargin { get; } = fenceMargin;
+    /// <summary>The distance to keep from the fence, m.</summary>
+    public double FenceMargin { get; } = fenceMargin;
 
     /// <summary>This airspace with other obstacles and another fence, from which a formation keeps its room.</summary>
     public Airspace With(IReadOnlyList<SolidObstacle> solids, FenceSection? bounds, FormationRoom room = default) =>

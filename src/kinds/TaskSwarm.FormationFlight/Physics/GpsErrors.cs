@@ -6,18 +6,25 @@ using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Physics;
 
-/// <summary>The position error of each drone's latest GPS fix: a first-order Gauss-Markov process. The error is a
-/// function of seed, drone and time, so every listener computes the same error as the drone itself, on any node and
-/// without a message.</summary>
+/// <summary>The position error of each drone's latest GPS fix: a first-order Gauss-Markov process, plus the drift in
+/// outages. The error is a function of seed, drone and time, so every listener computes the same error as the drone
+/// itself, on any node and without a message.</summary>
 /// <remarks>The stored fixes are only a cache: a request for an earlier time recomputes the process from the start.
 /// </remarks>
 [Kernel.Codec.Immutable]
-internal sealed class GpsErrors(ulong seed, int drones)
+internal sealed class GpsErrors(ulong seed, int drones, IReadOnlyList<GpsDrift> drifts)
 {
     private const double CorrelationSeconds = 30;
 
     private readonly Fix?[] _latest = new Fix?[drones];
     private readonly Lock _advancing = new();
+    private readonly ILookup<int, GpsDrift> _driftsOf = drifts.ToLookup(drift => drift.Outage.Agent.Index);
+
+    public IReadOnlyList<GpsDrift> Drifts { get; } = drifts;
+
+    /// <summary>A bound on the error that outages have added to a drone's estimate until an instant, m.</summary>
+    public double LargestDrift(int drone, SimTime until) =>
+        Drifts.Count == 0 ? 0 : _driftsOf[drone].Sum(drift => drift.LargestUntil(until));
 
     /// <summary>The error at an instant, m.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -57,8 +64,9 @@ internal sealed class GpsErrors(ulong seed, int drones)
                 SimTime taken = fix is null ? SimTime.Zero + plan.Tick : After(fix.Taken);
                 double kept = fix is null ? 0 : Math.Max(0, 1 - ((taken - fix.Taken).Seconds / CorrelationSeconds));
                 var draw = new Vec3(random.NextNormal(), random.NextNormal(), random.NextNormal());
-                Vec3 error = ((fix?.Error ?? Vec3.Zero) * kept) + (draw * (gps.Noise * Math.Sqrt(1 - (kept * kept))));
-                fix = new Fix(taken, fix?.Until ?? SimTime.Zero, After(taken) + gps.Delay, error, random);
+                Vec3 noise = ((fix?.Noise ?? Vec3.Zero) * kept) + (draw * (gps.Noise * Math.Sqrt(1 - (kept * kept))));
+                Vec3 error = Drifts.Count == 0 ? noise : Drifted(noise, drone, taken);
+                fix = new Fix(taken, fix?.Until ?? SimTime.Zero, After(taken) + gps.Delay, noise, error, random);
             }
 
             _latest[drone] = fix;
@@ -66,6 +74,9 @@ internal sealed class GpsErrors(ulong seed, int drones)
         }
     }
 
+    private Vec3 Drifted(Vec3 noise, int drone, SimTime at) =>
+        _driftsOf[drone].Aggregate(noise, (sum, drift) => sum + drift.At(at));
+
     /// <summary>A GPS fix. From <c>From</c> until <c>Until</c> it is the latest that the drone has received.</summary>
-    private sealed record Fix(SimTime Taken, SimTime From, SimTime Until, Vec3 Error, RandomStream Random);
+    private sealed record Fix(SimTime Taken, SimTime From, SimTime Until, Vec3 Noise, Vec3 Error, RandomStream Random);
 }

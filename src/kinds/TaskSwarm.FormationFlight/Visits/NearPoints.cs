@@ -42,7 +42,7 @@ internal sealed class NearPoints(FlightPlan plan)
     public void Begin(TaskId goal)
     {
         _goal = goal;
-        _others = plan.Drones.Count > 1 ? Leg.Map.TooNear(Leg.IndexOf(goal), plan.Guard) : [];
+        _others = plan.Drones.Count > 1 ? Leg.TooNear(Leg.IndexOf(goal), plan.Guard) : [];
         _place = null;
         _awaited = (AgentId.None, SimTime.Zero);
     }

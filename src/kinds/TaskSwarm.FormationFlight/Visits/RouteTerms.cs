@@ -172,9 +172,16 @@ internal sealed class RouteTerms(FlightPlan plan, int drone)
         var urgency = new Urgency();
         double penalty = 0;
         double stays = 0;
+        PointTeam? team = null;
         for (int k = 0; k < route.Length; k++)
         {
             VisitPoint point = leg.Points[route[k]];
+            if (team is not null && point.Team?.IsAfter(team) == false)
+            {
+                return RouteForecast.FailsAt(k, new FlightReason.NoRoom());
+            }
+
+            team = point.Team ?? team;
             double left = flight.Time;
             if (TryVisit(ways, k == 0 ? null : route[k - 1], route[k], ref flight) is FlightReason reason)
             {

@@ -48,13 +48,17 @@ internal sealed class VisitControl : ILegControl
         _calls = new PointCalls(plan, fleet, contracts, _book);
         _agenda = VisitAgenda.For(plan, fleet, contracts, _book);
         _market = _agenda.NewSession();
+        Teams = new TeamControl(plan, fleet, contracts, _book);
     }
+
+    public TeamControl Teams { get; }
 
     private VisitLeg Leg => _book.Leg;
 
     public IReadOnlyList<TaskSpec> Begin(AgentContext context, MissionLeg leg)
     {
         _book.Begin((VisitLeg)leg);
+        Teams.Begin();
         _began = context.Now;
         _isRunning = true;
         _known.Clear();
@@ -90,6 +94,7 @@ internal sealed class VisitControl : ILegControl
             }
         }
 
+        Teams.Proceed(context, _known);
         _hasChanged = true;
         _isRunning = _known.Count < Leg.Points.Count || _contracts.OpenTasks.Any(Leg.Has);
         return !_isRunning;
@@ -144,6 +149,7 @@ internal sealed class VisitControl : ILegControl
     {
         _calls.End(Leg.IndexOf(task));
         _book.Assign(Leg.IndexOf(task), drone);
+        Teams.OnAwarded(Leg.IndexOf(task));
         _agenda.OnAwarded();
         _hasChanged = true;
     }

@@ -1,4 +1,5 @@
 using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Tasks;
@@ -29,6 +30,12 @@ internal sealed record VisitPoint(Vec3 At, SimDuration Stay)
 
     public IReadOnlyList<string> Skills { get; init; } = [];
 
+    /// <summary>The team in which it is one member's place; null for a point that needs one drone.</summary>
+    public PointTeam? Team { get; init; }
+
+    /// <summary>By how much teams before it have raised its index above that in the scenario's list.</summary>
+    public int Shift { get; init; }
+
     /// <summary>The earliest time at which the stay may begin.</summary>
     public SimTime Opens => SimTime.Max(Known, Release);
 
@@ -57,6 +64,8 @@ internal sealed record VisitLeg(
     /// tasks, interleaved among the mission's visit legs, so that no other number changes.
     /// </summary>
     public (int First, int Step) Added { get; init; } = (int.MaxValue, 1);
+
+    public IReadOnlyList<PointTeam> Teams { get; } = [.. Points.Select(p => p.Team).OfType<PointTeam>().Distinct()];
 
     public double Height { get; } = Points.Max(point => point.At.Z);
 
@@ -92,17 +101,24 @@ internal sealed record VisitLeg(
     public override int IndexOf(TaskId task) =>
         task.Number < Added.First ? base.IndexOf(task) : Tasks + ((task.Number - Added.First) / Added.Step);
 
+    /// <summary>The points at which no drone can stay while another is at this one. A team's places have room.
+    /// </summary>
+    public int[] TooNear(int index, SeparationParameters? guard) => Array.FindAll(
+        Map.TooNear(index, guard), other => Points[index].Team is null || Points[other].Team != Points[index].Team);
+
     /// <summary>A point's name in messages.</summary>
-    public string LabelOf(int index) => Points[index].Name ?? Invariant($"point {index + 1}");
+    public string LabelOf(int index) =>
+        (Points[index].Name ?? Invariant($"point {NumberOf(index)}")) + MemberOf(index);
 
     /// <summary>The task of a point, in a leg that has begun at some time.</summary>
     public TaskSpec TaskAt(int index, SimTime began = default)
     {
         VisitPoint point = Points[index];
-        TaskSpec task = MakeTask(index, Invariant($"point-{index + 1:00}"), SimTime.Max(began, point.Opens), point.At);
+        TaskSpec task =
+            MakeTask(index, Invariant($"point-{NumberOf(index):00}"), SimTime.Max(began, point.Opens), point.At);
         return task with
         {
-            Name = point.Name ?? task.Name,
+            Name = (point.Name ?? task.Name) + MemberOf(index),
             Duration = point.Stay,
             Due = point.Due,
             Deadline = point.Deadline,
@@ -112,4 +128,9 @@ internal sealed record VisitLeg(
             Skills = point.Skills,
         };
     }
+
+    /// <summary>A point's number in the scenario's list, from 1.</summary>
+    private int NumberOf(int index) => (Points[index].Team?.First ?? index) - Points[index].Shift + 1;
+
+    private string MemberOf(int index) => Points[index].Team is { } team ? Invariant($"-{index - team.First + 1}") : "";
 }

@@ -1,5 +1,9 @@
 using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Metrics;
 using TaskSwarm.FormationFlight.Missions;
+using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
@@ -31,21 +35,50 @@ internal sealed class VisitLegBuilder(ScenarioReading scenario, FlightPlan plan)
     /// <param name="group">The drones that fly it; null for all.</param>
     public VisitLeg Leg(LegSection leg, int index, DroneGroup? group)
     {
-        IReadOnlyList<Located<VisitPointSection>> written = leg.Visit!;
-        VisitPoint[] points = [.. written.Select(point => PointOf(point.Value, leg.Hold))];
+        List<VisitPoint> all = [];
+        foreach ((int number, Located<VisitPointSection> entry) in leg.Visit!.Index())
+        {
+            all.AddRange(PointsOf(entry.Value, leg.Hold, first: all.Count, shift: all.Count - number));
+        }
+
+        static int SizeOf(Located<VisitPointSection> entry) => entry.Value.Team?.Count ?? 1;
+        Located<VisitPointSection>[] written = [.. leg.Visit!.SelectMany(one => Enumerable.Repeat(one, SizeOf(one)))];
+        VisitPoint[] points = [.. all];
         foreach (Problem problem in Problems(written, points).Take(MaxNamed))
         {
             scenario.Problem(problem);
         }
 
         DroneType[] types = [.. (group?.Drones ?? plan.Drones).Select(drone => plan.TypeOf(drone.Index)).Distinct()];
-        int planned = scenario.CountAtStart(Invariant($"mission.legs[{index}].visit"), points.Length);
+        int entries = scenario.CountAtStart(Invariant($"mission.legs[{index}].visit"), leg.Visit!.Count);
+        int planned = leg.Visit.Take(entries).Sum(SizeOf);
         var visit = new VisitLeg(
             points, planned, scenario.Allocation.Objective ?? DefaultObjective(points, planned),
             new PointNeighbourCache([.. points.Select(point => point.At)], plan.Airspace));
         scenario.Warn(written.Select((point, i) =>
-            (new Located<string>(visit.LabelOf(i), point.Place, point.Path), WhyUnvisitable(points[i], types, group))));
+            (new Located<string>(visit.LabelOf(i), point.Place, point.Path), WhyUnvisitable(points[i], types, group)
+                ?? WhyUnstaffed(i, points, group))));
         return visit;
+    }
+
+    /// <summary>The point of an entry, or one for each member of its team.</summary>
+    private IEnumerable<VisitPoint> PointsOf(VisitPointSection entry, SimDuration hold, int first, int shift)
+    {
+        VisitPoint point = PointOf(entry, hold) with { Shift = shift };
+        if (entry.Team is not { } members)
+        {
+            return [point];
+        }
+
+        SimTime latest = SimTime.Min(point.LatestStart, SimTime.Min(point.Due, point.Deadline));
+        var team = new PointTeam(first, members.Count, latest < SimTime.Never ? latest : point.Opens);
+        IEnumerable<Vec3> ring = Polygon.Regular(Vec3.Zero, Margins.ForWaiting(plan), members.Count);
+        return members.Zip(ring, (member, usual) => point with
+        {
+            At = point.At + (member.Offset ?? usual),
+            Skills = [.. point.Skills.Union(member.Skills)],
+            Team = team,
+        });
     }
 
     private static VisitPoint PointOf(VisitPointSection point, SimDuration hold)
@@ -100,30 +133,53 @@ internal sealed class VisitLegBuilder(ScenarioReading scenario, FlightPlan plan)
         return point.Opens >= scenario.End ? "cannot be visited before the end of the run; raise duration" : null;
     }
 
-    private IEnumerable<Problem> Problems(IReadOnlyList<Located<VisitPointSection>> written, VisitPoint[] points)
+    private string? WhyUnstaffed(int index, VisitPoint[] points, DroneGroup? group)
+    {
+        bool Fits(AgentId drone, int point) => points[point].LackOf(plan.TypeOf(drone.Index)) is null;
+        return points[index].Team is { } team && team.First == index
+            && team.Staffing(group?.Drones ?? plan.Drones, Fits) is null
+            ? Invariant($"cannot be visited: its team needs {team.Size} different drones with the members' skills")
+            : null;
+    }
+
+    private IEnumerable<Problem> Problems(Located<VisitPointSection>[] written, VisitPoint[] points)
     {
         Dictionary<VisitPoint, int> numbers = [];
         foreach ((int i, Located<VisitPointSection> point) in written.Index())
         {
-            if (point.Value.Name is { } name && !_names.Add(name.Value))
+            bool isFirst = (points[i].Team?.First ?? i) == i;
+            int number = (points[i].Team?.First ?? i) - points[i].Shift + 1;
+            if (isFirst && points[i].Team is { } team && Crowding(team, points) is string crowding)
+            {
+                yield return point.Problem(
+                    crowding, Invariant($"offsets at least {Margins.SafeSpacing(plan):0.##} m apart"));
+            }
+
+            if (isFirst && point.Value.Name is { } name && !_names.Add(name.Value))
             {
                 yield return name.Problem(
                     $"\"{name.Value}\", the name of another point", "a unique name for every point");
             }
 
-            VisitPoint plain = points[i] with { Stay = SimDuration.Zero, Skills = Array.Empty<string>() };
-            if (points[i] is { Skills: [], Name: null } && !numbers.TryAdd(plain, i))
+            VisitPoint plain = points[i] with { Stay = SimDuration.Zero, Skills = Array.Empty<string>(), Shift = 0 };
+            if (points[i] is { Skills: [], Name: null, Team: null } && !numbers.TryAdd(plain, number))
             {
                 yield return point.Problem(
-                    Invariant($"the place of point {numbers[plain] + 1} again"), "each place once in a leg",
+                    Invariant($"the place of point {numbers[plain]} again"), "each place once in a leg",
                     "give that point a longer stay, or this one a name or times of its own");
             }
             else if (Obstruction(points[i].At) is string why)
             {
-                yield return point.Problem(Invariant($"point {i + 1}, {why}"), "a place where a drone can hover");
+                yield return point.Problem(Invariant($"point {number}, {why}"), "a place where a drone can hover");
             }
         }
     }
+
+    private string? Crowding(PointTeam team, VisitPoint[] points) =>
+        ProximityPairs.SmallestDistance([.. team.Points.Select(point => points[point].At)]) is var least
+        && !plan.Ideal && least < Margins.SafeSpacing(plan)
+            ? Invariant($"members of a team that are {least:0.##} m apart")
+            : null;
 
     private string? Obstruction(Vec3 place)
     {

@@ -10,7 +10,8 @@ namespace TaskSwarm.FormationFlight.Visits;
 
 /// <summary>
 /// Flies to a point and stays there. The stay counts only in ticks in which the drone's estimated position is within
-/// the tolerance, so it pauses while the drone is pushed away, is down, or flies in another mode.
+/// the tolerance, so it pauses while the drone is pushed away, is down, or flies in another mode. In a team, the stay
+/// begins when the station says that all members are there, and begins anew if the station stops saying so.
 /// </summary>
 internal sealed class VisitPilot(FlightPlan plan) : IModePilot, IMovingTarget
 {
@@ -21,6 +22,9 @@ internal sealed class VisitPilot(FlightPlan plan) : IModePilot, IMovingTarget
 
     /// <summary>How long the drone has stayed at the point; null before it arrives.</summary>
     private SimDuration? _stayed;
+
+    /// <summary>The station's latest word on the team of the point, and when it came; null for none.</summary>
+    private (bool IsDone, SimTime At)? _team;
 
     /// <summary>The point that it flies to or stays at; null for none.</summary>
     public TaskId? Goal { get; private set; }
@@ -34,7 +38,8 @@ internal sealed class VisitPilot(FlightPlan plan) : IModePilot, IMovingTarget
     public TaskOutcome? Outcome { get; private set; }
 
     /// <summary>What is left of the stay.</summary>
-    public SimDuration StayLeft => Point.Stay - (_stayed ?? SimDuration.Zero);
+    public SimDuration StayLeft =>
+        _stayed > Point.Stay ? SimDuration.Zero : Point.Stay - (_stayed ?? SimDuration.Zero);
 
     /// <summary>The current point as given in status reports; null without one.</summary>
     public StripRest? Rest => Goal is TaskId goal ? new StripRest(goal, _aim, _aim) : null;
@@ -45,6 +50,12 @@ internal sealed class VisitPilot(FlightPlan plan) : IModePilot, IMovingTarget
 
     /// <summary>The estimated distance within which a drone counts as at its point, m.</summary>
     public static double ReachIn(FlightPlan plan) => Math.Max(plan.Control.Tolerance, 2 * plan.Gps.Noise);
+
+    /// <summary>How long a report from a team, or the station's answer, counts without a newer one.</summary>
+    public static SimDuration TeamTimeout(FlightPlan plan) =>
+        SimDuration.FromSeconds(SlotArrivals.HoldAllowance) + plan.Control.Beacon + plan.TalkTime;
+
+    public void Hear(TeamPresent word, SimTime now) => _team = word.Task == Goal ? (word.IsDone, now) : _team;
 
     public Body At(double seconds) => Body.At(_aim);
 
@@ -58,6 +69,7 @@ internal sealed class VisitPilot(FlightPlan plan) : IModePilot, IMovingTarget
         bool goesOn = point == _last && position.DistanceTo(Point.At) <= SlotArrivals.Hysteresis * ReachIn(plan);
         _stayed = goesOn ? _stayed : null;
         _last = point;
+        _team = null;
         _aim = Point.At;
         Goal = point;
         Outcome = null;
@@ -84,7 +96,12 @@ internal sealed class VisitPilot(FlightPlan plan) : IModePilot, IMovingTarget
         _aim = waiting ?? point.At;
         double left = position.DistanceTo(point.At);
         bool stays = waiting is null && !isEarly && left <= ReachIn(plan);
-        if (stays)
+        if (point.Team is not null && _team?.IsDone != true && !(context.Now - _team?.At <= TeamTimeout(plan)))
+        {
+            _stayed = null;
+            Outcome = context.Now > point.LatestStart ? new TaskOutcome(new FlightReason.TooLate()) : null;
+        }
+        else if (stays)
         {
             Stay(context.Now, point);
         }
@@ -110,6 +127,6 @@ internal sealed class VisitPilot(FlightPlan plan) : IModePilot, IMovingTarget
         }
 
         _stayed = (_stayed + plan.Tick) ?? SimDuration.Zero;
-        Outcome = _stayed >= point.Stay ? new TaskOutcome(null) : null;
+        Outcome = _stayed >= point.Stay && _team?.IsDone != false ? new TaskOutcome(null) : null;
     }
 }

@@ -38,7 +38,7 @@ internal sealed class VisitPreflightReport(FlightPlan plan, VisitLeg leg)
             }
         }
 
-        int[] near = [.. all.Where(point => leg.Map.TooNear(point, plan.Guard).Any(other => MayMeet(point, other)))];
+        int[] near = [.. all.Where(point => leg.TooNear(point, plan.Guard).Any(other => MayMeet(point, other)))];
         if (near.Length > 0 && plan.DronesOf(leg).Count > 1)
         {
             yield return $"{Name(near)} are too near for two drones, so drones may wait for each other, which takes "

@@ -16,7 +16,7 @@ internal sealed class VisitRoute(RouteTerms terms) : IPricedPlan
 {
     /// <summary>
     /// How many insertion positions are forecast, those with the shortest detours: if only a route's length counts, and
-    /// if each point's time counts.
+    /// if each point's time or turn counts.
     /// </summary>
     private const int Positions = 3, TimedPositions = 32;
 
@@ -169,8 +169,8 @@ internal sealed class VisitRoute(RouteTerms terms) : IPricedPlan
             return best;
         }
 
-        Span<(double Metres, int Position)> shortest =
-            stackalloc (double, int)[Math.Min(_points.Count + 1, terms.Leg.IsTimed ? TimedPositions : Positions)];
+        int tried = terms.Leg.IsTimed || terms.Leg.Points[point].Team is not null ? TimedPositions : Positions;
+        Span<(double Metres, int Position)> shortest = stackalloc (double, int)[Math.Min(_points.Count + 1, tried)];
         FindShortestDetours(terms.Leg.Points[point].At, shortest);
         double least = double.PositiveInfinity;
         foreach ((_, int position) in shortest)

@@ -45,6 +45,13 @@ internal sealed record VisitSettings(
         AllocationSettings allocation = scenario.Allocation;
         var settings = new VisitSettings(MethodOf(scenario), allocation, scenario.Strategies);
         string strategy = allocation.Strategy.Name;
+        if (!settings.HasCalls && plan.HasTeams)
+        {
+            string planner = scenario.IsByAwardRule ? "rule: central" : strategy;
+            scenario.Note($"the points are allocated by contract-net instead of {planner}: some need a team");
+            return settings with { Method = VisitAllocationMethod.Reauction };
+        }
+
         if (scenario.HasPeers || scenario.IsByAwardRule)
         {
             return settings;

@@ -90,7 +90,10 @@ export interface Header {
   space: 'map' | 'volume' | 'graph';
   /** Corners of the world: u16 coordinates go from 0 at `min` to 65535 at `max`. */
   box: { min: [number, number, number]; max: [number, number, number] };
-  marks: { name: string; kind: string; at: [number, number, number]; radius: number }[];
+  /** A mark that moves has a path: seconds, x, y and z of each point. */
+  marks: {
+    name: string; kind: string; at: [number, number, number]; radius: number; path?: [number, number, number, number][];
+  }[];
   /** Obstacles, and areas with a name, such as a group of machines; `low` and `high` are corners of their box. */
   areas: {
     name: string;

@@ -7,6 +7,7 @@ import { Looks } from './looks';
 import { Piles } from './layers/piles';
 import { isOccupiedIn, isUpIn, Status, type Playback } from '../run/playback';
 import { Pulses } from './layers/pulses';
+import { placeOf } from '../run/marks';
 import { Queues } from './layers/queues';
 import { Roads } from './layers/roads';
 import { drawNextLegs, drawWholeRoute, showsLegs } from './layers/routes';
@@ -123,7 +124,7 @@ export class Picture {
     this.drawTrails(view, time);
     this.drawRoutes(view);
     this.tasks.drawHoldings(view, palette);
-    this.drawMarks();
+    this.drawMarks(time);
     this.tasks.draw(this.queues?.tasks ?? this.world.placedTasks,
       this.queues?.size ?? (this.isGraph ? this.sizeFor(view, 22) : Math.min(13, size + 2)), view, time, palette);
     this.queues?.drawLengths(sprites, palette);
@@ -228,13 +229,16 @@ export class Picture {
     }
   }
 
-  private drawMarks(): void {
+  private drawMarks(time: number): void {
     const { middle } = this.world;
-    for (const { at, kind, radius } of this.run.header.marks) {
+    for (const mark of this.run.header.marks) {
+      const { kind, radius, path } = mark;
+      const at = placeOf(mark, time);
+      const isLarge = kind === 'depot' || path !== undefined;
       // A road shows where it ends.
       if (radius === 0 && !(kind === 'exit' && this.roads)) {
         this.sprites.add(at[0] - middle[0], at[1] - middle[1], at[2] - middle[2],
-          kind === 'depot' ? Glyph.place : Glyph.point, kind === 'depot' ? 20 : 14, this.palette.faint);
+          isLarge ? Glyph.place : Glyph.point, isLarge ? 20 : 14, path ? this.palette.warn : this.palette.faint);
       }
     }
   }

@@ -1,4 +1,5 @@
 import { isThere } from './areas';
+import { placeOf } from '../../run/marks';
 import { NAME_HEIGHT, type Names, type Rgb } from '../batches';
 import { BADGE_OFFSET } from '../glyphs';
 import type { Looks } from '../looks';
@@ -124,6 +125,8 @@ export class Labels {
     const before = this.shown;
     this.shown = new Map();
     this.names.clear();
+    marks.forEach((mark, index) => mark.path && this.markPositions.set(
+      placeOf(mark, world.time).map((value, axis) => value - world.middle[axis]!), 3 * index));
     const visible = this.coverSigns(view, size);
     // Names of a whole flock would be noise: the fewer agents are to be seen, the more have one.
     const most = Math.min(MOST, Math.max(MOST * MOST / Math.max(visible, 1), 12));
