@@ -24,7 +24,7 @@ internal sealed class StormScenarios(string family, int seed)
     public static IReadOnlyList<string> Families { get; } =
     [
         "formations", "searches", "visits", "groups", "fleets", "crews", "peers", "workflows", "factories", "serving",
-        "pipelines",
+        "pipelines", "escorts",
     ];
 
     /// <summary>The largest fleet in formation. A storm on a hundred drones takes half a minute.</summary>
@@ -55,6 +55,7 @@ internal sealed class StormScenarios(string family, int seed)
             .Draw((3 * seed) + 1, With() with { MaxAgents = MaxDrones, HasFlightSite = true }).Text,
         "searches" => new FormationRegret().Draw(3 * seed, seed % 3 == 0 ? With(ScenarioLimits.Peers) : With()).Text,
         "visits" => new RandomInspection(seed).Scenario(),
+        "escorts" => new RandomEscort(seed).Scenario(),
         "groups" => new RandomGroups(seed, maxDrones: 7).Scenario(),
         "fleets" => Fleet(With(Strategy("contract-net", "contract-net", "sequential-auction", "load-balancing"))),
         "crews" => From(new AssignmentRegret(), Crew() with { HasSquads = _random.OneIn(3) }),

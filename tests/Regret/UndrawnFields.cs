@@ -46,7 +46,7 @@ internal sealed record UndrawnFields(string Kind, string Reason, params string[]
         new("logistics", Known, "bestKnown"),
         new("logistics", Fork, "cancelled", "retired"),
         new("logistics", "regret sets it for the rules", "reauction.enabled"),
-        new("formation-flight", File, "drones.paths"),
+        new("formation-flight", File, "drones.paths", "targets.track"),
         new("formation-flight", Text, "mission.legs.items"),
         new("formation-flight", "only for exported plans", "mission.legs.commands", "mission.rally"),
         new("model-collaboration", File, "data.file", "data.label", "members.onnx"),

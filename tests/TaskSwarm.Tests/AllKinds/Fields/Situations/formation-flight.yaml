@@ -3,13 +3,13 @@ describe: ["obstacles[](sphere).name", "obstacles[](cylinder).name", "obstacles[
            "mission.legs[].items", mission.rally, "mission.legs[].commands[].waypoint",
            "mission.legs[].commands[].after", "mission.legs[].commands[].command", "mission.legs[].commands[].params",
            "mission.legs[].commands[].unset", "mission.legs[].commands[].at"]
-refuse: ["mission.groups[].name"]
+refuse: ["mission.groups[].name", "targets[].name"]
 situations:
   - &base
     taskswarm: 1
     kind: formation-flight
     name: mission
-    x-for: (?!flock)
+    x-for: (?!flock|targets|faults...gps)
     x-fork: 2s
     x-try: { drones.thrustToWeight: 1.05, drones.reserve: 85%, drones.start.at: [5, 5, 10],
              drones.start.pads: [[0, 0, 10], [9, 0, 10], [0, 9, 10]] }
@@ -192,3 +192,51 @@ situations:
       at: [0, 0, 12]
       area: [[0, -20], [30, -20], [30, 20], [0, 20]]
       legs: [{ formation: first, hold: 0s }, { formation: first, waypoints: [[30, 0, 12]], swath: 6m }]
+  - &escort
+    <<: *base
+    name: escort
+    x-for: targets|mission.legs...(follow$|orbit|offset|for$|until)
+    x-try: { "targets[].range": 5m, "mission.legs[].follow": van, "mission.legs[].until": [3, 0, 0] }
+    targets:
+      - { name: van, at: [5, 5, 0] }
+      - { name: boat, at: [0, 0, 0], waypoints: [[20, 0, 0]], speed: 2m/s, release: 8s }
+    mission:
+      at: [0, 0, 12]
+      legs: [{ formation: first, hold: 0s }, { formation: first, follow: boat, offset: [0, 0, 12], for: 9s }]
+  - <<: *escort
+    name: track
+    x-for: targets...track
+    x-try: { "targets[].track": high.csv }
+    targets: [{ name: boat, track: boat.csv, release: 8s }]
+  - <<: *base
+    name: patrol
+    x-for: mission.legs...(repeat|flyThrough|departure|followGround)
+    x-try: { "mission.legs[].departure": 15s }
+    mission:
+      at: [0, 0, 12]
+      ground: [[30, 0, 6]]
+      legs:
+        - { formation: first, hold: 0s }
+        - { formation: first, waypoints: [[20, 0, 12], [25, 0, 12]], repeat: 1, flyThrough: false, departure: 0s,
+            followGround: false }
+        - { formation: next, waypoints: [[50, 0, 12]] }
+  - <<: *base
+    name: slope
+    x-for: search.followGround
+    drones: { count: 1, start: { at: [0, 0, 10] } }
+    mission: { at: [0, 0, 12], ground: [[30, 0, 4]], legs: [{ formation: first, hold: 0s }] }
+    search: { area: [[0, 0], [30, 0], [30, 10], [0, 10]], swath: 10m, height: 10m }
+  - <<: *base
+    name: team
+    x-for: mission.legs...visit...team
+    x-fork: 1s
+    mission:
+      at: [0, 0, 12]
+      legs:
+        - { formation: first, hold: 0s }
+        - visit: [{ at: [20, 0, 12], team: [{ offset: [0, -6, 0] }, { offset: [0, 6, 0] }] }]
+  - <<: *base
+    name: outage
+    x-for: faults...gps
+    x-try: { "faults[](gps).gps": drone-02 }
+    faults: [{ at: 4s, for: 5s, gps: drone-01 }]

@@ -1,0 +1,78 @@
+using Shouldly;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.World;
+using Xunit;
+
+namespace TaskSwarm.Tests.Kinds.FormationFlight.Visits;
+
+[Trait("Category", "Long")]
+public sealed class TeamPointTests
+{
+    private const string Joint = """
+        drones: [{ count: 1, skills: [camera] }, { count: 1, maxSpeed: 5m/s, skills: [lamp] }]
+        control: { tick: 100ms }
+        mission:
+          legs:
+            - visit:
+                - at: [100, 0, 20]
+                  stay: 10s
+                  team: [{ skills: [camera], offset: [0, -4, 0] }, { skills: [lamp], offset: [0, 4, 0] }]
+        """;
+
+    [Theory]
+    [InlineData("allocation.strategy=contract-net")]
+    [InlineData("allocation.strategy=mip")]
+    public void The_stay_begins_when_the_slower_member_is_there(string strategy)
+    {
+        FlownMission flown = FlownMission.Of(Joint, strategy);
+
+        // The lamp cruises 102 m at 4 m/s.
+        flown.Of<TaskStarted>().ShouldAllBe(start => start.Seconds > 25.5 && start.Seconds < 30);
+        SecondsTogether(flown).ShouldBeInRange(10, 12);
+        flown.Of<TaskCompleted>().Count().ShouldBe(2);
+    }
+
+    [Fact]
+    public void The_only_drone_with_a_lamp_leaves_the_camera_to_another() => SecondsTogether(FlownMission.Of(
+        Joint, "drones=[{ count: 1, skills: [camera, lamp] }, { count: 1, maxSpeed: 5m/s, skills: [camera] }]",
+        "allocation.rule=plain")).ShouldBeInRange(10, 12);
+
+    [Fact]
+    public void The_stay_begins_anew_with_the_successor_of_a_lost_member()
+    {
+        FlownMission flown = FlownMission.Of(
+            Joint, "drones=[{ count: 1, skills: [camera] }, { count: 2, skills: [lamp] }]",
+            "faults=[{ at: 18s, crash: drone-02, permanent: true }, { at: 0s, lie: drone-03, factor: 9, for: 9s }]");
+
+        double joined = flown.Of<TaskStarted>().Single(start => start.Drone == 2).Seconds;
+        flown.Of<TaskCompleted>().Select(done => done.Seconds - joined).ShouldAllBe(stay => stay >= 10 && stay < 12);
+        flown.Of<TaskCompleted>().Count().ShouldBe(2);
+    }
+
+    [Fact]
+    public void One_drone_with_both_skills_is_no_team()
+    {
+        string alone = "drones=[{ count: 1, skills: [camera, lamp] }]";
+
+        FlownMission flown = FlownMission.Of(Joint, alone);
+
+        flown.Of<TaskFailed>().Select(failed => failed.Event.Task).Distinct().Count().ShouldBe(2);
+        flown.Result.Metrics.At.Seconds.ShouldBeLessThan(20);
+    }
+
+    [Fact]
+    public void Two_drones_that_need_each_other_at_six_points_never_wait_in_a_circle() =>
+        LawCases.ForSeeds(12, seed =>
+        {
+            var random = new TaskSwarm.Kernel.Random.RandomStream((ulong)seed, "teams", "test");
+            IEnumerable<string> points = Enumerable.Range(0, 6).OrderBy(_ => random.NextInt(99))
+                .Select(place => $"{{ at: [{20 * place}, {random.NextInt(40)}, 10], team: [{{}}, {{}}] }}");
+
+            FlownMission.Of(Joint, $"mission.legs[0].visit=[{string.Join(", ", points)}]", "duration=6min")
+                .Of<TaskCompleted>().Count().ShouldBe(12);
+        });
+
+    private static double SecondsTogether(FlownMission flown) => 0.2 * flown.Samples.GroupBy(s => s.Seconds).Count(
+        instant => instant.Count(s => s.Event.Position.DistanceTo(new Vec3(100, -4, 20)) <= 1
+            || s.Event.Position.DistanceTo(new Vec3(100, 4, 20)) <= 1) == 2);
+}
