@@ -1,5 +1,6 @@
 using TaskSwarm.Crews.Agents;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Crews;
@@ -92,11 +93,33 @@ internal sealed record QueueChanged(IReadOnlyList<(int Task, QueuePosition Order
 
 internal sealed record WorkStarted(int Task, int Attempt, SimTime Start) : IMessage;
 
-/// <summary>Notifies the dispatcher that the sender has set out, turned or stopped at an instant.</summary>
+/// <summary>Notifies a central planner that the sender has set out, turned or stopped at an instant.</summary>
 internal sealed record LegChanged(Leg Leg, SimTime At) : IMessage;
 
-/// <summary>Tells the dispatcher the sender's new speed, as a multiple of the plan's.</summary>
+/// <summary>Tells a central planner the sender's new speed, as a multiple of the plan's.</summary>
 internal sealed record SpeedChanged(double Factor) : IMessage;
+
+/// <summary>Tells the dispatcher when the sender expects to be at a task, or to be set up for it.</summary>
+/// <param name="Task">The index of the task in the plan, <see cref="Home"/> or <see cref="Nowhere"/>.</param>
+/// <param name="At">The time of arrival.</param>
+/// <param name="AsOf">When it was sent; a later report replaces it.</param>
+internal sealed record ArrivalExpected(int Task, SimTime At, SimTime AsOf) : IUnrecordedMessage
+{
+    /// <summary>The sender will have ended its work by returning.</summary>
+    public const int Home = -1;
+
+    /// <summary>The sender withdraws its last report: from <c>At</c> on, it was heading for no task.</summary>
+    public const int Nowhere = -2;
+}
+
+/// <summary>Tells the dispatcher when the sender now expects its tasks to start and end.</summary>
+/// <param name="Times">Ascending by task.</param>
+/// <param name="IsNews">True if the times that it has offered no longer hold, so that its tasks should be allocated
+/// again. False if this only adds the first waiting task since then.</param>
+internal sealed record TimesExpected(IReadOnlyList<AwardProgress> Times, bool IsNews) : IUnrecordedMessage
+{
+    public int SizeBytes => 32 + (AwardProgress.SizeBytes * Times.Count);
+}
 
 /// <summary>
 /// Notifies the dispatcher that a task is waiting for inputs or members whose arrival time is unknown. The answer

@@ -73,9 +73,19 @@ internal sealed partial record CrewPlan
     /// <summary>Whether re-auctions are by bids, and not a central search.</summary>
     internal bool ReauctionsByBids => ImprovesQueues && Options.Rule != StrategyOptions.CentralRule;
 
-    /// <summary>Whether such re-auctions trade lots, or else are a <see cref="Passes.PassMarket"/>. A worker can price
-    /// a queue only if no other worker's times depend on it. Nor does that price know of tasks that are yet to arrive,
-    /// or that may be left out.</summary>
+    /// <summary>Whether a dispatcher allocates by bids alone, so that workers tell it times, and neither places nor
+    /// speeds.</summary>
+    internal bool PlansByBids => !HasPeers && Strategy.Family switch
+    {
+        StrategyFamily.Central => false,
+        StrategyFamily.ContractNet =>
+            Options.Rule != StrategyOptions.CentralRule && (ReauctionsByBids || !HasReauctions),
+        _ => true,
+    };
+
+    /// <summary>Whether re-auctions by bids trade lots, or else are a <see cref="Passes.PassMarket"/>. A worker can
+    /// price a queue only if no other worker's times depend on it. Nor does that price know of tasks that are yet to
+    /// arrive, or that may be left out.</summary>
     internal bool TradesLots => HasMarket && !HasArrivals && !Whole.Objective.HasOptionalTasks()
         && !Whole.HasPrecedence && !Whole.Tasks.Any(static task => task.IsCoalition);
 

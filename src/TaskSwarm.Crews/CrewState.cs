@@ -125,7 +125,7 @@ internal sealed class CrewState
 
     public RestorePoints RestorePoints { get; } = new();
 
-    /// <summary>How many changes of speed agents have reported.</summary>
+    /// <summary>How often agents have reported that their speed or their times have changed.</summary>
     public int SpeedChanges { get; private set; }
 
     public CrewPlan Plan => Tasks.Plan;
@@ -181,19 +181,19 @@ internal sealed class CrewState
 
     public void SetUp(int agent, bool up) => _up[agent] = up;
 
-    /// <summary>An agent's last reported speed, as a multiple of the plan's.</summary>
+    /// <summary>An agent's speed as a multiple of the plan's: as reported, or as its times suggest.</summary>
     public double SpeedFactorOf(int agent) => _speedFactor[agent];
 
     /// <inheritdoc cref="RestorePoints.SpeedFor"/>
     public double SpeedFor(int agent, int task) => RestorePoints.SpeedFor(task, _speedFactor[agent]);
 
-    public void SetSpeedFactor(int agent, double speedFactor)
+    public void SetSpeedFactor(int agent, double speedFactor, bool isNews)
     {
         _speedFactor[agent] = speedFactor;
-        SpeedChanges++;
+        SpeedChanges += isNews ? 1 : 0;
     }
 
-    /// <summary>Where an agent is or goes, as far as is known.</summary>
+    /// <summary>Where an agent is or goes: as reported, or as its times suggest.</summary>
     public Leg LegOf(int agent) => _legs[agent].Leg;
 
     /// <summary>The instant for which the leg of an agent is known.</summary>

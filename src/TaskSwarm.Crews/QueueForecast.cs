@@ -26,8 +26,8 @@ internal readonly record struct QueuePlace(int Index, SimTime Start, SimTime End
 
 /// <summary>
 /// The expected times of one agent's queue, and the position at which another task costs least (cheapest insertion;
-/// Rosenkrantz, Stearns and Lewis, SIAM J. Comput. 6(3), 1977). The agent uses it to bid, and the dispatcher to place
-/// the award.
+/// Rosenkrantz, Stearns and Lewis, SIAM J. Comput. 6(3), 1977). The agent uses it to bid, and the dispatcher to
+/// forecast bids and to find the position that a bid stands for.
 /// </summary>
 internal sealed class QueueForecast
 {
@@ -135,9 +135,7 @@ internal sealed class QueueForecast
             return best;
         }
 
-        // No task is left undone for the sake of a reservation.
-        TaskUrgency? urgency =
-            !isLate && Tasks.Reservations.AreMade ? Tasks.Reservations.UrgencyOf(added.Task, best.End) : null;
+        TaskUrgency? urgency = UrgencyBeside(best, added.Task);
         int first = FirstPlaceFor(added);
         int byUrgency = last - first < FirstPlaces + LastPlaces ? -1 : PlaceByUrgency(added.Task, first);
         AgentScheduleForecast before = _begun.Copy();
@@ -156,6 +154,44 @@ internal sealed class QueueForecast
         }
 
         return best;
+    }
+
+    /// <summary>
+    /// The position that a bid stands for: that at which the task begins nearest to <paramref name="start"/>. Of
+    /// several, the one with the least detour, then the last. But the end of the queue, if that is in time and awards
+    /// since the bid have left no room at its position.
+    /// </summary>
+    public QueuePlace Offered(QueuedTask added, SimTime start)
+    {
+        (long, double) MisfitOf(AgentScheduleForecast ahead, int place) => (
+            Math.Abs(ahead.Peek(added.Task, added.Parts, added.Ready).Start.Micros - start.Micros),
+            DetourCost(ahead, place, added.Task));
+
+        QueuePlace last = Try(Whole, Waiting.Count, added, double.PositiveInfinity, trial: null, urgency: null);
+        int first = FirstPlaceFor(added);
+        AgentScheduleForecast before = _begun.Copy();
+        AgentScheduleForecast beforeBest = _begun.Copy();
+        (int Place, (long, double) Misfit) best = (Waiting.Count, MisfitOf(Whole, Waiting.Count));
+        for (int place = 0; place < Waiting.Count; place++)
+        {
+            if (place >= first && MisfitOf(before, place) is var misfit
+                && misfit.CompareTo(best.Misfit) < (best.Place == Waiting.Count ? 0 : 1))
+            {
+                best = (place, misfit);
+                beforeBest.CopyFrom(before);
+            }
+
+            before.Add(Waiting[place].Task, need: 0, _times[place].Start, _times[place].End);
+        }
+
+        if (best.Place == Waiting.Count)
+        {
+            return last;
+        }
+
+        QueuePlace offered =
+            Try(beforeBest, best.Place, added, double.PositiveInfinity, before, UrgencyBeside(last, added.Task));
+        return double.IsInfinity(offered.Cost) && double.IsFinite(last.Cost) ? last : offered;
     }
 
     /// <summary>The queue with the added tasks inserted consecutively at the best position of the first.</summary>
@@ -214,6 +250,12 @@ internal sealed class QueueForecast
             AwaitsRoom: place == _awaitingRoom,
             OtherSeconds: (_work - WorkAt(place)) / _begun.Slots);
     }
+
+    /// <summary>Null if the task is too late at the end of the queue: none is left undone for a reservation.</summary>
+    private TaskUrgency? UrgencyBeside(QueuePlace last, int task) =>
+        !double.IsInfinity(last.Cost) && Tasks.Reservations.AreMade
+            ? Tasks.Reservations.UrgencyOf(task, last.End)
+            : null;
 
     private double WorkAt(int place) => (EndOf(place) - TurnOf(place)).Seconds * Tasks[Waiting[place].Task].Slots;
 

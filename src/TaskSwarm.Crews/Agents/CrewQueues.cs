@@ -1,4 +1,5 @@
 using TaskSwarm.Crews.Protocols;
+using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Negotiation;
@@ -14,6 +15,10 @@ namespace TaskSwarm.Crews.Agents;
 internal sealed class CrewQueues(CrewState crew)
 {
     private readonly SortedSet<int> _reordered = [];
+
+    /// <summary>For each task that is not awarded, the starts that bids have offered, the latest bid last.</summary>
+    private readonly SortedDictionary<int, List<(int Agent, SimTime Start)>> _offers = [];
+
     [Transient]
     private CrewAvailabilityForecast? _forecast;
 
@@ -52,8 +57,19 @@ internal sealed class CrewQueues(CrewState crew)
             .OrderBy(each => each.End).Select(each => each.Agent).Distinct().Take(Named);
     }
 
+    public void NoteOffer(int task, int agent, SimTime? start)
+    {
+        if (start is SimTime offered && crew.Plan.ReauctionsByBids)
+        {
+            _offers.GetOrAdd(task, static _ => []).Add((agent, offered));
+        }
+    }
+
+    public void ForgetOffers(int task) => _offers.Remove(task);
+
     public void Hold(SimTime now, int task, IReadOnlyList<int> team, QueuePosition order)
     {
+        ForgetOffers(task);
         crew.Move(task, TaskPhase.Held, team);
         crew[task].HeldSince = now;
         crew.Transfers.OnHeld(task, now);
@@ -82,7 +98,8 @@ internal sealed class CrewQueues(CrewState crew)
         Hold(now, task, team, new QueuePosition(crew[task].Start, crew[task].End, crew.Tasks.RankOf(task)));
     }
 
-    /// <summary>Puts a task where it costs least in the winner's queue, as its bid assumed.</summary>
+    /// <summary>Puts a task into the winner's queue: where its bid has offered to start it, or under the rule
+    /// <c>central</c>, where it costs least.</summary>
     public void Insert(SimTime now, int task, int agent)
     {
         if (!crew.Plan.ImprovesQueues || crew.CurrentOf(agent).Count == 0)
@@ -92,8 +109,9 @@ internal sealed class CrewQueues(CrewState crew)
         }
 
         QueueForecast queue = CrewAvailabilityForecast.QueueOf(crew, now, agent);
-        QueuePlace place = queue.Cheapest(
-            new QueuedTask(task, crew.PartCountOf(task), crew.InputsAt(task, agent, now), IsFixed: false));
+        var added = new QueuedTask(task, crew.PartCountOf(task), crew.InputsAt(task, agent, now), IsFixed: false);
+        QueuePlace place =
+            crew.Plan.ReauctionsByBids ? queue.Offered(added, OfferOf(task, agent)) : queue.Cheapest(added);
 
         // Queues are sorted by planned times, which may differ from the expected ones.
         var order = new QueuePosition(place.Start, place.End, crew.Tasks.RankOf(task));
@@ -170,6 +188,10 @@ internal sealed class CrewQueues(CrewState crew)
 
         _reordered.Clear();
     }
+
+    /// <summary>The start in an agent's latest bid; <see cref="SimTime.Never"/> if it has stated none.</summary>
+    private SimTime OfferOf(int task, int agent) => (_offers.GetValueOrDefault(task) ?? [])
+        .LastOrDefault(offer => offer.Agent == agent, (Agent: agent, Start: SimTime.Never)).Start;
 
     /// <summary>
     /// A forecast that covers at least the given agents. Forecasting the whole crew takes time for every held task, so

@@ -131,7 +131,11 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
         return Crew.TermsOf(task);
     }
 
-    public double Weigh(AgentId bidder, Propose proposal) => Crew.Promises.Weigh(PlaceOf(bidder), proposal);
+    public double Weigh(AgentId bidder, Propose proposal)
+    {
+        _queues.NoteOffer(proposal.Conversation.Task.Number, PlaceOf(bidder), proposal.Terms?.Start);
+        return Crew.Promises.Weigh(PlaceOf(bidder), proposal);
+    }
 
     public ExpectedBid Revise(AgentContext context, TaskSpec spec, ReceivedBid bid, IReadOnlyList<TaskSpec> ahead) =>
         _bids.Revise(context.Now, spec.Id.Number, bid, ahead);
@@ -336,8 +340,17 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
         else if (message is SpeedChanged speed)
         {
             _stragglers.OnSpeedChanging(context.Now, PlaceOf(sender), speed.Factor);
-            Crew.SetSpeedFactor(PlaceOf(sender), speed.Factor);
+            Crew.SetSpeedFactor(PlaceOf(sender), speed.Factor, isNews: true);
             Note(AllocationChange.Outdated);
+        }
+        else if (message is ArrivalExpected arrival)
+        {
+            ReportedTimes.Record(Crew, PlaceOf(sender), arrival);
+        }
+        else if (message is TimesExpected times)
+        {
+            ReportedTimes.Record(Crew, PlaceOf(sender), times);
+            Note(times.IsNews ? AllocationChange.Outdated : AllocationChange.None);
         }
         else if (message is QueueNoticeHeard heard)
         {
@@ -436,6 +449,7 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
         int task = spec.Id.Number;
         IEnumerable<int> successors = Tasks.SuccessorsOf(Tasks.WholeOf(task));
         _queues.DiscardForecast();
+        _queues.ForgetOffers(task);
         Crew.RestorePoints.Remove(task);
         if (final != TaskState.Done)
         {

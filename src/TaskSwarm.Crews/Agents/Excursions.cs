@@ -10,7 +10,7 @@ namespace TaskSwarm.Crews.Agents;
 /// <summary>
 /// Keeps the awards of workers whose tasks take them out of the dispatcher's radio range, until they are due back.
 /// Their silence does not mean failure, and any replacement would go silent at the same place. Positions are estimated
-/// from the legs that workers have reported and from their queues.
+/// from what workers have reported of their travel, and from their queues.
 /// </summary>
 internal sealed class Excursions(CrewState crew, ContractNetInitiator contractNet)
 {

@@ -6,10 +6,11 @@ using TaskSwarm.Kernel.World;
 namespace TaskSwarm.Crews.Agents;
 
 /// <summary>
-/// Tracks a worker's position and its travel between tasks, and reports each leg to the dispatcher. For a machine,
-/// travel means set-up.
+/// Tracks a worker's position and its travel between tasks, and has each leg reported. For a machine, travel means
+/// set-up.
 /// </summary>
-internal sealed class Journey(WorkerPlanView member, WorkQueue queue, Alarms alarms, RadioContact contact)
+internal sealed class Journey(
+    WorkerPlanView member, WorkQueue queue, Alarms alarms, RadioContact contact, WorkerReports reports)
 {
     /// <summary>
     /// The last task with a location that the worker began, or -1, and when the worker first left that location.
@@ -216,7 +217,7 @@ internal sealed class Journey(WorkerPlanView member, WorkQueue queue, Alarms ala
     public void Stop(AgentContext context, SimTime at)
     {
         ForgetArrivals();
-        Take(context, Leg.StoppedAt(Tasks, at));
+        Take(context, Leg.StoppedAt(Tasks, at), at);
     }
 
     /// <summary>
@@ -238,12 +239,12 @@ internal sealed class Journey(WorkerPlanView member, WorkQueue queue, Alarms ala
         }
     }
 
-    private void Take(AgentContext context, Leg next)
+    private void Take(AgentContext context, Leg next, SimTime? since = null)
     {
         if (next != Leg)
         {
             Leg = next;
-            context.Send(CrewAgents.DispatcherId, new LegChanged(next, context.Now));
+            reports.SendLeg(context, next, since ?? context.Now);
             ShowPlace(context, next);
         }
     }

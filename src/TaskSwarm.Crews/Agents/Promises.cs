@@ -52,6 +52,8 @@ internal sealed class Promises(CrewState crew)
         return proposal.Cost * DiscountOf(agent);
     }
 
+    public void Forget(int agent) => _records.Remove(agent);
+
     /// <summary>Checks whether an agent kept its promised speed on a task that it did alone.</summary>
     /// <returns><c>Outdated</c> if the agent has just become discounted; otherwise <c>None</c>.</returns>
     public AllocationChange Judge(AgentContext context, int agent, InformDone report)

@@ -12,7 +12,7 @@ namespace TaskSwarm.Crews.Agents;
 /// The worker's counterpart of <see cref="Excursions"/>: tracks whether the worker has left the dispatcher's radio
 /// range, and where to drive to regain contact.
 /// </summary>
-internal sealed class RadioContact(WorkerPlanView member, Supplies supplies, Alarms alarms)
+internal sealed class RadioContact(WorkerPlanView member, Supplies supplies, Alarms alarms, WorkerReports reports)
 {
     /// <summary>
     /// When the worker last heard the dispatcher. A worker that has never heard it does not seek contact.
@@ -30,7 +30,7 @@ internal sealed class RadioContact(WorkerPlanView member, Supplies supplies, Ala
     private SimDuration Lease => member.Plan.ContractNet.Lease;
 
     /// <summary>
-    /// Records a message from the dispatcher. After time out of range, reports the worker's leg and speed again.
+    /// Records a message from the dispatcher. After time out of range, repeats the reports that may be lost.
     /// </summary>
     public void Hear(AgentContext context, AgentId sender, IMessage message, Leg leg)
     {
@@ -42,10 +42,10 @@ internal sealed class RadioContact(WorkerPlanView member, Supplies supplies, Ala
 
         if (_beyondAt > _heardAt && context.Now > _heardAt + Lease)
         {
-            context.Send(DispatcherId, new LegChanged(leg, context.Now));
+            reports.SendLeg(context, leg, context.Now);
             if (_speedInContact != context.SpeedFactor)
             {
-                context.Send(DispatcherId, new SpeedChanged(context.SpeedFactor));
+                reports.OnSpeedChanged(context);
             }
         }
 

@@ -27,6 +27,7 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker, ISt
     private readonly Alarms _alarms;
     private readonly WorkQueue _queue;
     private readonly Supplies _supplies;
+    private readonly WorkerReports _reports;
     private readonly RadioContact _contact;
     private readonly Journey _journey;
     private readonly Teamwork _teamwork;
@@ -47,8 +48,9 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker, ISt
         _alarms = new Alarms(member.Plan.ContractNet.RetryAfter);
         _queue = new WorkQueue(member);
         _supplies = new Supplies(member, _queue);
-        _contact = new RadioContact(member, _supplies, _alarms);
-        _journey = new Journey(member, _queue, _alarms, _contact);
+        _reports = new WorkerReports(member, _queue);
+        _contact = new RadioContact(member, _supplies, _alarms, _reports);
+        _journey = new Journey(member, _queue, _alarms, _contact, _reports);
         _teamwork = new Teamwork(member, _queue, _supplies, _alarms, _participant);
         _upkeep = new Upkeep(member, _queue, _supplies, _journey, _alarms);
         _workpieces = new Workpieces(member.Plan, _queue, _supplies);
@@ -126,6 +128,7 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker, ISt
         {
             _contact.Hear(context, sender, message, _journey.Leg);
             Handle(context, sender, message);
+            SendTimesIfDue(context);
             _runner.StartWhatCan(context);
         }
     }
@@ -191,9 +194,10 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker, ISt
     {
         if (!_upkeep.IsBroken)
         {
-            context.Send(DispatcherId, new SpeedChanged(context.SpeedFactor));
+            _reports.OnSpeedChanged(context);
             _journey.OnSpeedChanged(context);
             _runner.OnSpeedChanged(context);
+            SendTimesIfDue(context);
             _runner.StartWhatCan(context);
         }
     }
@@ -419,6 +423,14 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker, ISt
     private CrewTerms OwnTerms(IMessage? earlier) => earlier is CrewTerms terms
         ? terms with { Team = [Member.Index] }
         : new CrewTerms(Parts: 1, Inputs: [], Order: default, [Member.Index], Repeat: 0);
+
+    private void SendTimesIfDue(AgentContext context)
+    {
+        if (_reports.AreTimesDue)
+        {
+            _reports.SendTimes(context, ForecastQueue(context));
+        }
+    }
 
     private void Handle(AgentContext context, AgentId sender, IMessage message)
     {

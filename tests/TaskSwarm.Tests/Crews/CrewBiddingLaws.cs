@@ -57,8 +57,9 @@ public sealed class CrewBiddingLaws
     {
         Propose or PassesOpened or PassBidsMade or QueueNoticeHeard => true,
 
-        // Progress, and where the worker is.
-        WorkStarted or StillWaiting or SpeedChanged or LegChanged => true,
+        // Progress, and the times that the worker expects.
+        WorkStarted or StillWaiting or ArrivalExpected => true,
+        TimesExpected expected => SentMessages.IsSet(expected.Times.Select(times => times.Task.Number)),
         Fetch or FetchRest or WhereIs or TeamBroken => true,
         ParticipantHeartbeat beat => beat.Description is null,
         INegotiationWrapper wrapper => IsPublic(wrapper.Content),

@@ -42,7 +42,8 @@ internal sealed class SomeWorker
         Alarms = new Alarms(Plan.ContractNet.RetryAfter);
         Queue = new WorkQueue(member);
         Supplies = new Supplies(member, Queue);
-        Journey = new Journey(member, Queue, Alarms, new RadioContact(member, Supplies, Alarms));
+        var reports = new WorkerReports(member, Queue);
+        Journey = new Journey(member, Queue, Alarms, new RadioContact(member, Supplies, Alarms, reports), reports);
         Teamwork = new Teamwork(member, Queue, Supplies, Alarms, participant);
         Upkeep = new Upkeep(member, Queue, Supplies, Journey, Alarms);
         Runner = new JobRunner(
