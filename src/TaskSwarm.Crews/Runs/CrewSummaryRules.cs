@@ -6,8 +6,8 @@ namespace TaskSwarm.Crews.Runs;
 /// <summary>Says in a run's summary who has planned, and which guarantees do not hold.</summary>
 internal class CrewSummaryRules : SummaryRules
 {
-    /// <summary>Null for peers, and if an older version stored the run.</summary>
-    public override string? Planning(MetricSet metrics) => metrics.Find(CommonMetrics.NegotiationSessionMessages) switch
+    /// <summary>Null if an older version stored the run.</summary>
+    public override string? Planning(MetricSet metrics) => metrics.Find(CommonMetrics.NegotiationMessages) switch
     {
         null => null,
         _ when metrics.Find(CrewMetrics.Plans) > 0 || metrics.Find(CrewMetrics.ReauctionCentral) > 0 => "central",

@@ -39,6 +39,13 @@ public sealed class QueueMarketTests
         .ShouldBe("bids only");
 
     [Fact]
+    public void Peers_plan_by_bids() => new CrewSummaryRules().Planning(SequentialHost.Run(Load("""
+        allocation: { initiator: peers }
+        agents: [{ name: a, count: 2 }]
+        tasks: [{ name: t }]
+        """)).Metrics).ShouldBe("bids only");
+
+    [Fact]
     public void Explain_gives_the_bid_by_which_a_task_has_moved() =>
         Explainer.Task(LiveHistory.Of(Load(Misled)), "middle").Lines
             .ShouldContain(entry => entry.Sentence.ToString().Contains("east wins with 60 m"));

@@ -123,7 +123,7 @@ internal static class RunResultBuilder
         metrics.Set(CommonMetrics.NegotiationBytes, cost.Bytes);
         metrics.Set(CommonMetrics.NegotiationSeconds, cost.Waited.Seconds);
 
-        // Only a dispatcher holds sessions, and a summary tells by this metric that there was one.
+        // Only a dispatcher holds sessions.
         if (!run.Simulation.HasPeers)
         {
             metrics.Set(CommonMetrics.NegotiationSessionMessages, cost.Unstored);
