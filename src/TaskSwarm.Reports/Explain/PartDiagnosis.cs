@@ -251,11 +251,15 @@ internal sealed class PartDiagnosis(RunMetadata facts, RunTimes times)
             where work.Use == TimeUse.Work && among.Contains(work.Task)
             let took = SimTime.Min(work.Until, facts.SimulatedTime) - work.From
             let bid = times.LifeOf(work.Task!.Value)?.LongestBid ?? SimDuration.Zero
-            where bid.Micros > 0 && took >= bid * StragglerFactor
+            where bid.Micros > 0 && took >= bid * StragglerFactor && !HasUnderbid(agent, work.From)
             orderby took - bid descending
             select (Sentence)$" ({times.Mention(work.Task!.Value)} was a straggler, and took {took} instead of {bid})";
         return stragglers.FirstOrDefault();
     }
+
+    /// <summary>Whether an agent has promised too little time in its bids before an instant, as a liar does.</summary>
+    private bool HasUnderbid(AgentId agent, SimTime before) =>
+        facts.Simulation.Faults.OfType<Fault.Lie>().Any(lie => lie.Agent == agent && lie.Factor < 1 && lie.At < before);
 
     private string WindowOf(TaskLife task, TimeSpent wait) =>
         (facts.Simulation.Facts as IRoutingFacts)?.RequestOf(task.Id)?.Pickup?.Window.Ready == wait.Until.Micros

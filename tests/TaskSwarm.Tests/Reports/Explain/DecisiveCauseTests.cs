@@ -133,6 +133,22 @@ public sealed class DecisiveCauseTests : DispatcherTest
     }
 
     [Fact]
+    public void A_task_that_takes_longer_than_a_liar_has_promised_is_no_straggler()
+    {
+        RunKind("""
+            kind: workflow
+            units: [{ name: node }]
+            faults: [{ at: 0s, lie: node, factor: 0.1 }]
+            tasks: [{ name: big, work: 60 }, { name: small, work: 1, known: 1s, release: 1s }]
+            """);
+
+        string text = Explain("small");
+
+        text.ShouldContain("because node was at big first");
+        text.ShouldNotContain("straggler");
+    }
+
+    [Fact]
     public void The_history_after_twenty_crashes_fits_on_a_screen_and_its_json_has_every_award()
     {
         IEnumerable<string> crashes = Enumerable.Range(1, 20).Select(n => $"{{ at: {n}min, crash: anna, repair: 1s }}");
