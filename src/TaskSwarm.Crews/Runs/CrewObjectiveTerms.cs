@@ -43,8 +43,8 @@ internal static class CrewObjectiveTerms
         ];
     }
 
-    /// <summary>The unit of a bid, if the objective is one time or the distance, with a weight of 1; else empty.
-    /// </summary>
+    /// <summary>The unit of a bid, if the objective is one time, the distance or the profit, with a weight of 1; else
+    /// empty. A bid for a profit is its difference to the largest profit of any task.</summary>
     public static string BidUnit(CrewTaskTable tasks)
     {
         if (Of(tasks) is not [{ Metric: var metric }])
@@ -56,6 +56,11 @@ internal static class CrewObjectiveTerms
         if (metric == CommonMetrics.DistanceKm.Key && weights.Distance == 1)
         {
             return "m";
+        }
+
+        if (metric == CrewKindMetrics.Profit.Key && weights.Cost == 1)
+        {
+            return "in lost profit";
         }
 
         bool isTime = (metric == CrewMetrics.MakespanSeconds.Key && weights.Makespan == 1)

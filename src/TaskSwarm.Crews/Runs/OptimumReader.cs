@@ -76,7 +76,8 @@ internal sealed class OptimumReader : IRunMonitor, IBaselineReader
 
     internal void Compare(MetricSet metrics, Assignment optimum, IReadOnlyList<CrewExecution> done)
     {
-        metrics.Set(CrewMetrics.OptimumObjective, optimum.Objective);
+        double stated = optimum.Objective - ProfitShiftOf(optimum);
+        metrics.Set(CrewMetrics.OptimumObjective, stated);
         AllocationProblem whole = _log.Plan.Whole;
         double achieved = ExecutedObjective.Of(whole, done);
         if (_log.Plan.Prices.Count > 0 && metrics.Find(CrewMetrics.Cost) is double bill)
@@ -84,8 +85,8 @@ internal sealed class OptimumReader : IRunMonitor, IBaselineReader
             achieved += whole.Objective.Cost * (bill - done.Sum(d => whole.Cost[d.Agents[0], d.Task]));
         }
 
-        double size = Math.Abs(optimum.Objective);
-        double tolerance = 1e-6 * Math.Max(1, size);
+        double size = Math.Abs(stated);
+        double tolerance = 1e-6 * Math.Max(1, Math.Abs(optimum.Objective));
         if (achieved < optimum.Objective - tolerance && !_mayDoBetter && _violations.Count == 0)
         {
             _violations.Add(new Violation(
@@ -103,7 +104,7 @@ internal sealed class OptimumReader : IRunMonitor, IBaselineReader
         {
             metrics.Set(CrewMetrics.OptimumRatio, 1 + ((achieved - optimum.Objective) / size));
         }
-        else if (Math.Abs(achieved) <= tolerance)
+        else if (Math.Abs(achieved - optimum.Objective) <= tolerance)
         {
             metrics.Set(CrewMetrics.OptimumRatio, 1);
         }
@@ -111,6 +112,20 @@ internal sealed class OptimumReader : IRunMonitor, IBaselineReader
         {
             metrics.Set(CrewMetrics.OptimumExcess, achieved - optimum.Objective);
         }
+    }
+
+    /// <summary>Strategies price a profit by its difference to the largest one. This is what that adds to the objective
+    /// of a plan, compared with counting profits as negative costs.</summary>
+    private double ProfitShiftOf(Assignment plan)
+    {
+        if (_log.Plan is not { IsProfit: true, WrittenCost: { } profits, Whole: { Tasks.Count: > 0 } whole })
+        {
+            return 0;
+        }
+
+        int leftOut = whole.Objective.HasOptionalTasks() ? whole.Tasks.Count - plan.Placed : 0;
+        int shifted = leftOut + plan.Placements.Sum(static placement => placement.Agents.Count);
+        return whole.Objective.Cost * (whole.Cost[0, 0] + profits[0, 0]) * shifted;
     }
 
     /// <summary>Whether the plan is small and simple enough to solve exactly. No solver models buffers, shared links,

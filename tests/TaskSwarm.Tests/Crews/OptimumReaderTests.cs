@@ -9,6 +9,7 @@ using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Scenarios.Format;
 using Xunit;
 
 namespace TaskSwarm.Tests.Crews;
@@ -111,6 +112,28 @@ public sealed class OptimumReaderTests
     [InlineData(0, 0, 1.0)]
     public void A_ratio_above_one_is_worse_whatever_the_sign(double optimum, double achieved, double ratio) =>
         OfCost(optimum, achieved).Find("optimum.ratio")!.Value.ShouldBe(ratio, 1e-9);
+
+    /// <summary>The best profit is 7 + 9. Without a re-auction, <c>a</c> takes <c>x</c>, which leaves 10 + 2.</summary>
+    [Fact]
+    public void Profits_count_as_negative_costs()
+    {
+        Simulation simulation = Shipped.Loader.LoadText("max.yaml", """
+            taskswarm: 1
+            kind: assignment
+            name: max
+            duration: 1h
+            sense: max
+            allocation: { rule: plain }
+            agents: [{ name: a, maxTasks: 1 }, { name: b, maxTasks: 1 }]
+            tasks: [{ name: x, cost: [10, 7] }, { name: y, cost: [9, 2] }]
+            """, ScenarioOverrides.None).Simulation!;
+
+        MetricSet metrics = SequentialHost.Run(simulation).Metrics;
+
+        metrics.Find("optimum.objective")!.Value.ShouldBe(-16, 1e-6);
+        metrics.Find("optimum.ratio")!.Value.ShouldBe(1 + ((16 - 12) / 16.0), 1e-6);
+        simulation.Vocabulary.BidUnit(simulation).ShouldBe("in lost profit");
+    }
 
     [Fact]
     public void An_optimum_of_zero_gives_an_excess_instead_of_a_ratio()
