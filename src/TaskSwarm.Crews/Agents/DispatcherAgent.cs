@@ -121,6 +121,11 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
             // A call states when inputs are expected, so the expected times are updated first.
             Crew.Move(task, Crew[task].Phase, team: []);
             _queues.UpdateInputs(context.Now, task);
+            if (Plan.ReauctionsByBids)
+            {
+                // An offered start means a position only in the queue on which both sides agree.
+                _queues.SendOrders(context);
+            }
         }
         else if (Crew[task].Phase == TaskPhase.Open)
         {
