@@ -163,9 +163,13 @@ internal sealed class QueueForecast
     /// </summary>
     public QueuePlace Offered(QueuedTask added, SimTime start)
     {
-        (long, double) MisfitOf(AgentScheduleForecast ahead, int place) => (
-            Math.Abs(ahead.Peek(added.Task, added.Parts, added.Ready).Start.Micros - start.Micros),
-            DetourCost(ahead, place, added.Task));
+        (long, double) MisfitOf(AgentScheduleForecast ahead, int place)
+        {
+            // A bid stays valid through awards that delay it by up to a round trip, so it need not overtake those.
+            long delay = ahead.Peek(added.Task, added.Parts, added.Ready).Start.Micros - start.Micros;
+            long misfit = delay < 0 ? -delay : Math.Max(0, delay - Tasks.Plan.RoundTripTo(_begun.Agent).Micros);
+            return (misfit, DetourCost(ahead, place, added.Task));
+        }
 
         QueuePlace last = Try(Whole, Waiting.Count, added, double.PositiveInfinity, trial: null, urgency: null);
         int first = FirstPlaceFor(added);
