@@ -116,6 +116,12 @@ internal sealed class CrewQueues(CrewState crew)
         // Queues are sorted by planned times, which may differ from the expected ones.
         var order = new QueuePosition(place.Start, place.End, crew.Tasks.RankOf(task));
         Hold(now, task, [agent], place.Index == 0 ? order : After(queue.Waiting[place.Index - 1].Task, order));
+        if (crew.Plan.ReauctionsByBids)
+        {
+            // Successors ask for a lost input only once it is overdue, so they must not be told the later planned end.
+            (crew[task].Start, crew[task].End) = (place.Start, place.End);
+        }
+
         int previous = task;
         foreach (int next in queue.Waiting.Skip(place.Index).Select(static waiting => waiting.Task))
         {
