@@ -12,6 +12,7 @@
     - href: formation-flight/formations.md
     - href: formation-flight/aircraft.md
     - href: formation-flight/flight-files.md
+    - href: formation-flight/escorts.md
     - href: formation-flight/surveys.md
     - href: formation-flight/inspections.md
     - href: formation-flight/groups.md
