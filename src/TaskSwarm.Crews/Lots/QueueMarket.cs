@@ -117,7 +117,7 @@ internal sealed class QueueMarket : ISessionAgenda
             && (byLoss < 0 || (byLoss == 0 && after < before - (Rounding * Math.Abs(before))));
         Result[] moves = isBetter ? [.. results.Where(one => one.After != one.Before)] : [];
         IsUnfinished = moves.Length > 0 && _schedule!.IsCutShortAt(_auction.Counts.Rounds);
-        context.Emit(new QueuesNegotiated(began));
+        context.Emit(new QueuesNegotiated(began, traffic.Messages, traffic.Bytes));
         if (isBetter && !(moves.All(IsStillPossible) && results.All(IsOffered)))
         {
             context.Emit(new ReauctionOvertaken(_sessions));

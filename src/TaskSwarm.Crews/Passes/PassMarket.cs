@@ -103,7 +103,7 @@ internal sealed class PassMarket : ISessionAgenda
 
     public void Conclude(AgentContext context, SimTime began, Volume traffic, List<Decision> decisions)
     {
-        context.Emit(new QueuesNegotiated(began));
+        context.Emit(new QueuesNegotiated(began, traffic.Messages, traffic.Bytes));
         Decide(context, _search!, decisions);
         _offered = [];
         _search = null;

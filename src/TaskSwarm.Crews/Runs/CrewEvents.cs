@@ -207,8 +207,9 @@ internal sealed record ReauctionDecided(
     private string Text => Invariant($"re-auctions {TaskCountText.Of(Tasks)}, and moves {Moved}");
 }
 
-/// <summary>A re-auction by bids has ended; its messages are not stored.</summary>
-internal sealed record QueuesNegotiated(SimTime Began) : DomainEvent;
+/// <summary>A re-auction by bids has ended, with the number and the bytes of its messages, which are not stored.
+/// </summary>
+internal sealed record QueuesNegotiated(SimTime Began, long Messages, long Bytes) : DomainEvent;
 
 /// <summary>The bid by which a task changes hands in a re-auction by bids, in the unit of the objective.</summary>
 /// <param name="Task">The task.</param>

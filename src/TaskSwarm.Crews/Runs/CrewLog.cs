@@ -433,7 +433,7 @@ internal sealed class ReauctionLog : IRunReader
 
         _overtaken += record.Event is ReauctionOvertaken ? 1 : 0;
 
-        // A market reports its end just before its result.
+        // A market reports its messages just before its result.
         _isByBids = record.Event is QueuesNegotiated;
     }
 
