@@ -58,6 +58,8 @@ internal sealed class Course
     /// </summary>
     public IReadOnlyList<Line> Lines { get; }
 
+    public bool EndsAtRest => Next is null;
+
     /// <summary>The course into which this one goes on without a stop; null if it ends at rest.</summary>
     private Course? Next { get; init; }
 

@@ -61,7 +61,7 @@ internal sealed class CourseProgress
         }
 
         double from = Math.Max(last, Furthest - MaxReturn);
-        return course.Lines.SkipLast(1).Select(static line => (double?)(line.Begins + line.Profile.Seconds))
+        return course.Lines.SkipLast(course.EndsAtRest ? 1 : 0).Select(static line => (double?)line.Ends)
             .FirstOrDefault(waypoint => from < waypoint && waypoint <= frame);
     }
 }

@@ -124,6 +124,7 @@ internal sealed class DroneBidder : IStrategyPart
         _fixed = [.. _route.Points.SkipLast(waiting.Count - count)];
         _terms.Begin(leg.Number, start, _session.Began, now);
         _terms.Excluded.UnionWith([.. now.Excluded, .. _fixed, .. refused.Select(static one => one.Point)]);
+        _terms.LastTeam = _fixed.Select(point => leg.Points[point].Team).LastOrDefault(team => team is not null);
 
         // The station may have taken a point back, with its message still under way.
         _terms.Excluded.UnionWith(waiting.Except(call.Held));

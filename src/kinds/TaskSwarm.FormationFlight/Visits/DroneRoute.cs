@@ -88,7 +88,8 @@ internal sealed class DroneRoute(
         }
 
         _lastTerms = terms.Begin(leg.Number, start, origin, _lastTerms);
-        _lastTerms.Excluded.UnionWith(Begun is int begun ? Leg.Points[begun].Team?.Points ?? [begun] : []);
+        _lastTerms.Excluded.UnionWith(Begun is int begun ? [begun] : []);
+        _lastTerms.LastTeam = Begun is int joined ? Leg.Points[joined].Team : null;
         _lastTerms.Excluded.UnionWith(
             _failed.Keys.Where(task => plan.LegOf(task).Number == leg.Number).Select(leg.IndexOf));
         return _lastTerms;

@@ -96,6 +96,9 @@ internal sealed class RouteTerms(FlightPlan plan, int drone)
     /// <summary>The points that it neither takes nor offers, though it may be able to.</summary>
     public SortedSet<int> Excluded { get; } = [];
 
+    /// <summary>The last team that it joins before <see cref="Start"/>; null for none.</summary>
+    public PointTeam? LastTeam { get; set; }
+
     public OwnBid OwnBid { get; } = new();
 
     public VisitLeg Leg => (VisitLeg)plan.Legs[_leg];
@@ -122,6 +125,7 @@ internal sealed class RouteTerms(FlightPlan plan, int drone)
         Target = 0;
         IsStrict = true;
         Excluded.Clear();
+        LastTeam = null;
         _firstWays.Clear();
         _ways = like?.Ways ?? _ways;
         return this;
@@ -172,7 +176,7 @@ internal sealed class RouteTerms(FlightPlan plan, int drone)
         var urgency = new Urgency();
         double penalty = 0;
         double stays = 0;
-        PointTeam? team = null;
+        PointTeam? team = LastTeam;
         for (int k = 0; k < route.Length; k++)
         {
             VisitPoint point = leg.Points[route[k]];

@@ -65,7 +65,8 @@ public sealed class EscortTests
     public void Drones_that_all_lose_their_target_hold_and_the_summary_says_so()
     {
         // The slots are 28.3 m from the boat, which outruns drones of 12 m/s within seconds.
-        FlownMission flown = FlownMission.Of(Ring, "targets[0].speed=30m/s", "targets[0].range=35m");
+        FlownMission flown = FlownMission.Of(
+            Ring, "targets[0].speed=30m/s", "targets[0].range=35m", "targets[0].waypoints=[[3000, 0, 0]]");
 
         double lost = flown.Of<TargetLost>().Single().Seconds;
         lost.ShouldBeInRange(22, 27);
@@ -126,7 +127,7 @@ public sealed class EscortTests
     [Theory]
     [InlineData("needs 13.1 m/s to keep up with boat (limit 12 m/s)", "targets[0].speed=10m/s", Orbit)]
     [InlineData("are 28 m or more from boat", "targets[0].range=25m")]
-    [InlineData("will not see boat", "mission.legs[0].at=[0, 900, 20]")]
+    [InlineData("will not see boat", "targets[0].at=[160, 900, 0]", "mission.legs[0].at=[-50, 0, 20]")]
     [InlineData("will not end, since boat does not pass", "mission.legs[0].until=[500, 0, 0]")]
     [InlineData("too near to pier", "obstacles=[{ name: pier, box: [90, 15, 0], to: [95, 25, 30] }]")]
     [InlineData("drone-02 will drift by up to 6 m", "faults=[{ at: 30s, gps: drone-02, for: 30s }]")]

@@ -1,4 +1,5 @@
 using Shouldly;
+using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.World;
 using Xunit;
@@ -64,12 +65,12 @@ public sealed class TeamPointTests
     public void Two_drones_that_need_each_other_at_six_points_never_wait_in_a_circle() =>
         LawCases.ForSeeds(12, seed =>
         {
-            var random = new TaskSwarm.Kernel.Random.RandomStream((ulong)seed, "teams", "test");
+            var random = new RandomStream((ulong)seed, "teams", "test");
             IEnumerable<string> points = Enumerable.Range(0, 6).OrderBy(_ => random.NextInt(99))
                 .Select(place => $"{{ at: [{20 * place}, {random.NextInt(40)}, 10], team: [{{}}, {{}}] }}");
+            string visit = $"mission.legs[0].visit=[{string.Join(", ", points)}]";
 
-            FlownMission.Of(Joint, $"mission.legs[0].visit=[{string.Join(", ", points)}]", "duration=6min")
-                .Of<TaskCompleted>().Count().ShouldBe(12);
+            FlownMission.Of(Joint, visit, "duration=6min").Of<TaskCompleted>().Count().ShouldBe(12, visit);
         });
 
     private static double SecondsTogether(FlownMission flown) => 0.2 * flown.Samples.GroupBy(s => s.Seconds).Count(
