@@ -87,6 +87,10 @@ internal sealed class FlightStormReferee(FlightPlan plan, Simulation simulation)
             VisitLeg leg when leg.Points[leg.IndexOf(task)] is var point
                 && !core.Any(drone => leg.IsFlownBy(drone) && point.LackOf(plan.TypeOf(drone.Index)) is null) =>
                 "no drone of the core may visit it",
+            VisitLeg leg when leg.Points[leg.IndexOf(task)].Team is { } team && team.Staffing(
+                [.. core.Where(leg.IsFlownBy).Order()],
+                (drone, place) => leg.Points[place].LackOf(plan.TypeOf(drone.Index)) is null) is null =>
+                "the drones of the core cannot make up its team",
             { Group: { } group } when !group.Drones.Any(core.Contains) => "no drone of its group is in the core",
             (ShowLeg or LandingLeg) and var leg when !core.Contains(new AgentId(leg.IndexOf(task))) =>
                 "the task is that of a drone outside the core",

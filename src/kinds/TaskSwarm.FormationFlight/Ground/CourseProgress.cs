@@ -7,7 +7,7 @@ namespace TaskSwarm.FormationFlight.Ground;
 internal sealed class CourseProgress
 {
     /// <summary>A slot has fallen behind if it lags the frame by more than this, s.</summary>
-    private const double Behind = 1.5;
+    public const double Behind = 1.5;
 
     /// <summary>
     /// Unless every slot must fly the whole course, the frame goes back at most this far behind the most advanced slot,
@@ -50,7 +50,7 @@ internal sealed class CourseProgress
     public double? HaltFor(IEnumerable<int> slots, Course course, double frame, bool needsAll)
     {
         double last = slots.Select(slot => this[slot]).Append(frame).Min();
-        if (last >= Math.Min(frame, course.Seconds) - Behind)
+        if (last >= (course.EndsAtRest ? Math.Min(frame, course.Seconds) : frame) - Behind)
         {
             return null;
         }

@@ -195,7 +195,7 @@ internal sealed class FormationControl : ILegControl
 
         if (Leg.FliesThrough && HasFlownCourse(context.Now))
         {
-            return true;
+            return Leg.Escort is not null || !_halts.MayHaltAtEnd(FlownAt(context.Now));
         }
 
         if (_phase is Cruising && HasFlownCourse(context.Now))

@@ -68,16 +68,18 @@ internal sealed class HaltPlanner(FlightPlan plan, Fleet fleet, SlotBook slots, 
     /// </summary>
     public double? ForDelayed(double flown)
     {
-        bool needsAll = Leg.Route.Swath is not null || slots.Open.All(slots.IsVacant)
-            || _progress.IsDeserted(flown, plan.Control.LinkTimeout);
-        IEnumerable<int> awaited = slots.Open.Where(slot =>
-            slots.IsKept(slot) || fleet.Links.IsDelayed(slots.HolderOf(slot)) || (needsAll && _vacated.Contains(slot)));
+        bool needsAll = NeedsAll(flown);
 
         // Keep the halt above zero: that is how drones recognise that an earlier departure is cancelled.
-        return _progress.HaltFor(awaited, Leg.Course, flown, needsAll) is double place
+        return _progress.HaltFor(Awaited(needsAll), Leg.Course, flown, needsAll) is double place
             ? Math.Max(plan.Tick.Seconds, RoomBefore(place))
             : null;
     }
+
+    /// <summary>Whether the frame may yet halt for a drone that has dropped out just before the end of the course.
+    /// </summary>
+    public bool MayHaltAtEnd(double flown) => flown <= Leg.Course.Seconds + CourseProgress.Behind
+        && Awaited(NeedsAll(flown)).Any(slot => _progress[slot] < Leg.Course.Seconds);
 
     /// <summary>A drone that has fallen behind on a detour would cut the next corner, so the frame waits there.
     /// </summary>
@@ -105,6 +107,12 @@ internal sealed class HaltPlanner(FlightPlan plan, Fleet fleet, SlotBook slots, 
     /// Whether a slot's drone may be relieved now. That halts the frame, so it waits while a slot is in a hazard.
     /// </summary>
     public bool AllowsRelief(int slot, double flown) => flown >= Leg.Course.Seconds || HasRoomAt(_progress[slot]);
+
+    private bool NeedsAll(double flown) => Leg.Route.Swath is not null || slots.Open.All(slots.IsVacant)
+        || _progress.IsDeserted(flown, plan.Control.LinkTimeout);
+
+    private IEnumerable<int> Awaited(bool needsAll) => slots.Open.Where(slot =>
+        slots.IsKept(slot) || fleet.Links.IsDelayed(slots.HolderOf(slot)) || (needsAll && _vacated.Contains(slot)));
 
     private bool HasRoomAt(double place) =>
         Leg.Shape.With(slots.Count).Offsets.Select(Leg.Course.At(place).Place).All(at => plan.Airspace.IsFree(at));
