@@ -76,10 +76,11 @@ internal sealed class HaltPlanner(FlightPlan plan, Fleet fleet, SlotBook slots, 
             : null;
     }
 
-    /// <summary>Whether the frame may yet halt for a drone that has dropped out just before the end of the course.
-    /// </summary>
-    public bool MayHaltAtEnd(double flown) => flown <= Leg.Course.Seconds + CourseProgress.Behind
-        && Awaited(NeedsAll(flown)).Any(slot => _progress[slot] < Leg.Course.Seconds);
+    /// <summary>Whether the frame may yet halt for a drone that has dropped out just before the end of the course,
+    /// or for a whole formation that has, once its drones are back.</summary>
+    public bool MayHaltAtEnd(double flown) => (slots.Open.Any() && slots.Open.All(slots.IsVacant))
+        || (flown <= Leg.Course.Seconds + CourseProgress.Behind
+            && Awaited(NeedsAll(flown)).Any(slot => _progress[slot] < Leg.Course.Seconds));
 
     /// <summary>A drone that has fallen behind on a detour would cut the next corner, so the frame waits there.
     /// </summary>

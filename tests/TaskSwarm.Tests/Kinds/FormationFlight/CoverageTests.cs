@@ -77,14 +77,14 @@ public sealed class CoverageTests
     /// <summary>From 10 m instead of 30 m, a drone sees 5 m of its 15 m. The one strip runs along the middle of the
     /// area, which is 12 m wide, and 5 m from the target.</summary>
     [Fact]
-    public void A_search_over_a_plateau_sees_a_narrower_strip_and_the_report_warns()
+    public void A_level_search_over_a_plateau_sees_a_narrower_strip_and_the_report_warns()
     {
         var flown = FlownMission.Of("""
             drones: { count: 1, gps: off, start: { at: [-80, 6, 0] } }
             control: { tick: 100ms }
             mission: { ground: [[-30, 6, 20], [130, 6, 20]], legs: [{ land: here }] }
             search: { area: [[0, 0], [100, 0], [100, 12], [0, 12]], swath: 15m, height: 30m, targets: [[50, 11]],
-                      sensors: [{ name: camera, detection: 100% }] }
+                      followGround: false, sensors: [{ name: camera, detection: 100% }] }
             """);
 
         flown.Metric("search.coverage").ShouldBe(5.0 / 12, 0.02);

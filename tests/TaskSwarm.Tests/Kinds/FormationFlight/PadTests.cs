@@ -207,10 +207,10 @@ public sealed class PadTests
             .Samples.ShouldAllBe(sample => Math.Abs(sample.Event.Position.X - 50) < 1);
 
     [Fact]
-    public void A_formation_waits_at_a_waypoint_for_a_drone_on_a_detour() =>
+    public void A_survey_waits_at_a_waypoint_for_a_drone_on_a_detour() =>
         FlownMission.Of(
             Watch, "drones={ count: 1 }", "fence={ keepOut: [[[80, -150], [90, -150], [90, 150], [80, 150]]] }",
-            "mission.legs[0]={ formation: line, waypoints: [[110, 0, 10], [400, 0, 10]] }")
+            "mission.legs[0]={ formation: line, swath: 9m, waypoints: [[110, 0, 10], [400, 0, 10]] }")
             .Samples.Min(sample => sample.Event.Position.DistanceTo(new Vec3(110, 0, 10))).ShouldBeLessThan(1);
 
     [Fact]

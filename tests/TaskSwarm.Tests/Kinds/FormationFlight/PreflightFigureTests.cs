@@ -17,11 +17,14 @@ public sealed class PreflightFigureTests
           legs: [{ formation: f, waypoints: [[200, 0, 50]] }, { land: home }]
         """;
 
+    private const string Strip = "search={ area: [[100, -9], [200, -9], [200, 9], [100, 9]], swath: 20m, height: 25m }";
+
     [Theory]
     [InlineData(40)]
     [InlineData(40, "mission.at=[0, 0, 0]", "mission.legs[0].waypoints=[[0, 0, 50], [200, 0, 50]]")]
     [InlineData(12, "mission.legs[0].waypoints=[[200, 0, 50], [200, 0, 22], [200, 0, 50]]")]
-    [InlineData(15, "search={ area: [[100, -9], [200, -9], [200, 9], [100, 9]], swath: 20m, height: 25m }")]
+    [InlineData(25, Strip)]
+    [InlineData(15, Strip, "search.followGround=false")]
     public void The_least_clearance_leaves_out_only_the_take_off_and_the_landing(int metres, params string[] set) =>
         Report(set).ShouldContain(line => line.EndsWith(Invariant($"least clearance {metres} m")));
 

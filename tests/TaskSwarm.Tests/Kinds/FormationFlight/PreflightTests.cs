@@ -76,8 +76,8 @@ public sealed class PreflightTests
     {
         var flown = FlownMission.Of(Flight, Wall);
 
-        // 9.8 m straight on, 203.6 to (38.4, 201.6), 23.2 along the end, and 205.2 back.
-        Report(Wall).ShouldContain("  detour    to item 3: 342 m longer, past no-fly zone 1");
+        // 205.2 m to (38.4, 201.6), 23.2 along the end, and 205.2 back.
+        Report(Wall).ShouldContain("  detour    to item 3: 334 m longer, past no-fly zone 1");
         flown.Troubles.ShouldBeEmpty();
         flown.Result.Audit!.Findings.ShouldBeEmpty();
     }

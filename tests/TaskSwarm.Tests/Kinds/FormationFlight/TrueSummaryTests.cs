@@ -18,6 +18,9 @@ public sealed class TrueSummaryTests
         mission: { at: [0, 0, 20], legs: [{ formation: row, speed: 8m/s, waypoints: [[400, 0, 20]] }] }
         """;
 
+    /// <summary>It leaves the whole formation no way round a hall, so a drone has to dodge by itself.</summary>
+    private const string Corridor = "fence={ area: [[-50, -17], [450, -17], [450, 62], [-50, 62]], ceiling: 60m }";
+
     private const string Hover = "mission.legs=[{ formation: row, heading: [1, 0], hold: 20s }]";
 
     [Fact]
@@ -64,7 +67,7 @@ public sealed class TrueSummaryTests
     public void A_long_detour_is_no_trouble()
     {
         var flown = FlownMission.Of(
-            Abreast, "obstacles=[{ name: hall, box: [40, 10, 0], to: [360, 60, 90] }]",
+            Abreast, Corridor, "obstacles=[{ name: hall, box: [40, 10, 0], to: [360, 60, 90] }]",
             "formations.row.offsets[1]=[0, 25, 0]");
 
         flown.Troubles.ShouldBeEmpty();
@@ -79,7 +82,7 @@ public sealed class TrueSummaryTests
     public void A_fault_on_a_detour_is_blamed_only_for_the_lag_after_it(string at, bool isTrouble, string reason)
     {
         var flown = FlownMission.Of(
-            Abreast, "obstacles=[{ name: hall, box: [40, 10, 0], to: [360, 60, 90] }]",
+            Abreast, Corridor, "obstacles=[{ name: hall, box: [40, 10, 0], to: [360, 60, 90] }]",
             "formations.row.offsets[1]=[0, 25, 0]", $"faults=[{{ at: {at}, slow: drone-02, factor: 0.9, for: 1s }}]");
 
         flown.Troubles.Count.ShouldBe(isTrouble ? 1 : 0);
