@@ -1,9 +1,9 @@
 import type { Header } from './playback';
 
 /** Where a mark is at a time. It moves straight between the points of its path, and stands before and after them. */
-export function placeOf({ at, path }: Header['marks'][number], time: number): [number, number, number] {
-  const from = path?.findLast(([seconds]) => seconds <= time);
-  const to = path?.find(([seconds]) => seconds > time) ?? from;
+export function placeOf({ at, path = [] }: Header['marks'][number], time: number): [number, number, number] {
+  const next = path.findIndex(([seconds]) => seconds > time);
+  const [from, to] = next < 0 ? [path.at(-1), path.at(-1)] : [path[next - 1], path[next]];
   if (from === undefined || to === undefined) {
     return at;
   }
