@@ -103,7 +103,8 @@ internal sealed class EscortForecast
         TimedPath path = _plan.Targets[index].Path;
         double latest = Math.Max(ready, Math.Max(seen, path.End)) + (escort.For ?? escort.Stop).Seconds;
         progress.Begin(escort, goesOn: leg.Change is not null);
-        foreach (double at in Instants(seen, latest + FrameHeading.RampSeconds))
+        double patient = latest + (TargetProgress.Patience * (latest - seen));
+        foreach (double at in Instants(seen, latest).Concat(Instants(latest, patient).Skip(2)))
         {
             progress.Note(index, path.PositionAt(at), SimTime.FromSeconds(at));
             if (progress.IsOver(escort, SimTime.FromSeconds(ready), SimTime.FromSeconds(at)))

@@ -12,12 +12,17 @@ internal sealed class TargetProgress(FlightPlan plan)
     /// <summary>Sightings of a target at rest differ by less than this many standard deviations.</summary>
     private const double Deviations = 6;
 
-    /// <summary>The course is measured over this many times the distance that shows a move.</summary>
-    private const double MovesInCourse = 5;
+    /// <summary>The course is measured over this many of the latest moves.</summary>
+    private const int MovesInCourse = 3;
 
-    private Vec3 _rest;
-    private Vec3 _behind;
+    /// <summary>A target stands only if no move has shown for this many times as long as its last one took. A slow
+    /// target needs long to move further than the noise.</summary>
+    public const int Patience = 3;
+
+    /// <summary>Where the latest moves began and ended, the last one last.</summary>
+    private readonly List<Vec3> _trail = [];
     private SimTime _movedAt = SimTime.Never;
+    private SimDuration _moveTook;
 
     /// <summary>The target's first place in the leg, and its latest; null until it is seen.</summary>
     private (Vec3 Place, SimTime At)? _first, _latest;
@@ -33,7 +38,8 @@ internal sealed class TargetProgress(FlightPlan plan)
         {
             _latest = null;
             _movedAt = SimTime.Never;
-            _rest = _behind = escort.Target is int target ? plan.Targets[target].Start : Vec3.Zero;
+            _trail.Clear();
+            _trail.Add(escort.Target is int target ? plan.Targets[target].Start : Vec3.Zero);
             Course = null;
         }
     }
@@ -43,14 +49,19 @@ internal sealed class TargetProgress(FlightPlan plan)
         _first ??= (place, at);
         _latest = (place, at);
         double move = Math.Max(plan.Control.Tolerance, Deviations * (plan.Targets[target].Noise + plan.Gps.Noise));
-        if (place.DistanceTo(_rest) > move)
+        if (place.DistanceTo(_trail[^1]) <= move)
         {
-            (_rest, _movedAt) = (place, at);
+            return;
         }
 
-        if (VectorMath.Horizontal(place - _behind) is var way && way.Length > MovesInCourse * move)
+        _moveTook = at - (_movedAt < SimTime.Never ? _movedAt : _first.Value.At);
+        _movedAt = at;
+        _trail.Add(place);
+        if (_trail.Count > MovesInCourse)
         {
-            (_behind, Course) = (place, way.Normalized());
+            Vec3 way = VectorMath.Horizontal(place - _trail[0]);
+            Course = way.Length > (MovesInCourse - 1) * move ? way.Normalized() : Course;
+            _trail.RemoveAt(0);
         }
     }
 
@@ -64,7 +75,8 @@ internal sealed class TargetProgress(FlightPlan plan)
 
         if (escort is { For: null, Until: null })
         {
-            return _movedAt < SimTime.Never && _latest?.At - SimTime.Max(_movedAt, departure) >= escort.Stop;
+            return _movedAt < SimTime.Never && _latest?.At - SimTime.Max(_movedAt, departure) >= escort.Stop
+                && _latest?.At - _movedAt >= _moveTook * Patience;
         }
 
         return now - SimTime.Max(departure, _first?.At ?? departure) >= escort.For

@@ -26,7 +26,7 @@ public sealed class EscortTests
     [Fact]
     public void A_ring_circles_a_boat_at_its_radius_until_the_boat_has_stopped()
     {
-        FlownMission flown = FlownMission.Of(Ring, Orbit);
+        var flown = FlownMission.Of(Ring, Orbit);
 
         // A slot circles at 2 pi 20 m / 40 s = 3.14 m/s, with the boat's 4 m/s or against them.
         (double Seconds, int Drone, DroneSampled Event)[] underWay = [.. During(flown, 23, 60)];
@@ -40,17 +40,28 @@ public sealed class EscortTests
     [Fact]
     public void A_formation_turns_with_the_course_of_its_target()
     {
-        FlownMission flown = FlownMission.Of(
+        var flown = FlownMission.Of(
             Ring, "targets[0].waypoints=[[0, 160, 0]]", "drones.count=1", "mission.legs[0].formation=column",
             "mission.legs[0].offset=[-15, 0, 10]");
 
         flown.LastPlaceOf(0).DistanceTo(new Vec3(0, 145, 10)).ShouldBeLessThan(1);
     }
 
+    [Theory]
+    [InlineData("0.8m/s", "1m", 95)]
+    [InlineData("1.5m/s", "2m", 60)]
+    public void A_slow_target_is_not_taken_for_standing_because_of_noise(string speed, string noise, double stops)
+    {
+        var flown = FlownMission.Of(
+            Ring, "targets[0].waypoints=[[60, 0, 0]]", $"targets[0].speed={speed}", $"targets[0].noise={noise}");
+
+        flown.Of<LegEnded>().Single().Seconds.ShouldBeInRange(stops, stops + 30);
+    }
+
     [Fact]
     public void A_drone_circles_a_fixed_point_as_often_as_asked()
     {
-        FlownMission flown = FlownMission.Of(
+        var flown = FlownMission.Of(
             Ring, "drones.count=1", "targets=[]",
             "mission.legs=[{ formation: column, at: [50, 0, 20], offset: [0, -15, 0], orbit: 20s, repeat: 2 }]");
 
@@ -65,7 +76,7 @@ public sealed class EscortTests
     public void Drones_that_all_lose_their_target_hold_and_the_summary_says_so()
     {
         // The slots are 28.3 m from the boat, which outruns drones of 12 m/s within seconds.
-        FlownMission flown = FlownMission.Of(
+        var flown = FlownMission.Of(
             Ring, "targets[0].speed=30m/s", "targets[0].range=35m", "targets[0].waypoints=[[3000, 0, 0]]");
 
         double lost = flown.Of<TargetLost>().Single().Seconds;
@@ -79,10 +90,11 @@ public sealed class EscortTests
     [Fact]
     public void A_spare_takes_the_slot_of_a_lost_drone_while_the_boat_moves()
     {
-        FlownMission flown = FlownMission.Of(
+        var flown = FlownMission.Of(
             Ring, Orbit, "drones={ count: 5, slots: 4 }", "faults=[{ at: 30s, crash: drone-02, permanent: true }]");
 
-        (double Seconds, int Drone, DroneSampled Event)[] ring = [.. During(flown, 50, 50).Where(s => s.Event.Slot >= 0)];
+        (double Seconds, int Drone, DroneSampled Event)[] ring =
+            [.. During(flown, 50, 50).Where(s => s.Event.Slot >= 0)];
         ring.Length.ShouldBe(4);
         ring.ShouldAllBe(s => Math.Abs(s.Event.Position.DistanceTo(BoatAt(50, 20)) - 20) < 0.5);
     }
@@ -95,7 +107,7 @@ public sealed class EscortTests
         // The second slot is 60 m from the boat, beyond the range. The boat goes on or turns north at 40 s.
         Vec3[] TrackOf(string goal)
         {
-            FlownMission flown = FlownMission.Of(
+            var flown = FlownMission.Of(
                 Ring, "duration=48s", "drones={ start: { pads: [[0, 0, 0], [-60, 0, 0]] } }", "targets[0].range=30m",
                 "formations.ring.offsets=[[0, 0, 0], [-60, 0, 0]]", "mission.legs[0].heading=[1, 0]",
                 $"targets[0].waypoints=[[80, 0, 0], {goal}]",
@@ -132,7 +144,7 @@ public sealed class EscortTests
     [InlineData("too near to pier", "obstacles=[{ name: pier, box: [90, 15, 0], to: [95, 25, 30] }]")]
     [InlineData("drone-02 will drift by up to 6 m", "faults=[{ at: 30s, gps: drone-02, for: 30s }]")]
     public void The_report_foresees_what_will_go_wrong(string warning, params string[] set) =>
-        SomeFlight.Of(FlownMission.Text(Ring), set).Briefing().Lines
+        SomeFlight.Of(FlownMission.Text(Ring), set).Briefing()!.Lines
             .ShouldContain(line => line.Contains("warning") && line.Contains(warning));
 
     [Theory]
