@@ -23,13 +23,28 @@ internal static class SampledPathReader
 
         bool areMillis = tables.Where(table => table.Time.PerSecond == 0 && !table.IsUlog).Select(AreMillis)
             .FirstOrDefault();
-        IEnumerable<TimedPath> others = tables.Where(table => !table.IsUlog)
-            .SelectMany(table => Read(table, table.PerSecond(areMillis), budget));
+        (ShowCsvReader Table, TimedPath Path)[] read =
+        [
+            .. from table in tables
+               where !table.IsUlog
+               from path in Read(table, table.PerSecond(areMillis), budget)
+               select (table, path),
+        ];
+        site.Anchor(null, [.. read.Where(one => one.Table.IsInDegrees)
+            .SelectMany(one => one.Path.Points.Select(point => PlaceOf(one.Table, point)))]);
+        IEnumerable<TimedPath> others =
+            read.Select(one => one.Table.IsInDegrees ? InMetres(one.Table, one.Path, site) : one.Path);
         (ShowCsvReader, TimedPath)[] logs =
             [.. from table in tables where table.IsUlog from path in Read(table, 1e6, budget) select (table, path)];
         return new Show(
             [.. others, .. logs is [] ? [] : FlightLogAligner.Align(show, logs, site)], tables.All(t => t.IsEstimated));
     }
+
+    private static GeoPlace PlaceOf(ShowCsvReader table, PathPoint point) =>
+        new(new GeoPoint(point.Position.Y, point.Position.X), point.Position.Z, table.Datum);
+
+    private static TimedPath InMetres(ShowCsvReader table, TimedPath path, MapCoordinateConverter site) => new(
+        path.Name, [.. path.Points.Select(point => point with { Position = site.ToMetres(PlaceOf(table, point)) })]);
 
     /// <summary>The rows of a log that have a valid position; all rows if none has.</summary>
     private static IEnumerable<(int Line, string[] Cells)> ValidRows(ShowCsvReader log)
@@ -63,6 +78,8 @@ internal static class SampledPathReader
     private static IEnumerable<TimedPath> Read(ShowCsvReader table, double perSecond, PathPointLimit budget)
     {
         (int Column, double Unit)[] place = table.Place;
+        double[] most =
+            table.IsInDegrees ? [180, GeoPlace.MaxLatitude, GeoPlace.MaxHeight] : [Farthest, Farthest, Farthest];
         int[] colour = table.Colour;
         string own = Path.GetFileNameWithoutExtension(table.File.Name);
         bool isUlog = table.IsUlog;
@@ -71,7 +88,9 @@ internal static class SampledPathReader
         var paths = new OrderedDictionary<string, List<PathPoint>>(StringComparer.Ordinal);
         foreach ((int Line, string[] Cells) row in isUlog ? ValidRows(table) : table.Rows)
         {
-            double Metres(int axis) => table.Number(row, place[axis].Column, -Farthest, Farthest) * place[axis].Unit;
+            double Metres(int axis) => place[axis].Column < 0
+                ? 0
+                : table.Number(row, place[axis].Column, -most[axis], most[axis]) * place[axis].Unit;
             int Share(int channel) => (int)Math.Round(table.Number(row, colour[channel], 0, full) * (255 / full));
 
             // PX4 counts north, east and down.

@@ -1,3 +1,4 @@
+using TaskSwarm.FormationFlight.Import.Maps;
 using TaskSwarm.Scenarios.Import;
 using static System.FormattableString;
 
@@ -14,6 +15,22 @@ internal sealed class ShowCsvReader
     private static readonly string[] Usual = ["ms", "x", "y", "z", "r", "g", "b"];
 
     private static readonly (string, double)[] Lengths = [("m", 1), ("cm", 0.01), ("mm", 0.001), ("ft", 0.3048)];
+
+    private static readonly string[] Latitudes = ["lat", "latitude", "lat_deg", "latitude_deg"];
+    private static readonly string[] Longitudes = ["lon", "lng", "long", "longitude", "lon_deg", "longitude_deg"];
+
+    private static readonly OrderedDictionary<string, HeightDatum> Heights = new(StringComparer.Ordinal)
+    {
+        ["z"] = HeightDatum.Ground,
+        ["height"] = HeightDatum.Ground,
+        ["agl"] = HeightDatum.Ground,
+        ["alt"] = HeightDatum.Either,
+        ["altitude"] = HeightDatum.Either,
+        ["amsl"] = HeightDatum.SeaLevel,
+        ["msl"] = HeightDatum.SeaLevel,
+        ["elevation"] = HeightDatum.SeaLevel,
+        ["ele"] = HeightDatum.SeaLevel,
+    };
 
     private readonly char _separator;
     private readonly int _skipped;
@@ -54,7 +71,10 @@ internal sealed class ShowCsvReader
         (int Column, double? Size)[] times = Measured("us", "timestamp", "time", "t", "");
         int column = Choose("time", times.Select(time => time.Column));
         Time = (column, 1e6 / Array.Find(times, time => time.Column == column).Size ?? 0);
-        Place = [AxisOf("x"), AxisOf("y"), AxisOf("z")];
+        IsInDegrees = Measured("m", "x", "px") is [] && Find(Latitudes) >= 0;
+        Place = IsInDegrees
+            ? [(Choose("x", All(Longitudes)), 1), (Choose("y", All(Latitudes)), 1), AxisOf("z", [.. Heights.Keys])]
+            : [AxisOf("x", "x", "px"), AxisOf("y", "y", "py"), AxisOf("z", "z", "pz")];
         Colour = [.. ((string[])["red", "green", "blue"]).Select(name => Choose(name, All(name, name[..1])))];
         Drone = Choose("drone", All("drone", "agent", "name", "drone_id", "id"));
     }
@@ -76,6 +96,13 @@ internal sealed class ShowCsvReader
     /// <summary>The columns of x, y and z with their units in metres; -1 for one that is missing.</summary>
     public (int Column, double Unit)[] Place { get; }
 
+    /// <summary>Whether x and y are the longitude and the latitude. Such a table may lack heights.</summary>
+    public bool IsInDegrees { get; }
+
+    /// <summary>What the heights of a table in degrees are measured from.</summary>
+    public HeightDatum Datum =>
+        Heights.GetValueOrDefault(_names.ElementAtOrDefault(Place[2].Column)?.Split('_')[0] ?? "");
+
     /// <summary>The columns of red, green and blue; -1 for one that is missing.</summary>
     public int[] Colour { get; }
 
@@ -90,7 +117,8 @@ internal sealed class ShowCsvReader
     public static ShowCsvReader? Open(FlightImportFile file, TableMapper mapper) =>
         LinesOf(file).Take(TextTable.TitleRows)
             .Select((line, i) => new ShowCsvReader(file, line.Text, i, mapper)).FirstOrDefault(
-                table => table.IsPolynomial || (table.Time.Column >= 0 && table.Place.All(axis => axis.Column >= 0)));
+                table => table.IsPolynomial || (table.Time.Column >= 0
+                    && table.Place.Take(table.IsInDegrees ? 2 : 3).All(axis => axis.Column >= 0)));
 
     /// <summary>The units per second of the time column.</summary>
     /// <param name="areMillis">Whether milliseconds are likelier than seconds, if the title does not say.</param>
@@ -154,9 +182,9 @@ internal sealed class ShowCsvReader
 
     /// <summary>The column of an axis, and its unit in metres. The default is metres, which all show software uses.
     /// </summary>
-    private (int Column, double Unit) AxisOf(string axis)
+    private (int Column, double Unit) AxisOf(string axis, params string[] names)
     {
-        (int Column, double? Size)[] found = Measured("m", axis, "p" + axis);
+        (int Column, double? Size)[] found = Measured("m", names);
         int column = Choose(axis, found.Select(one => one.Column));
         double stated = Array.Find(found, one => one.Column == column).Size ?? 1;
         return (column, column < 0 ? 1 : _mapper.ChooseUnit(column, stated, Lengths));

@@ -22,16 +22,22 @@ internal static class TimedGeoJsonReader
         (JsonPart Properties, GeoPlace[] Places)[] lines = [.. root["features"].Items.Select(
             line => (line["properties"], line["geometry"]["coordinates"].Items.Select(GeoJsonFile.PlaceOf).ToArray()))];
         GeoPlace? origin = GeoJsonFile.OriginOf(root);
+        double ground = origin?.Height is double known and not double.NaN ? known : 0;
 
         // The heights of an export count from the altitude of its origin, or else from the ground.
-        double ground = origin?.Height is double known and not double.NaN ? known : 0;
-        site.Anchor(origin, [.. lines.SelectMany(line => line.Places).Select(place => new GeoPlace(place.Point))]);
+        GeoPlace InDatum(GeoPlace place) => place.Height switch
+        {
+            double.NaN => new GeoPlace(place.Point, 0),
+            _ when origin is null => place,
+            var height => new GeoPlace(place.Point, height - ground),
+        };
+
+        site.Anchor(origin, [.. lines.SelectMany(line => line.Places).Select(InDatum)]);
         return lines.Length > 0
             ? [.. lines.Select(line => PathOf(line.Properties, [.. line.Places.Select(ToMetres)]))]
             : throw root["features"].Error($"a line for each drone, with {TimesKey} among its properties");
 
-        Vec3 ToMetres(GeoPlace place) =>
-            site.ToMetres(new GeoPlace(place.Point, double.IsNaN(place.Height) ? 0 : place.Height - ground));
+        Vec3 ToMetres(GeoPlace place) => site.ToMetres(InDatum(place));
     }
 
     private static TimedPath PathOf(JsonPart properties, Vec3[] places)

@@ -1,6 +1,9 @@
 using System.Buffers.Binary;
 using Shouldly;
 using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Import;
+using TaskSwarm.FormationFlight.Import.Maps;
+using TaskSwarm.FormationFlight.Import.Shows;
 using TaskSwarm.Kernel.World;
 using Xunit;
 using static TaskSwarm.Tests.Kinds.FormationFlight.Files.SomeFile;
@@ -23,6 +26,25 @@ public sealed class ShowFileTests
     [InlineData("timestamp,x,y,z,xy_valid,red,green,blue\n0,2,1,0,1,0,0,0\n1500000,2,1,-3,1,255,204,0\n")]
     public void A_table_is_a_path_with_its_lights(string table) => Of("a.csv", table).Show().Single().Points.ShouldBe(
         [new PathPoint(0, new Vec3(1, 2, 0), 0), new PathPoint(1.5, new Vec3(1, 2, 3), 0xFFCC00)]);
+
+    [Theory]
+    [InlineData("a.csv", "time_s,lat,lon,alt\n0,47.4,8.5,400\n60,47.401,8.5,410\n", 10)]
+    [InlineData("a.csv", "time_s,longitude,latitude,height\n0,8.5,47.4,0\n60,8.5,47.401,410\n", 410)]
+    [InlineData("a.csv", "time_s,lat,lon\n0,47.4,8.5\n60,47.401,8.5\n", 0)]
+    [InlineData("a.geojson", """
+        { "features": [{ "properties": { "times_s": [0, 60] },
+          "geometry": { "coordinates": [[8.5, 47.4, 400], [8.5, 47.401, 410]] } }] }
+        """, 10)]
+    public void A_track_in_degrees_is_measured_from_the_origin(string name, string text, double height)
+    {
+        FlightImportFile file = Of(name, text);
+        var site = new MapCoordinateConverter(file, new MapProjection(new GeoPoint(47.4, 8.5)) { Altitude = 400 });
+
+        PathPoint last = ShowFileReader.Read(file, site, new()).Paths.Single().Points[^1];
+
+        // A thousandth of a degree of latitude is 111.2 m.
+        last.Position.DistanceTo(new Vec3(0, 111.2, height)).ShouldBeLessThan(0.1);
+    }
 
     [Fact]
     public void Drones_are_in_the_natural_order_of_their_files_without_what_is_no_path()
