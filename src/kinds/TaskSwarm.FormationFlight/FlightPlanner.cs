@@ -75,6 +75,9 @@ internal static class FlightPlanner
             Obstacles = sections.Obstacles,
             Targets = MovingTarget.AllOf(scenario, sections.Targets),
             Airspace = Over(pads),
+            HeightOverGround = sections is { Search.FollowGround: true, Mission.Ground.Count: > 0 }
+                ? sections.Search.Height
+                : 0,
             Control = control,
             Flock = flock,
             Law = law,

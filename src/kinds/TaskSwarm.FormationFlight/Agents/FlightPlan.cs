@@ -108,6 +108,12 @@ internal sealed record FlightPlan
     /// <summary>Whether the pre-flight report warns that a planned path goes below the scenario's terrain.</summary>
     public bool LeadsIntoGround => Clearances is [{ IsUnderGround: true }, ..];
 
+    /// <summary>The height of the search if it follows the ground, m; otherwise 0.</summary>
+    public double HeightOverGround { get; init; }
+
+    /// <summary>The height at which a drone that chooses its own way crosses hills, m.</summary>
+    public double ClearanceOverHills => Math.Max(HeightOverGround, Lander.SafeHeight * Scale);
+
     public SlotBidderScope Call { get; init; }
 
     /// <summary>The drones, by ascending number.</summary>

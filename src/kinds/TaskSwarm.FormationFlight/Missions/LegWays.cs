@@ -11,12 +11,16 @@ namespace TaskSwarm.FormationFlight.Missions;
 /// <param name="shape">Its formation.</param>
 internal sealed class LegWays(Airspace known, LegSection leg, Formation shape)
 {
-    private readonly DetourPlanner _detours = new(known, shape, leg.Heading?.Normalized());
     private readonly Vec3[] _outermost = [.. SlotPositionSampler.Outermost(shape)];
 
     private Terrain Terrain => known.Terrain;
 
     private bool FollowsGround => leg.FollowGround && Terrain.IsStated;
+
+    private DetourPlanner Detours => field ??= new(FollowsGround ? Flattened : known, shape, leg.Heading?.Normalized());
+
+    private Airspace Flattened =>
+        known.With([.. known.Obstacles.Select(solid => WidenedObstacle.AboveGround(solid, Terrain))], known.Fence);
 
     /// <summary>The leg with the heights of its places counted from the launch point.</summary>
     /// <param name="start">Where it begins unless it has a place of its own for that.</param>
@@ -40,7 +44,7 @@ internal sealed class LegWays(Airspace known, LegSection leg, Formation shape)
     /// to its lines, on which its coverage is measured.</summary>
     public (List<Vec3> Corners, Detour? Detour) To(int waypoint, Vec3 from, Vec3 to, bool avoids)
     {
-        if (avoids && leg.Swath is null && _detours.Find(from, to) is var (round, past)
+        if (avoids && leg.Swath is null && FindDetour(from, to) is var (round, past)
             && OverGround(from, round) is var way && StaysAloft(from, way))
         {
             return (way, new Detour(waypoint, from, to, PathPlanner.Length(from, round)) { Past = past });
@@ -53,25 +57,27 @@ internal sealed class LegWays(Airspace known, LegSection leg, Formation shape)
     private bool StaysAloft(Vec3 start, List<Vec3> way) => !Terrain.IsStated
         || way.Prepend(start).Zip(way, Terrain.LowestOn).All(lowest => Terrain.HeightOf(lowest) >= 0);
 
-    private List<Vec3> OverGround(Vec3 from, List<Vec3> way)
+    private List<Vec3> OverGround(Vec3 start, List<Vec3> way) => FollowsGround
+        ? [.. way.Prepend(start).Zip(way, Profile).SelectMany(corners => corners)]
+        : way;
+
+    private List<Vec3> Profile(Vec3 from, Vec3 to) =>
+        GroundProfile.Corners(known, from, to, place => LevelUnder(place, to - from));
+
+    /// <summary>A leg that follows the ground plans its detours as if that were flat, and then raises them.</summary>
+    private (List<Vec3> Corners, string[] Past)? FindDetour(Vec3 from, Vec3 to)
     {
         if (!FollowsGround)
         {
-            return way;
+            return Detours.Find(from, to);
         }
 
-        double height = way[^1].Z - LevelUnder(way[^1], way[^1] - from);
-        List<Vec3> corners = [];
-        foreach (Vec3 corner in way)
-        {
-            Vec3 ahead = corner - from;
-            double least = Math.Min(known.Ceiling, LevelUnder(corner, ahead) + height);
-            Vec3 to = corner == way[^1] ? corner : corner with { Z = Math.Max(corner.Z, least) };
-            corners.AddRange(GroundProfile.Corners(known, from, to, place => LevelUnder(place, ahead)));
-            from = to;
-        }
-
-        return corners;
+        Vec3 Lowered(Vec3 place) => place - (VectorMath.Up * LevelUnder(place, to - from));
+        Vec3 Raised(Vec3 before, Vec3 corner) =>
+            corner with { Z = Math.Min(known.Ceiling, corner.Z + LevelUnder(corner, corner - before)) };
+        return Detours.Find(Lowered(from), Lowered(to)) is var (flat, past)
+            ? ([.. flat.Prepend(from).Zip(flat.SkipLast(1), Raised), to], past)
+            : null;
     }
 
     /// <summary>The highest ground under the formation at a place, as it flies in a direction, m.</summary>

@@ -22,6 +22,7 @@ internal sealed record WidenedObstacle(Vec3 Low, Vec3 High, double Disc, double 
         {
             SphereObstacle sphere => (sphere.Centre, sphere.Centre, 0.0, sphere.Radius),
             CylinderObstacle mast => (mast.Base, mast.Base + (VectorMath.Up * mast.Height), mast.Radius, 0.0),
+            WidenedObstacle wide => (wide.Low, wide.High, wide.Disc, wide.Ball),
             _ => (solid.Bounds.Low, solid.Bounds.High, 0.0, 0.0),
         };
         return new WidenedObstacle(
@@ -29,6 +30,13 @@ internal sealed record WidenedObstacle(Vec3 Low, Vec3 High, double Disc, double 
         {
             Name = solid.Name,
         };
+    }
+
+    /// <summary>An obstacle with its heights counted from the ground under its middle.</summary>
+    public static WidenedObstacle AboveGround(SolidObstacle solid, Terrain terrain)
+    {
+        double level = terrain.LevelAt((solid.Bounds.Low + solid.Bounds.High) * 0.5);
+        return Of(solid, new FormationRoom(Aside: 0, Below: -level, Above: level));
     }
 
     public override Vec3 Nearest(Vec3 position)

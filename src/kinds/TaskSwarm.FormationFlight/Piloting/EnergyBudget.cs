@@ -74,7 +74,7 @@ internal static class EnergyBudget
     {
         Terrain terrain = plan.Airspace.Terrain;
         double ground = terrain.IsStated ? terrain.HighestBetween(position, pad) : terrain.Roofs.LevelAt(pad) ?? 0;
-        double safe = ground + (Lander.SafeHeight * plan.Scale);
+        double safe = ground + plan.ClearanceOverHills;
         Vec3 above = position with { Z = Math.Max(position.Z, Math.Min(safe, plan.Airspace.Ceiling)) };
         Vec3 end = pad with { Z = above.Z };
         return (plan.Model.Battery * plan.Model.Reserve) + (Margin * (ForLine(plan, position, above, Lander.ClimbSpeed)

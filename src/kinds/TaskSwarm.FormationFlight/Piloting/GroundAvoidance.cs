@@ -25,7 +25,7 @@ internal sealed class GroundAvoidance(FlightPlan plan)
     /// <summary>The height for a level flight from a position to above a spot, m: the position's own height if that
     /// clears the ground.</summary>
     public static double HeightOver(FlightPlan plan, Vec3 position, Vec3 spot) =>
-        SummitBetween(plan, position, spot with { Z = position.Z }, Lander.SafeHeight) is double summit
+        SummitBetween(plan, position, spot with { Z = position.Z }, plan.ClearanceOverHills) is double summit
             ? HeightAbove(plan, position, summit)
             : position.Z;
 
@@ -51,7 +51,8 @@ internal sealed class GroundAvoidance(FlightPlan plan)
         if (now >= _nextLook)
         {
             _nextLook = now + LookEvery;
-            _summit = SummitBetween(plan, position, goal, keepsToPlan ? PlannedClearance : Lander.SafeHeight);
+            double clearance = keepsToPlan ? PlannedClearance * plan.Scale : plan.ClearanceOverHills;
+            _summit = SummitBetween(plan, position, goal, clearance);
         }
 
         if (_summit is not double summit)
@@ -65,7 +66,7 @@ internal sealed class GroundAvoidance(FlightPlan plan)
     }
 
     private static double HeightAbove(FlightPlan plan, Vec3 position, double summit) =>
-        Math.Min(plan.Airspace.Ceiling, Math.Max(position.Z, summit + (Lander.SafeHeight * plan.Scale)));
+        Math.Min(plan.Airspace.Ceiling, Math.Max(position.Z, summit + plan.ClearanceOverHills));
 
     /// <returns>The height of the highest ground under a line, m. Null if the line roughly keeps the given clearance,
     /// or the clearance of its lower end if that is less.</returns>
@@ -77,9 +78,12 @@ internal sealed class GroundAvoidance(FlightPlan plan)
             return null;
         }
 
-        double atEnds = Math.Min(terrain.HeightOf(from), terrain.HeightOf(to));
-        double wanted = Math.Min(clearance * plan.Scale, atEnds);
-        double least = wanted - (Slack * Math.Abs(wanted));
+        // For a search that follows the ground, a drone climbs first, and does not skim a slope on its way up.
+        double atEnds = clearance == plan.HeightOverGround
+            ? terrain.HeightOf(to)
+            : Math.Min(terrain.HeightOf(from), terrain.HeightOf(to));
+        double wanted = Math.Min(clearance, atEnds);
+        double least = wanted - (Slack * Math.Abs(Math.Min(wanted, Lander.SafeHeight * plan.Scale)));
         double summit = double.NegativeInfinity;
         bool isClear = true;
         foreach (Vec3 place in terrain.Along(from, to))

@@ -78,7 +78,9 @@ internal sealed class Searcher(FlightPlan plan) : IModePilot, IMovingTarget
     public static SpeedProfile ProfileOf(FlightPlan plan, SearchSection search, Strip strip) => SpeedProfile.Of(
         strip.Length, EnergyBudget.SpeedAlong(plan, strip.Direction, search.Speed), 0.4 * plan.Model.Braking);
 
-    Vec3? IMovingTarget.PlannedAt(double seconds) => At(seconds).Position;
+    /// <summary>In a search that follows the ground, the drone chooses its own way to a strip.</summary>
+    Vec3? IMovingTarget.PlannedAt(double seconds) =>
+        plan.HeightOverGround > 0 && _began == SimTime.Never ? null : At(seconds).Position;
 
     public Body At(double seconds)
     {

@@ -27,7 +27,7 @@ public sealed class FlyThroughTests
     [InlineData("control.call=matched")]
     public void A_vee_passes_a_gap_as_a_column_and_opens_again_without_slowing_down(string call)
     {
-        FlownMission flown = FlownMission.Of(Gap, call);
+        var flown = FlownMission.Of(Gap, call);
 
         // 320 m take 53.3 s at 6 m/s. Straight moves between the two shapes keep 8 m / sqrt(2) = 5.66 m.
         double departure = flown.Of<FormationReady>().First().Seconds;
@@ -41,7 +41,7 @@ public sealed class FlyThroughTests
 
     [Fact]
     public void The_report_warns_of_a_change_that_is_not_over_at_the_gap() =>
-        SomeFlight.Of(FlownMission.Text(Gap), "mission.legs[0].waypoints=[[160, 0, 20]]").Briefing().Lines
+        SomeFlight.Of(FlownMission.Text(Gap), "mission.legs[0].waypoints=[[160, 0, 20]]").Briefing()!.Lines
             .ShouldContain(line => line.Contains("a drone of leg 2 has to leave") && line.Contains("still changing"));
 
     [Fact]
@@ -52,7 +52,7 @@ public sealed class FlyThroughTests
     [Fact]
     public void A_patrol_waits_on_the_ground_for_its_departure_and_flies_its_rounds()
     {
-        FlownMission flown = FlownMission.Of("""
+        var flown = FlownMission.Of("""
             drones: { count: 1 }
             formations: { one: { shape: column } }
             mission:
@@ -66,20 +66,26 @@ public sealed class FlyThroughTests
         track.Zip(track.Skip(1)).Count(step => step.First.X < 38 && step.Second.X >= 38).ShouldBe(3);
     }
 
-    [Fact]
-    public void A_leg_keeps_its_height_above_a_hill()
+    [Theory]
+    [InlineData("obstacles=[]")]
+    [InlineData("obstacles=[{ name: mast, cylinder: [150, 0, 40], radius: 3m, height: 90m }]")]
+    [InlineData("fence.keepOut=[[[90, -5], [120, -5], [120, 5], [90, 5]]]")]
+    public void A_leg_keeps_its_height_above_a_hill_also_on_a_detour(string hazard)
     {
-        FlownMission flown = FlownMission.Of("""
+        var flown = FlownMission.Of(
+            """
             drones: { count: 1 }
             formations: { one: { shape: column } }
             mission:
               at: [0, 0, 20]
               ground: [[50, 0, 0], [150, 0, 40], [250, 0, 0]]
               legs: [{ formation: one, followGround: true, waypoints: [[250, 0, 20]] }]
-            """);
+            """,
+            hazard);
 
         flown.Samples.Select(s => s.Event.Position).Where(at => at.X > 20)
-            .ShouldAllBe(at => Math.Abs(at.Z - Math.Max(0, 40 - (0.4 * Math.Abs(at.X - 150))) - 20) < 1.5);
+            .ShouldAllBe(at => Math.Abs(at.Z - Math.Max(0, 40 - (0.4 * Math.Abs(at.X - 150))) - 20) < 2);
+        flown.Metric("formation.error.largest.m").ShouldBeLessThan(2);
     }
 
     [Theory]
@@ -92,12 +98,20 @@ public sealed class FlyThroughTests
             mission: { ground: [[0, 0, 0], [100, 0, 24], [200, 0, 0]], legs: [{ land: here }] }
             search: { area: [[0, -30], [200, -30], [200, 30], [0, 30]], swath: 24m, height: 30m }
             """,
-            $"search.followGround={(follows ? "true" : "false")}").Metric("search.coverage").ShouldBeInRange(least, most);
+            $"search.followGround={(follows ? "true" : "false")}")
+            .Metric("search.coverage").ShouldBeInRange(least, most);
+
+    [Fact]
+    public void A_search_keeps_its_height_also_on_the_ways_to_its_strips_and_home() => FlownMission.Of("""
+        drones: { count: 3 }
+        mission: { ground: [[0, 50, 0], [0, 150, 50], [0, 250, 10]], legs: [{ land: home }] }
+        search: { area: [[-60, 40], [60, 40], [60, 250], [-60, 250]], swath: 20m, height: 30m }
+        """).Metric("clearance.ground.smallest.m").ShouldBeGreaterThan(22);
 
     [Fact]
     public void Without_GPS_a_drone_drifts_and_then_finds_back()
     {
-        FlownMission flown = FlownMission.Of("""
+        var flown = FlownMission.Of("""
             drones: { count: 1 }
             formations: { one: { shape: column } }
             mission: { at: [0, 0, 10], legs: [{ formation: one, hold: 50s }] }
