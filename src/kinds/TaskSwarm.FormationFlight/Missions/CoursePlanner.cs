@@ -52,7 +52,8 @@ internal sealed class CoursePlanner(FlightPlan plan, LegSection leg, int slots, 
                 from = above;
             }
 
-            (List<Vec3> corners, Detour? planned) = ways.To(i, from, to, Avoids);
+            // To find the way round an obstacle is the job of a user's own law.
+            (List<Vec3> corners, Detour? planned) = ways.To(i, from, to, Avoids && plan.Control.Law != LawFamily.Own);
             detours.AddRange(planned is null ? [] : [planned]);
             foreach (Vec3 corner in corners)
             {
