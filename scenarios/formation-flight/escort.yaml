@@ -32,4 +32,4 @@ mission:
     - { land: home }
 
 faults:
-  - { at: 115s, crash: drone-03, permanent: true }
+  - { at: 115s, crash: drone-02, permanent: true }

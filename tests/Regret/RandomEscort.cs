@@ -26,7 +26,8 @@ internal sealed class RandomEscort(int seed)
                 + "maxSpeed: 8m/s, start: { at: [0, -40, 0] } }]"
             : Invariant($"{{ count: {drones}, slots: {drones - (drones > 2 ? _random.Between(0, 1) : 0)} }}");
         IEnumerable<string> shapes = Enumerable.Range(0, Shapes).Select(shape =>
-            Invariant($"  f{shape}: {{ shape: {(drones > 7 ? "grid" : _random.Pick("vee", "line", "column", "circle"))}")
+            Invariant($"  f{shape}: ")
+                + $"{{ shape: {(drones > 7 ? "grid" : _random.Pick("vee", "line", "column", "circle"))}"
             + Invariant($", spacing: {_random.Between(6, 9)}m }}\n"));
         string outage = Invariant($"faults: [{{ at: {_random.Between(5, 40)}s, gps: drone-01, ")
             + Invariant($"for: {_random.Between(3, 20)}s, drift: {_random.LogUniform(0.05, 0.5):0.##}m/s }}]\n");

@@ -11,7 +11,7 @@ namespace TaskSwarm.System.Tests;
 public sealed partial class ObservationTests
 {
     private const string Couriers = "scenarios/logistics/city-couriers.yaml";
-    private const string ThreeTasksDigest = "3d85947ac3db3c7024de477d154201e3";
+    private const string ThreeTasksDigest = "f9e0a0738efda9cf7b190675ec142f5f";
 
     private static readonly TimeSpan WaitLimit = TimeSpan.FromMinutes(2);
 

@@ -1,5 +1,4 @@
 using TaskSwarm.Hosting;
-using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Hosting.Stories;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Codec;

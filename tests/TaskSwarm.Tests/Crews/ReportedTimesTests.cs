@@ -1,6 +1,7 @@
 using Shouldly;
 using TaskSwarm.Crews;
 using TaskSwarm.Crews.Agents;
+using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
@@ -123,7 +124,7 @@ public sealed class ReportedTimesTests
         (_crew[2].Order.CompareTo(_crew[0].Order) < 0).ShouldBe(isAhead);
     }
 
-    private static IEnumerable<object> Sent(string crew)
+    private static List<IMessage> Sent(string crew)
     {
         var sent = new SentMessages("robot") { To = CrewAgents.DispatcherId };
         SequentialHost.Run(new RunCore(BiddingCrews.Load("assignment", crew), regions: 1) { Tap = sent });

@@ -22,8 +22,8 @@ internal sealed record MovingTarget(TimedPath Path, double Range, double Noise)
 
     public static IReadOnlyList<MovingTarget> AllOf(ScenarioReading scenario, IReadOnlyList<TargetSection> sections)
     {
-        HashSet<string> names = new(StringComparer.Ordinal);
-        foreach (Located<string> name in sections.Select(target => target.Name).Where(name => !names.Add(name.Value)))
+        foreach (Located<string> name in sections.Select(target => target.Name)
+            .GroupBy(name => name.Value, StringComparer.Ordinal).SelectMany(same => same.Skip(1)))
         {
             scenario.Problem(name.Problem($"\"{name.Value}\", the name of another target", "a unique name"));
         }

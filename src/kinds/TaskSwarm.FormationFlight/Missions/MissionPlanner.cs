@@ -192,7 +192,7 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
                 "the drones cannot know where the target will have led them"));
         }
 
-        return leg.Waypoints.FirstOrDefault();
+        return leg.Waypoints is [var first, ..] ? first : Vec3.Zero;
     }
 
     /// <summary>The last formation of each drone of a group, each once.</summary>

@@ -30,9 +30,9 @@ internal sealed record PointTeam(int First, int Size, SimTime Turn)
         Dictionary<AgentId, int> places = [];
         bool Fill(int point, HashSet<AgentId> tried)
         {
-            foreach (AgentId drone in drones.Where(drone => mayTake(drone, point) && tried.Add(drone)))
+            foreach (AgentId drone in drones.Where(drone => mayTake(drone, point)))
             {
-                if (!places.TryGetValue(drone, out int other) || Fill(other, tried))
+                if (tried.Add(drone) && (!places.TryGetValue(drone, out int other) || Fill(other, tried)))
                 {
                     places[drone] = point;
                     return true;

@@ -70,7 +70,7 @@ internal sealed class VisitLegBuilder(ScenarioReading scenario, FlightPlan plan)
             return [point];
         }
 
-        SimTime latest = SimTime.Min(point.LatestStart, SimTime.Min(point.Due, point.Deadline));
+        var latest = SimTime.Min(point.LatestStart, SimTime.Min(point.Due, point.Deadline));
         var team = new PointTeam(first, members.Count, latest < SimTime.Never ? latest : point.Opens);
         IEnumerable<Vec3> ring = Polygon.Regular(Vec3.Zero, Margins.ForWaiting(plan), members.Count);
         return members.Zip(ring, (member, usual) => point with

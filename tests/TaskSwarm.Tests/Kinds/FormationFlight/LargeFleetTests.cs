@@ -115,7 +115,8 @@ public sealed class LargeFleetTests
             [.. Enumerable.Range(0, strips).Select(i => new Strip(new Vec3(20 * i, 0, 0), new Vec3(20 * i, 100, 0)))],
             []);
         var leg = new SearchLeg(
-            new StripHeights(search, new Airspace([], 0, null, 0)), survey, Spacing: 20, [.. Enumerable.Repeat(1.0, drones)]);
+            new StripHeights(search, new Airspace([], 0, null, 0)), survey, Spacing: 20,
+            [.. Enumerable.Repeat(1.0, drones)]);
         var plan = new FlightPlan
         {
             Model = null!,

@@ -18,7 +18,7 @@ public sealed class DetourLaws
     [Fact]
     public void A_formation_keeps_out_of_a_courtyard_that_is_on_its_map()
     {
-        FlownMission flown = FlownMission.Of("""
+        var flown = FlownMission.Of("""
             drones: { count: 3 }
             fence: { ceiling: 30m }
             obstacles:
@@ -29,7 +29,8 @@ public sealed class DetourLaws
             mission: { at: [0, 0, 20], legs: [{ formation: vee, waypoints: [[150, 0, 20]] }] }
             """);
 
-        flown.Samples.Select(s => s.Event.Position).ShouldNotContain(at => at.X > 40 && at.X < 80 && Math.Abs(at.Y) < 26);
+        flown.Samples.Select(s => s.Event.Position)
+            .ShouldNotContain(at => at.X > 40 && at.X < 80 && Math.Abs(at.Y) < 26);
         flown.Metric("formation.error.largest.m").ShouldBeLessThan(3);
     }
 
@@ -43,9 +44,11 @@ public sealed class DetourLaws
             var airspace = new Airspace([.. towers.Select(tower => tower.Solid)], Clearance, new(null, [], 30), 1);
             Vec3[] line = [.. Enumerable.Range(-15, 31).Select(slot => new Vec3(0, aside * slot / 15, 0))];
 
-            List<Vec3> way = new DetourPlanner(airspace, new Formation("line", line), null).Find(From, To)?.Corners ?? [To];
+            List<Vec3> way =
+                new DetourPlanner(airspace, new Formation("line", line), null).Find(From, To)?.Corners ?? [To];
 
-            way.Prepend(From).Zip(way).ShouldAllBe(step => IsClear(towers, aside + Clearance - 0.1, step.First, step.Second));
+            way.Prepend(From).Zip(way)
+                .ShouldAllBe(step => IsClear(towers, aside + Clearance - 0.1, step.First, step.Second));
             PathPlanner.Length(From, way).ShouldBeLessThanOrEqualTo(1.1 * Shortest(towers, aside + Clearance));
         });
 
@@ -59,7 +62,7 @@ public sealed class DetourLaws
     /// <summary>Dijkstra's algorithm on points every 10 degrees round each corner.</summary>
     private static double Shortest(Tower[] towers, double room)
     {
-        Dictionary<Vec3, double> open = towers.SelectMany(tower => tower.Around(1.005 * room)).Append(To).Distinct()
+        var open = towers.SelectMany(tower => tower.Around(1.005 * room)).Append(To).Distinct()
             .Where(at => IsClear(towers, room, at, at)).ToDictionary(at => at, _ => double.PositiveInfinity);
         (Vec3 here, double metres) = (From, 0);
         while (here != To)

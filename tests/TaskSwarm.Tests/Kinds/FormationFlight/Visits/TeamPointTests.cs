@@ -25,7 +25,7 @@ public sealed class TeamPointTests
     [InlineData("allocation.strategy=mip")]
     public void The_stay_begins_when_the_slower_member_is_there(string strategy)
     {
-        FlownMission flown = FlownMission.Of(Joint, strategy);
+        var flown = FlownMission.Of(Joint, strategy);
 
         // The lamp cruises 102 m at 4 m/s.
         flown.Of<TaskStarted>().ShouldAllBe(start => start.Seconds > 25.5 && start.Seconds < 30);
@@ -41,7 +41,7 @@ public sealed class TeamPointTests
     [Fact]
     public void The_stay_begins_anew_with_the_successor_of_a_lost_member()
     {
-        FlownMission flown = FlownMission.Of(
+        var flown = FlownMission.Of(
             Joint, "drones=[{ count: 1, skills: [camera] }, { count: 2, skills: [lamp] }]",
             "faults=[{ at: 18s, crash: drone-02, permanent: true }, { at: 0s, lie: drone-03, factor: 9, for: 9s }]");
 
@@ -55,7 +55,7 @@ public sealed class TeamPointTests
     {
         string alone = "drones=[{ count: 1, skills: [camera, lamp] }]";
 
-        FlownMission flown = FlownMission.Of(Joint, alone);
+        var flown = FlownMission.Of(Joint, alone);
 
         flown.Of<TaskFailed>().Select(failed => failed.Event.Task).Distinct().Count().ShouldBe(2);
         flown.Result.Metrics.At.Seconds.ShouldBeLessThan(20);
