@@ -61,6 +61,7 @@ internal static class FlightPlanner
                 Terrain = Terrain.Under(sections.Mission, spots, roofs),
                 Scale = scale,
             };
+        Airspace airspace = Over(pads);
         var plan = new FlightPlan
         {
             Model = FleetPlanner.Weakest([.. types.Select(type => type.Model)]),
@@ -73,8 +74,8 @@ internal static class FlightPlanner
             Wind = sections.Wind.Make(scenario.Seed),
             Air = air,
             Obstacles = sections.Obstacles,
-            Targets = MovingTarget.AllOf(scenario, sections.Targets),
-            Airspace = Over(pads),
+            Targets = MovingTarget.AllOf(scenario, sections.Targets, airspace),
+            Airspace = airspace,
             HeightOverGround = sections is { Search.FollowGround: true, Mission.Ground.Count: > 0 }
                 ? sections.Search.Height
                 : 0,

@@ -1,5 +1,6 @@
 using TaskSwarm.FormationFlight.Control;
 using TaskSwarm.FormationFlight.Import.Shows;
+using TaskSwarm.FormationFlight.Physics;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Format;
 using static System.FormattableString;
@@ -20,7 +21,8 @@ internal sealed record MovingTarget(TimedPath Path, double Range, double Noise)
     /// <summary>Whether the scenario gives it no way at all.</summary>
     public bool IsFixed => Path.Points.Count == 1;
 
-    public static IReadOnlyList<MovingTarget> AllOf(ScenarioReading scenario, IReadOnlyList<TargetSection> sections)
+    public static IReadOnlyList<MovingTarget> AllOf(
+        ScenarioReading scenario, IReadOnlyList<TargetSection> sections, Airspace airspace)
     {
         foreach (Located<string> name in sections.Select(target => target.Name)
             .GroupBy(name => name.Value, StringComparer.Ordinal).SelectMany(same => same.Skip(1)))
@@ -32,7 +34,37 @@ internal sealed record MovingTarget(TimedPath Path, double Range, double Noise)
         [
             .. from target in sections
                let points = target.Track is { } file ? Recorded(scenario, file, target) : AlongWaypoints(target)
-               select new MovingTarget(new TimedPath(target.Name.Value, points), target.Range, target.Noise),
+               let path = new TimedPath(target.Name.Value, OnGround(airspace, points))
+               select new MovingTarget(path, target.Range, target.Noise),
+        ];
+    }
+
+    /// <summary>The way with its parts at or below the ground laid onto the ground.</summary>
+    private static List<PathPoint> OnGround(Airspace airspace, List<PathPoint> points)
+    {
+        Terrain terrain = airspace.Terrain;
+        if (!terrain.IsStated)
+        {
+            return points;
+        }
+
+        bool IsLow(PathPoint point) => terrain.HeightOf(point.Position) <= 0;
+        Vec3 PlaceOf(PathPoint point) => IsLow(point) ? terrain.Below(point.Position) : point.Position;
+        IEnumerable<PathPoint> Between(PathPoint from, PathPoint to)
+        {
+            double Metres(Vec3 place) => VectorMath.Horizontal(place - from.Position).Length;
+            double TimeAt(Vec3 place) =>
+                from.Seconds + ((to.Seconds - from.Seconds) * Metres(place) / Metres(to.Position));
+            IEnumerable<Vec3> bends = IsLow(from) && IsLow(to)
+                ? GroundProfile.Corners(airspace, PlaceOf(from), PlaceOf(to), terrain.LevelAt).SkipLast(1)
+                : [];
+            return [.. bends.Select(bend => new PathPoint(TimeAt(bend), bend, 0)), to with { Position = PlaceOf(to) }];
+        }
+
+        return
+        [
+            points[0] with { Position = PlaceOf(points[0]) },
+            .. points.Zip(points.Skip(1), Between).SelectMany(part => part),
         ];
     }
 

@@ -270,9 +270,11 @@ internal sealed record LegSection(
             problems.Add(nameof(Until), "it in a leg that follows no target", "follow beside it");
         }
 
-        if (FollowGround && Follow is not null)
+        if (FollowGround && (Follow is not null || Orbit is not null))
         {
-            problems.Add(nameof(FollowGround), "it in a leg with follow", "an offset from the target instead");
+            problems.Add(
+                nameof(FollowGround), "it in a leg with follow or orbit", "a height by at or offset instead",
+                "only legs with waypoints follow the ground");
         }
     }
 }

@@ -63,7 +63,10 @@ internal sealed class TeamControl(FlightPlan plan, Fleet fleet, ContractNetIniti
             }
             else if (open.Length < team.Size || !CanStaff(context, team))
             {
-                Array.ForEach(open, point => contracts.Abandon(context, Leg.TaskOf(point), new FlightReason.NoTeam()));
+                foreach (int point in open)
+                {
+                    contracts.Abandon(context, Leg.TaskOf(point), new FlightReason.NoTeam());
+                }
             }
         }
     }

@@ -58,6 +58,19 @@ public sealed class EscortTests
         flown.Of<LegEnded>().Single().Seconds.ShouldBeInRange(stops, stops + 30);
     }
 
+    [Theory]
+    [InlineData("[0, 20, 0]", 20 + (140 / 4.0))]
+    [InlineData("[0, 0, 0]", 20 + (160 / 4.0))]
+    [InlineData("[20, -15, 0]", 20 + (20 / 4.0))]
+    public void A_leg_ends_where_its_target_comes_nearest_to_until(string until, double seconds) => FlownMission.Of(
+        Ring, "targets[0].waypoints=[[40, 0, 0], [40, 40, 0], [0, 40, 0], [0, 0, 0]]", $"mission.legs[0].until={until}")
+        .Of<LegEnded>().Single().Seconds.ShouldBeInRange(seconds - 1, seconds + 3);
+
+    [Fact]
+    public void A_target_without_heights_moves_over_a_hill_and_its_escort_with_it() => FlownMission.Of(
+        Ring, "mission.ground=[[20, 0, 0], [80, 0, 30], [140, 0, 0]]", "drones.count=1",
+        "mission.legs[0].formation=column").Metric("clearance.ground.smallest.m").ShouldBe(20, 2);
+
     [Fact]
     public void A_drone_circles_a_fixed_point_as_often_as_asked()
     {
@@ -140,11 +153,11 @@ public sealed class EscortTests
     [InlineData("needs 13.1 m/s to keep up with boat (limit 12 m/s)", "targets[0].speed=10m/s", Orbit)]
     [InlineData("are 28 m or more from boat", "targets[0].range=25m")]
     [InlineData("will not see boat", "targets[0].at=[160, 900, 0]", "mission.legs[0].at=[-50, 0, 20]")]
-    [InlineData("will not end, since boat does not pass", "mission.legs[0].until=[500, 0, 0]")]
+    [InlineData("will not end, since boat does not pass", "mission.legs[0].until=[-50, 0, 0]")]
     [InlineData("too near to pier", "obstacles=[{ name: pier, box: [90, 15, 0], to: [95, 25, 30] }]")]
     [InlineData("drone-02 will drift by up to 6 m", "faults=[{ at: 30s, gps: drone-02, for: 30s }]")]
     public void The_report_foresees_what_will_go_wrong(string warning, params string[] set) =>
-        SomeFlight.Of(FlownMission.Text(Ring), set).Briefing()!.Lines
+        SomeFlight.Of(FlownMission.Text(Ring), set)!.Briefing().Lines
             .ShouldContain(line => line.Contains("warning") && line.Contains(warning));
 
     [Theory]
