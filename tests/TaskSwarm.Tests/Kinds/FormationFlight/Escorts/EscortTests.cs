@@ -157,7 +157,7 @@ public sealed class EscortTests
     [InlineData("too near to pier", "obstacles=[{ name: pier, box: [90, 15, 0], to: [95, 25, 30] }]")]
     [InlineData("drone-02 will drift by up to 6 m", "faults=[{ at: 30s, gps: drone-02, for: 30s }]")]
     public void The_report_foresees_what_will_go_wrong(string warning, params string[] set) =>
-        SomeFlight.Of(FlownMission.Text(Ring), set)!.Briefing().Lines
+        SomeFlight.Of(FlownMission.Text(Ring), set).Briefing!().Lines
             .ShouldContain(line => line.Contains("warning") && line.Contains(warning));
 
     [Theory]

@@ -41,7 +41,7 @@ public sealed class FlyThroughTests
 
     [Fact]
     public void The_report_warns_of_a_change_that_is_not_over_at_the_gap() =>
-        SomeFlight.Of(FlownMission.Text(Gap), "mission.legs[0].waypoints=[[160, 0, 20]]")!.Briefing().Lines
+        SomeFlight.Of(FlownMission.Text(Gap), "mission.legs[0].waypoints=[[160, 0, 20]]").Briefing!().Lines
             .ShouldContain(line => line.Contains("a drone of leg 2 has to leave") && line.Contains("still changing"));
 
     [Fact]
