@@ -245,7 +245,7 @@ public class ScenarioLoaderTests
         + "expected a list with an item [0]; the first is [0]")]
     [InlineData("faults[]={at: 1s, crush: guard-1}", "--set faults[]={at: 1s, crush: guard-1}: faults[0]: found a "
         + "map with at, crush (did you mean \"crash\"?); expected a fault: a map with one of crash, cut, "
-        + "partition, slow, silence, lie, mtbf")]
+        + "partition, slow, silence, lie, gps, mtbf")]
     [InlineData("name[]=x", "--set name[]=x: name: found \"by-night\" at s.yaml:3:7; expected a list to add to")]
     [InlineData("faults[].at=2s", "--set faults[].at=2s: found \"faults[].at=2s\"; expected path=value, such as "
         + "network.loss=1% or faults[0].at=20s, or path[]=value to add to a list")]
