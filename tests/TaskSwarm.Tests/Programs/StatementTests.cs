@@ -73,9 +73,10 @@ public sealed class StatementTests
 
     public static TheoryData<string> TaskMembers => [.. typeof(TaskSpec).GetProperties().Select(member => member.Name)];
 
+    /// <summary>Without a GPS outage, which is named as a whole.</summary>
     public static TheoryData<string> FaultMembers =>
     [
-        .. typeof(Fault).GetNestedTypes()
+        .. typeof(Fault).GetNestedTypes().Except([typeof(Fault.GpsOutage)])
             .SelectMany(fault => fault.GetProperties().Select(member => $"{fault.Name}.{member.Name}")),
     ];
 
@@ -102,6 +103,8 @@ public sealed class StatementTests
             .ShouldEndWith("after the end of the run");
         Run(Third, SlowDown with { Until = At(5) }).Advice.ShouldHaveSingleItem()
             .ShouldBe("Fault.SlowDown of worker-1 is ignored: it does not end after it begins");
+        Run(Third, new Fault.GpsOutage(First, At(10), At(50), Drift: 1)).Advice.ShouldHaveSingleItem()
+            .ShouldBe("Fault.GpsOutage of worker-1 is ignored: only the drones of a formation-flight have a GPS");
     }
 
     [Fact]
