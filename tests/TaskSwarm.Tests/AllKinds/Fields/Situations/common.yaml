@@ -165,3 +165,8 @@ situations:
     drones: { count: 2, start: { at: [0, 0, 10] } }
     control: { tick: 100ms, law: flocking }
     faults: [{ at: 4s, crash: drone-01, permanent: true, then: fall }]
+  - <<: *flight
+    name: outage
+    x-for: faults...gps
+    x-try: { "faults[](gps).gps": drone-02 }
+    faults: [{ at: 4s, for: 5s, gps: drone-01 }]

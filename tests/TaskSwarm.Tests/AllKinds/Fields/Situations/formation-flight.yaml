@@ -9,7 +9,7 @@ situations:
     taskswarm: 1
     kind: formation-flight
     name: mission
-    x-for: (?!flock|targets|faults...gps)
+    x-for: (?!flock|targets)
     x-fork: 2s
     x-try: { drones.thrustToWeight: 1.05, drones.reserve: 85%, drones.start.at: [5, 5, 10],
              drones.start.pads: [[0, 0, 10], [9, 0, 10], [0, 9, 10]] }
@@ -235,8 +235,3 @@ situations:
       legs:
         - { formation: first, hold: 0s }
         - visit: [{ at: [20, 0, 12], team: [{ offset: [0, -6, 0] }, { offset: [0, 6, 0] }] }]
-  - <<: *base
-    name: outage
-    x-for: faults...gps
-    x-try: { "faults[](gps).gps": drone-02 }
-    faults: [{ at: 4s, for: 5s, gps: drone-01 }]
