@@ -131,7 +131,9 @@ public class ScenarioSchemaTests
         }
         if (schema["items"] is { } item)
         {
-            return Probes(item).Select(inner => (Join("[0]", inner.Path), (JsonNode)new JsonArray(inner.Document)));
+            int fewest = Math.Max(1, (int?)schema["minItems"] ?? 1);
+            JsonArray ListOf(JsonNode one) => [.. Enumerable.Range(0, fewest).Select(_ => one.DeepClone())];
+            return Probes(item).Select(inner => (Join("[0]", inner.Path), (JsonNode)ListOf(inner.Document)));
         }
         return schema["properties"] is JsonObject properties
             ? properties.SelectMany(property => ProbesOf(schema, property.Key, property.Value!))
