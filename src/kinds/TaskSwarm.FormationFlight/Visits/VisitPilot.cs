@@ -95,10 +95,7 @@ internal sealed class VisitPilot(FlightPlan plan) : IModePilot, IMovingTarget
         Vec3? waiting = _stayed is null ? _near.WaitingPlace(context, body, isEarly) : null;
         _aim = waiting ?? point.At;
         double left = position.DistanceTo(point.At);
-
-        // A member counts its stay as the station does, or it would stay on alone after the others have left.
-        double reach = ReachIn(plan) * (point.Team is not null && _stayed is not null ? SlotArrivals.Hysteresis : 1);
-        bool stays = waiting is null && !isEarly && left <= reach;
+        bool stays = waiting is null && !isEarly && left <= ReachIn(plan);
         if (point.Team is not null && _team?.IsDone != true && !(context.Now - _team?.At <= TeamTimeout(plan)))
         {
             _stayed = null;
