@@ -74,9 +74,10 @@ internal sealed class EscortControl(FlightPlan plan)
         _unseen += _hasReports ? FrameHeading.RampSeconds : 0;
         _hasReports = false;
         string name = plan.Targets[latest.Target].Name;
-        if (_isSeen != _unseen <= Sighting.LostSeconds)
+        bool isSeen = _unseen <= Sighting.LostSeconds;
+        if (isSeen != _isSeen)
         {
-            _isSeen = !_isSeen;
+            _isSeen = isSeen;
             context.Emit(_isSeen ? new TargetSighted(_leg, name) : new TargetLost(_leg, name));
         }
 

@@ -50,7 +50,11 @@ internal readonly record struct FrameHeading(SimTime Since, double Angle, double
 internal sealed record WithSighting(IMessage Content, Sighting? Sighting, FrameHeading? Heading = null)
     : IUnrecordedMessage
 {
-    public int SizeBytes => Content.SizeBytes + (Sighting is null ? 0 : 32) + (Heading is null ? 0 : 20);
+    private const int SightingBytes = 32;
+    private const int HeadingBytes = 20;
+
+    public int SizeBytes =>
+        Content.SizeBytes + (Sighting is null ? 0 : SightingBytes) + (Heading is null ? 0 : HeadingBytes);
 }
 
 /// <summary>The ground station hears of a target for the first time in a leg, or after it was lost.</summary>

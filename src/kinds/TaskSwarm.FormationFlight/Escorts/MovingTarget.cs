@@ -7,8 +7,9 @@ using static System.FormattableString;
 
 namespace TaskSwarm.FormationFlight.Escorts;
 
-/// <summary>A target as it truly moves. Of its path, drones and station may use only the <see cref="Start"/>; the rest
-/// is for sensors, the pre-flight report and the readers of the run.</summary>
+/// <summary>A target as it truly moves. Of its path, drones and station may use only the <see cref="Start"/>, and how
+/// near it comes to a leg's <c>until</c>. The rest is for sensors, the pre-flight report and the readers of the run.
+/// </summary>
 /// <param name="Path">Its places over the time of the run.</param>
 /// <param name="Range">The distance within which a drone senses it, m.</param>
 /// <param name="Noise">The standard deviation of a sighting on each axis, m.</param>

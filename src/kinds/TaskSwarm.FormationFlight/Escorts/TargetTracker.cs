@@ -33,7 +33,11 @@ internal sealed class TargetTracker(FlightPlan plan)
     [Transient]
     private (double Angle, Vec3 Direction) _last = (double.NaN, default), _beforeLast = (double.NaN, default);
 
-    public void Forget() => (_latest, _sensedAt) = (null, null);
+    public void Forget()
+    {
+        _latest = null;
+        _sensedAt = null;
+    }
 
     /// <summary>Takes what another agent says of the target of a leg.</summary>
     public void Hear(WithSighting news, Escort? escort)

@@ -270,7 +270,7 @@ internal sealed record LegSection(
             problems.Add(nameof(Until), "it in a leg that follows no target", "follow beside it");
         }
 
-        if (FollowGround && (Follow is not null || Orbit is not null))
+        if (FollowGround && isEscort)
         {
             problems.Add(
                 nameof(FollowGround), "it in a leg with follow or orbit", "a height by at or offset instead",

@@ -161,7 +161,8 @@ internal sealed class Searcher(FlightPlan plan) : IModePilot, IMovingTarget
     private void FollowGround()
     {
         IReadOnlyList<Strip> lines = Leg.Heights.LinesOf(new Strip(_from, _to));
-        (_from, _to) = (lines[0].From, lines[^1].To);
+        _from = lines[0].From;
+        _to = lines[^1].To;
         var strip = new Strip(_from, _to);
         double level = VectorMath.Horizontal(_to - _from).Length;
         double ShareOf(Vec3 from, Vec3 to) => VectorMath.Horizontal(to - from).Length / level;

@@ -7,14 +7,17 @@ namespace TaskSwarm.FormationFlight.Import.Maps;
 /// <summary>Reads a table with a place in each row, in metres or degrees.</summary>
 internal static class PlaceTableReader
 {
+    public static readonly string[] Latitudes = ["lat", "latitude", "lat_deg", "latitude_deg"];
+    public static readonly string[] Longitudes = ["lon", "lng", "long", "longitude", "lon_deg", "longitude_deg"];
+
     private static readonly TableLayout Layout = new(
         "places",
         [
             new("x", CellForm.Metres, InMetres("x", "east", "ahead", "forward", "dx")),
             new("y", CellForm.Metres, InMetres("y", "north", "left", "dy")),
             new("z", CellForm.Metres, InMetres("z", "up", "height", "agl", "dz")),
-            new("lat", CellForm.Degrees, "lat", "latitude", "lat_deg", "latitude_deg"),
-            new("lon", CellForm.Degrees, "lon", "lng", "long", "longitude", "lon_deg", "longitude_deg"),
+            new("lat", CellForm.Degrees, Latitudes),
+            new("lon", CellForm.Degrees, Longitudes),
             new("alt", CellForm.Metres, InMetres("alt", "altitude")),
             new("amsl", CellForm.Metres, InMetres("amsl", "alt_amsl", "msl", "elevation", "ele")),
             new("name", CellForm.Text, "name", "id", "drone", "slot", "pad", "label"),

@@ -1,6 +1,7 @@
 using TaskSwarm.FormationFlight.Import.Maps;
 using TaskSwarm.Scenarios.Import;
 using static System.FormattableString;
+using static TaskSwarm.FormationFlight.Import.Maps.PlaceTableReader;
 
 namespace TaskSwarm.FormationFlight.Import.Shows;
 
@@ -15,9 +16,6 @@ internal sealed class ShowCsvReader
     private static readonly string[] Usual = ["ms", "x", "y", "z", "r", "g", "b"];
 
     private static readonly (string, double)[] Lengths = [("m", 1), ("cm", 0.01), ("mm", 0.001), ("ft", 0.3048)];
-
-    private static readonly string[] Latitudes = ["lat", "latitude", "lat_deg", "latitude_deg"];
-    private static readonly string[] Longitudes = ["lon", "lng", "long", "longitude", "lon_deg", "longitude_deg"];
 
     private static readonly OrderedDictionary<string, HeightDatum> Heights = new(StringComparer.Ordinal)
     {
