@@ -59,7 +59,7 @@ internal sealed class ComparisonOptions
         "--results", "FILE", "Save each finished run to a file; repeating the command skips the saved runs");
 
     public Option<string?> Format { get; init; } = Options.Choice(
-        "--format", "Output format (default: text)", "text", "json", "csv", "markdown");
+        "--format", "Output format (default: by the ending of --out, else text)", "text", "json", "csv", "markdown");
 
     public Option<string?> Out { get; } = Options.Text(
         "--out", "FILE", "Write the report to a file (default: standard output)");
@@ -80,6 +80,16 @@ internal sealed class ComparisonOptions
         [Workers, TrialTimeout, _nodes, _cluster.SeedNodes, _cluster.Config, _joinTimeout, Detach];
 
     public Option[] OfReport => [_metric, Details, Results, Format, Out, Plot, Over, Strict];
+
+    /// <summary>The report's format: as stated, or else by the ending of its file.</summary>
+    public string FormatOf(ParseResult parsed) =>
+        parsed.GetValue(Format) ?? Path.GetExtension(parsed.GetValue(Out))?.ToLowerInvariant() switch
+        {
+            ".json" => "json",
+            ".csv" => "csv",
+            ".md" => "markdown",
+            _ => "text",
+        };
 
     /// <summary>Refuses what the report of <c>run</c> or <c>stress</c> does not have.</summary>
     public void RequireOnly(ParseResult parsed, string command, params Option[] known)

@@ -205,7 +205,7 @@ internal sealed class ComparisonSession(
         _note ??= build.Note is null ? null : $"{build.Note} {plan.Note}".TrimEnd();
         ComparisonResult result = plan.ResultOf(results, build);
         bool isForPrograms =
-            parsed.GetValue(options.Format) is "json" or "csv" && parsed.GetValue(options.Plot) is null;
+            options.FormatOf(parsed) is "json" or "csv" && parsed.GetValue(options.Plot) is null;
         if (plan.Sample is not null || isForPrograms)
         {
             return result;
@@ -420,7 +420,7 @@ internal sealed class ComparisonSession(
             ? terminal
             : new Terminal { Out = page, Error = terminal.Error, Width = terminal.Width };
         FleetReport? fleets = result.Plan.Sample is null ? null : new FleetReport(result);
-        switch (parsed.GetValue(options.Format))
+        switch (options.FormatOf(parsed))
         {
             case "json":
                 screen.Out.WriteLine(ComparisonJson.Of(result));
@@ -431,7 +431,7 @@ internal sealed class ComparisonSession(
             case "markdown":
                 screen.Out.Write(fleets?.Markdown() ?? ComparisonReport.Markdown(result));
                 break;
-            case null or "text" when fleets is not null:
+            case "text" when fleets is not null:
                 fleets.Write(screen);
                 break;
             default:

@@ -83,6 +83,19 @@ public sealed class CompareTests : CommandLineTest
         File.ReadAllLines(file).Count(l => l.StartsWith('|')).ShouldBe(4);
     }
 
+    [Theory]
+    [InlineData("table.CSV", "strategy,seed,")]
+    [InlineData("table.json", "{")]
+    [InlineData("table.md", "| strategy |")]
+    public void The_ending_of_the_file_chooses_the_format(string name, string begins)
+    {
+        string file = Path.Combine(_folder, name);
+
+        Compare("--seeds", "1..2", "--out", file).ShouldBe(ExitCode.Done);
+
+        File.ReadAllText(file).ShouldStartWith(begins);
+    }
+
     [Fact]
     public void Every_strategy_that_the_kind_refuses_is_named_before_anything_starts()
     {
