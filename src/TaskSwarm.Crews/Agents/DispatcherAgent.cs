@@ -113,6 +113,21 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
         };
     }
 
+    public AgentDescription Complete(SimTime now, AgentId agent, AgentDescription registered)
+    {
+        int worker = PlaceOf(agent);
+        double pace = Crew.SpeedFactorOf(worker);
+        double speed = Plan.Whole.Agents[worker].Speed * pace;
+        return registered with
+        {
+            Place = double.IsFinite(speed)
+                ? CrewAvailabilityForecast.QueueOf(Crew, now, worker).Whole.ToAgent().Place
+                : null,
+            Speed = speed,
+            WorkRate = Tasks.Abilities.WorkRateOf(worker) * pace,
+        };
+    }
+
     public IMessage? TermsOf(AgentContext context, TaskSpec spec, AgentId winner)
     {
         int task = spec.Id.Number;

@@ -43,7 +43,8 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker, ISt
     {
         Member = member;
         _skills = member.Plan.SkillsOf(member.Self.Skills);
-        _participant = new ContractNetParticipant(member.Plan.ContractNet, this) { FlagsChangedBids = true };
+        ContractNetOptions options = member.Plan.ContractNet with { OffersOnlyTimes = member.Plan.PlansByBids };
+        _participant = new ContractNetParticipant(options, this) { FlagsChangedBids = true };
         _protocol = AllocationParticipant.For(this);
         _alarms = new Alarms(member.Plan.ContractNet.RetryAfter);
         _queue = new WorkQueue(member);
@@ -270,18 +271,12 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker, ISt
            select new AwardProgress(new TaskId(queued.Task), queued.Order.Start, queued.Order.End, HasBegun: false),
     ];
 
-    public AgentDescription Describe(AgentContext context)
+    /// <summary>Neither place nor rates are disclosed; the dispatcher adds those that it expects.</summary>
+    public AgentDescription Describe(AgentContext context) => new()
     {
-        AllocationAgent next = Forecast(context).ToAgent();
-        return new AgentDescription
-        {
-            Skills = Member.Plan.IsLarge ? [.. _skills, .. Member.Tasks.Abilities.PoolsOf(Member.Index)] : _skills,
-            Place = double.IsFinite(next.Speed) ? next.Place : null,
-            Speed = next.Speed,
-            WorkRate = Member.Tasks.Abilities.WorkRateOf(Member.Index) * context.SpeedFactor,
-            FreeFrom = next.FreeFrom[0],
-        };
-    }
+        Skills = Member.Plan.IsLarge ? [.. _skills, .. Member.Tasks.Abilities.PoolsOf(Member.Index)] : _skills,
+        FreeFrom = Forecast(context).ToAgent().FreeFrom[0],
+    };
 
     public BidDecision Evaluate(AgentContext context, CallForProposals call)
     {

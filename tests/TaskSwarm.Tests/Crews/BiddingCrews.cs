@@ -16,7 +16,7 @@ internal static class BiddingCrews
         ["makespan: 1", "distance: 1", "cost: 1", "response: 1", "tardiness: 1, makespan: 0.01", "imbalance: 1"];
 
     /// <summary>With limits, faults and bad networks.</summary>
-    public static Simulation Harsh(int seed)
+    public static Simulation Harsh(int seed, bool hasDirectory = false)
     {
         var draw = new Draws(seed, isHarsh: true);
         int agents = 2 + draw.Below(4);
@@ -36,7 +36,8 @@ internal static class BiddingCrews
         int loss = draw.Below(3) * 10;
         string network = (loss > 0 ? draw.Maybe(", burst: 2s") : "") + draw.Maybe(", jitter: 30ms")
             + draw.Maybe(", bandwidth: 1Mbit/s");
-        return Of(seed, draw, agents, Invariant($"network: {{ loss: {loss}%{network} }}\nfaults: [{faults}]"));
+        string more = Invariant($"network: {{ loss: {loss}%{network} }}\nfaults: [{faults}]");
+        return Of(seed, draw, agents, more, hasDirectory);
     }
 
     /// <summary>Any three of the four agents could do all tasks, also when a fifth of the messages are lost.</summary>
@@ -53,7 +54,7 @@ internal static class BiddingCrews
         return SomeCrews.WithoutOptimum(loaded.Simulation!);
     }
 
-    private static Simulation Of(int seed, Draws draw, int agents, string more)
+    private static Simulation Of(int seed, Draws draw, int agents, string more, bool hasDirectory = false)
     {
         int shape = draw.Below(6);
         string objective = Objectives[draw.Below(Objectives.Length)];
@@ -65,8 +66,9 @@ internal static class BiddingCrews
         };
         bool isMeasured = kind == "assignment" || objective is not ("distance: 1" or "cost: 1");
         string optional = draw.Limit(", unplaced: 40");
-        string allocation = isMeasured ? $"allocation: {{ objective: {{ {objective}{optional} }} }}" : "";
-        return Load(kind, Invariant($"seed: {seed}\n{allocation}\n{more}\n{crew}"));
+        string allocation = (isMeasured ? $"objective: {{ {objective}{optional} }}, " : "")
+            + (hasDirectory ? "directory: { first: 2 }" : "");
+        return Load(kind, Invariant($"seed: {seed}\nallocation: {{ {allocation} }}\n{more}\n{crew}"));
     }
 
     private static string Robots(Draws draw, int agents, bool isIndependent)

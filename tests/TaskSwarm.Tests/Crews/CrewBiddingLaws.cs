@@ -28,7 +28,9 @@ public sealed class CrewBiddingLaws
     {
         var sent = new SentMessages("agent") { To = CrewAgents.DispatcherId };
 
-        RunResult run = SequentialHost.Run(new RunCore(BiddingCrews.Harsh(seed), regions: 1) { Tap = sent });
+        Simulation crew = BiddingCrews.Harsh(seed, hasDirectory: seed % 3 == 0);
+
+        RunResult run = SequentialHost.Run(new RunCore(crew, regions: 1) { Tap = sent });
 
         sent.Messages.Where(message => !IsPublic(message)).Select(message => message.GetType()).ShouldBeEmpty();
         new CrewSummaryRules().Planning(run.Metrics).ShouldBe("bids only");
@@ -55,13 +57,15 @@ public sealed class CrewBiddingLaws
 
     private static bool IsPublic(IMessage message) => message switch
     {
-        Propose or PassesOpened or PassBidsMade or QueueNoticeHeard => true,
+        Propose bid => bid.Terms == new BidTerms { Start = bid.Terms?.Start, End = bid.Terms?.End },
+        PassesOpened or PassBidsMade or QueueNoticeHeard => true,
 
         // Progress, and the times that the worker expects.
-        WorkStarted or StillWaiting or ArrivalExpected => true,
+        WorkStarted or StillWaiting or ArrivalExpected or ProgressAnswer => true,
         TimesExpected expected => SentMessages.IsSet(expected.Times.Select(times => times.Task.Number)),
         Fetch or FetchRest or WhereIs or TeamBroken => true,
-        ParticipantHeartbeat beat => beat.Description is null,
+        ParticipantHeartbeat beat => beat.Description
+            is null or { Place: null, Speed: double.PositiveInfinity, WorkRate: double.PositiveInfinity },
         INegotiationWrapper wrapper => IsPublic(wrapper.Content),
         UnansweredHeartbeat again => IsPublic(again.Heartbeat),
         _ => SentMessages.IsPublic(message),

@@ -35,6 +35,9 @@ internal interface IQueuePlanner : IBidForecast
     /// <summary>Whether an award stays valid although its holder is silent. The host is then responsible for ending the
     /// award.</summary>
     bool KeepsAward(AgentContext context, TaskId task, AgentId holder);
+
+    /// <summary>Adds the place and the rates that the host expects to what an agent has registered.</summary>
+    AgentDescription Complete(SimTime now, AgentId agent, AgentDescription registered);
 }
 
 /// <summary>An agent's report that it still holds an award that the initiator has ended.</summary>

@@ -33,6 +33,10 @@ public sealed record ContractNetOptions
     /// rates to the initiator. A <see cref="BidRule"/> still gets the terms.</summary>
     public bool HidesBidTerms { get; init; }
 
+    /// <summary>Whether proposals state only the start and the end of their <see cref="BidTerms"/>. A
+    /// <see cref="BidRule"/> still gets all terms, and so does an outside rule for awards.</summary>
+    internal bool OffersOnlyTimes { get; init; }
+
     /// <summary>Number of re-announcements after which a task fails, unless <see cref="KeepsPossibleTasks"/> keeps it
     /// open; default 10.</summary>
     public int MaxReannouncements

@@ -62,11 +62,12 @@ internal sealed class CallGroups(ContractNetOptions options, IInitiatorHost host
         return group;
     }
 
-    public void NoteHeartbeat(AgentId sender, ParticipantHeartbeat heartbeat, bool isBack)
+    public void NoteHeartbeat(SimTime now, AgentId sender, ParticipantHeartbeat heartbeat, bool isBack)
     {
         if (heartbeat.Description is AgentDescription description)
         {
-            _directory.Register(sender, description, heartbeat.Held.Count);
+            AgentDescription known = host.Planner?.Complete(now, sender, description) ?? description;
+            _directory.Register(sender, known, heartbeat.Held.Count);
             if (isBack)
             {
                 _directory.Restore(sender);

@@ -135,7 +135,7 @@ internal sealed class Holders(
         }
 
         bool isBack = wasAbsent || news == PeerNews.Restarted;
-        groups?.NoteHeartbeat(sender, heartbeat, isBack);
+        groups?.NoteHeartbeat(context.Now, sender, heartbeat, isBack);
         return isBack
             ? HandleRecovery(context, sender, heartbeat, hasRestarted: news == PeerNews.Restarted)
             : Renew(context, sender, heartbeat);

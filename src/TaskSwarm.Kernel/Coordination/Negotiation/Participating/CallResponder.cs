@@ -55,10 +55,7 @@ internal sealed class CallResponder(ContractNetOptions options, IParticipantHost
                 UnmetConstraint = ObstacleFor(call.Conversation.Initiator, decision, isWorthWaitingFor),
             },
             (_, Payload offer) => new ProposeOffer(call.Conversation, call.Round, cost, offer, HasPart: false),
-            _ => new Propose(call.Conversation, call.Round, cost)
-            {
-                Terms = options.HidesBidTerms ? null : AsPromised(decision.Terms, context),
-            },
+            _ => new Propose(call.Conversation, call.Round, cost) { Terms = Disclosed(decision.Terms, context) },
         };
         bool isChanged = context.BidFactor != 1 || (context.BidRule is not null && decision != builtIn);
         context.Send(initiator, FlagsChangedBids && isChanged ? new ChangedBid(answer) : (IMessage)answer);
@@ -114,6 +111,18 @@ internal sealed class CallResponder(ContractNetOptions options, IParticipantHost
         terms is { Start: SimTime start, End: SimTime end } && context.BidFactor < 1
             ? terms with { End = start + new SimDuration((long)((end - start).Micros * context.BidFactor)) }
             : terms;
+
+    private BidTerms? Disclosed(BidTerms? terms, AgentContext context)
+    {
+        if (options.HidesBidTerms || AsPromised(terms, context) is not BidTerms promised)
+        {
+            return null;
+        }
+
+        return options.OffersOnlyTimes && !context.HasOutsideAwards
+            ? new BidTerms { Start = promised.Start, End = promised.End }
+            : promised;
+    }
 
     /// <summary>The unmet constraint to send with a refusal. It says "busy" if the agent works for another initiator,
     /// since the caller would otherwise give up a task that can be done later.</summary>
