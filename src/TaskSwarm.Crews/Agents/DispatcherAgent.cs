@@ -244,7 +244,8 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
 
         Crew.Move(spec.Id.Number, TaskPhase.Open);
         Enqueue(next);
-        if (TasksOf(award.Team, TaskPhase.Running).Any(t => _queues.Overtakes(t, spec.Id.Number, award.Order)))
+        if (_protocol.IsInSession
+            || TasksOf(award.Team, TaskPhase.Running).Any(t => _queues.Overtakes(t, spec.Id.Number, award.Order)))
         {
             Note(AllocationChange.Outdated);
         }

@@ -197,7 +197,7 @@ internal sealed class JobRunner(
         if (inputs == SimTime.Never)
         {
             teamwork.Withdraw(context, job);
-            alarms.Await(context, job, SimTime.Min(job.Order.Start, supplies.OverdueFrom(job)));
+            alarms.Await(context, job, supplies.NextRequestFor(context, job));
             return false;
         }
 

@@ -143,15 +143,20 @@ internal sealed class Supplies(WorkerPlanView member, WorkQueue queue)
         }
     }
 
-    /// <summary>When the earliest of a job's missing inputs becomes overdue.</summary>
-    public SimTime OverdueFrom(Job job) => job.Terms.Inputs.Where(i => Lacks(i.Task)).Min(DueOf);
+    /// <summary>When to ask again for a job's missing inputs: once the first is overdue. A lossy network may lose an
+    /// input that was made long before its planned time, so there it is after a heartbeat at the latest.</summary>
+    public SimTime NextRequestFor(AgentContext context, Job job)
+    {
+        var overdue = SimTime.Min(job.Order.Start, job.Terms.Inputs.Where(i => Lacks(i.Task)).Min(DueOf));
+        return context.IsNetworkLossy ? SimTime.Min(overdue, context.Now + member.Plan.ContractNet.Heartbeat) : overdue;
+    }
 
-    /// <summary>Repeats the requests for a job's overdue inputs; false if there are none.</summary>
+    /// <summary>Repeats the requests for a job's inputs that are overdue or may be lost; false if there are none.
+    /// </summary>
     public bool AskAgain(AgentContext context, Job job)
     {
-        // A re-auction may have moved a job and its inputs ahead of the times that its award stated.
-        bool isDue = context.IsNetworkLossy && context.Now >= job.Order.Start;
-        InputSource[] overdue = [.. job.Terms.Inputs.Where(i => Lacks(i.Task) && (isDue || context.Now >= DueOf(i)))];
+        InputSource[] overdue =
+            [.. job.Terms.Inputs.Where(i => Lacks(i.Task) && (context.IsNetworkLossy || context.Now >= DueOf(i)))];
         foreach (InputSource input in overdue)
         {
             Subscribe(context, input.Task, input.Agent);

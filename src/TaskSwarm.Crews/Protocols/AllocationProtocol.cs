@@ -11,6 +11,9 @@ namespace TaskSwarm.Crews.Protocols;
 /// <summary>The dispatcher's side of an allocation protocol; each family of strategies has one.</summary>
 internal abstract class AllocationInitiator(CrewState crew, ContractNetInitiator contractNet) : IAllocationProtocol
 {
+    /// <summary>Whether workers are bidding on the queues as they were when the session opened.</summary>
+    public virtual bool IsInSession => false;
+
     public virtual bool IsReady(AgentContext context) => true;
 
     protected CrewState Crew => crew;

@@ -53,6 +53,8 @@ internal sealed class CrewContractNet : AllocationInitiator
         _slots = (int)Math.Min(int.MaxValue, Plan.Whole.Agents.Sum(agent => (long)agent.Slots));
     }
 
+    public override bool IsInSession => _market.IsOpen;
+
     private TaskAnnouncementOrder Order => _order ??= new TaskAnnouncementOrder(Crew);
 
     /// <summary>How many tasks the crew can take in a round trip: one for each slot, or more if they are shorter.

@@ -62,22 +62,18 @@ public sealed class PassMarketTests
         .SelectMany(job => Explanation("manufacturing", FlowShop + $"allocation: {{ rule: {rule} }}", $"{job}/1"))
         .ShouldContain(line => line.Contains("saw does") && line.Contains("ahead of"));
 
-    /// <summary>The mills can end at 20 and 40 min, and the last two jobs are then painted one after the other.
-    /// </summary>
     [Fact]
-    public void A_new_plan_is_followed_although_messages_are_lost() => LawCases.ForSeeds(60, seed =>
-    {
-        const string Steps = "operations: [{ on: mill-*, takes: 20min }, { on: paint, takes: 5min }]";
-        RunResult run = Run("manufacturing", $$"""
-            seed: {{seed}}
-            planning: 2min
-            network: { loss: 30% }
-            machines: [{ name: mill, count: 2 }, { name: paint }]
-            jobs: [{{string.Join(", ", "abcd".Select(job => $"{{ name: {job}, {Steps} }}"))}}]
-            """);
+    public void A_new_plan_is_followed_although_messages_are_lost() => LawCases.ForSeeds(60, FollowsItsPlan);
 
-        run.Metrics.Find("crew.makespan.seconds")!.Value.ShouldBeInRange(50 * 60, 54 * 60);
-    });
+    [Theory]
+    [InlineData(122)]
+    [InlineData(475)]
+    public void An_input_that_is_made_early_and_lost_is_asked_for_again(int seed) => FollowsItsPlan(seed);
+
+    [Theory]
+    [InlineData(236)]
+    [InlineData(380)]
+    public void A_session_begins_anew_if_a_task_changes_hands_during_it(int seed) => FollowsItsPlan(seed);
 
     /// <summary>The most valuable task is called first, and leaves no room for the two others.</summary>
     [Theory]
@@ -103,6 +99,24 @@ public sealed class PassMarketTests
         agents: [{ name: a }]
         tasks: [{ name: short, duration: 99s }, { name: long, duration: 101s }]
         """).Metrics.Find("crew.makespan.seconds")!.Value.ShouldBe(99, 1e-3);
+
+    /// <summary>The mills can end at 20 and 40 min, and the last two jobs are then painted one after the other. A mill
+    /// that is wrongly taken for failed may leave a third job to the other, and the last is painted at 60 min.
+    /// </summary>
+    private static void FollowsItsPlan(int seed)
+    {
+        const string Steps = "operations: [{ on: mill-*, takes: 20min }, { on: paint, takes: 5min }]";
+        RunResult run = Run("manufacturing", $$"""
+            seed: {{seed}}
+            planning: 2min
+            network: { loss: 30% }
+            machines: [{ name: mill, count: 2 }, { name: paint }]
+            jobs: [{{string.Join(", ", "abcd".Select(job => $"{{ name: {job}, {Steps} }}"))}}]
+            """);
+
+        int minutes = run.Metrics.Find("failures.false.alarms") > 0 ? 65 : 50;
+        run.Metrics.Find("crew.makespan.seconds")!.Value.ShouldBeInRange(50 * 60, (minutes + 4) * 60);
+    }
 
     private static RunResult Run(string kind, string rest) => CrewLaws.Check(BiddingCrews.Load(kind, rest));
 
