@@ -68,7 +68,9 @@ internal sealed record StatusReport(
     public int SizeBytes => 56 + (2 * Found.Length) + (Rest is null ? 0 : 24);
 }
 
-internal sealed record StripRest(TaskId Task, Vec3 From, Vec3 To);
+/// <summary>What is left of a strip or a point. <c>HasStayed</c> is true while a drone waits for the rest of its team
+/// to have stayed long enough too.</summary>
+internal sealed record StripRest(TaskId Task, Vec3 From, Vec3 To, bool HasStayed = false);
 
 /// <summary>Why a drone has left the mission for good.</summary>
 internal enum Withdrawal

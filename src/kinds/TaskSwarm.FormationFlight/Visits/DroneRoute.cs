@@ -297,8 +297,9 @@ internal sealed class DroneRoute(
         // A fork may have taken a skill away.
         GiveBack(context, [.. _points.Where(LacksSkillFor)], new FlightReason.NoSkill());
 
-        // Accept the delay of an unforeseen battery stop: giving points back would only produce the same bids.
-        if (failsafes.Battery.IsAway && !_wasAway)
+        // Accept the delay of an unforeseen battery stop, or of a wait for a team: giving points back would only
+        // produce the same bids.
+        if ((failsafes.Battery.IsAway && !_wasAway) || pilot.Visit.AwaitsTeam)
         {
             Promise(context);
         }

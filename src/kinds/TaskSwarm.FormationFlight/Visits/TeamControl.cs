@@ -20,6 +20,9 @@ internal sealed class TeamControl(FlightPlan plan, Fleet fleet, ContractNetIniti
     /// <summary>For each place whose holder is there: since when without a break, and its latest report.</summary>
     private readonly SortedDictionary<int, (SimTime Since, SimTime Until)> _present = [];
 
+    /// <summary>The places whose holders have stayed long enough by their own, stricter count.</summary>
+    private readonly SortedSet<int> _stayed = [];
+
     /// <summary>The teams that have stayed long enough, by their first points.</summary>
     private readonly SortedSet<int> _done = [];
 
@@ -28,6 +31,7 @@ internal sealed class TeamControl(FlightPlan plan, Fleet fleet, ContractNetIniti
     public void Begin()
     {
         _present.Clear();
+        _stayed.Clear();
         _done.Clear();
     }
 
@@ -45,6 +49,8 @@ internal sealed class TeamControl(FlightPlan plan, Fleet fleet, ContractNetIniti
         bool was = _present.TryGetValue(index, out (SimTime Since, SimTime Until) span) && IsFresh(span.Until, now);
         double reach = VisitPilot.ReachIn(plan) * (was ? SlotArrivals.Hysteresis : 1);
         _present.Remove(index);
+        _stayed.Remove(index);
+        _stayed.UnionWith(report.Rest.HasStayed ? [index] : []);
         if (now >= point.Release && report.Body.Position.DistanceTo(point.At) <= reach)
         {
             _present[index] = (was ? span.Since : now, now);
@@ -79,7 +85,8 @@ internal sealed class TeamControl(FlightPlan plan, Fleet fleet, ContractNetIniti
 
     private void Confirm(AgentContext context, PointTeam team, int[] open)
     {
-        if (!_done.Contains(team.First) && team.Points.Min(point => _present[point].Until)
+        if (!_done.Contains(team.First) && team.Points.All(_stayed.Contains)
+            && team.Points.Min(point => _present[point].Until)
             >= team.Points.Max(point => _present[point].Since) + Leg.Points[team.First].Stay)
         {
             _done.Add(team.First);

@@ -11,7 +11,8 @@ namespace TaskSwarm.FormationFlight.Visits;
 /// <summary>
 /// Flies to a point and stays there. The stay counts only in ticks in which the drone's estimated position is within
 /// the tolerance, so it pauses while the drone is pushed away, is down, or flies in another mode. In a team, the stay
-/// begins when the station says that all members are there, and begins anew if the station stops saying so.
+/// begins when the station says that all members are there, and begins anew if the station stops saying so. It ends
+/// for all members at once, when each has stayed long enough.
 /// </summary>
 internal sealed class VisitPilot(FlightPlan plan) : IModePilot, IMovingTarget
 {
@@ -42,9 +43,14 @@ internal sealed class VisitPilot(FlightPlan plan) : IModePilot, IMovingTarget
         _stayed > Point.Stay ? SimDuration.Zero : Point.Stay - (_stayed ?? SimDuration.Zero);
 
     /// <summary>The current point as given in status reports; null without one.</summary>
-    public StripRest? Rest => Goal is TaskId goal ? new StripRest(goal, _aim, _aim) : null;
+    public StripRest? Rest => Goal is TaskId goal ? new StripRest(goal, _aim, _aim, HasStayed) : null;
+
+    /// <summary>Whether it is at its place in a team that is not complete.</summary>
+    public bool AwaitsTeam { get; private set; }
 
     bool IMovingTarget.MayBeContested => _stayed is null;
+
+    private bool HasStayed => _stayed >= Point.Stay;
 
     private VisitPoint Point => plan.PointOf(_last!.Value)!;
 
@@ -84,6 +90,7 @@ internal sealed class VisitPilot(FlightPlan plan) : IModePilot, IMovingTarget
     {
         Vec3? away = Goal is null ? null : _near.WayOutOf(position);
         Goal = null;
+        AwaitsTeam = false;
         return away;
     }
 
@@ -96,12 +103,15 @@ internal sealed class VisitPilot(FlightPlan plan) : IModePilot, IMovingTarget
         _aim = waiting ?? point.At;
         double left = position.DistanceTo(point.At);
         bool stays = waiting is null && !isEarly && left <= ReachIn(plan);
-        if (point.Team is not null && _team?.IsDone != true && !(context.Now - _team?.At <= TeamTimeout(plan)))
+        bool lacksTeam =
+            point.Team is not null && _team?.IsDone != true && !(context.Now - _team?.At <= TeamTimeout(plan));
+        AwaitsTeam = stays && lacksTeam;
+        if (lacksTeam)
         {
             _stayed = null;
             Outcome = context.Now > point.LatestStart ? new TaskOutcome(new FlightReason.TooLate()) : null;
         }
-        else if (stays)
+        else if (stays || (HasStayed && _team?.IsDone == true))
         {
             Stay(context.Now, point);
         }
@@ -127,6 +137,6 @@ internal sealed class VisitPilot(FlightPlan plan) : IModePilot, IMovingTarget
         }
 
         _stayed = (_stayed + plan.Tick) ?? SimDuration.Zero;
-        Outcome = _stayed >= point.Stay && _team?.IsDone != false ? new TaskOutcome(null) : null;
+        Outcome = HasStayed && _team?.IsDone != false ? new TaskOutcome(null) : null;
     }
 }

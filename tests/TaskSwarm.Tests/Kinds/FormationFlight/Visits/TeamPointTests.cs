@@ -1,4 +1,5 @@
 using Shouldly;
+using TaskSwarm.FormationFlight.Visits;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.World;
@@ -48,6 +49,30 @@ public sealed class TeamPointTests
         double joined = flown.Of<TaskStarted>().Single(start => start.Drone == 2).Seconds;
         flown.Of<TaskCompleted>().Select(done => done.Seconds - joined).ShouldAllBe(stay => stay >= 10 && stay < 12);
         flown.Of<TaskCompleted>().Count().ShouldBe(2);
+    }
+
+    [Fact]
+    public void All_members_leave_together_although_one_is_pushed_about_by_its_GPS()
+    {
+        // When its fixes are back, the lamp's estimate moves by 1 m/s for 12 s, and the drone lags behind it.
+        var flown = FlownMission.Of(
+            Joint, "mission.legs[0].visit[0].stay=40s", "faults=[{ at: 30s, gps: drone-02, for: 24s, drift: 0.5m/s }]");
+
+        double[] ends = [.. flown.Of<TaskCompleted>().Select(done => done.Seconds)];
+        ends.Length.ShouldBe(2);
+        ends[1].ShouldBe(ends[0], 0.2);
+    }
+
+    [Fact]
+    public void A_drone_that_waits_for_its_team_has_not_fallen_behind()
+    {
+        var flown = FlownMission.Of(
+            Joint, "drones[1].maxSpeed=1.5m/s", "duration=4min",
+            "mission.legs[0].visit=[{ at: [100, 0, 20], team: [{ skills: [camera] }, { skills: [lamp] }] }, "
+                + "{ at: [160, 0, 20], skills: [camera] }]");
+
+        flown.Of<PointsGivenBack>().ShouldBeEmpty();
+        flown.Of<TaskCompleted>().Count().ShouldBe(3);
     }
 
     [Fact]
