@@ -8,6 +8,9 @@ internal static class GroundProfile
     /// <summary>The bent line may be off by this share of its height above the ground.</summary>
     private const double Tolerance = 0.03;
 
+    /// <summary>The number of steps in which a crest is looked for between two places.</summary>
+    private const int CrestSteps = 32;
+
     /// <summary>The corners of the bent line, without its start and with its end. Its height above the ground changes
     /// evenly from that of one end to that of the other.</summary>
     /// <param name="airspace">The ground, and the ceiling below which the corners stay.</param>
@@ -19,16 +22,43 @@ internal static class GroundProfile
         Vec3[] places = [.. airspace.Terrain.Along(from, to)];
         double first = from.Z - levelAt(from);
         double last = to.Z - levelAt(to);
+        double tolerance = Math.Max(Airspace.Touching, Tolerance * Math.Max(first, last));
+        double[] levels = LevelsAt(places, levelAt, tolerance);
         for (int i = 1; i + 1 < places.Length; i++)
         {
             double height = first + ((last - first) * i / (places.Length - 1));
-            places[i] = places[i] with { Z = Math.Min(airspace.Ceiling, levelAt(places[i]) + height) };
+            places[i] = places[i] with { Z = Math.Min(airspace.Ceiling, levels[i] + height) };
         }
 
         places[^1] = to;
         List<Vec3> corners = [];
-        AddCorners(places, Math.Max(Airspace.Touching, Tolerance * Math.Max(first, last)), corners);
+        AddCorners(places, tolerance, corners);
         return corners;
+    }
+
+    /// <summary>The ground's heights at evenly spaced places. Where it bends down sharply, as at a crest or an edge,
+    /// the highest ground between a place's neighbours counts for all three, so that no line cuts into it.</summary>
+    private static double[] LevelsAt(Vec3[] places, Func<Vec3, double> levelAt, double tolerance)
+    {
+        double[] sampled = [.. places.Select(levelAt)];
+        double[] levels = [.. sampled];
+        for (int i = 1; i + 1 < places.Length; i++)
+        {
+            if (sampled[i] - ((sampled[i - 1] + sampled[i + 1]) / 2) <= tolerance)
+            {
+                continue;
+            }
+
+            (Vec3 before, Vec3 after) = (places[i - 1], places[i + 1]);
+            double crest = Enumerable.Range(0, CrestSteps + 1)
+                .Max(step => levelAt(before + ((after - before) * ((double)step / CrestSteps))));
+            for (int near = i - 1; near <= i + 1; near++)
+            {
+                levels[near] = Math.Max(levels[near], crest);
+            }
+        }
+
+        return levels;
     }
 
     /// <summary>Douglas and Peucker (1973), on the heights of evenly spaced places.</summary>

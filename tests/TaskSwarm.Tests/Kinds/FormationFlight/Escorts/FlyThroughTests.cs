@@ -89,6 +89,18 @@ public sealed class FlyThroughTests
     }
 
     [Theory]
+    [InlineData("[[121, 0, 0], [151.5, 0, 40], [182, 0, 0], [250, 0, 0]]")]
+    [InlineData("[[100, 0, 0], [120, 0, 40], [200, 0, 40], [220, 0, 0], [250, 0, 0]]")]
+    public void A_leg_cuts_into_no_crest_or_edge(string ground) => FlownMission.Of($$"""
+        drones: { count: 1 }
+        formations: { one: { shape: column } }
+        mission:
+          at: [0, 0, 20]
+          ground: {{ground}}
+          legs: [{ formation: one, followGround: true, waypoints: [[250, 0, 20]] }]
+        """).Metric("clearance.ground.smallest.m").ShouldBe(20, 0.6);
+
+    [Theory]
     [InlineData(true, 0.99, 1)]
     [InlineData(false, 0.5, 0.8)]
     public void A_search_sees_a_ridge_whole_only_if_it_follows_the_ground(bool follows, double least, double most) =>
