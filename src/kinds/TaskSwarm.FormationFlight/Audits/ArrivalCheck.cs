@@ -91,7 +91,7 @@ internal sealed class ArrivalCheck(FlightPlan plan)
             return;
         }
 
-        double metres = sample.Position.DistanceTo(sample.Target) - plan.GpsErrors.LargestDrift(drone, now);
+        double metres = sample.Position.DistanceTo(sample.Target) - plan.GpsErrors.DisplacementAt(drone, now);
         if (!slots.TryGetValue(sample.Slot, out Approach nearest) || metres < nearest.Metres)
         {
             slots[sample.Slot] = new Approach(drone, metres);

@@ -38,7 +38,7 @@ internal sealed class PointCheck(FlightPlan plan)
                 Begin(record.Agent, started.Task, point, record.Time);
                 break;
             case DroneSampled sample when _begun.TryGetValue(record.Agent, out SortedDictionary<TaskId, Watch>? points):
-                double reach = Reach + plan.GpsErrors.LargestDrift(record.Agent.Index, record.Time);
+                double reach = Reach + plan.GpsErrors.DisplacementAt(record.Agent.Index, record.Time);
                 foreach ((TaskId task, Watch watch) in points)
                 {
                     watch.Add(plan.PointOf(task)!.At.DistanceTo(sample.Position) <= reach);

@@ -108,7 +108,7 @@ internal sealed class WaypointAudit(FlightPlan plan) : RunAudit
 
         double unseen =
             (Math.Max(sample.Velocity.Length, RouteOf(sample.Leg)?.Fastest.Value ?? 0) * plan.Control.Sample.Seconds)
-            + plan.GpsErrors.LargestDrift(drone.Index, now);
+            + plan.GpsErrors.DisplacementAt(drone.Index, now);
         passage.Instant = now;
         passage.Rank = rank;
         passage.Places[^1] = (sample.Position, offset + (3 * (plan.Control.Tolerance + plan.Gps.Noise)) + unseen);

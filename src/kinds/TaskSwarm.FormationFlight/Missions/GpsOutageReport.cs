@@ -13,7 +13,8 @@ internal static class GpsOutageReport
     public static string? Warning(FlightPlan plan, SimTime end)
     {
         AgentId[] drones = [.. plan.GpsErrors.Drifts.Select(drift => drift.Outage.Agent).Distinct()];
-        double metres = drones.Select(drone => plan.GpsErrors.LargestDrift(drone.Index, end)).DefaultIfEmpty().Max();
+        double metres =
+            drones.Select(drone => plan.GpsErrors.LargestDrift(drone.Index, SimTime.Zero, end)).DefaultIfEmpty().Max();
 
         // Two drones may drift towards each other.
         double fromDrones = (plan.Control.Separation - plan.Control.Collision) / Math.Min(2, drones.Length);

@@ -20,11 +20,14 @@ internal sealed record GpsDrift(Fault.GpsOutage Outage, Vec3 Direction)
         return new GpsDrift(outage, new Vec3(cos, sin, 0));
     }
 
-    /// <summary>The greatest error until an instant, m.</summary>
-    public double LargestUntil(SimTime end) =>
-        Outage.Drift * Math.Max(0, (SimTime.Min(end, Outage.Until) - Outage.At).Seconds);
+    /// <summary>The greatest error between two instants, m.</summary>
+    public double LargestBetween(SimTime from, SimTime until) =>
+        At(SimTime.Max(from, SimTime.Min(until, Outage.Until))).Length;
 
     /// <summary>The error at an instant, m.</summary>
-    public Vec3 At(SimTime now) =>
-        Direction * Math.Max(0, LargestUntil(now) - (Recovery * (now - SimTime.Min(now, Outage.Until)).Seconds));
+    public Vec3 At(SimTime now)
+    {
+        var peak = SimTime.Min(now, Outage.Until);
+        return Direction * Math.Max(0, (Outage.Drift * (peak - Outage.At).Seconds) - (Recovery * (now - peak).Seconds));
+    }
 }

@@ -16,15 +16,21 @@ internal sealed class GpsErrors(ulong seed, int drones, IReadOnlyList<GpsDrift> 
 {
     private const double CorrelationSeconds = 30;
 
+    /// <summary>The time that a drone takes to follow a change of its estimate.</summary>
+    private static readonly SimDuration Settling = SimDuration.FromSeconds(3);
+
     private readonly Fix?[] _latest = new Fix?[drones];
     private readonly Lock _advancing = new();
     private readonly ILookup<int, GpsDrift> _driftsOf = drifts.ToLookup(drift => drift.Outage.Agent.Index);
 
     public IReadOnlyList<GpsDrift> Drifts { get; } = drifts;
 
-    /// <summary>A bound on the error that outages have added to a drone's estimate until an instant, m.</summary>
-    public double LargestDrift(int drone, SimTime until) =>
-        Drifts.Count == 0 ? 0 : _driftsOf[drone].Sum(drift => drift.LargestUntil(until));
+    /// <summary>A bound on the error that outages add to a drone's estimate between two instants, m.</summary>
+    public double LargestDrift(int drone, SimTime from, SimTime until) =>
+        Drifts.Count == 0 ? 0 : _driftsOf[drone].Sum(drift => drift.LargestBetween(from, until));
+
+    /// <summary>A bound on how far outages have taken a drone from where it wants to be at an instant, m.</summary>
+    public double DisplacementAt(int drone, SimTime now) => LargestDrift(drone, now - Settling, now);
 
     /// <summary>The error at an instant, m.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
