@@ -7,7 +7,7 @@ using TaskSwarm.Scenarios.Import;
 namespace TaskSwarm.FormationFlight.Import.Shows;
 
 /// <summary>Reads GeoJSON as <c>export</c> writes it: a line for each drone, with a time and a light for each position.
-/// </summary>
+/// The lines of targets are left out.</summary>
 internal static class TimedGeoJsonReader
 {
     private const string TimesKey = "times_s";
@@ -19,7 +19,8 @@ internal static class TimedGeoJsonReader
     public static IReadOnlyList<TimedPath> Read(FlightImportFile file, MapCoordinateConverter site)
     {
         JsonPart root = file.Json;
-        (JsonPart Properties, GeoPlace[] Places)[] lines = [.. root["features"].Items.Select(
+        IEnumerable<JsonPart> drones = root["features"].Items.Where(line => !line["properties"]["target"].Exists);
+        (JsonPart Properties, GeoPlace[] Places)[] lines = [.. drones.Select(
             line => (line["properties"], line["geometry"]["coordinates"].Items.Select(GeoJsonFile.PlaceOf).ToArray()))];
         GeoPlace? origin = GeoJsonFile.OriginOf(root);
         double ground = origin?.Height is double known and not double.NaN ? known : 0;

@@ -33,7 +33,8 @@ public sealed class ShowFileTests
     [InlineData("a.csv", "time_s,lat,lon\n0,47.4,8.5\n60,47.401,8.5\n", 0)]
     [InlineData("a.geojson", """
         { "features": [{ "properties": { "times_s": [0, 60] },
-          "geometry": { "coordinates": [[8.5, 47.4, 400], [8.5, 47.401, 410]] } }] }
+          "geometry": { "coordinates": [[8.5, 47.4, 400], [8.5, 47.401, 410]] } },
+          { "properties": { "target": "boat", "times_s": [0] }, "geometry": { "coordinates": [[8.5, 47.4, 400]] } }] }
         """, 10)]
     public void A_track_in_degrees_is_measured_from_the_origin(string name, string text, double height)
     {
