@@ -75,7 +75,8 @@ internal sealed class EscortForecast
         MovingTarget target = _plan.Targets[index];
         double reach = target.Range + leg.Shape.With(leg.Slots).Reach;
         Vec3 OriginAt(double seconds) => from + (start - from).ClampLength(_plan.CruiseSpeed * (seconds - begins));
-        double seen = leg.Change is not null ? begins : Instants(begins, Math.Max(formed, target.Path.End))
+        double looks = Math.Max(begins, leg.FollowsFrom.Seconds);
+        double seen = leg.Change is not null ? begins : Instants(looks, Math.Max(formed, target.Path.End))
             .FirstOrDefault(at => OriginAt(at).DistanceTo(target.Path.PositionAt(at)) <= reach, double.NaN);
         if (double.IsNaN(seen))
         {

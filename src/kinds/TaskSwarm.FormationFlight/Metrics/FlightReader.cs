@@ -368,6 +368,7 @@ internal sealed class FlightReader(FlightPlan plan, IReadOnlyList<Fault> faults)
                 FormationError.Rms(positions, targets), FormationError.ShapeRms(positions, targets), snapshot, near,
                 holders.Select(s => s.Position.DistanceTo(s.Target)).DefaultIfEmpty().Max()));
             _verdict.Holds.OnInstant(_openAt, leg, _open);
+            _verdict.Attendance.OnInstant(leg, _open);
         }
 
         _lastTargets = allTargets.Count > 0 ? [.. allTargets] : _lastTargets;

@@ -85,6 +85,8 @@ internal sealed class MissionVerdict(FlightPlan plan, IReadOnlyList<Fault> fault
 
     public TimeOnStation Holds { get; } = new(plan, progress);
 
+    public Attendance Attendance { get; } = new(plan);
+
     public MissionProgress Progress => progress;
 
     public IEnumerable<int> Found => _found.Keys;
@@ -146,6 +148,7 @@ internal sealed class MissionVerdict(FlightPlan plan, IReadOnlyList<Fault> fault
         _dropped.OnEvent(record);
         _targets.OnEvent(record);
         Holds.OnEvent(record);
+        Attendance.OnEvent(record);
         if (record.Agent.Index < plan.Drones.Count)
         {
             FollowLosses(record);
@@ -318,7 +321,7 @@ internal sealed class MissionVerdict(FlightPlan plan, IReadOnlyList<Fault> fault
     private IEnumerable<string> DelaysThatAre(bool troubles)
     {
         FlightDelayNote[] delays =
-            [.. new[] { _lags.Worst(_setbacks), Holds.Stretch(_setbacks) }.OfType<FlightDelayNote>()];
+            [.. new[] { _lags.Worst(_setbacks), Holds.Stretch(_setbacks), Attendance.Worst }.OfType<FlightDelayNote>()];
         bool areTroubles = Array.Exists(delays, static delay => delay.IsTrouble) || Omissions().Any();
         return areTroubles == troubles ? delays.Select(static delay => delay.Text) : [];
     }

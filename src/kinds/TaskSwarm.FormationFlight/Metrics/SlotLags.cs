@@ -24,7 +24,7 @@ internal sealed class SlotLags(FlightPlan plan)
     private const double LagTolerances = 10;
 
     /// <summary>The summary does not mention a shorter lag in one leg, s.</summary>
-    private const double NamedSeconds = 10;
+    public const double NamedSeconds = 10;
 
     private readonly Dictionary<int, Pursuit> _pursuits = [];
 
@@ -36,6 +36,10 @@ internal sealed class SlotLags(FlightPlan plan)
     private long _samples;
     private double _sum;
     private double _largest;
+
+    /// <summary>How far a drone may fall back before it lags, m.</summary>
+    public static double LagFrom(FlightPlan plan) =>
+        (LagTolerances * plan.Control.Tolerance) + (MissionVerdict.GpsDeviations * plan.Gps.Noise);
 
     public void OnEvent(in EventRecord record, Setbacks setbacks)
     {
@@ -141,7 +145,6 @@ internal sealed class SlotLags(FlightPlan plan)
         }
 
         double error = sample.Position.DistanceTo(sample.Target);
-        double noise = MissionVerdict.GpsDeviations * plan.Gps.Noise;
         double reach = TimeOnStation.SlotReach(plan);
 
         // A slot jumps if the shape is redrawn, or if the formation goes back along its course.
@@ -150,7 +153,7 @@ internal sealed class SlotLags(FlightPlan plan)
         pursuit.Nearest = hasJumped ? error : Math.Min(pursuit.Nearest, error);
         pursuit.Target = sample.Target;
         pursuit.At = now;
-        bool lags = error > pursuit.Nearest + (LagTolerances * plan.Control.Tolerance) + noise;
+        bool lags = error > pursuit.Nearest + LagFrom(plan);
         if (lags || pursuit.Nearest <= reach)
         {
             _samples++;

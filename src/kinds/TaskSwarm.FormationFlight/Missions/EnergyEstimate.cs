@@ -276,7 +276,7 @@ internal sealed class EnergyEstimate
 
         double seconds = leg.Course.Seconds + leg.Route.Hold.Seconds;
         double metres = leg.Course.Lines.Sum(line => line.Profile.Length);
-        Vec3 upwind = VectorMath.DirectionOr(-VectorMath.Horizontal(_plan.Wind.Mean), new Vec3(1, 0, 0));
+        Vec3 upwind = _plan.Wind.Upwind;
         Vec3 inwards = VectorMath.RightOf(upwind) * (leg.OrbitSpeed * leg.Escort!.OrbitRate);
         double watts = PowerModel.CruiseWatts(_plan.Model, upwind * leg.OrbitSpeed, _plan.Wind.Mean, inwards);
         Joules += Math.Max(0, (watts * seconds) - EnergyBudget.ForHover(_plan, seconds));

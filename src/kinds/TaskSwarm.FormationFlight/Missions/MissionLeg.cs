@@ -89,6 +89,10 @@ internal sealed record FormationLeg(
 
     public bool MovesWhileForming => Route.OnTheWay || Change is not null;
 
+    /// <summary>From when its drones keep up with its target. One that takes over in flight has set off already.
+    /// </summary>
+    public SimTime FollowsFrom => Change is null ? Route.DepartureFrom(SimTime.Zero) : SimTime.Zero;
+
     /// <summary>Where the slots are when it forms up, m.</summary>
     public IEnumerable<Vec3> StartPlaces => Shape.With(Slots).Offsets.Select(Course.At(0).Place);
 

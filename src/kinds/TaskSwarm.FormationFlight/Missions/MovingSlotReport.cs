@@ -57,15 +57,15 @@ internal sealed class MovingSlotReport(FlightPlan plan, FormationLeg leg)
         FlightPlan group = plan.For(leg.Group);
         double rate = leg.Escort!.OrbitRate;
         double orbit = leg.OrbitSpeed;
-        Vec3 upwind = VectorMath.DirectionOr(-VectorMath.Horizontal(plan.Wind.Mean), new Vec3(1, 0, 0));
-        (double needed, double limit) = leg.Course.Lines.Select(line => (line.Direction, line.Profile.Peak))
-            .Append((Direction: upwind, Peak: 0))
-            .Select(line => (line.Peak + orbit, EnergyBudget.SpeedAlong(group, line.Direction, group.Model.MaxSpeed)))
-            .MaxBy(speeds => speeds.Item1 - speeds.Item2);
+        double LimitAlong(Vec3 direction) => EnergyBudget.SpeedAlong(group, direction, group.Model.MaxSpeed);
+        (Vec3 from, double needed, double limit) = leg.Course.Lines
+            .Select(line => (line.From, Needed: line.Profile.Peak + orbit, Limit: LimitAlong(line.Direction)))
+            .Append((From: leg.Course.End.Origin, Needed: orbit, Limit: LimitAlong(plan.Wind.Upwind)))
+            .MaxBy(line => line.Needed - line.Limit);
         if (needed >= limit && !plan.Ideal)
         {
             string remedy = orbit > 0 ? "lengthen the orbit, or use faster drones" : "use faster drones";
-            string job = Target is null ? "its orbit" : Target.Name;
+            string job = Target is null ? "its orbit" : Invariant($"{Target.Name} after [{(int)from.X}, {(int)from.Y}]");
             return Invariant($"{Name} needs {needed:0.#} m/s to keep up with {job} (limit {limit:0.#} m/s), ")
                 + $"so drones fall behind; {remedy}";
         }

@@ -27,6 +27,9 @@ internal sealed class WindField(Vec3 mean, double gust, double scale, double per
 
     public double Gust { get; } = gust;
 
+    /// <summary>The level direction against the mean wind; east in calm air.</summary>
+    public Vec3 Upwind => VectorMath.DirectionOr(-VectorMath.Horizontal(Mean), new Vec3(1, 0, 0));
+
     /// <summary>The wind at a place and a time (seconds since the start), m/s.</summary>
     public Vec3 At(Vec3 position, double seconds)
     {

@@ -102,10 +102,11 @@ internal sealed class SlotKeeper(FlightPlan plan) : IModePilot, IMovingTarget
     Vec3? IMovingTarget.PlannedAt(double seconds) =>
         _offset is Vec3 offset && Leg!.Escort is null ? FrameAt(seconds).Place(offset) : null;
 
-    /// <summary>Senses the target of the leg, if it has one.</summary>
+    /// <summary>Senses the target of the leg, if it has one. Before the leg's departure, nobody does, and so the
+    /// formation stays where it has formed.</summary>
     public void Look(AgentContext context, DroneBody body)
     {
-        if (Leg is { Escort.Target: int target })
+        if (Leg is { Escort.Target: int target } leg && context.Now >= leg.FollowsFrom)
         {
             _tracker.Sense(context, body, target);
         }

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Shouldly;
 using TaskSwarm.Actors;
 using TaskSwarm.FormationFlight.Agents;
@@ -22,6 +23,7 @@ public sealed class EscortTests
         """;
 
     private const string Orbit = "mission.legs[0].orbit=40s";
+    private const string Departure = "mission.legs[0].departure=40s";
 
     [Fact]
     public void A_ring_circles_a_boat_at_its_radius_until_the_boat_has_stopped()
@@ -65,6 +67,27 @@ public sealed class EscortTests
     public void A_leg_ends_where_its_target_comes_nearest_to_until(string until, double seconds) => FlownMission.Of(
         Ring, "targets[0].waypoints=[[40, 0, 0], [40, 40, 0], [0, 40, 0], [0, 0, 0]]", $"mission.legs[0].until={until}")
         .Of<LegEnded>().Single().Seconds.ShouldBeInRange(seconds - 1, seconds + 3);
+
+    [Fact]
+    public void A_formation_waits_for_its_departure_before_it_follows()
+    {
+        var flown = FlownMission.Of(Ring, "drones.count=1", "mission.legs[0].formation=column", Departure);
+
+        During(flown, 20, 40).ShouldAllBe(s => s.Event.Position.DistanceTo(new Vec3(0, 0, 20)) < 1);
+        During(flown, 55, 60).ShouldAllBe(s => s.Event.Position.DistanceTo(BoatAt(s.Seconds, 20)) < 1);
+        flown.Troubles.ShouldBeEmpty();
+    }
+
+    [Fact]
+    public void The_summary_says_for_how_long_an_orbit_went_on_without_its_drone()
+    {
+        var flown = FlownMission.Of(
+            Ring, "drones.count=1", "targets=[]", "faults=[{ at: 30s, crash: drone-01, repair: 30s }]",
+            "mission.legs=[{ formation: column, at: [50, 0, 20], offset: [0, -15, 0], orbit: 20s, repeat: 4 }]");
+
+        // It is down for 30 s, and then at most a diameter from its slot.
+        flown.Troubles.ShouldContain(trouble => Regex.IsMatch(trouble, "^leg 1 went on without a drone for 3\\d s"));
+    }
 
     [Fact]
     public void A_target_without_heights_moves_over_a_hill_and_its_escort_with_it() => FlownMission.Of(
@@ -150,9 +173,10 @@ public sealed class EscortTests
     }
 
     [Theory]
-    [InlineData("needs 13.1 m/s to keep up with boat (limit 12 m/s)", "targets[0].speed=10m/s", Orbit)]
+    [InlineData("needs 13.1 m/s to keep up with boat after [0, 0] (limit 12 m/s)", "targets[0].speed=10m/s", Orbit)]
     [InlineData("are 28 m or more from boat", "targets[0].range=25m")]
     [InlineData("will not see boat", "targets[0].at=[160, 900, 0]", "mission.legs[0].at=[-50, 0, 20]")]
+    [InlineData("will not see boat", "targets[0].range=50m", Departure)]
     [InlineData("will not end, since boat does not pass", "mission.legs[0].until=[-50, 0, 0]")]
     [InlineData("too near to pier", "obstacles=[{ name: pier, box: [90, 15, 0], to: [95, 25, 30] }]")]
     [InlineData("drone-02 will drift by up to 6 m", "faults=[{ at: 30s, gps: drone-02, for: 30s }]")]
