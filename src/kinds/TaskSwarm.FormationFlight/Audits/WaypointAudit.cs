@@ -1,4 +1,5 @@
 using TaskSwarm.FormationFlight.Agents;
+using TaskSwarm.FormationFlight.Metrics;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Audits;
@@ -12,8 +13,8 @@ namespace TaskSwarm.FormationFlight.Audits;
 
 /// <summary>Checks that the formation passed the waypoints of each leg that counts as flown. The ground station checks
 /// only the last waypoint: before that, the reference frame moves on whether the drones can follow or not.</summary>
-/// <remarks>At each instant one drone represents the formation: the holder of the innermost slot, unless it is a
-/// replacement for a lost drone and may still be on its way to the slot.</remarks>
+/// <remarks>At each instant one drone represents the formation: the holder of the innermost slot, unless it lags, as
+/// when it has lost its link, or is a replacement and may still be on its way to the slot.</remarks>
 internal sealed class WaypointAudit(FlightPlan plan) : RunAudit
 {
     private const string Waypoints = "waypoints";
@@ -96,7 +97,8 @@ internal sealed class WaypointAudit(FlightPlan plan) : RunAudit
         const double AfterAllOthers = 1e9;
         passage.FirstHolders.TryAdd(sample.Slot, drone);
         double offset = passage.Offsets[sample.Slot];
-        double rank = offset + (passage.FirstHolders[sample.Slot] == drone ? 0 : AfterAllOthers);
+        bool lags = sample.Position.DistanceTo(sample.Target) > SlotLags.LagFrom(plan);
+        double rank = offset + (passage.FirstHolders[sample.Slot] == drone && !lags ? 0 : AfterAllOthers);
         if (now != passage.Instant)
         {
             passage.Places.Add(default);
