@@ -3,6 +3,7 @@ using TaskSwarm.FormationFlight.LostLinks;
 using TaskSwarm.FormationFlight.Metrics;
 using TaskSwarm.FormationFlight.Missions;
 using TaskSwarm.FormationFlight.Physics;
+using TaskSwarm.FormationFlight.Piloting;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Random;
@@ -29,6 +30,9 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
     /// <summary>For each drone that counts as failed, how long it has been silent while others were heard, s.</summary>
     private readonly double[] _silence = new double[plan.Drones.Count];
     private readonly bool[] _isParked = new bool[plan.Drones.Count];
+
+    /// <summary>The drones that broadcast that they hover with their computers down: where, and since when.</summary>
+    private readonly SortedDictionary<AgentId, (Vec3 Place, SimTime Since)> _hovering = [];
     private readonly Dictionary<TaskId, AgentId> _holders = [];
     private readonly Dictionary<AgentId, PadReport> _padReports = [];
 
@@ -71,6 +75,12 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
     /// down.</summary>
     public bool IsParked(AgentId drone) => _isParked[drone.Index];
 
+    /// <summary>Whether a drone whose computer is down keeps others from a place, and may yet restart and leave.
+    /// </summary>
+    public bool IsBlocked(Vec3 place, SimTime now) => _hovering.Values.Any(down =>
+        down.Place.DistanceTo(place) <= 2 * plan.Control.Separation
+        && (now - down.Since).Seconds <= Searcher.MaxBlockedSeconds);
+
     public bool IsFree(AgentId drone) => !_isBusy[drone.Index] && IsAble(drone);
 
     /// <summary>Whether a drone takes tasks, now or when it is heard again. One that has been silent for long is
@@ -97,6 +107,12 @@ internal sealed class Fleet(FlightPlan plan, Predicate<AgentId> isUnheard)
             _isParked[drone.Index] = heard is { IsDown: true, IsAirborne: false, Body.Position: Vec3 place }
                 && !IsAirborne(drone)
                 && VectorMath.Horizontal(place - plan.Pads[drone.Index]).Length <= HomeLandings.Reach(plan);
+
+            bool hovered = _hovering.Remove(drone, out (Vec3 Place, SimTime Since) before);
+            if (heard is { IsDown: true, IsAirborne: true, Body.Position: Vec3 spot })
+            {
+                _hovering[drone] = (spot, hovered ? before.Since : context.Now);
+            }
 
             // Silence also counts for a drone that broadcasts from the ground with its computer running: it will not
             // move to where it could hear the station.

@@ -350,6 +350,11 @@ internal sealed class FormationControl : ILegControl
             Apply(new FormationTrigger.Excused(), now);
         }
 
+        if (Array.Exists(missing, slot => _fleet.IsBlocked(_slots.PlaceOf(slot, FrameAt(now)), now)))
+        {
+            _arrivals.ResetStall();
+        }
+
         bool isOverdue = IsArrivalOverdue(now, missing);
         if ((isOverdue || IsInPlace(missing)) && !_arrivals.HasWaitingMember)
         {

@@ -18,8 +18,8 @@ internal sealed class Searcher(FlightPlan plan) : IModePilot, IMovingTarget
     /// <summary>The drone returns a task after this long without progress, s.</summary>
     public const double MaxStallSeconds = 40;
 
-    /// <summary>Replaces <see cref="MaxStallSeconds"/> at a point or a found target while a drone whose computer is
-    /// down is near. That drone may hover there until its battery is empty.</summary>
+    /// <summary>Replaces <see cref="MaxStallSeconds"/> at a slot, a point or a found target while a drone whose
+    /// computer is down is near. That drone may hover there until its battery is empty.</summary>
     public const double MaxBlockedSeconds = 120;
 
     /// <summary>How often a drone returns the same strip for a gap. Where no drone can hold the line, the gap stays.

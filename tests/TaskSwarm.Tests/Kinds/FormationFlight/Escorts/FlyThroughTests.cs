@@ -100,6 +100,20 @@ public sealed class FlyThroughTests
           legs: [{ formation: one, followGround: true, waypoints: [[250, 0, 20]] }]
         """).Metric("clearance.ground.smallest.m").ShouldBe(20, 0.6);
 
+    [Fact]
+    public void A_spare_waits_for_a_slot_in_which_a_drone_hovers_until_its_restart()
+    {
+        var flown = FlownMission.Of("""
+            drones: { count: 3, slots: 2 }
+            formations: { pair: { shape: line } }
+            mission: { at: [30, 0, 20], legs: [{ formation: pair, hold: 20s }] }
+            faults: [{ at: 15s, crash: drone-02, repair: 60s }]
+            """);
+
+        flown.Of<SlotMissed>().ShouldBeEmpty();
+        flown.Of<LegEnded>().Single().Seconds.ShouldBeInRange(75, 105);
+    }
+
     [Theory]
     [InlineData(true, 0.99, 1)]
     [InlineData(false, 0.5, 0.8)]
