@@ -15,8 +15,11 @@ internal sealed class EscortControl(FlightPlan plan)
     /// <summary>How long a formation waits for a target that it has lost, s.</summary>
     public const double WaitSeconds = 60;
 
-    /// <summary>The limits for the outermost slot when the formation turns to a new course, m/s and m/s^2.</summary>
-    private const double TurnSpeed = 3, TurnAcceleration = 1;
+    /// <summary>The limit for the outermost slot when an orbit or a turn begins and ends, m/s^2.</summary>
+    public const double TurnAcceleration = 1;
+
+    /// <summary>The limit for the outermost slot when the formation turns to a new course, m/s.</summary>
+    private const double TurnSpeed = 3;
 
     /// <summary>The rate of that turn for each radian that is left, 1/s.</summary>
     private const double TurnGain = 0.5;
@@ -65,7 +68,7 @@ internal sealed class EscortControl(FlightPlan plan)
     /// <summary>To be called every <see cref="FrameHeading.RampSeconds"/>.</summary>
     public void Proceed(AgentContext context, SimTime departure)
     {
-        Turn(context.Now, isUnderWay: context.Now >= departure);
+        Turn(context.Now, isUnderWay: context.Now >= departure && !IsEnding(departure, context.Now));
         if (_latest is not Sighting latest || IsGivenUp)
         {
             return;
@@ -87,7 +90,9 @@ internal sealed class EscortControl(FlightPlan plan)
         }
     }
 
-    public bool IsOver(SimTime departure, SimTime now) => IsGivenUp || _progress.IsOver(Escort, departure, now);
+    /// <summary>An orbit brakes to rest first, which makes up for the angle that it lost in gaining speed.</summary>
+    public bool IsOver(SimTime departure, SimTime now) => IsEnding(departure, now)
+        && (Escort.OrbitRate == 0 || Leg.FliesThrough || _heading is { Rate: 0, NextRate: 0 });
 
     public IMessage AddTo(IMessage state) => new WithSighting(state, _latest, _heading);
 
@@ -96,6 +101,8 @@ internal sealed class EscortControl(FlightPlan plan)
         FrameHeading.DirectionOf(_heading.At(now.Seconds).Angle), 0);
 
     private static double AngleOf(Vec3 direction) => StableMath.Atan2(direction.Y, direction.X);
+
+    private bool IsEnding(SimTime departure, SimTime now) => IsGivenUp || _progress.IsOver(Escort, departure, now);
 
     private void Turn(SimTime now, bool isUnderWay)
     {

@@ -64,9 +64,10 @@ internal sealed class EscortForecast
         double travel = Navigator.ProfileOf(_plan.For(leg.Group), start - from).Seconds;
         double formed = leg.Change is null ? begins + travel + FormingSeconds : begins;
         double ready = Math.Max(formed, leg.Route.Departure.Seconds);
+        double braking = leg.FliesThrough ? 0 : leg.OrbitSpeed / EscortControl.TurnAcceleration;
         if (leg.Escort?.Target is not int index)
         {
-            SimDuration hold = leg.Escort?.For ?? leg.Route.Hold;
+            SimDuration hold = (leg.Escort?.For ?? leg.Route.Hold) + SimDuration.FromSeconds(braking);
             _legs[leg.Number] = leg with { Route = leg.Route with { Hold = hold } };
             _ends[leg.Number] = ready + leg.Course.Seconds + hold.Seconds;
             return;
@@ -86,7 +87,7 @@ internal sealed class EscortForecast
         }
 
         double follows = Math.Max(formed, seen);
-        _ends[leg.Number] = Math.Max(follows, EndOf(leg, seen, ready, progress));
+        _ends[leg.Number] = Math.Max(follows, EndOf(leg, seen, ready, progress)) + braking;
         Course course = CourseAlong(leg, target.Path, follows, _ends[leg.Number]);
         _legs[leg.Number] = leg with
         {

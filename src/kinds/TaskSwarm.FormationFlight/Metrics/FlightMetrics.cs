@@ -93,7 +93,7 @@ internal static class FlightMetrics
             i => i.Leg == last.Leg && i.Holders > 0 && i.Holders >= last.Slots, last);
         FlightInstant final = last.At - complete.At <= LongestRelease ? complete : last;
         metrics.Set(DroneMetrics.FormationRmseFinalM, final.Holders > 0 ? final.Error : double.NaN);
-        metrics.Set(DroneMetrics.FormationShapeRmseFinalM, final.Holders > 0 ? final.ShapeError : double.NaN);
+        metrics.Set(DroneMetrics.FormationShapeRmseFinalM, final.Holders > 1 ? final.ShapeError : double.NaN);
         metrics.Set(DroneMetrics.OrderCorrelationMean, order.Mean);
         reader.TimesToForm().ToDistribution().Report(metrics, DroneMetrics.FormationTimeToFormSeconds);
         reader.TimesToReform().ToDistribution().Report(metrics, DroneMetrics.FormationTimeToReformSeconds);

@@ -18,11 +18,11 @@ internal sealed class FlightPhaseHeights(FlightPlan plan)
         SearchLeg search => search.Lines.Max(line => Math.Max(line.From.Z, line.To.Z)),
         VisitLeg visit => visit.Height,
         ShowLeg show => show.Paths.Max(path => path.Points.Max(point => point.Position.Z)),
-        _ => 0,
-    }).DefaultIfEmpty(plan.Flock.Height).Max();
+        _ => (double?)null,
+    }).DefaultIfEmpty(plan.Flock.Height).Max() ?? 0;
 
     /// <summary>The highest altitude of the flight, without climbs to avoid other drones.</summary>
-    public double Highest => Others().Select(layer => layer.Height).Append(Asked).Max();
+    public double Highest => Others().Select(layer => layer.Height).Append(Asked).Append(0).Max();
 
     /// <summary>
     /// How much higher a drone may climb to pass another: twice the vertical separation, since the other may be
@@ -86,6 +86,11 @@ internal sealed class FlightPhaseHeights(FlightPlan plan)
     /// <summary>The highest point of the given paths, detours included; null if there are none.</summary>
     private double? TopOf(IEnumerable<Approach> ways) => ways
         .SelectMany(way => (plan.PlansWays ? PathPlanner.Find(plan.Airspace, way.From, way.To) : null)
-            ?.Append(way.From) ?? [way.From, way.To])
-        .Max(corner => (double?)corner.Z);
+            ?.Append(way.From) ?? [way.From, way.To], (way, corner) => Math.Max(corner.Z, OverHills(way)))
+        .Max(height => (double?)height);
+
+    /// <summary>A search that follows the ground does so on the way to it, too.</summary>
+    private double OverHills(Approach way) => way.Leg is SearchLeg && plan.HeightOverGround > 0
+        ? plan.Airspace.Terrain.HighestBetween(way.From, way.To) + plan.HeightOverGround
+        : double.NegativeInfinity;
 }

@@ -19,7 +19,10 @@ internal readonly record struct GroundClearance(string Name, Vec3 At, double Met
         ? $"the ground at {Place} leaves no way home below the ceiling, so drones land on the way; add waypoints "
             + "round the hill, or raise fence.ceiling"
         : Invariant($"the way {Name} leads {-Metres:0} m under the ground at {Place}; ")
-            + "raise its ends, or add waypoints over the hill";
+            + (IsOfMovingSlot ? "raise the leg" : "raise its ends, or add waypoints over the hill");
+
+    /// <summary>Whether it is that of a slot that follows, orbits or changes its place in the formation.</summary>
+    private bool IsOfMovingSlot { get; init; }
 
     public bool IsUnderGround => Metres < 0;
 
@@ -114,6 +117,13 @@ internal readonly record struct GroundClearance(string Name, Vec3 At, double Met
             IEnumerable<Vec3> line = Terrain.EachMetreOf(risen, way.To);
             IEnumerable<Vec3> beyond = line.SkipWhile(place => terrain.LevelAt(place) == way.From.Z);
             yield return (takesOff ? beyond.Prepend(way.From) : line).Select(place => At(way.Name, place));
+        }
+
+        if (way.Leg is FormationLeg moving)
+        {
+            string name = Invariant($"of a slot in leg {moving.Number + 1}");
+            yield return SlotPositionSampler.MovingPlaces(moving).Select(
+                instant => At(name, instant.Places.MinBy(terrain.HeightOf)) with { IsOfMovingSlot = true });
         }
 
         if (way.Leg is FormationLeg { Escort: null } leg)

@@ -14,10 +14,6 @@ namespace TaskSwarm.FormationFlight.Missions;
 /// <param name="leg">One of its legs.</param>
 internal sealed class MovingSlotReport(FlightPlan plan, FormationLeg leg)
 {
-    /// <summary>The most slots that are checked, the most instants, and the least time between two, s.</summary>
-    private const int MaxSlots = 32, MaxInstants = 2000;
-    private const double StepSeconds = 0.25;
-
     private Formation Shape => leg.Shape.With(leg.Slots);
 
     private string Name => Invariant($"leg {leg.Number + 1}");
@@ -90,44 +86,17 @@ internal sealed class MovingSlotReport(FlightPlan plan, FormationLeg leg)
         ? Invariant($"{Name} ends after {Seconds:0} s, before its shape is complete; lengthen it")
         : null;
 
-    private string? Blocked()
-    {
-        if (plan.Ideal || (leg.Escort is null && leg.Change is null))
-        {
-            return null;
-        }
+    private string? Blocked() => plan.Ideal ? null : SlotPositionSampler.MovingPlaces(leg)
+        .SelectMany(instant => instant.Places, (instant, place) => WhyBlocked(place) is string why
+            ? Invariant($"a drone of {Name} has to leave its place at [{(int)place.X}, {(int)place.Y}], which ")
+                + $"lies {why}{(instant.Seconds < leg.Change?.Seconds ? ", since the shape is still changing" : "")}"
+            : null)
+        .FirstOrDefault(warning => warning is not null);
 
-        double span = leg.Escort is null ? Math.Min(Seconds, leg.Change!.Seconds) : Seconds;
-        double step = Math.Max(StepSeconds, span / MaxInstants);
-        for (double seconds = 0; seconds <= span; seconds += step)
-        {
-            foreach (Vec3 place in PlacesAfter(seconds))
-            {
-                if (WhyBlocked(place) is string why)
-                {
-                    string remedy = seconds < leg.Change?.Seconds ? ", since the shape is still changing" : "";
-                    return Invariant($"a drone of {Name} has to leave its place at [{(int)place.X}, {(int)place.Y}], ")
-                        + $"which lies {why}{remedy}";
-                }
-            }
-        }
-
-        return null;
-    }
-
+    /// <remarks><see cref="GroundClearance"/> tells of a ground that the mission states.</remarks>
     private string? WhyBlocked(Vec3 place) => PreflightCheck.Obstruction(plan, place)
-        ?? (plan.Airspace.Terrain.HeightOf(place) < -Airspace.Touching ? "under the ground" : null)
+        ?? (!plan.Airspace.Terrain.IsStated && plan.Airspace.Terrain.HeightOf(place) < -Airspace.Touching
+            ? "under the ground"
+            : null)
         ?? (plan.Airspace.Nearby(place, plan.Control.Tolerance) is { } near ? $"too near to {near.Solid.Name}" : null);
-
-    private IEnumerable<Vec3> PlacesAfter(double seconds)
-    {
-        Reference frame = leg.Course.At(seconds);
-        if (leg.Escort is { OrbitRate: > 0 and var rate })
-        {
-            frame = frame with { Heading = FrameHeading.DirectionOf(rate * seconds) };
-        }
-
-        IEnumerable<Vec3> offsets = leg.Change?.OffsetsAfter(seconds) ?? Shape.Offsets;
-        return offsets.Where((_, i) => i % (1 + (Shape.Count / MaxSlots)) == 0).Select(frame.Place);
-    }
 }

@@ -128,7 +128,7 @@ internal sealed class PreflightReport(FlightPlan plan, bool hasOwnClimb, SimTime
         var layers = new FlightPhaseHeights(plan);
         double asked = layers.Asked;
         (string Name, double Height)[] others = [.. layers.Others()];
-        double highest = others.Select(layer => layer.Height).Append(asked).Max();
+        double highest = layers.Highest;
         double? ceiling = plan.Airspace.Fence?.Ceiling ?? (plan.Show is null ? null : ShowPathLimitCheck.UsualCeiling);
         double givingWay = Math.Min(highest + layers.GivingWay, plan.Airspace.Ceiling);
         string limit = ceiling is null ? "no ceiling" : Invariant($"limit {ceiling:0.#} m");

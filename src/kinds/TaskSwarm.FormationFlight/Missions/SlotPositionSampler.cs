@@ -1,4 +1,5 @@
 using TaskSwarm.FormationFlight.Control;
+using TaskSwarm.FormationFlight.Escorts;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.FormationFlight.Missions;
@@ -10,6 +11,10 @@ internal static class SlotPositionSampler
     private const double Step = 1;
 
     private const int MaxSamplesInPiece = 2000;
+
+    /// <summary>The most moving slots that are sampled, and the least time between two samples, s.</summary>
+    private const int MaxMovingSlots = 32;
+    private const double StepSeconds = 0.25;
 
     public static IEnumerable<Vec3> Outermost(FormationLeg leg) => Outermost(leg.Shape.With(leg.Slots));
 
@@ -23,6 +28,34 @@ internal static class SlotPositionSampler
             offsets.MinBy(slot => slot.Y), offsets.MaxBy(slot => slot.Y),
         ];
         return outer.Distinct();
+    }
+
+    /// <summary>The places of some slots over time, while they follow a target, orbit or change shape in flight.
+    /// </summary>
+    /// <param name="leg">A leg of the <see cref="Agents.FlightPlan.Foreseen"/> plan.</param>
+    public static IEnumerable<(double Seconds, Vec3[] Places)> MovingPlaces(FormationLeg leg)
+    {
+        if (leg is { Escort: null, Change: null })
+        {
+            yield break;
+        }
+
+        Formation shape = leg.Shape.With(leg.Slots);
+        double whole = leg.Course.Seconds + leg.Route.Hold.Seconds;
+        double span = leg.Escort is null ? Math.Min(whole, leg.Change!.Seconds) : whole;
+        double step = Math.Max(StepSeconds, span / MaxSamplesInPiece);
+        for (double seconds = 0; seconds <= span; seconds += step)
+        {
+            Reference frame = leg.Course.At(seconds);
+            if (leg.Escort is { OrbitRate: > 0 and var rate })
+            {
+                frame = frame with { Heading = FrameHeading.DirectionOf(rate * seconds) };
+            }
+
+            IEnumerable<Vec3> offsets = leg.Change?.OffsetsAfter(seconds) ?? shape.Offsets;
+            yield return (
+                seconds, [.. offsets.Where((_, i) => i % (1 + (shape.Count / MaxMovingSlots)) == 0).Select(frame.Place)]);
+        }
     }
 
     /// <summary>Sampled frames along a piece of a course, without the frame at its start.</summary>

@@ -23,7 +23,7 @@ internal static class GroundProfile
         double first = from.Z - levelAt(from);
         double last = to.Z - levelAt(to);
         double tolerance = Math.Max(Airspace.Touching, Tolerance * Math.Max(first, last));
-        double[] levels = LevelsAt(places, levelAt, tolerance);
+        double[] levels = first > 0 || last > 0 ? LevelsAt(places, levelAt, tolerance) : [.. places.Select(levelAt)];
         for (int i = 1; i + 1 < places.Length; i++)
         {
             double height = first + ((last - first) * i / (places.Length - 1));

@@ -35,7 +35,9 @@ public sealed class EscortTests
         underWay.ShouldAllBe(s => Math.Abs(s.Event.Position.DistanceTo(BoatAt(s.Seconds, 20)) - 20) < 0.5);
         underWay.Min(s => s.Event.Velocity.Length).ShouldBe(0.86, 0.3);
         underWay.Max(s => s.Event.Velocity.Length).ShouldBe(7.14, 0.3);
-        flown.Of<LegEnded>().Single().Seconds.ShouldBeInRange(64.5, 67);
+
+        // The boat has stood for 5 s at 65 s, and the ring takes 3.14 s to brake.
+        flown.Of<LegEnded>().Single().Seconds.ShouldBeInRange(67.5, 70.5);
         flown.Troubles.ShouldBeEmpty();
     }
 
@@ -105,8 +107,15 @@ public sealed class EscortTests
         Vec3[] arms = [.. During(flown, ready, 999).Select(s => s.Event.Position - new Vec3(50, 0, 20))];
         arms.ShouldAllBe(arm => Math.Abs(arm.Length - 15) < 1);
         double turned = arms.Zip(arms.Skip(1), (a, b) => Math.Atan2(a.Cross(b).Z, a.Dot(b))).Sum();
-        (turned / (2 * Math.PI)).ShouldBe(2, 0.15);
+        (turned / (2 * Math.PI)).ShouldBe(2, 0.02);
     }
+
+    /// <summary>The ground rises by 0.3 m a metre, so it is 36 m high under the far side of the circle.</summary>
+    [Fact]
+    public void The_report_gives_the_clearance_of_an_orbit_on_a_slope() => SomeFlight.Of(
+        FlownMission.Text(Ring), "drones.count=1", "targets=[]", "mission.ground=[[200, 0, 60]]",
+        "mission.legs=[{ formation: column, at: [80, 0, 38], offset: [0, -40, 0], orbit: 60s }]")
+        .Briefing!().Lines.ShouldContain(line => line.EndsWith("least clearance 2 m"));
 
     [Fact]
     public void Drones_that_all_lose_their_target_hold_and_the_summary_says_so()
