@@ -24,6 +24,9 @@ internal static class ComparisonSummary
 
     private const int MaxNames = 8;
 
+    /// <summary>Further digits of a bid only break ties.</summary>
+    private const int CostDigits = 6;
+
     /// <summary>Minimum number of pairs n for significance: no corrected signed-rank test gives less than
     /// 2 (columns - 1) / 2^n.</summary>
     public static int FewestPairs(int columns) => (int)Math.Log2(2 * Math.Max(1, columns - 1) / Estimate.Error) + 1;
@@ -68,8 +71,9 @@ internal static class ComparisonSummary
         return best < 1 ? $"No run completes all its work: the best does {share}." : null;
     }
 
-    /// <summary>One sentence on the main metric, or on the completion rate if that differs. If all are equal in it,
-    /// a second names the first metric that tells them apart. Null if no metric can be compared.</summary>
+    /// <summary>One sentence on the main metric, or on the completion rate if that differs: times and costs fall if work
+    /// is left undone, while a profit counts it. If all are equal, a second sentence names the first metric that tells
+    /// them apart. Null if no metric can be compared.</summary>
     public static string? Headline(ComparisonResult result)
     {
         MetricComparison[] ranked = [.. result.Metrics.Where(
@@ -79,8 +83,12 @@ internal static class ComparisonSummary
             return null;
         }
 
-        MetricComparison main = Array.Find(ranked, m => m.Metric == CommonMetrics.CompletionRate && m.Best is not null)
-            ?? ranked.FirstOrDefault(m => m.Metric != CommonMetrics.CompletionRate, ranked[0]);
+        MetricComparison main = ranked.FirstOrDefault(m => m.Metric != CommonMetrics.CompletionRate, ranked[0]);
+        if (main.Direction != MetricDirection.Higher || !ComparisonFigures.Differs(main))
+        {
+            main = Array.Find(ranked, m => m.Metric == CommonMetrics.CompletionRate && m.Best is not null) ?? main;
+        }
+
         return !ComparisonFigures.Differs(main) && Array.Find(ranked, ComparisonFigures.Differs) is { } differing
             ? $"{VerdictOn(result, main)} {VerdictOn(result, differing)}"
             : VerdictOn(result, main);
@@ -272,7 +280,7 @@ internal static class ComparisonSummary
                 + (award.Late > SimDuration.Zero ? $", {Readable.Time(award.Late.Seconds)} late" : "")
             : award.State.Word();
         string successor = award.DoneBy is null ? "" : $"taken over by {award.DoneBy}, ";
-        return $"{award.Agent} (cost {Readable.Digits(award.Cost)}, {successor}{end})";
+        return $"{award.Agent} (cost {Readable.Digits(Math.Round(award.Cost, CostDigits))}, {successor}{end})";
     }
 
     private static string Final(ComparisonResult result, int column, string metric) =>

@@ -7,7 +7,7 @@ namespace TaskSwarm.Crews.Runs;
 /// refer to them.</summary>
 internal static class CrewKindMetrics
 {
-    public static readonly MetricDefinition Profit = new("assignment.profit", "profit");
+    public static readonly MetricDefinition Profit = new("assignment.profit", "profit") { Direction = Higher };
 
     public static readonly MetricDefinition JobsDone = new("jobs.done", "jobs done") { Direction = Higher };
 

@@ -5,8 +5,8 @@ using TaskSwarm.Kernel.Time;
 
 namespace TaskSwarm.Experiments.Comparison;
 
-/// <summary>A task's first award, and its state at the end of the run. <c>Start</c> is when the successful work began;
-/// a start or an end that did not happen is <see cref="SimTime.Never"/>.</summary>
+/// <summary>The award under which a task first began, and its state at the end of the run. <c>Start</c> is when the
+/// successful work began; a start or an end that did not happen is <see cref="SimTime.Never"/>.</summary>
 internal sealed record FirstAward(
     string Task, SimTime At, string Agent, double Cost, SimTime Start, SimTime End, SimTime Due, TaskState State)
 {
@@ -17,24 +17,36 @@ internal sealed record FirstAward(
     public SimDuration Late => End < SimTime.Never && End > Due ? End - Due : SimDuration.Zero;
 }
 
-/// <summary>Records the first award of every task of a run.</summary>
+/// <summary>Records for every task of a run the award under which it first began. Earlier awards are steps of a
+/// negotiation.</summary>
 internal sealed class AwardLog : IRunReader
 {
     private readonly List<EventRecord> _awards = [];
+    private readonly HashSet<TaskId> _begun = [];
 
     public void OnEvent(in EventRecord record)
     {
-        if (record.Event is TaskAwarded { Attempt: 1 })
+        if (record.Event is TaskAwarded award && !_begun.Contains(award.Task))
         {
             _awards.Add(record);
         }
+        else if (record.Event is TaskStarted started)
+        {
+            _begun.Add(started.Task);
+        }
     }
 
-    /// <summary>The awards in order, with the outcome of their tasks.</summary>
+    /// <summary>The awards in order, with the outcome of their tasks, except those that failed unbegun.</summary>
     public IReadOnlyList<FirstAward> Awards(RunResult result)
     {
         ILookup<string, TaskRecord> parts = result.Ledger.Tasks.Where(t => t.Parent is not null).ToLookup(t => t.Name);
-        return _awards.ConvertAll(record =>
+        static TaskId TaskOf(EventRecord record) => ((TaskAwarded)record.Event).Task;
+        List<EventRecord> latest =
+        [
+            .. Enumerable.Reverse(_awards).DistinctBy(TaskOf).Reverse().Where(record => _begun.Contains(TaskOf(record))
+                || result.Ledger.Find(TaskOf(record))?.State != TaskState.Failed),
+        ];
+        return latest.ConvertAll(record =>
         {
             var award = (TaskAwarded)record.Event;
             TaskRecord? task = result.Ledger.Find(award.Task);
