@@ -97,8 +97,10 @@ internal sealed class CostReauction : IReauction
     private (int Winner, double Regret) Bids(int task, int kind)
     {
         int winner = _model.Nobody;
-        double first = double.PositiveInfinity;
-        double second = double.PositiveInfinity;
+
+        // Leaving the task out is the last resort, so its price bounds the regret of a bid by price.
+        double first = kind == 0 ? _now.CostOf(task, _model.Nobody) : double.PositiveInfinity;
+        double second = first;
         for (int a = 0; a < _model.Nobody; a++)
         {
             double price = _now.CostOf(task, a);
@@ -124,88 +126,8 @@ internal sealed class CostReauction : IReauction
 
     private void Improve(long until)
     {
-        bool fell = true;
-        while (fell && _tried < until)
-        {
-            fell = false;
-            for (int t = 0; t < _model.Tasks && _tried < until; t++)
-            {
-                fell |= Shift(t) || Swap(t) || Push(t);
-            }
-        }
-    }
-
-    private bool Shift(int task)
-    {
-        int from = _now.Agent[task];
-        int best = from;
-        double price = _now.CostOf(task, from) - 1e-9;
-        for (int a = 0; a < _model.Nobody; a++)
-        {
-            if (a != from && _now.CostOf(task, a) < price && _now.Fits(task, a))
-            {
-                (best, price) = (a, _now.CostOf(task, a));
-            }
-        }
-
-        _tried += _model.Nobody;
-        if (best != from)
-        {
-            _now.Move(task, best);
-        }
-
-        return best != from;
-    }
-
-    private bool Swap(int task)
-    {
-        int from = _now.Agent[task];
-        for (int other = 0; from != _model.Nobody && other < _model.Tasks; other++)
-        {
-            int to = _now.Agent[other];
-            if (to == _model.Nobody || to == from)
-            {
-                continue;
-            }
-
-            _tried++;
-            double gain = _now.CostOf(task, from) + _now.CostOf(other, to)
-                - _now.CostOf(task, to) - _now.CostOf(other, from);
-            if (gain > 1e-9 && _now.CanSwap(task, other))
-            {
-                _now.Swap(task, other);
-                return true;
-            }
-        }
-
-        return false;
-    }
-
-    // Ejection: a task replaces another, which moves to a third agent.
-    private bool Push(int task)
-    {
-        int from = _now.Agent[task];
-        for (int other = 0; other < _model.Tasks; other++)
-        {
-            int to = _now.Agent[other];
-            if (to == _model.Nobody || to == from || !_now.CanReplace(task, other))
-            {
-                continue;
-            }
-
-            double gain = _now.CostOf(task, from) + _now.CostOf(other, to) - _now.CostOf(task, to) - 1e-9;
-            for (int third = 0; third < _model.Nobody; third++)
-            {
-                _tried++;
-                if (third != to && third != from && _now.CostOf(other, third) < gain && _now.Fits(other, third))
-                {
-                    _now.Move(other, third);
-                    _now.Move(task, to);
-                    return true;
-                }
-            }
-        }
-
-        return false;
+        long before = _now.Effort;
+        _now.Improve(until - _tried);
+        _tried += Math.Max(1, _now.Effort - before);
     }
 }

@@ -122,10 +122,11 @@ internal sealed class GapSolution
         }
     }
 
-    /// <summary>Local search by shifts, swaps and ejections, until no move lowers the cost.</summary>
-    public void Improve()
+    /// <summary>Local search by shifts, swaps and ejections, until no move lowers the cost, or about so many
+    /// placements have been tried.</summary>
+    public void Improve(long tries = MaxTries)
     {
-        _until = Effort + MaxTries;
+        _until = Effort + tries;
         while (Effort < _until && (TryShifts() || TrySwaps() || TryEjections()))
         {
             ReactionCancellation.ThrowIfRequested();

@@ -16,6 +16,9 @@ internal sealed class IntegerObjective
     /// <summary>The range of the sum of all terms.</summary>
     public double Range => _terms.Sum(t => Math.Abs(t.Weight) * (t.Most - t.Least));
 
+    /// <summary>The largest value that the sum can have.</summary>
+    public double Most => _constant + _terms.Sum(t => Math.Max(t.Weight * t.Least, t.Weight * t.Most));
+
     /// <summary>Adds a term with its lower and upper bound; terms of weight 0 are skipped.</summary>
     public void Add(double weight, LinearExpr term, double least, double most)
     {

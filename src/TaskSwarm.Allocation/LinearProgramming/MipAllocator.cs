@@ -59,7 +59,7 @@ internal sealed class MipAllocator : IAllocator
         Assignment best = found.Objective < start.Objective ? found : start;
         double bound = model.IsNarrowed || !hasAnswer
             ? double.NegativeInfinity
-            : model.Objective.BoundOf(solver.BestObjectiveBound);
+            : model.BoundOf(solver.BestObjectiveBound);
         long effort = (long)Math.Ceiling((solver.Response?.DeterministicTime ?? 0) * EffortPerSecond);
         return best.BoundedBy(bound).WithQuickBound(problem) with { Effort = start.Effort + effort };
     }

@@ -6,6 +6,9 @@ namespace TaskSwarm.Allocation.LinearProgramming;
 
 internal sealed partial class MipModel
 {
+    /// <summary>The model's penalty for a task that is left out, and the largest sum of all other terms.</summary>
+    private (double Penalty, double MostOfRest) _unplaced;
+
     private double SecondsPerUnit => _unit / 1e6;
 
     /// <summary>Whether the warm start is better than any plan with an unplaced task.</summary>
@@ -39,7 +42,10 @@ internal sealed partial class MipModel
 
         AddMakespan(o.Makespan);
         AddImbalance(o.Imbalance);
+
+        // Any penalty above the range of the other terms has the same optimum, and a small one keeps the precision.
         double penalty = Math.Min(o.Unplaced, Objective.Range + 1);
+        _unplaced = (penalty, Objective.Most);
         foreach (BoolVar placed in _placed.OfType<BoolVar>())
         {
             Objective.AddConstant(penalty);
@@ -47,6 +53,17 @@ internal sealed partial class MipModel
         }
 
         Objective.MinimiseIn(_model);
+    }
+
+    /// <summary>Converts CP-SAT's bound to one on the objective, with the full penalty of each task that the bound
+    /// proves must be left out.</summary>
+    public double BoundOf(double solverBound)
+    {
+        const double Rounding = 1e-9;
+        double bound = Objective.BoundOf(solverBound);
+        double lacking = _problem.Objective.Unplaced - _unplaced.Penalty;
+        double leftOut = lacking > 0 ? Math.Ceiling(((bound - _unplaced.MostOfRest) / _unplaced.Penalty) - Rounding) : 0;
+        return bound + (lacking * Math.Max(0, leftOut));
     }
 
     private void AddIfPlaced(double amount, int task)

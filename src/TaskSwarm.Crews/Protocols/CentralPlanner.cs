@@ -81,13 +81,9 @@ internal sealed class CentralPlanner : AllocationInitiator
         SimDuration thinking = Plan.ThinkingStep * answer.Effort;
         context.Emit(
             new PlanMade(choice.Strategy, snapshot.Tasks.Count, answer.Placed, answer.Effort, thinking, choice.Load));
-        if (double.IsFinite(answer.Bound) && !Plan.HasUnplannedWaits)
+        if (BoundOf(snapshot.Problem, answer) is { } bounded)
         {
-            // A strategy counts only the metres that tasks add to the ways home.
-            double home = snapshot.Problem.Objective.Distance
-                * snapshot.Problem.Agents.Sum(agent => agent.MetresBetween(agent.Place, agent.Home));
-            double bound = answer.IsOptimal ? answer.Objective : answer.Bound;
-            context.Emit(new PlanBounded(snapshot.Tasks.Count, answer.Objective + home, bound + home));
+            context.Emit(bounded);
         }
 
         _thought++;
@@ -101,6 +97,25 @@ internal sealed class CentralPlanner : AllocationInitiator
         _thinking = true;
         context.Schedule(thinking, new ThoughtTag(awards));
         return [];
+    }
+
+    /// <summary>An answer's objective and bound as the scenario states them: with the ways home, in profits, and
+    /// without the penalty that makes a task mandatory. Null unless it is proven that no plan does more such tasks.
+    /// </summary>
+    private PlanBounded? BoundOf(AllocationProblem problem, Assignment answer)
+    {
+        AllocationObjective weights = problem.Objective;
+        double penalty = weights.HasOptionalTasks() ? 0 : weights.Unplaced * (problem.Tasks.Count - answer.Placed);
+        double bound = answer.IsOptimal ? answer.Objective : answer.Bound;
+        if (!double.IsFinite(bound) || Plan.HasUnplannedWaits
+            || (penalty > 0 && answer.Objective - bound > weights.Unplaced / 2))
+        {
+            return null;
+        }
+
+        double home = weights.Distance * problem.Agents.Sum(agent => agent.MetresBetween(agent.Place, agent.Home));
+        double shift = home - penalty - CrewObjectiveTerms.ProfitShiftOf(Plan, answer);
+        return new PlanBounded(problem.Tasks.Count, answer.Objective + shift, bound + shift);
     }
 
     private Assignment Allocate(AllocationProblem problem, RandomStream random)

@@ -79,7 +79,9 @@ internal sealed class QueuePlanEvaluator
         static bool IsHeld(Entry entry) => entry.Holders.Length > 0 && entry.End < SimTime.Never;
         foreach (Entry entry in _entries)
         {
-            entry.MustStay = IsHeld(entry) && !_weights.HasOptionalTasks();
+            // Until work begins, a task may make room for one that is cheaper to do.
+            entry.MayLeave = _weights.HasOptionalTasks() || (IsHeld(entry) && handedOver <= crew.Plan.Opening);
+            entry.MustStay = IsHeld(entry) && !entry.MayLeave;
         }
 
         // No task is left undone for the sake of a reservation.
@@ -100,7 +102,7 @@ internal sealed class QueuePlanEvaluator
     public long Tried { get; private set; }
 
     /// <summary>
-    /// The price of a plan; lower is better. Infinite if the plan drops a placed task that is not optional.
+    /// The price of a plan; lower is better. Infinite if the plan drops a placed task that must stay.
     /// <paramref name="changed"/> names the only two agents whose queues differ from the plan saved by
     /// <see cref="Keep"/>; null if any queue may differ.
     /// </summary>
@@ -139,7 +141,7 @@ internal sealed class QueuePlanEvaluator
 
     /// <summary>
     /// The awards of a plan. A held task that the plan does not place stays with its holders, behind all other tasks;
-    /// an optional one gets an award without a team.
+    /// one that may leave gets an award without a team.
     /// </summary>
     public IEnumerable<PlannedAward> AwardsOf(QueuePlan plan)
     {
@@ -149,7 +151,7 @@ internal sealed class QueuePlanEvaluator
         {
             bool isPlaced = entry.End < SimTime.Never;
             (SimTime start, SimTime end) = isPlaced ? (entry.Start, entry.End) : (behind, behind);
-            int[] staying = _weights.HasOptionalTasks() ? [] : entry.Holders;
+            int[] staying = entry.MayLeave ? [] : entry.Holders;
             return new PlannedAward(
                 new TaskId(entry.Task), [.. (isPlaced ? plan.Teams[t] : staying).Select(a => _begun[a].Agent)],
                 new QueuePosition(start, end, _tasks.RankOf(entry.Task)));
@@ -351,6 +353,9 @@ internal sealed class QueuePlanEvaluator
     private sealed record Entry(int Task, int Parts, TaskInput[] Inputs, int[] Holders, Offer?[] Offers)
     {
         public bool MustStay { get; set; }
+
+        /// <summary>Whether its holders give it up if a plan does not place it.</summary>
+        public bool MayLeave { get; set; }
 
         /// <summary>The latest end that the task's reservation allows, in seconds.</summary>
         public double LatestEnd { get; set; } = double.PositiveInfinity;

@@ -314,9 +314,7 @@ internal sealed class Reauction(CrewState crew, ReauctionInterval interval)
         {
             return
             [
-                .. from move in moves
-                   where move.Award.Team.Count == 0
-                   select new Decision.Abandon(move.Award.Task, ReasonCode.NotPlanned),
+                .. moves.Where(move => move.Award.Team.Count == 0).Select(move => LeftOut(move.Award.Task)),
                 .. moves.Select(move => move.Award).Where(award => award.Team.Count > 0),
             ];
         }
@@ -324,6 +322,10 @@ internal sealed class Reauction(CrewState crew, ReauctionInterval interval)
         context.Emit(new ReauctionOvertaken(_costs.Number));
         return [];
     }
+
+    private Decision LeftOut(TaskId task) => Plan.Whole.Objective.HasOptionalTasks()
+        ? new Decision.Abandon(task, ReasonCode.NotPlanned)
+        : new Decision.Reannounce(task, ReasonCode.NotPlanned);
 
     private bool IsStillPossible(Move move) => move.Award.Team.All(crew.IsUp)
         && move.Held.SequenceEqual(crew[move.Award.Task.Number].Team)

@@ -71,6 +71,20 @@ internal static class CrewObjectiveTerms
         return isTime && !tasks.Objective.HasPriorities ? "s" : "";
     }
 
+    /// <summary>Strategies price a profit by its difference to the largest one. This is what that adds to the objective
+    /// of an answer, compared with counting profits as negative costs.</summary>
+    public static double ProfitShiftOf(CrewPlan plan, Assignment answer)
+    {
+        if (plan is not { IsProfit: true, WrittenCost: { } profits, Whole: { Tasks.Count: > 0 } whole })
+        {
+            return 0;
+        }
+
+        int leftOut = whole.Objective.HasOptionalTasks() ? answer.Placements.Count - answer.Placed : 0;
+        int shifted = leftOut + answer.Placements.Sum(static placement => placement.Agents?.Count ?? 0);
+        return whole.Objective.Cost * (whole.Cost[0, 0] + profits[0, 0]) * shifted;
+    }
+
     /// <summary>How much longer the busiest agent worked than the average agent, in seconds.</summary>
     private static double? Imbalance(MetricSet metrics) => metrics.Find(CrewMetrics.MakespanSeconds)
         * (metrics.Find(CrewMetrics.Utilisation.Max) - metrics.Find(CrewMetrics.Utilisation.Mean));

@@ -32,8 +32,9 @@ internal class CrewSummaryRules : SummaryRules
 
     private static string GapOf(MetricSet metrics) => RoundedUp(metrics.Find(CrewMetrics.PlanGapPercent)) switch
     {
-        null => ", and no bound is known",
+        null or double.PositiveInfinity => ", and no bound is known",
+        0 => ", except for the plan of most tasks",
         double gap when metrics.Find(CrewMetrics.Plans) == 1 => Invariant($"; the best is at most {gap:0.##} % better"),
-        double gap => Invariant($"; for the largest plan, the best is at most {gap:0.##} % better"),
+        double gap => Invariant($"; for the plan of most tasks, the best is at most {gap:0.##} % better"),
     };
 }

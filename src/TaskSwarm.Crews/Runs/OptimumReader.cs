@@ -76,7 +76,7 @@ internal sealed class OptimumReader : IRunMonitor, IBaselineReader
 
     internal void Compare(MetricSet metrics, Assignment optimum, IReadOnlyList<CrewExecution> done)
     {
-        double stated = optimum.Objective - ProfitShiftOf(optimum);
+        double stated = optimum.Objective - CrewObjectiveTerms.ProfitShiftOf(_log.Plan, optimum);
         metrics.Set(CrewMetrics.OptimumObjective, stated);
         AllocationProblem whole = _log.Plan.Whole;
         double achieved = ExecutedObjective.Of(whole, done);
@@ -112,20 +112,6 @@ internal sealed class OptimumReader : IRunMonitor, IBaselineReader
         {
             metrics.Set(CrewMetrics.OptimumExcess, achieved - optimum.Objective);
         }
-    }
-
-    /// <summary>Strategies price a profit by its difference to the largest one. This is what that adds to the objective
-    /// of a plan, compared with counting profits as negative costs.</summary>
-    private double ProfitShiftOf(Assignment plan)
-    {
-        if (_log.Plan is not { IsProfit: true, WrittenCost: { } profits, Whole: { Tasks.Count: > 0 } whole })
-        {
-            return 0;
-        }
-
-        int leftOut = whole.Objective.HasOptionalTasks() ? whole.Tasks.Count - plan.Placed : 0;
-        int shifted = leftOut + plan.Placements.Sum(static placement => placement.Agents.Count);
-        return whole.Objective.Cost * (whole.Cost[0, 0] + profits[0, 0]) * shifted;
     }
 
     /// <summary>Whether the plan is small and simple enough to solve exactly. No solver models buffers, shared links,

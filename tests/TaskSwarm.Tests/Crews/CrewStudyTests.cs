@@ -96,6 +96,30 @@ public sealed class CrewStudyTests
         """).Metrics).ShouldBe([("plan", "not proven optimal; the best is at most 33.34 % better")]);
 
     [Theory]
+    [InlineData("rule: reauction")]
+    [InlineData("rule: central")]
+    [InlineData("strategy: mip")]
+    public void With_room_for_one_task_the_cheap_one_is_done_and_no_proof_is_lacking(string allocation)
+    {
+        RunResult run = Run("assignment", $$"""
+            allocation: { {{allocation}} }
+            agents: [{ name: w, maxTasks: 1 }]
+            tasks: [{ name: dear, cost: 161 }, { name: cheap, cost: 1 }]
+            """);
+
+        run.Metrics.Find("crew.cost").ShouldBe(1);
+        new CrewSummaryRules().Lines(run.Metrics).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public void A_central_search_gives_up_three_small_profits_for_a_large_one() =>
+        Run("assignment", Knapsack("rule: central")).Metrics.Find("assignment.profit").ShouldBe(100);
+
+    [Fact]
+    public void The_bound_of_a_plan_is_stated_in_profits() =>
+        Run("assignment", Knapsack("strategy: mip")).Metrics.Find("plan.bound")!.Value.ShouldBe(-100, 1e-6);
+
+    [Theory]
     [InlineData("contract-net")]
     [InlineData("genetic")]
     public void An_optional_task_that_is_worth_less_than_its_way_is_left_out(string strategy) => Run("assignment", $$"""
@@ -205,6 +229,13 @@ public sealed class CrewStudyTests
 
     private static AllocationProblem ProblemOf(string kind, string rest) =>
         ((CrewScenarioFacts)Load(kind, rest).Simulation!.Facts!).Tasks.Plan.Whole;
+
+    private static string Knapsack(string allocation) => $$"""
+        sense: max
+        allocation: { {{allocation}}, objective: { cost: 1, unplaced: 0 } }
+        agents: [{ name: bag, budget: 10 }]
+        tasks: [{ name: small, count: 3, cost: 5, need: 3 }, { name: big, cost: 100, need: 10 }]
+        """;
 
     private static RunResult Run(string kind, string rest)
     {
