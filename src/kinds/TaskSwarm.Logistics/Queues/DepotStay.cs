@@ -37,10 +37,16 @@ internal sealed class DepotStay(FleetPlan plan, VehicleSpec spec, OwnedRoute own
 
     public void OnLeft() => _isLoaded = false;
 
-    /// <summary>Ends a loading or charging stay whose time is up. True while the vehicle is queueing, loading or
-    /// charging.</summary>
+    /// <summary>Ends a loading or charging stay whose time is up, and leaves the queue for a dock if nothing is left to
+    /// load. True while the vehicle is queueing, loading or charging.</summary>
     public bool IsBusy(AgentContext context)
     {
+        // The route keeps its late start, so that the vehicle does not bid again as if a dock were free.
+        if (visit.For == StayFor.Loading && visit.Begin > context.Now.Micros && Route.Count == 0 && own.OpenRound == 0)
+        {
+            visit.Leave(context, context.Now.Micros);
+        }
+
         if (visit.For is StayFor.Loading or StayFor.Recharging)
         {
             if (visit.End is not long end || timer.TrySetBy(context, end))

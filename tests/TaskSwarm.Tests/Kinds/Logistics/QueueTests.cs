@@ -49,6 +49,17 @@ public sealed class QueueTests
         day.Metric("stops.late").ShouldBe(0);
     }
 
+    /// <summary>The second van would leave at 09:00, and gives its order back.</summary>
+    [Fact]
+    public void A_van_that_has_nothing_left_to_load_leaves_the_queue() => new StopDay("""
+        lateService: false
+        places: { hub: { capacity: 1, loading: 30min } }
+        vehicles: [{ name: van, count: 2, depot: hub, speed: 60km/h, shift: 08:00-17:00, capacity: { kg: 10 } }]
+        requests:
+          - { name: a, load: { kg: 10 }, delivery: { at: [5km, 0km], window: 08:00-08:40 } }
+          - { name: b, load: { kg: 10 }, delivery: { at: [6km, 0km], window: 08:00-08:40 } }
+        """).Metric("queues.wait.seconds").ShouldBeLessThan(1);
+
     [Fact]
     public void A_dock_reports_its_use_and_its_queue()
     {
