@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Routing.Schedules;
 using TaskSwarm.Kernel.Runs;
 
@@ -16,7 +17,8 @@ internal sealed partial class Annealing
     private const int Period = 300;
 
     /// <summary>One in so many steps looks at all routes, and tries the absent requests again. That has no limit on
-    /// its cost, so it cannot be given up early, and takes longer.</summary>
+    /// its cost, so it cannot be given up early, and takes longer. Only such steps choose which requests with a price
+    /// are served, so with those every other step is one.</summary>
     private const int RetryEvery = 8;
 
     /// <summary>One in so many steps swaps the vehicles of two routes in a mixed fleet. That rebuilds both, and
@@ -65,7 +67,13 @@ internal sealed partial class Annealing
 
     private double FixedCost => _solution.Routes.Sum(route => route.IsIdle ? 0.0 : route.Vehicle.Spec.FixedCost);
 
-    private Score Current => new(IsComplete ? [] : LossOfAbsent(), _solution.Cost);
+    private Score Current => IsComplete
+        ? new Score([], _solution.Cost)
+        : new Score(_model.Terms.LossOf(Absent), _solution.Cost + CostOfAbsent);
+
+    private IEnumerable<TransportRequest> Absent => _solution.Absent.Select(request => _model.Requests[request]);
+
+    private double CostOfAbsent => _model.HasOptionalRequests ? PlanTerms.CostOfLeavingOut(Absent) : 0;
 
     /// <summary>Improves the best plan until the work has reached an amount.</summary>
     public void Run(long until, Cooling cooling, Action onProgress)
@@ -96,7 +104,7 @@ internal sealed partial class Annealing
             double temperature = hot * StableMath.Pow(cold / hot, progress);
             for (int step = 0; step < Period && Work < until; step++)
             {
-                bool retries = step % RetryEvery == 0;
+                bool retries = step % (_model.HasOptionalRequests ? 2 : RetryEvery) == 0;
                 bool swaps = _isMixed && step % SwapEvery == 1;
                 Step(AnyRequest(), temperature, retries, swaps);
             }
@@ -139,7 +147,7 @@ internal sealed partial class Annealing
         int absent = _solution.Absent.Count;
         double tolerance = _random.NextExponential(temperature);
         double limit = _solution.Cost + tolerance;
-        Score? before = retries && absent > 0 ? Current : null;
+        Score? before = retries && (absent > 0 || _model.HasOptionalRequests) ? Current : null;
         if (swaps)
         {
             _moves.SwapVehicle(_solution.VehicleOf[request], withIdle: _random.NextInt(2) == 0);
@@ -181,8 +189,6 @@ internal sealed partial class Annealing
             _best = score;
         }
     }
-
-    private int[] LossOfAbsent() => _model.Terms.LossOf(_solution.Absent.Select(request => _model.Requests[request]));
 
     /// <summary>The <see cref="PlanTerms.LossOf"/> the absent requests, and the cost.</summary>
     private readonly record struct Score(int[] Absent, double Cost)

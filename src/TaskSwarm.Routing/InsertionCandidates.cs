@@ -174,7 +174,7 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
         {
             if (k >= earliest && k <= latest)
             {
-                TryDelivery(DetourFrom(first, k), k, k, _route.Halts[first].SpareRange);
+                TryDelivery(DetourFrom(first, k), first, k, k);
             }
         }
     }
@@ -208,7 +208,7 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
                 double cost = vehicle.CostBetween(detour.Last.At.Node, place) + vehicle.CostBetween(place, next.Place);
                 if (detour.Cost + cost - next.Cost < _maxDetourCost && k >= firstDelivery)
                 {
-                    TryDelivery(detour, i, k, halts[first].SpareRange);
+                    TryDelivery(detour, first, i, k);
                 }
 
                 Trip trip = k == i ? vehicle.TripBetween(_pickup.At.Node, next.Place) : next.Trip;
@@ -223,9 +223,11 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
 
     /// <summary>Kept out of the scans' loops, whose variables then stay in registers.</summary>
     [MethodImpl(MethodImplOptions.NoInlining)]
-    private void TryDelivery(RouteDetour detour, int pickup, int delivery, Distance spareRange)
+    private void TryDelivery(RouteDetour detour, int first, int pickup, int delivery)
     {
-        if (Deliver(ref detour) && Rejoin(ref detour, delivery + 1) && detour.Distance <= spareRange)
+        if (Deliver(ref detour) && Rejoin(ref detour, delivery + 1)
+            && detour.Distance <= _route.Halts[first].SpareRange
+            && _route.AdmitsGoodsOf(_delivery, first, pickup, delivery))
         {
             Consider(detour.Cost, detour.Busy, pickup, delivery, isOwnTour: false);
         }
@@ -278,10 +280,16 @@ internal sealed class InsertionCandidates(RoutingModel model, RandomStream rando
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private bool Deliver(ref RouteDetour detour)
     {
+        Node before = detour.Last;
         bool isInTime = Visit(ref detour, _delivery);
         if (_route.Vehicle.PerResponseMicro > 0)
         {
             detour.Cost += _route.Vehicle.CostOfResponse(_delivery, detour.Head.Leave);
+        }
+
+        if (_delivery.HasLatePrice)
+        {
+            detour.Cost += _delivery.CostOfLateness(detour.Head.Leave - _delivery.StayAfter(before));
         }
 
         return isInTime;

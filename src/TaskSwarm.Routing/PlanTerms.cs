@@ -52,15 +52,25 @@ internal sealed record PlanTerms
     /// <summary>Whether several requests outweigh one whose priority is less than the sum of theirs.</summary>
     public bool SumsPriorities { get; init; }
 
+    /// <summary>A request that may stay unserved at a price is less important than all others.</summary>
+    public static int PriorityOf(TransportRequest request) =>
+        request.CostIfUnserved is null ? request.Priority : short.MinValue;
+
+    /// <summary>The sum of <see cref="TransportRequest.CostIfUnserved"/>.</summary>
+    public static double CostOfLeavingOut(IEnumerable<TransportRequest> requests) =>
+        requests.Sum(static request => (double)(request.CostIfUnserved ?? 0));
+
     /// <summary>A request's rank by priority. At equal priority, a request of a kept plan ranks above a new one, so
     /// that it does not give way to a cheaper one.</summary>
-    public int RankOf(TransportRequest request) => (2 * request.Priority) + (Kept.ContainsKey(request.Id) ? 1 : 0);
+    public int RankOf(TransportRequest request) => (2 * PriorityOf(request)) + (Kept.ContainsKey(request.Id) ? 1 : 0);
 
     /// <summary>What a plan loses by leaving out some requests. Of two such lists, the lexicographically lesser is
     /// better. They hold the ranks, highest first; or the sum of the priorities, the number of requests, and the number
-    /// of those that a kept plan has promised.</summary>
+    /// of those that a kept plan has promised. Requests with a price count in <see cref="CostOfLeavingOut"/> instead.
+    /// </summary>
     public int[] LossOf(IEnumerable<TransportRequest> leftOut)
     {
+        leftOut = leftOut.Where(static request => request.CostIfUnserved is null);
         if (!SumsPriorities)
         {
             int[] ranks = [.. leftOut.Select(RankOf)];

@@ -194,7 +194,7 @@ internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
     {
         IReadOnlyList<TransportRequest> requests = problem.Requests;
         int[] unplaced = [.. Enumerable.Range(0, requests.Count).Where(r => carriers[r] < 0)];
-        foreach (int r in unplaced.OrderByDescending(r => requests[r].Priority))
+        foreach (int r in unplaced.OrderByDescending(r => PlanTerms.PriorityOf(requests[r])))
         {
             ReactionCancellation.ThrowIfRequested();
             if (CheapestWith(requests[r], routes) is var (vehicle, longer))
@@ -209,7 +209,7 @@ internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
     {
         string? pin = PinOf(request);
         (int, Route)? best = null;
-        long lowest = long.MaxValue;
+        long lowest = request.CostIfUnserved ?? long.MaxValue;
         for (int v = 0; v < routes.Length; v++)
         {
             bool mayTake = pin is null ? !IsPinned(routes[v]) : routes[v].Vehicle.Name == pin;

@@ -43,14 +43,16 @@ internal sealed class RoutingModel
         List<Stop> stops = [.. requests.SelectMany(StopsOf)];
         Start = NumberStops(routes, stops);
         Nodes = [.. stops.Select(NodeOf)];
-        HasRides = Array.Exists(Nodes, node => node.EndsRide);
+        NeedsTimes = Array.Exists(Nodes, node => node.EndsRide || node.HasLatePrice);
+        HasGoods = Array.Exists(Nodes, node => node.HasGoods);
+        HasOptionalRequests = requests.Any(request => request.CostIfUnserved is not null);
         KeptAt = KeptPlacesOf(stops, routes);
         FirstStart = new Instant(routes.Min(route => route.Start.Time));
         LastEnd = new Instant(Math.Max(FirstStart.Micros + FirstGuessMicros, routes.Max(route => route.ReturnTime)));
         Departures = terms.Departures.Count == 0 ? null : [.. stops.Select(DepartureOf)];
         Fleet = [.. VehiclesOf(routes, places)];
         MovePrice = terms.MovePrice ?? (RoutesPerMove * Math.Max(1, routes.Max(route => route.Cost)));
-        HasPriorities = requests.Any(request => request.Priority != requests[0].Priority);
+        HasPriorities = HasOptionalRequests || requests.Any(request => request.Priority != requests[0].Priority);
 
         HashSet<int> depots = [.. Fleet.Select(vehicle => vehicle.Depot.At.Node)];
         _neighbours = new int[MovableNodes][];
@@ -85,8 +87,14 @@ internal sealed class RoutingModel
 
     public bool HasPriorities { get; }
 
-    /// <summary>Whether some request has a limit on its ride.</summary>
-    public bool HasRides { get; }
+    /// <summary>Whether some request has a limit on its ride or a price on lateness.</summary>
+    public bool NeedsTimes { get; }
+
+    /// <summary>Whether some loads must be kept apart.</summary>
+    public bool HasGoods { get; }
+
+    /// <summary>Whether some request may stay unserved at a price.</summary>
+    public bool HasOptionalRequests { get; }
 
     public int MovableNodes => 2 * Requests.Length;
 
@@ -216,7 +224,7 @@ internal sealed class RoutingModel
             // A kept plan tells equal vehicles apart.
             (VehicleSpec, RouteStart) type = (Terms.Kept.Count > 0 ? spec : spec with { Name = "" }, route.Start);
             types.TryAdd(type, index);
-            yield return new SearchVehicle(route, trips, Locate, Terms, HasRides)
+            yield return new SearchVehicle(route, trips, Locate, Terms, NeedsTimes)
             {
                 Index = index,
                 Type = types[type],

@@ -67,7 +67,7 @@ internal sealed class RuinAndRecreate(RoutingModel model, Solution solution, Ran
     {
         { Kept.Count: > 0 } => TrialsWithPricedOrder,
         _ when model.Fleet[0].PerResponseMicro > 0 => TrialsWithPricedOrder,
-        _ when model.HasRides => TrialsWithPricedOrder,
+        _ when model.NeedsTimes => TrialsWithPricedOrder,
         { Slack: not null } => TrialsWithSlack,
         _ => UsualTrials,
     };
@@ -119,7 +119,7 @@ internal sealed class RuinAndRecreate(RoutingModel model, Solution solution, Ran
         _queue.Clear();
         foreach (int request in absent[skipped..])
         {
-            int rank = isByPriority ? -model.Requests[request].Priority : 0;
+            int rank = isByPriority ? -PlanTerms.PriorityOf(model.Requests[request]) : 0;
             _queue.Add((rank, KeyOf(request, order), request));
         }
 
@@ -128,10 +128,16 @@ internal sealed class RuinAndRecreate(RoutingModel model, Solution solution, Ran
         int trials = Trials;
         double reserve = hasLimit ? ShareToReinsert * Math.Max(0, solution.Saving) / Math.Max(1, _queue.Count) : 0;
         int left = _queue.Count;
+
+        // Requests that are worth serving only together get in if their prices are not minded one by one.
+        bool mindsPrices = model.HasOptionalRequests && !hasLimit && random.NextInt(2) == 0;
         foreach ((_, _, int request) in _queue)
         {
             left--;
-            if (solution.TryInsert(request, limit - (reserve * left), opensTours, trials))
+            double most = mindsPrices && model.Requests[request].CostIfUnserved is long price
+                ? solution.Cost + price
+                : limit - (reserve * left);
+            if (solution.TryInsert(request, most, opensTours, trials))
             {
                 continue;
             }

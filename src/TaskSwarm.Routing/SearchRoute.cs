@@ -66,7 +66,8 @@ internal sealed class SearchRoute(RoutingModel model) : RouteSegments
     {
         Vehicle = vehicle;
         _hasColumns = false;
-        bool fits = SetSegments(WithoutEmptyTours(nodes), before is { IsInTime: true } ? before : null);
+        bool fits = SetSegments(WithoutEmptyTours(nodes), before is { IsInTime: true } ? before : null)
+            && (!model.HasGoods || AreGoodsApart);
         Cost = DrivingCost;
         PaidSlack = Duration.Zero;
         Instant departure = Halts[1].Head.Leave - Halts[1].Stay - Halts[1].Trip.Duration;
@@ -223,6 +224,7 @@ internal sealed class SearchRoute(RoutingModel model) : RouteSegments
         // Segments and estimates count in fractions, so the cost is not rounded where the table holds.
         Cost = Vehicle.HasFixedTrips
             ? Cost + (Vehicle.PerWorkingMicro * evaluator.Worked.Micros) + evaluator.CostOfResponse
+                + evaluator.CostOfLateness
             : evaluator.Cost;
         PaidSlack = evaluator.PaidSlack;
         if (Vehicle.Spec.Duty is { LeavesLate: true })

@@ -17,8 +17,9 @@ internal sealed class SearchVehicle : RouteVehicle
     /// <param name="trips">A table that suits it.</param>
     /// <param name="locate">Gives a place its number in the table.</param>
     /// <param name="terms">The terms of the search.</param>
-    /// <param name="hasRides">Whether some request of the search has a limit on its ride.</param>
-    public SearchVehicle(Route route, TripTable trips, Func<Vec3, Waypoint> locate, PlanTerms terms, bool hasRides)
+    /// <param name="needsTimes">Whether some request of the search has a limit on its ride or a price on lateness.
+    /// </param>
+    public SearchVehicle(Route route, TripTable trips, Func<Vec3, Waypoint> locate, PlanTerms terms, bool needsTimes)
         : base(
             route.Vehicle, route.Start, locate(route.Start.Place), locate(route.Vehicle.Depot),
             EndOf(route.Vehicle, trips, locate), hasTripsByHour: false)
@@ -30,7 +31,7 @@ internal sealed class SearchVehicle : RouteVehicle
         MicrosPerTime = (float)_pace / NanosPerMicro;
 
         // The prices of the terms depend on the working time, of which a break is a part.
-        NeedsEvaluator = !HasFixedTrips || !SegmentsKnowRules || (HasOneBreak && HasPrices) || hasRides;
+        NeedsEvaluator = !HasFixedTrips || !SegmentsKnowRules || (HasOneBreak && HasPrices) || needsTimes;
         HasExactEstimates = !NeedsEvaluator && !HasPrices && !HasMaxStops;
     }
 

@@ -23,6 +23,10 @@ internal sealed class FleetDay
     /// <summary>The share of the shift in which orders come in.</summary>
     private const double ReleasedWithin = 0.625;
 
+    /// <summary>An order is worth more than any way to it, since storms must end with all orders done.</summary>
+    private static readonly string[] Terms =
+        [", goods: food", ", goods: solvent", ", costIfUnserved: 100000", ", costPerLateMinute: 1", ""];
+
     private readonly Workload _sort;
     private readonly RandomStream _random;
     private readonly bool _hasLimits;
@@ -63,6 +67,7 @@ internal sealed class FleetDay
             Text += DrawQueuesAndRides(depots, slowestSpeed: speed / 2);
         }
 
+        Text += HasTerms(orders) ? "apart: [[food, solvent]]\n" : "";
         string number = "1".PadLeft(Invariant($"{counts[0]}").Length, '0');
         FirstVehicle = counts[0] == 1 ? "van0" : $"van0-{number}";
         Traits = Invariant($"{vehicles} vehicles of {counts.Length} types, {depots} depots, {orders} orders, ")
@@ -77,6 +82,9 @@ internal sealed class FleetDay
     public string Traits { get; }
 
     public string FirstVehicle { get; }
+
+    /// <summary>Whether orders have <see cref="Terms"/>, which the table of quality does not compare.</summary>
+    private bool HasTerms(int orders) => !_hasLimits && orders % 3 == 0;
 
     private int[] DrawCounts(int vehicles, int groups)
     {
@@ -94,7 +102,7 @@ internal sealed class FleetDay
     {
         IEnumerable<string> places = Enumerable.Range(0, depots).Select(number =>
             Invariant($"hub{number}: {{ capacity: {_random.Between(1, 2)}, ")
-            + Invariant($"loading: {_random.Between(1, 3) * _serviceSeconds}s }}"));
+            + Invariant($"loading: {_random.Between(1, 3) * _serviceSeconds}s, unloading: {_serviceSeconds}s }}"));
         double longestWay = 3 * _reachMetres * Detour / slowestSpeed;
         return $"places: {{ {string.Join(", ", places)} }}\n"
             + Invariant($"maxRide: {Math.Ceiling(longestWay * _random.NextUniform(1, 2))}s\n");
@@ -128,6 +136,7 @@ internal sealed class FleetDay
             double closes = Math.Max(opens, release) + within;
             string window = _sort.HasDueTimes && _hasLimits ? Invariant($", window: [{opens:0}s, {closes:0}s]") : "";
             orders.Add(Invariant($"name: o{number}, load: {{ kg: {_random.LogBetween(5, 80)} }}")
+                + (HasTerms(count) ? Terms[number % Terms.Length] : "")
                 + (release > 0 ? Invariant($", release: {release}s") : "")
                 + (_random.NextDouble() < scarceShare ? ", requires: [cooling]" : "")
                 + (_sort.HasFeature && !_random.OneIn(5) ? $", pickup: {{ {DrawStop()} }}" : "")

@@ -31,8 +31,6 @@ internal sealed class Allotment
     /// <summary>The <see cref="ILotTasks.LossOf"/> the tasks that the best allocation leaves out.</summary>
     public int[] BestOpen { get; private set; } = [];
 
-    public double Price => Agents.Sum(agent => _members[agent].Price);
-
     public void Clear()
     {
         _awards.Clear();
@@ -83,7 +81,7 @@ internal sealed class Allotment
     {
         BestOpen = tasks.LossOf(Open);
         _sinceBest.Clear();
-        BestPrice = Price;
+        BestPrice = PriceWith(tasks);
         Epoch++;
     }
 
@@ -91,7 +89,7 @@ internal sealed class Allotment
     public bool MarkIfBest(ILotTasks tasks)
     {
         int order = tasks.LossOf(Open).AsSpan().SequenceCompareTo(BestOpen);
-        bool isBest = order < 0 || (order == 0 && Price < BestPrice - (Rounding * Math.Abs(BestPrice)));
+        bool isBest = order < 0 || (order == 0 && PriceWith(tasks) < BestPrice - (Rounding * Math.Abs(BestPrice)));
         if (isBest)
         {
             MarkAsBest(tasks);
@@ -111,6 +109,9 @@ internal sealed class Allotment
 
         _sinceBest.Clear();
     }
+
+    private double PriceWith(ILotTasks tasks) =>
+        Agents.Sum(agent => _members[agent].Price) + Open.Sum(task => tasks.PriceOfLeavingOut(task) ?? 0);
 
     private void Assign(int task, int winner, WinningBid bid)
     {

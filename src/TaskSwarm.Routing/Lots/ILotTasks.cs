@@ -12,6 +12,10 @@ internal interface ILotTasks
     /// has their ranks, highest first.</summary>
     int[] LossOf(IEnumerable<int> open) => [.. open.Select(RankOf).OrderDescending()];
 
+    /// <summary>What it costs to leave a task out, in the unit of bids; null if it is to be done at any price. A task
+    /// with such a price is no part of a loss.</summary>
+    double? PriceOfLeavingOut(int task) => null;
+
     /// <summary>The tasks around one of a task's places, nearest first.</summary>
     ReadOnlySpan<int> Around(int task, RandomStream random);
 

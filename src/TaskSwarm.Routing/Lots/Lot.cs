@@ -24,6 +24,9 @@ internal sealed class Lot(int number)
     private (double Bid, int Bidder) _next = NoBid;
     private int _unsold;
 
+    /// <summary>By how much it has changed the sum of the prices of the tasks that are left out.</summary>
+    private double _leftOut;
+
     public int Number { get; } = number;
 
     /// <summary>The agents that are asked for bids.</summary>
@@ -46,6 +49,10 @@ internal sealed class Lot(int number)
     /// <summary>An idle agent that alone is asked for the first task; else <see cref="Allotment.Nobody"/>. Its first
     /// task is dear, so it would never win one, even if its whole route were cheaper.</summary>
     public int Newcomer { get; set; } = Allotment.Nobody;
+
+    /// <summary>Whether a task stays open if leaving it out costs less than the lowest bid (a reserve price). Tasks
+    /// that are worth doing only together are sold in lots without that.</summary>
+    public bool HasReservePrices { get; set; }
 
     /// <summary>By how much it may raise the sum of all prices.</summary>
     public double Tolerance { get; set; }
@@ -100,16 +107,26 @@ internal sealed class Lot(int number)
     }
 
     /// <summary>Awards the next task to the lowest bid; without one it stays open.</summary>
-    public void Sell(int holder)
+    /// <param name="holder">Its holder before the lot.</param>
+    /// <param name="priceIfOpen">See <see cref="ILotTasks.PriceOfLeavingOut"/>.</param>
+    public void Sell(int holder, double? priceIfOpen)
     {
+        _lowest = HasReservePrices && _lowest.Bid > priceIfOpen ? NoBid : _lowest;
         Sales.Add(new Sale(NextTask, holder, _lowest.Bidder, new WinningBid(_lowest.Bid, _next.Bidder, _next.Bid)));
-        if (_lowest.Bidder == Allotment.Nobody)
-        {
-            _unsold++;
-        }
-        else
+        bool isOpen = _lowest.Bidder == Allotment.Nobody;
+        if (!isOpen)
         {
             AddChange(_lowest.Bidder, _lowest.Bid);
+        }
+
+        if (priceIfOpen is not double price)
+        {
+            _unsold += isOpen ? 1 : 0;
+        }
+        else if (isOpen != (holder == Allotment.Nobody))
+        {
+            _leftOut += isOpen ? price : -price;
+            Change += isOpen ? price : -price;
         }
 
         _lowest = NoBid;
@@ -121,7 +138,7 @@ internal sealed class Lot(int number)
     public void Settle()
     {
         _changes.RemoveAll(own => own.Change >= 0 && !Sales.Exists(sale => Involves(sale, own.Agent)));
-        Change = _changes.Sum(static own => own.Change);
+        Change = _leftOut + _changes.Sum(static own => own.Change);
     }
 
     /// <summary>Whether an agent has offered or won a task; once settled, whether its plan changes.</summary>
@@ -134,7 +151,7 @@ internal sealed class Lot(int number)
     public void Requote(int agent, double change)
     {
         _changes[_changes.FindIndex(own => own.Agent == agent)] = (agent, change);
-        Change = _changes.Sum(static own => own.Change);
+        Change = _leftOut + _changes.Sum(static own => own.Change);
     }
 
     private static bool Involves(Sale sale, int agent) =>

@@ -92,8 +92,9 @@ internal sealed class LotAcceptance
             return byPrice;
         }
 
-        int[] placed = [.. lot.Sales.Where(IsPlaced).Select(static sale => sale.Task)];
-        int[] dropped = [.. lot.Sales.Where(IsDropped).Select(static sale => sale.Task)];
+        IEnumerable<Sale> wanted = lot.Sales.Where(sale => tasks.PriceOfLeavingOut(sale.Task) is null);
+        int[] placed = [.. wanted.Where(IsPlaced).Select(static sale => sale.Task)];
+        int[] dropped = [.. wanted.Where(IsDropped).Select(static sale => sale.Task)];
         int order = tasks.LossOf(dropped).AsSpan().SequenceCompareTo(tasks.LossOf(placed));
         if (order != 0)
         {

@@ -215,6 +215,7 @@ internal sealed class LotAuction(ILotTasks tasks) : Market(tasks)
         _acceptance.CountAbsences(Allotment.Open);
         _acceptance.DrawTolerances(_lots, _options.Heat, random);
         _selling.Clear();
+        Predicate<int> hasPrice = task => Tasks.PriceOfLeavingOut(task) is not null;
         foreach (Lot lot in _lots.Where(static lot => lot.Tasks.Count > 0))
         {
             Span<int> order = CollectionsMarshal.AsSpan(lot.Tasks);
@@ -226,6 +227,7 @@ internal sealed class LotAuction(ILotTasks tasks) : Market(tasks)
 
             // In half of the lots with open tasks, those have the first choice.
             Tasks.Sort(lot.OpenBefore > 0 && random.NextInt(2) == 0 ? order[lot.OpenBefore..] : order, random);
+            lot.HasReservePrices = lot.Tasks.Exists(hasPrice) && random.NextInt(2) == 0;
             _selling.Add(lot);
         }
     }
@@ -236,7 +238,7 @@ internal sealed class LotAuction(ILotTasks tasks) : Market(tasks)
         for (int i = 0; i < _selling.Count; i++)
         {
             Lot lot = _selling[i];
-            lot.Sell(Allotment.HolderOf(lot.NextTask));
+            lot.Sell(Allotment.HolderOf(lot.NextTask), Tasks.PriceOfLeavingOut(lot.NextTask));
             if (lot.IsHopeless)
             {
                 continue;

@@ -1,4 +1,6 @@
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Tasks;
 using static TaskSwarm.Kernel.Metrics.MetricDirection;
 
 namespace TaskSwarm.Logistics;
@@ -14,6 +16,12 @@ internal static class FleetMetrics
 
     public static readonly MetricDefinition CostDaily =
         new("cost.daily", "daily costs of vehicles") { Direction = Lower };
+
+    public static readonly MetricDefinition CostLateness =
+        new("cost.lateness", "cost of lateness") { Direction = Lower, GainsByUndoneTasks = true };
+
+    public static readonly MetricDefinition CostUnserved =
+        new("cost.unserved", "cost of unserved orders") { Direction = Lower };
 
     public static readonly MetricDefinition CostWages =
         new("cost.wages", "wages") { Direction = Lower, GainsByUndoneTasks = true };
@@ -139,6 +147,8 @@ internal static class FleetMetrics
     {
         TaskNoun = "order",
         Rules = new FleetSummaryRules(),
+        IsLeftOut = static (run, task) => (run.Facts as IRoutingFacts)?.RequestOf(task.Id)?.CostIfUnserved is not null
+            && task.Why?.Code is ReasonCode.NoSufficientBid or ReasonCode.NotPlanned,
         Metrics =
         [
             .. MetricDefinition.AllIn(typeof(FleetMetrics)), CommonMetrics.DistanceKm, CommonMetrics.DistanceMaxKm,
@@ -154,6 +164,7 @@ internal static class FleetMetrics
         [
             StopsOnTimeShare, StopsLate, StopsTardinessSeconds, StopsLatenessSeconds, VehiclesStandingHours,
             VehiclesTours, TripsInVain, CommonMetrics.DistanceMaxKm, CostDaily, RequestsOnTime, RidesSeconds, RidesLate,
+            CostLateness, CostUnserved,
         ],
     };
 }

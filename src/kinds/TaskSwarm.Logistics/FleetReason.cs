@@ -50,6 +50,10 @@ internal closed record FleetReason : ReasonData
 
     public sealed record NoRoomBesideLoads : FleetReason;
 
+    public sealed record OtherGoodsAboard : FleetReason;
+
+    public sealed record NotWorthServing : FleetReason;
+
     public sealed record StopLimit(int Stops) : FleetReason;
 
     public sealed record DutyTooLong : FleetReason;
@@ -113,6 +117,8 @@ internal closed record FleetReason : ReasonData
             $"has a range of {c.RangeKm:0.#} km empty, and less with a load, but the tour would be {c.TourKm:0.#} km",
         TourTooLong c => $"has a range of {c.RangeKm:0.#} km, but the tour would be {c.TourKm:0.#} km",
         NoRoomBesideLoads => $"has no room left beside its other loads",
+        NotWorthServing => $"no route can take it for less than its costIfUnserved",
+        OtherGoodsAboard => $"carries goods from which it must be kept apart",
         StopLimit c => $"has reached its stop limit of {c.Stops} for the shift",
         DutyTooLong => $"would be on duty for too long",
         DriveTooLong => $"would drive for too long",

@@ -5,6 +5,7 @@ using TaskSwarm.Logistics.Futures;
 using TaskSwarm.Logistics.Queues;
 using TaskSwarm.Logistics.Routing;
 using TaskSwarm.Logistics.Travel;
+using TaskSwarm.Routing;
 using TaskSwarm.Scenarios.Format;
 using Amounts = System.Collections.Generic.IReadOnlyList<System.Collections.Generic.KeyValuePair<string, double>>;
 
@@ -30,6 +31,7 @@ internal sealed class FleetSectionsReader(ScenarioReading<LogisticsSections> sce
 
     private readonly TimeOfDayConverter _days = new(scenario);
     private readonly SkillTable _skills = new(scenario.Sections.Requests!, scenario.Sections.Past?.Orders ?? []);
+    private readonly GoodsTable _goods = new(scenario.Sections);
     private readonly List<string> _dimensions = Dimensions(scenario.Sections);
     private readonly Dictionary<string, Vec3> _depots = scenario.Sections.Depots!.ToDictionary(StringComparer.Ordinal);
     private readonly SharedPlaces _places = SharedPlaces.Read(scenario);
@@ -58,6 +60,7 @@ internal sealed class FleetSectionsReader(ScenarioReading<LogisticsSections> sce
                 _dimensions.Count <= LoadVector.MaxDimensions, nameof(Sections.Vehicles),
                 $"{_dimensions.Count} dimensions of capacity", $"at most {LoadVector.MaxDimensions}")
             && _skills.Check(scenario)
+            && _goods.Check(scenario)
             && Require(
                 _days.FitIntoRun, nameof(Sections.Days), $"{_days.Count} days in a shorter run",
                 $"a duration of {_days.Count}d");
@@ -193,14 +196,20 @@ internal sealed class FleetSectionsReader(ScenarioReading<LogisticsSections> sce
         int second = (2 * id) + 2;
         ServiceSite? pickup = Zones.SiteOf(declared.Pickup, first);
         ServiceSite? delivery = Zones.SiteOf(declared.Delivery, second);
+
+        // A return is unloaded as its tour ends, unless it goes to another depot, or that takes time.
+        bool endsAllTours = starts.Concat(ends).All(place => place == depot);
+        long unloading = _places.DepotAt(depot)?.UnloadingMicros ?? 0;
         bool isOneStop = declared.IsVisit || (delivery is null
-            && (declared.Depot is null || starts.Concat(ends).All(place => place == depot)));
-        return new TransportRequest(
+            && (endsAllTours ? starts is [] || unloading == 0 : declared.Depot is null));
+        var inDepot = new ServiceSite(depot, TimeWindow.Always, 0, second) { SetupMicros = unloading };
+        ulong goods = _goods.BitOf(declared.Goods?.Value);
+        var request = new TransportRequest(
             id,
             declared.Name.Value,
             load,
             isOneStop ? null : pickup ?? PickupIn(depot, starts, first),
-            isOneStop ? (pickup ?? delivery)! : delivery ?? new ServiceSite(depot, TimeWindow.Always, 0, second),
+            isOneStop ? (pickup ?? delivery)! : delivery ?? inDepot,
             declared.Release is { } release ? _days.Start + release.Micros : 0)
         {
             IsCollected = isOneStop,
@@ -208,7 +217,11 @@ internal sealed class FleetSectionsReader(ScenarioReading<LogisticsSections> sce
             TakenBack = declared.TakeBack is { } back ? LoadOf(back) : LoadVector.Zero,
             Requires = _skills.Of(declared.Requires),
             MaxRideMicros = isOneStop || delivery is null ? null : (declared.MaxRide ?? Sections.MaxRide)?.Micros,
+            CostIfUnserved = (long?)(declared.CostIfUnserved * PlanTerms.Unit),
+            Goods = goods,
+            ApartFrom = _goods.ApartFrom(goods),
         };
+        return FleetObjective.WithLatePrice(request, (declared.CostPerLateMinute ?? 0) * PlanTerms.Unit / 60);
     }
 
     /// <summary>The pickup stop for a load that lies in a depot. Null if all vehicles start in that depot, since they

@@ -3,6 +3,7 @@ using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Logistics.Agents;
 using TaskSwarm.Logistics.Reauction;
+using TaskSwarm.Routing;
 using TaskSwarm.Routing.Lots;
 using TaskSwarm.Scenarios.Format;
 
@@ -109,13 +110,20 @@ internal sealed class FleetStrategy(ScenarioReading<LogisticsSections> scenario)
         }
     }
 
-    /// <summary>Warns if the strategy cannot handle this run's order priorities or false bids as a user would expect.
-    /// </summary>
+    /// <summary>Warns if the strategy cannot handle this run's order priorities, prices or false bids as a user would
+    /// expect.</summary>
     public void WarnOfDay(FleetPlan plan, IReadOnlyList<Fault> faults)
     {
         if (!scenario.HasPeers && faults.OfType<Fault.Lie>().Any())
         {
             WarnOfFalseBids(plan);
+        }
+
+        bool mindsPrices = !scenario.HasPeers && (scenario.IsByAwardRule || plan.Router is ITermsRouter);
+        if (!mindsPrices && plan.Requests.Any(request => request.CostIfUnserved is not null))
+        {
+            string who = scenario.HasPeers ? "peers serve" : $"{Strategy.Name} serves";
+            scenario.Note($"warning: {who} an order with costIfUnserved even if leaving it out would cost less");
         }
 
         bool hasLaterCalls =

@@ -35,6 +35,21 @@ internal sealed class FleetSummaryRules : SummaryRules
             yield return ("plan", $"{orders} moved to another vehicle");
         }
 
+        string[] penalties =
+        [
+            .. from part in new[]
+               {
+                   (Cost: metrics.Find(FleetMetrics.CostLateness), For: "lateness"),
+                   (Cost: metrics.Find(FleetMetrics.CostUnserved), For: "unserved orders"),
+               }
+               where part.Cost > 0
+               select Invariant($"{part.Cost:#,0.##} for {part.For}"),
+        ];
+        if (penalties.Length > 0)
+        {
+            yield return ("cost includes", string.Join(" and ", penalties));
+        }
+
         if (QueueLine(metrics) is { } queues)
         {
             yield return ("queues", queues);
@@ -76,5 +91,6 @@ internal sealed class FleetSummaryRules : SummaryRules
             : $"{Span(total)} in all; the longest wait was {Span(longest)}, at {place}";
     }
 
-    private static string Span(double seconds) => SimDuration.FromSeconds(seconds).InWords();
+    /// <summary>Words round minutes up, so the microseconds by which trips are rounded up must go first.</summary>
+    private static string Span(double seconds) => SimDuration.FromSeconds(Math.Round(seconds, 2)).InWords();
 }

@@ -158,7 +158,7 @@ internal sealed class LogisticsKind : IScenarioKind<LogisticsSections>
         var plan = new FleetPlan
         {
             Fleet = objective.ApplyTo(found.Fleet),
-            Requests = found.Requests,
+            Requests = objective.ApplyTo(found.Requests),
             Cancelled = ForkEdits.Find(
                 scenario, scenario.Sections.Cancelled, found.Requests.Select(r => r.Name), "an order"),
             Retired = ForkEdits.Find(scenario, scenario.Sections.Retired, found.Fleet.Select(v => v.Name), "a vehicle"),
@@ -277,8 +277,13 @@ internal sealed class LogisticsKind : IScenarioKind<LogisticsSections>
             CreateAudits = () =>
             [
                 new OrderAudit(plan, units),
-                new FleetAudit(plan, simulation.Faults) { DailyCosts = scenario.Sections.DailyCosts },
+                new FleetAudit(plan, simulation.Faults)
+                {
+                    DailyCosts = scenario.Sections.DailyCosts,
+                    Declared = scenario.Sections.Requests ?? [],
+                },
                 new CustodyAudit(plan),
+                .. scenario.Sections.Apart is null ? [] : new[] { new GoodsAudit(plan, scenario.Sections) },
                 .. plan.Kept.IsAsIs ? [] : new[] { new UnservedOrders(plan, units) },
                 new LateStops(plan),
                 .. plan.Places.HasQueues ? new[] { new QueueAudit(plan) } : [],
@@ -339,6 +344,9 @@ internal sealed class LogisticsKind : IScenarioKind<LogisticsSections>
 
     private static bool HasWindow(TransportRequest request) => FirstDueOf(request) < TimeWindow.Latest;
 
+    private static bool HasStrictWindow(TransportRequest request) =>
+        request.Delivery.Deadline < TimeWindow.Latest || request.Pickup?.Deadline < TimeWindow.Latest;
+
     /// <summary>The objective in words, for the summary. Null if only a batch rule assigns the orders, since such a
     /// rule may ignore cost.</summary>
     private static string? ObjectiveOf(FleetPlan plan, FleetObjective objective, bool isByBids)
@@ -348,7 +356,7 @@ internal sealed class LogisticsKind : IScenarioKind<LogisticsSections>
             return null;
         }
 
-        return objective.InWords + (plan.Requests.Any(HasWindow) ? " within the time windows" : "");
+        return objective.InWords + (plan.Requests.Any(HasStrictWindow) ? " within the time windows" : "");
     }
 
     private static IRouter? RouterOf(ScenarioReading scenario, LogisticsInput found)

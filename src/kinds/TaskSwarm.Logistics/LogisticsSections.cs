@@ -96,7 +96,11 @@ internal sealed record LogisticsSections(
         + "any number of less important ones", Default = false, FixedAtStart = "orders are chosen by it")]
     bool SumPriorities,
     [Name("depot of the loads whose orders name none (default: the first depot where vehicles start)")]
-    Located<string>? DefaultDepot)
+    Located<string>? DefaultDepot,
+    [Name(
+        "lists of goods that must not be aboard a vehicle at the same time, such as [[food, solvent]]", MaxItems = 64,
+        FixedAtStart = "loads are stowed by it")]
+    IReadOnlyList<IReadOnlyList<Located<string>>>? Apart)
     : ICheckedSection
 {
     /// <summary>The orders that are listed, and then those that <see cref="Arrivals"/> draws.</summary>
@@ -190,11 +194,11 @@ internal sealed record LogisticsSections(
                 "depots, vehicles and requests instead of instance");
         }
 
-        if (Instance is not null && (Places, MaxRide) is not (null, null))
+        if (Instance is not null && (Places, MaxRide, Apart) is not (null, null, null))
         {
             problems.Add(
                 nameof(Instance),
-                "an instance beside places or maxRide",
+                "an instance beside places, maxRide or apart",
                 "depots, vehicles and requests instead of instance",
                 "taskswarm import writes them");
         }
@@ -242,10 +246,20 @@ internal sealed record RequestDeclaration(
     [Duration(
         "longest time from the end of its pickup, or from leaving the depot, to the start of its delivery",
         Above = "0s", Max = "3650d")]
-    SimDuration? MaxRide) : ICheckedSection
+    SimDuration? MaxRide,
+    [Field(
+        "lets its stops begin after their windows, at this cost a minute (default: the windows are constraints)",
+        Min = 0.000_001, Max = 100_000)]
+    double? CostPerLateMinute = null,
+    [Field(
+        "lets it stay unserved at this cost (default: it is served if it can be)", Min = 0, Max = 1_000_000)]
+    double? CostIfUnserved = null,
+    [Name("what its load is, for apart")] Located<string>? Goods = null) : ICheckedSection
 {
     /// <summary>Whether nothing is moved: a vehicle only visits the place.</summary>
     public bool IsVisit => Load is null && (Pickup is null || Delivery is null) && Depot is null;
+
+    public double CostOfLateness(long micros) => micros / 60e6 * (CostPerLateMinute ?? 0);
 
     public void Check(SectionProblems problems)
     {
@@ -263,6 +277,11 @@ internal sealed record RequestDeclaration(
         {
             problems.Add(
                 nameof(MaxRide), "a maxRide, but nothing that is delivered", "a delivery with a load or a pickup");
+        }
+
+        if (Goods is not null && IsVisit)
+        {
+            problems.Add(nameof(Goods), "goods, but nothing that is carried", "a load, or a pickup and a delivery");
         }
 
         if (Pickup is not null && Delivery is not null && Depot is { } depot)

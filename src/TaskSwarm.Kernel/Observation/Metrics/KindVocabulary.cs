@@ -38,7 +38,7 @@ public sealed record KindVocabulary
     internal Func<Simulation, string> BidUnit { get; init; } = static _ => "";
 
     /// <summary>Whether a task that was given up is optional, and was left out by choice.</summary>
-    internal Func<Simulation, TaskRecord, bool> IsLeftOut { get; init; } = static (_, _) => false;
+    public Func<Simulation, TaskRecord, bool> IsLeftOut { get; init; } = static (_, _) => false;
 
     /// <summary>The vocabulary of a kind that declares none.</summary>
     internal static KindVocabulary Default { get; } = new();

@@ -37,6 +37,9 @@ public sealed record DrivenRoutes(
     /// <summary>The breakdowns of vehicles that were not on tour, each with the name of its vehicle.</summary>
     public IReadOnlyList<(string Vehicle, RouteStop Stop)> BreakdownsOffTour { get; init; } = [];
 
+    /// <summary>The cost of the stops that were late at a price, which no tour includes.</summary>
+    public double CostOfLateness { get; init; }
+
     /// <summary>The delays that a kept plan has reported, which a later plan must not mistake for breaks.</summary>
     public IReadOnlyList<RouteDelay> Delays { get; init; } = [];
 }
@@ -143,6 +146,9 @@ public sealed record RouteStop(RouteStopKind Kind, Vec3 Place, SimTime Arrived, 
 
     /// <summary>Time spent driving since the stop before.</summary>
     public SimDuration Driving { get; init; }
+
+    /// <summary>Time spent in queues since the stop before, as the driver expected it on joining them.</summary>
+    public SimDuration Queued { get; init; }
 }
 
 /// <summary>What a vehicle does at a stop.</summary>

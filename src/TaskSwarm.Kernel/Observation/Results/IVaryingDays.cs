@@ -61,6 +61,12 @@ public enum DelayCause
 
     /// <summary>The vehicle stood for breaks or at chargers.</summary>
     BreaksOrCharging,
+
+    /// <summary>The vehicle waited for a dock or a plug.</summary>
+    Queues,
+
+    /// <summary>The stop kept its window, but the ride to it was too long.</summary>
+    LongRides,
 }
 
 /// <summary>The share of days on which service at a stop begins in time, with its 95% confidence interval, and the

@@ -61,12 +61,18 @@ public sealed partial class Route : IRestorable
     /// for an empty route in the depot.</summary>
     public long Length { get; private set; }
 
-    /// <summary>Distance cost, the fixed cost of each tour that leaves or has left the depot, and the cost of working
-    /// time.</summary>
+    /// <summary>Distance cost, the fixed cost of each tour that leaves or has left the depot, and the costs of
+    /// working time and of lateness.</summary>
     public long Cost { get; private set; }
+
+    /// <summary>The part of <see cref="Cost"/> for stops that are late at a price.</summary>
+    public long CostOfLateness => (long)_schedule.CostOfLateness;
 
     /// <summary>Whether all time windows, the capacity, the range and the shift are respected.</summary>
     public bool IsFeasible { get; private set; }
+
+    /// <summary>Whether no goods are aboard together that must be kept apart.</summary>
+    public bool AreGoodsApart => Segments.AreGoodsApart;
 
     /// <summary>Whether the vehicle is in its depot and has no stops.</summary>
     public bool IsIdle => _stops.Count == 0 && Start.InDepot;
@@ -228,9 +234,9 @@ public sealed partial class Route : IRestorable
         for (int k = 0; k < _stops.Count; k++)
         {
             ServiceSite site = _stops[k].Site;
-            if (BeginOf(k) > site.Window.Due)
+            if (BeginOf(k) > site.Deadline)
             {
-                _stops[k] = _stops[k] with { Site = site with { Window = site.Window with { Due = BeginOf(k) } } };
+                _stops[k] = _stops[k] with { Site = site.WithDeadline(BeginOf(k)) };
             }
         }
 
@@ -254,7 +260,7 @@ public sealed partial class Route : IRestorable
     {
         for (int k = 0; k < Count; k++)
         {
-            if (BeginOf(k) > _stops[k].Window.Due)
+            if (BeginOf(k) > _stops[k].Site.Deadline)
             {
                 return k;
             }

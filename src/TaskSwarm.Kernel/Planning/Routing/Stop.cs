@@ -21,6 +21,10 @@ public readonly record struct Stop(TransportRequest Request, StopKind Kind, Serv
     public LoadVector Change =>
         Kind is StopKind.Pickup or StopKind.Collection ? Request.Load : Request.TakenBack - Request.Load;
 
+    /// <summary>The <see cref="TransportRequest.Goods"/> that stay aboard from here until the end of the tour.
+    /// </summary>
+    public ulong CollectedGoods => Kind == StopKind.Collection ? Request.Goods : 0;
+
     /// <summary>The load that is taken aboard here and stays aboard until the end of the tour.</summary>
     public LoadVector Collected => Kind == StopKind.Pickup ? LoadVector.Zero : Request.Kept;
 }
@@ -61,6 +65,9 @@ public readonly record struct RouteStart(Vec3 Place, long Time, LoadVector Load,
 {
     /// <summary>The part of <see cref="Load"/> that stays aboard until the tour ends.</summary>
     public LoadVector Collected { get; init; }
+
+    /// <summary>The <see cref="TransportRequest.Goods"/> of <see cref="Collected"/>.</summary>
+    public ulong CollectedGoods { get; init; }
 
     /// <summary>The range gained at chargers on the tour so far, minus the extra range that a drone's loads have
     /// consumed, millimetres.</summary>

@@ -36,6 +36,16 @@ public sealed record TransportRequest(
     /// start of the delivery, microseconds; null for no limit.</summary>
     public long? MaxRideMicros { get; init; }
 
+    /// <summary>What it costs to leave the request unserved, in the unit of <see cref="VehicleSpec.FixedCost"/>; null
+    /// if it is to be served at any cost.</summary>
+    public long? CostIfUnserved { get; init; }
+
+    /// <summary>The class of its goods, as one bit; 0 if they may travel with all others.</summary>
+    public ulong Goods { get; init; }
+
+    /// <summary>The classes of goods that must not be aboard together with these, one bit each.</summary>
+    public ulong ApartFrom { get; init; }
+
     /// <summary>The load that stays aboard after the request's last stop.</summary>
     internal LoadVector Kept => IsCollected ? Load : TakenBack;
 
@@ -62,6 +72,21 @@ public sealed record ServiceSite(Vec3 Place, TimeWindow Window, long ServiceMicr
 
     /// <summary>Whether the set-up must wait for a time window to open, as in VROOM.</summary>
     public bool IsSetupInWindow { get; init; }
+
+    /// <summary>The cost of each second by which the service begins after <see cref="Window"/>, in the unit of
+    /// <see cref="VehicleSpec.FixedCost"/>; 0 if the window is a constraint.</summary>
+    public long CostPerLateSecond { get; init; }
+
+    /// <summary>The latest start of service that a plan may have, microseconds: the end of the window, unless lateness
+    /// has a price.</summary>
+    public long Deadline => CostPerLateSecond == 0 ? Window.Due : PricedUntil ?? TimeWindow.Latest;
+
+    private long? PricedUntil { get; init; }
+
+    /// <summary>Returns a copy of the site with another <see cref="Deadline"/>.</summary>
+    public ServiceSite WithDeadline(long micros) => CostPerLateSecond == 0
+        ? this with { Window = Window with { Due = micros } }
+        : this with { PricedUntil = micros };
 
     /// <summary>How long before a time window opens the set-up may begin, microseconds.</summary>
     public long EarlySetupMicros => IsSetupInWindow ? 0 : SetupMicros;
@@ -118,7 +143,7 @@ public sealed record ServiceSite(Vec3 Place, TimeWindow Window, long ServiceMicr
             }
         }
 
-        return Math.Min(bound, Window.Due);
+        return Math.Min(bound, Deadline);
     }
 }
 

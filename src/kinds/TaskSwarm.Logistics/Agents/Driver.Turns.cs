@@ -141,6 +141,7 @@ internal sealed partial class Driver
             Time = arrival,
             Driven = Odometer.Driven + part.Millimetres,
             InDepot = false,
+            CollectedGoods = plan.GoodsOfReturns(cargo.Aboard),
             Duty = start.Duty?.Drive(arrival - Odometer.Arrival).Work(clock),
         };
     }

@@ -166,15 +166,16 @@ internal sealed partial class Driver(
     public long LeavesAt(long now) => Wait.LeavesAt(DepartureAt(now));
 
     /// <summary>Delays the departure from the depot until <paramref name="time"/>, to wait for further loads or a
-    /// trade, unless that makes the route infeasible.</summary>
+    /// trade, unless that makes the route infeasible or a stop later at a price.</summary>
     public void StayUntil(long time)
     {
         RouteStart start = Route.Start;
         if (IsInDepot && start.Time < time && (plan.ImprovesByDay || StopsOfTour.Any(s => s.Kind == StopKind.DropOff)))
         {
-            // Try the later start; the second call reverts it if the route has become infeasible.
+            // Try the later start; the second call reverts it if need be.
+            long lateness = Route.CostOfLateness;
             own.StartFrom(start with { Time = time });
-            own.StartFrom(Route.IsFeasible ? Route.Start : start);
+            own.StartFrom(Route.IsFeasible && Route.CostOfLateness <= lateness ? Route.Start : start);
         }
     }
 

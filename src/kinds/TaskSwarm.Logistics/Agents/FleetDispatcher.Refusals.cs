@@ -1,9 +1,11 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Logistics.Audits;
+using TaskSwarm.Routing;
 using TaskSwarm.Routing.Lots;
 
 namespace TaskSwarm.Logistics.Agents;
@@ -31,8 +33,25 @@ internal partial class FleetDispatcher
         // Keep the request open for a late delivery as long as some vehicle's shift allows one.
         _requests.LeaveUntaken(task.Id.Number);
         TransportRequest request = Late(_plan.RequestOf(task));
-        return Enumerable.Range(0, _plan.Fleet.Count).Any(v => BeginOf(context, v, request) is not null)
+        bool isWanted = request.CostIfUnserved is null || HasOtherWork(context);
+        return (isWanted && Enumerable.Range(0, _plan.Fleet.Count).Any(v => BeginOf(context, v, request) is not null))
             || IsCarried(task);
+    }
+
+    /// <summary>Whether routes may still change, so that an order that was too dear may become worth serving. The day
+    /// is over once the last order has come in and the vehicles have done theirs.</summary>
+    private bool HasOtherWork(AgentContext context) => context.Now.Micros < _plan.PlanningEndMicros
+        || _fleet.Available.Any(_fleet.HoldsAny) || _plan.Requests.Any(one => one.ReleaseMicros > context.Now.Micros);
+
+    /// <summary>Whether each bid is above the cost of leaving the order unserved. Before a re-auction, the first award
+    /// ignores that cost: the first order of a tour is dear, and would keep out those that share the tour's cost. A
+    /// load that is aboard is always delivered.</summary>
+    private bool AreAllTooDear(AgentContext context, TaskSpec task, IReadOnlyList<Bid> bids)
+    {
+        bool isFirst = context.Now.Micros < _plan.PlanningEndMicros && _plan.Reauction.IsEnabled
+            && ContractNet.AttemptOf(task.Id) == 0;
+        return _plan.RequestOf(task).CostIfUnserved is long price && !isFirst && !IsCarried(task)
+            && bids.All(bid => bid.Cost * PlanTerms.Unit > price);
     }
 
     /// <summary>Widens a call that got no bids, one step each time: first additional tours are allowed, then the
@@ -68,7 +87,8 @@ internal partial class FleetDispatcher
             context.Schedule(new SimTime(_plan.PlanningEndMicros) - context.Now, new LateRequestTag(task.Id));
         }
 
-        if (isFirstRefusal || isPlanning || !_plan.ServesLate || MayBeServedAfterRepair(context, task))
+        if (isFirstRefusal || isPlanning || !ServesLate(_plan.RequestOf(task))
+            || MayBeServedAfterRepair(context, task))
         {
             return task;
         }
@@ -140,7 +160,10 @@ internal partial class FleetDispatcher
     /// <summary>The request with the deadlines of its time windows removed, if the scenario allows late service;
     /// otherwise the request unchanged.</summary>
     private TransportRequest Late(TransportRequest request) =>
-        _plan.ServesLate ? UnservedOrderDiagnosis.Later(request, TimeWindow.Latest) : request;
+        ServesLate(request) ? UnservedOrderDiagnosis.Later(request, TimeWindow.Latest) : request;
+
+    /// <summary>An order that may stay unserved at a price is not served late for nothing instead.</summary>
+    private bool ServesLate(TransportRequest request) => _plan.ServesLate && request.CostIfUnserved is null;
 
     private sealed record LateRequestTag(TaskId Task) : IMessage;
 }

@@ -276,6 +276,11 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
             return TryWidenCall(context, task) ? AwardDecision.AskAgain(ceiling: double.PositiveInfinity) : null;
         }
 
+        if (AreAllTooDear(context, task, bids))
+        {
+            return TryWidenCall(context, task) ? AwardDecision.AskAgain(double.PositiveInfinity) : AwardDecision.Nobody;
+        }
+
         // If only the nearest vehicles were called and another might bid less, withhold the award to get a wider call.
         return !_market.IsOpen && _fleet.MayBeUndercut(task.Id, bids) ? AwardDecision.Nobody : null;
     }

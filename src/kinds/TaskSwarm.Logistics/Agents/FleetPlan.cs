@@ -160,6 +160,10 @@ internal sealed record FleetPlan
         return terms with { Margin = margin };
     }
 
+    /// <summary>The <see cref="TransportRequest.Goods"/> of the returns among some requests.</summary>
+    public ulong GoodsOfReturns(IEnumerable<int> requests) =>
+        requests.Where(id => Requests[id].IsCollected).Aggregate(0UL, (goods, id) => goods | Requests[id].Goods);
+
     public bool Commands(int vehicle) => (Districts?.OfVehicle[vehicle] ?? 0) == District;
 
     /// <summary>A pseudo-angle from 0 to 4 that increases with the vector's polar angle. It needs no trigonometry.
@@ -214,7 +218,7 @@ internal sealed record FleetPlan
                 ? SimTime.Never
                 : new SimTime(delivery.Window.Due + delivery.SetupMicros + service),
             WindowStart = new SimTime(delivery.Window.Ready),
-            WindowEnd = new SimTime(delivery.Window.Due),
+            WindowEnd = new SimTime(delivery.Deadline),
             Locations = request.Pickup is null ? [to] : [request.Pickup.Place, to],
         };
     }
@@ -234,15 +238,12 @@ internal sealed record FleetPlan
     public TransportRequest RequestOf(TaskSpec task)
     {
         TransportRequest request = Requests[task.Id.Number];
-        long due = Math.Max(request.Delivery.Window.Due, task.WindowEnd.Micros);
+        long due = task.WindowEnd.Micros;
         ServiceSite? pickup = PickupOf(task, request);
-        if (due > request.Delivery.Window.Due)
+        if (due > request.Delivery.Deadline)
         {
-            TimeWindow window = request.Delivery.Window with { Due = due };
-            request = request with { Delivery = request.Delivery with { Window = window } };
-            pickup = pickup is null
-                ? null
-                : pickup with { Window = pickup.Window with { Due = Math.Max(pickup.Window.Due, due) } };
+            request = request with { Delivery = request.Delivery.WithDeadline(due) };
+            pickup = pickup?.WithDeadline(Math.Max(pickup.Deadline, due));
         }
 
         return request.IsCollected && pickup is not null

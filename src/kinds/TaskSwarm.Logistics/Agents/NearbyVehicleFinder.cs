@@ -43,7 +43,7 @@ internal sealed class NearbyVehicleFinder
     {
         ServiceSite first = request.Pickup ?? request.Delivery;
         bool Suits(int vehicle) => _plan.Fleet[vehicle] is var spec && spec.IsSkilledFor(request)
-            && request.Load.FitsIn(spec.Capacity) && spec.Shift.Ready <= first.Window.Due
+            && request.Load.FitsIn(spec.Capacity) && spec.Shift.Ready <= first.Deadline
             && spec.Shift.Due >= Math.Max(now, request.Delivery.Window.Ready) && IsInRange(spec, request);
 
         int looked = (int)Math.Min(int.MaxValue, (long)Breadth * count);

@@ -133,14 +133,17 @@ internal sealed class OrderWait(FleetPlan plan, VehicleSpec spec, Route route, T
     }
 
     /// <summary>The latest departure between <paramref name="from"/> and <paramref name="until"/> that keeps the route
-    /// feasible and ends it within the run; <paramref name="from"/> if there is none.</summary>
+    /// feasible, adds no lateness and ends it within the run; <paramref name="from"/> if there is none.
+    /// </summary>
     private long LatestDeparture(long from, long until)
     {
-        Route trial = route.Copy();
+        var trial = new Route(route.Vehicle, route.Start with { Time = Math.Max(route.Start.Time, from) }, route.Stops);
+        long lateness = trial.CostOfLateness;
         bool MayLeaveAt(long time)
         {
             trial.StartFrom(route.Start with { Time = Math.Max(route.Start.Time, time) });
-            return trial.IsFeasible && trial.ReturnTime <= plan.EndMicros && KeepsBreaks(trial, from);
+            return trial.IsFeasible && trial.CostOfLateness <= lateness && trial.ReturnTime <= plan.EndMicros
+                && KeepsBreaks(trial, from);
         }
 
         if (until <= from || MayLeaveAt(until))

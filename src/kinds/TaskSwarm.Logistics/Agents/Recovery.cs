@@ -71,7 +71,12 @@ internal sealed class Recovery(FleetPlan plan, VehicleSpec spec, OwnedRoute own,
         cargo.Carried = open.Aggregate(collected, (load, stop) => load - stop.Change + stop.Request.TakenBack);
         start = wasInDepot
             ? Route.StartInDepot(spec, start.Time - spec.LoadingMicros) with { Charged = Route.Start.Charged }
-            : start with { Load = cargo.Carried, Collected = collected };
+            : start with
+            {
+                Load = cargo.Carried,
+                Collected = collected,
+                CollectedGoods = plan.GoodsOfReturns(cargo.Aboard),
+            };
 
         // A fault that slows the vehicle may have begun or ended while the vehicle was down.
         own.Change(route => route.Retime(driver.AtSpeed(spec, context.SpeedFactor)));

@@ -17,8 +17,9 @@ internal static class RideTimeLimiter
     {
         if (goal is { Kind: StopKind.Pickup, Request: { MaxRideMicros: long limit } order })
         {
-            long end = Math.Min(order.Delivery.Window.Due, own.Route.Start.Time + limit);
-            TryChange(own, stop => stop.Request.Id == order.Id && stop.Window.Due != end ? EndingAt(stop, end) : stop);
+            long end = Math.Min(order.Delivery.Deadline, own.Route.Start.Time + limit);
+            TryChange(
+                own, stop => stop.Request.Id == order.Id && stop.Site.Deadline != end ? EndingAt(stop, end) : stop);
         }
     }
 
@@ -30,7 +31,7 @@ internal static class RideTimeLimiter
         }
 
         long end = began + limit;
-        return end < stop.Request.Delivery.Window.Due ? EndingAt(stop, end) : stop;
+        return end < stop.Request.Delivery.Deadline ? EndingAt(stop, end) : stop;
     }
 
     private static bool TryChange(OwnedRoute own, Func<Stop, Stop> change)
@@ -46,7 +47,7 @@ internal static class RideTimeLimiter
 
     private static Stop EndingAt(Stop delivery, long end)
     {
-        ServiceSite site = delivery.Site with { Window = delivery.Window with { Due = end } };
+        ServiceSite site = delivery.Site.WithDeadline(end);
         return delivery with { Site = site, Request = delivery.Request with { Delivery = site } };
     }
 }

@@ -69,6 +69,7 @@ internal sealed class RouteSteps(VehicleSpec spec, Route route)
         stop.Place, EndOfService(stop, arrival), NextLoad + stop.Change, Start.Driven + leg.Millimetres, InDepot: false)
     {
         Collected = Start.Collected + stop.Collected,
+        CollectedGoods = Start.CollectedGoods | stop.CollectedGoods,
         Charged = Start.Charged + (route.NextCharge?.Gain ?? 0) - spec.RangeLostTo(NextLoad, leg.Millimetres),
         Duty = DutyOnLeaving(leg.DepartMicros)?.Drive(arrival - leg.DepartMicros, moves: stop.Place != Start.Place)
             .Serve(spec, stop),

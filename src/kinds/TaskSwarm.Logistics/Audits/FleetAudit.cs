@@ -44,6 +44,10 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
     [Transient]
     public double DailyCosts { get; init; }
 
+    /// <inheritdoc cref="LogisticsReader.Declared"/>
+    [Transient]
+    public IReadOnlyList<RequestDeclaration> Declared { get; init; } = [];
+
     public override IReadOnlyList<string> Rules => [Travel, Range, Shifts, Breaks];
 
     private string ChangeInWords => _changed == plan.Kept.Now ? "the day so far" : "the fork";
@@ -78,6 +82,7 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
                 Drive(van, day, leg, record);
                 break;
             case StopServed stop:
+                _cost += 1e9 * (stop.LateMicros / 60e6 * (OrderOf(stop.Request)?.CostPerLateMinute ?? 0));
                 Work(van, day, stop.At, stop.Began, now);
                 CheckStretch(van, day, stop.Began.Micros, day.EndOf(stop.Began.Micros, now));
                 break;
@@ -119,7 +124,9 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
         // Skip the cost check if a fork changed prices, since a leg or wait that spans the fork has two prices.
         .. _isRepriced
             ? []
-            : Total(result, CommonMetrics.CostTotal, (_cost / 1e9) + DailyCosts, 0.005 + (_cost / 1e18)),
+            : Total(
+                result, CommonMetrics.CostTotal, (_cost / 1e9) + DailyCosts + CostOfUnserved(result),
+                0.005 + (_cost / 1e18)),
     ];
 
     public override Reason TrueEnding(Reason stated)
@@ -184,6 +191,11 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
         day.Busy = now;
         _cost += van.FixedCost;
     }
+
+    private RequestDeclaration? OrderOf(int request) => Declared.ElementAtOrDefault(request);
+
+    private double CostOfUnserved(RunResult result) => result.Ledger.Tasks.Where(task => task.State == TaskState.Failed)
+        .Sum(task => OrderOf(task.Id.Number)?.CostIfUnserved ?? 0);
 
     private void Drive(VehicleSpec van, Day day, LegDriven leg, in EventRecord record)
     {

@@ -209,6 +209,10 @@ internal sealed class UnservedOrderDiagnosis(FleetPlan plan, LoadUnits units)
                 "a break", 1, WithDuty((duty, _) => duty with { Breaks = null, BreakAfter = null }),
                 (van, _) => $"without the breaks of {van.Name}"),
             new(
+                "goods from which it must be kept apart", 1,
+                (route, _) => order.Goods != 0 && Fits(route, order with { Goods = 0, ApartFrom = 0 }),
+                (van, _) => $"if it may share {van.Name} with them"),
+            new(
                 "skills", 1, With((van, _) => van with { Skills = van.Skills | order.Requires }),
                 (van, _) => $"with the skill {SkillTable.Missing(van, order, plan.Skills)} for {van.Name}"),
         ];
@@ -280,8 +284,7 @@ internal sealed class UnservedOrderDiagnosis(FleetPlan plan, LoadUnits units)
 
     public static TransportRequest Later(TransportRequest order, long micros)
     {
-        ServiceSite Open(ServiceSite site) =>
-            site with { Window = site.Window with { Due = Raise(site.Window.Due, micros) } };
+        ServiceSite Open(ServiceSite site) => site.WithDeadline(Raise(site.Deadline, micros));
         ServiceSite? pickup = order.Pickup is null ? null : Open(order.Pickup);
         return order with { Pickup = pickup, Delivery = Open(order.Delivery) };
     }

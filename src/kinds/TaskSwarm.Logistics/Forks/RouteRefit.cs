@@ -244,7 +244,7 @@ internal sealed class RouteRefit(FleetPlan plan, int index, OwnedRoute own, Carg
     /// <summary>The sort key for routes, lower being better: feasible routes first, then by total lateness, then by
     /// cost.</summary>
     private static (bool IsInfeasible, long Late, long Cost) Badness(Route route) => (
-        !route.IsFeasible, route.Stops.Select((stop, k) => Math.Max(0, route.BeginOf(k) - stop.Window.Due)).Sum(),
+        !route.IsFeasible, route.Stops.Select((stop, k) => Math.Max(0, route.BeginOf(k) - stop.Site.Deadline)).Sum(),
         route.Cost);
 
     /// <summary>Rebuilds the route from the loads aboard, late if necessary, and then reinserts as many other requests
@@ -328,7 +328,7 @@ internal sealed class RouteRefit(FleetPlan plan, int index, OwnedRoute own, Carg
     /// </summary>
     private static Stop WithSetupApart(Stop stop) =>
         (stop.Kind == StopKind.Pickup ? stop.Request.Pickup : stop.Request.Delivery) is { SetupMicros: > 0 } site
-            ? stop with { Site = site with { Window = site.Window with { Due = stop.Window.Due } } }
+            ? stop with { Site = site.WithDeadline(stop.Site.Deadline) }
             : stop;
 
     private bool IsAboard(Stop stop) => cargo.Aboard.Contains(stop.Request.Id);

@@ -63,7 +63,8 @@ internal static class OrderAndVehicleColumns
                 },
                 new("requires", CellForm.Words), new("depot", CellForm.Text),
                 new(Release, CellForm.Clock) { NeverAsks = true }, new(ReleaseDate, CellForm.Date) { NeverAsks = true },
-                new("customer", CellForm.Text), Time("maxRide"),
+                new("customer", CellForm.Text), Time("maxRide"), new("goods", CellForm.Text) { NeverAsks = true },
+                Number("costPerLateMinute", "eur"), Number("costIfUnserved", "eur"),
             ]),
             .. AddressColumns.OfDeliveries, .. AddressColumns.OfPickups,
             Status,
@@ -359,7 +360,7 @@ internal static class OrderAndVehicleColumns
         var request = new JsonObject();
         Move(row, request, "name");
         AddLoad(row, request, "load");
-        Move(row, request, "priority", "requires");
+        Move(row, request, "priority", "requires", "costPerLateMinute", "costIfUnserved");
         if ((string?)row[Release] is { } release)
         {
             // A release time without a date is taken to be on the order's own date.
@@ -383,6 +384,11 @@ internal static class OrderAndVehicleColumns
         if (request["delivery"] is not null && (request["load"] ?? request["pickup"]) is not null)
         {
             Move(row, request, "maxRide");
+        }
+
+        if (request["load"] is not null || (request["pickup"], request["delivery"]) is (not null, not null))
+        {
+            Move(row, request, "goods");
         }
 
         Move(row, request, Notes);

@@ -47,8 +47,12 @@ internal static class OrderHistoryTable
         }
 
         JsonObject order = OrderAndVehicleColumns.Orders.ToRecord(row);
-        order.Remove("name");
-        order.Remove("priority");
+        string[] ofTodayOnly = ["name", "priority", "maxRide", "goods", "costPerLateMinute", "costIfUnserved"];
+        foreach (string key in ofTodayOnly)
+        {
+            order.Remove(key);
+        }
+
         JsonValue[] times =
         [
             .. from site in new[] { order["pickup"], order["delivery"] }

@@ -65,7 +65,7 @@ internal sealed record KeptPlan(
     /// <summary>The task with its window end taken from the planned stop, which includes any lateness that the plan has
     /// accepted.</summary>
     public TaskSpec AsPlanned(TaskSpec task) => _stops.TryGetValue((task.Id.Number, false), out (int Van, int Index) at)
-        ? task with { WindowEnd = new SimTime(Routes[at.Van][at.Index].Request.Delivery.Window.Due) }
+        ? task with { WindowEnd = new SimTime(Routes[at.Van][at.Index].Request.Delivery.Deadline) }
         : task;
 
     public IEnumerable<StrandedLoad> StrandedLoads() =>

@@ -238,7 +238,7 @@ internal sealed class KeptPlanLoader(
         }
 
         Stop Unbounded(Stop stop) =>
-            stop with { Site = stop.Site with { Window = stop.Window with { Due = TimeWindow.Latest } } };
+            stop with { Site = stop.Site.WithDeadline(TimeWindow.Latest) };
         Stop[] stops = [.. route.Stops.Select(stop => stop.Request.Id == goal.Id ? Unbounded(stop) : stop)];
         var late = new Route(route.Vehicle, route.Start, stops);
         if (!late.IsFeasible || stops[0].Request.Id != goal.Id)
@@ -250,7 +250,7 @@ internal sealed class KeptPlanLoader(
         bool IsSooner(RouteStart? start, int other) => other != vehicle && start is { } from
             && plan.Fleet[other].TripAt(from.Place, stops[0].Place, from.Time) is { Exists: true } trip
             && Math.Max(now, from.Time) + trip.Micros < late.BeginOf(0);
-        return begin > goal.Delivery.Window.Due && !_starts.Value.Where(IsSooner).Any()
+        return begin > goal.Delivery.Deadline && !_starts.Value.Where(IsSooner).Any()
             ? PlanMatcher.OpenUntil(plan, goal, begin)
             : null;
     }

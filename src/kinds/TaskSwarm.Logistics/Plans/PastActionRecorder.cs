@@ -171,7 +171,12 @@ internal sealed class PastActionRecorder(VehicleSpec van, int index, long now, T
             _aboard.Add(stop.Request);
         }
 
-        State = State with { Load = State.Load + stop.Change, Collected = State.Collected + stop.Collected };
+        State = State with
+        {
+            Load = State.Load + stop.Change,
+            Collected = State.Collected + stop.Collected,
+            CollectedGoods = State.CollectedGoods | stop.CollectedGoods,
+        };
         Duty = Duty?.Serve(van, stop);
         Work(begin, end, isDriving: false);
     }
@@ -309,7 +314,7 @@ internal sealed class PastActionRecorder(VehicleSpec van, int index, long now, T
         _steps.Add(new PastVehicleAction.TourEnd(State.Time));
         _aboard.Clear();
         IsOnTour = false;
-        State = State with { Load = LoadVector.Zero, Collected = LoadVector.Zero };
+        State = State with { Load = LoadVector.Zero, Collected = LoadVector.Zero, CollectedGoods = 0 };
         Duty = Duty?.Return(State.Time);
     }
 

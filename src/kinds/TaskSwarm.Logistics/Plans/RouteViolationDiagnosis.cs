@@ -57,13 +57,14 @@ internal sealed class RouteViolationDiagnosis(IReadOnlyList<string> skills, Load
             LoadVector before = k == 0 ? route.InitialLoad : route.LoadAfter(k - 1);
             LoadVector load = before.FitsIn(van.Capacity) ? route.LoadAfter(k) : before;
             TransportRequest order = stop.Request;
-            long late = route.BeginOf(k) - stop.Window.Due;
+            long late = route.BeginOf(k) - stop.Site.Deadline;
             Add(!van.IsSkilledFor(order), stop, () => $"lacks {SkillTable.Missing(van, order, skills)}");
             Add(!wasFull && !load.FitsIn(van.Capacity), stop, () => $"has {units.Of(load - van.Capacity)} too much");
             Add(late > 0, stop, () => $"reaches {order.Name} {FleetAudit.Span(late)} late");
             wasFull = !route.LoadAfter(k).FitsIn(van.Capacity);
         }
 
+        Add(!route.AreGoodsApart, route.Stops[0], () => "carries goods together that must be kept apart");
         long overtime = route.ReturnTime - van.Shift.Due;
         Add(overtime > 0, route.Stops[^1], () => $"is back {FleetAudit.Span(overtime)} after its shift");
         if (found.Count == 0 && route.FirstLate() is >= 0 and int ride && ride < route.Count)

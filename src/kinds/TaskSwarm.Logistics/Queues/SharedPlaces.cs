@@ -13,7 +13,10 @@ internal sealed record PlaceCapacityDeclaration(
     [Field(
         "for a customer's site: its location, which holds the stops within 10 m", Min = "-20000km", Max = "20000km",
         Dimensions = 2)]
-    Located<Vec3>? At);
+    Located<Vec3>? At,
+    [Duration(
+        "for a depot: time to unload the orders that a vehicle brings there, however many", Max = "1d", Default = "0s")]
+    SimDuration Unloading);
 
 internal enum PlaceKind
 {
@@ -24,7 +27,13 @@ internal enum PlaceKind
 
 /// <summary>A depot, charger or customer's site that has a loading time, or can serve only a limited number of vehicles
 /// at once.</summary>
-internal sealed record SharedPlace(int Number, string Name, PlaceKind Kind, Vec3 At, int? Capacity, long LoadingMicros);
+internal sealed record SharedPlace(int Number, string Name, PlaceKind Kind, Vec3 At, int? Capacity, long LoadingMicros)
+{
+    public long UnloadingMicros { get; init; }
+
+    /// <summary>Whether its capacity counts docks, and not plugs.</summary>
+    public bool HasDocks => LoadingMicros + UnloadingMicros > 0;
+}
 
 /// <summary>The places declared in the scenario's <c>places</c> section. Immutable and shared.</summary>
 internal sealed class SharedPlaces(IReadOnlyList<SharedPlace> all)
@@ -68,7 +77,10 @@ internal sealed class SharedPlaces(IReadOnlyList<SharedPlace> all)
             }
             else
             {
-                places.Add(new(places.Count, name, kind, at!.Value, declared.Capacity, declared.Loading.Micros));
+                places.Add(new(places.Count, name, kind, at!.Value, declared.Capacity, declared.Loading.Micros)
+                {
+                    UnloadingMicros = declared.Unloading.Micros,
+                });
             }
         }
 
@@ -82,9 +94,9 @@ internal sealed class SharedPlaces(IReadOnlyList<SharedPlace> all)
     public long LoadingAt(Vec3 at) => DepotAt(at)?.LoadingMicros ?? 0;
 
     /// <summary>The place with a limited number of charging plugs at a position; null if charging there is unlimited.
-    /// At a depot with a loading time, the capacity counts docks, not plugs.</summary>
+    /// </summary>
     public SharedPlace? PlugsAt(Vec3 at) =>
-        Limited(_chargers.GetValueOrDefault(at) ?? (LoadingAt(at) == 0 ? DepotAt(at) : null));
+        Limited(_chargers.GetValueOrDefault(at) ?? (DepotAt(at) is { HasDocks: false } depot ? depot : null));
 
     /// <summary>The place at which a vehicle must queue to serve a stop; null if there is no capacity limit.</summary>
     public SharedPlace? QueueFor(in Stop stop)
@@ -110,6 +122,9 @@ internal sealed class SharedPlaces(IReadOnlyList<SharedPlace> all)
                from site in new[] { order.Pickup, order.Delivery }
                where site is not null && site.ServiceMicros + site.SetupMicros > 0
                select QueueFor(new Stop(order, StopKind.Delivery, site)),
+            .. from order in input.Requests
+               where order.Delivery.SetupMicros > 0
+               select DepotAt(order.Delivery.Place),
             .. input.Fleet.Where(van => van.LoadingMicros > 0).Select(van => DepotAt(van.Depot)),
             .. input.Fleet.Any(van => van.ChargeMicros > 0) ? all.Select(place => PlugsAt(place.At)) : [],
         ];
@@ -117,6 +132,8 @@ internal sealed class SharedPlaces(IReadOnlyList<SharedPlace> all)
         {
             string cause = place switch
             {
+                { UnloadingMicros: > 0 } => "no order with a pickup names it as its depot",
+                { LoadingMicros: > 0 } => "no vehicle loads there; the time for what they bring is unloading",
                 { Capacity: null } => "it has neither a capacity, nor vehicles that it takes time to load",
                 { Kind: PlaceKind.Depot } => "no vehicle loads or charges there; give it a time for loading",
                 { Kind: PlaceKind.Charger } => "no vehicle has a chargeTime",
@@ -137,8 +154,9 @@ internal sealed class SharedPlaces(IReadOnlyList<SharedPlace> all)
                 Suggestion.DidYouMean(name, known)),
             (not PlaceKind.Site, { At: { } at }) =>
                 at.Problem($"a location for \"{name}\", which has one", "no field at for a depot or charger"),
-            (not PlaceKind.Depot, { Loading.Micros: > 0 }) => located.Problem(
-                $"a time for loading at \"{name}\", which is no depot", "the service or setup of its stops instead"),
+            (not PlaceKind.Depot, { Loading.Micros: > 0 } or { Unloading.Micros: > 0 }) => located.Problem(
+                $"a time for loading or unloading at \"{name}\", which is no depot",
+                "the service or setup of its stops instead"),
             _ => null,
         };
     }

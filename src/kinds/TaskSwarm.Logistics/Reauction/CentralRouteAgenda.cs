@@ -163,11 +163,11 @@ internal class CentralRouteAgenda(FleetPlan plan, FleetState fleet) : RouteAgend
             }
             else if (isUnplaced && held == Allotment.Nobody)
             {
-                yield return new Decision.PutOff(new TaskId(id), NoRoom);
+                yield return new Decision.PutOff(new TaskId(id), WhyLeftOut(id, NoRoom));
             }
             else if (isUnplaced && _planner.IsAdopted && Fleet.IsHeldBy(id, held))
             {
-                yield return new Decision.Reannounce(new TaskId(id), NoRoom);
+                yield return new Decision.Reannounce(new TaskId(id), WhyLeftOut(id, NoRoom));
             }
         }
     }

@@ -49,6 +49,8 @@ internal sealed class LotOrders(FleetPlan plan) : ILotTasks
 
     public int[] LossOf(IEnumerable<int> open) => plan.Terms.LossOf(open.Select(task => _requests[task]));
 
+    public double? PriceOfLeavingOut(int task) => _requests[task].CostIfUnserved;
+
     public ReadOnlySpan<int> Around(int task, RandomStream random)
     {
         TransportRequest request = _requests[task];

@@ -261,7 +261,7 @@ internal abstract class ReauctionAgenda : RouteAgenda
             return;
         }
 
-        if (_schedule.IsBeforeDay && Allotment.Open.Count > 0 && _schedule.SeeksRoomAt(progress))
+        if (_schedule.IsBeforeDay && _schedule.SeeksRoomAt(progress) && _orders.LossOf(Allotment.Open) is not [])
         {
             _coolsFrom = progress;
         }
@@ -301,7 +301,7 @@ internal abstract class ReauctionAgenda : RouteAgenda
             }
             else if (winner != held && Fleet.IsHeldBy(id, held))
             {
-                decisions.Add(new Decision.Reannounce(new TaskId(id), ReasonCode.NotPlanned));
+                decisions.Add(new Decision.Reannounce(new TaskId(id), WhyLeftOut(id, ReasonCode.NotPlanned)));
             }
         }
     }

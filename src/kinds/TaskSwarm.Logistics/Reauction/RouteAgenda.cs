@@ -88,6 +88,11 @@ internal abstract class RouteAgenda(FleetPlan plan, FleetState fleet) : ISession
         return Move(request, from, winner, price);
     }
 
+    /// <summary>Why a session gives a request no vehicle: its price, if it has one.</summary>
+    protected Reason WhyLeftOut(int request, Reason otherwise) => plan.Requests[request].CostIfUnserved is null
+        ? otherwise
+        : new Reason(ReasonCode.NotPlanned) { Data = new FleetReason.NotWorthServing() };
+
     protected static Decision.Transfer Move(int request, int from, int to, double bid = 0) => new(
         new TaskId(request), FleetAgentIds.Vehicle(from), new Bid(FleetAgentIds.Vehicle(to), bid),
         new FleetReason.Traded());

@@ -258,7 +258,7 @@ internal sealed class TradeAgenda(FleetPlan plan, FleetState fleet, RequestBook 
             where owner.Value.Traded != awarded
                 && (owner.Value.Traded != Allotment.Nobody || Fleet.IsHeldBy(owner.Key, awarded))
             select owner.Value.Traded == Allotment.Nobody
-                ? new Decision.Reannounce(new TaskId(owner.Key), ReasonCode.NotPlanned)
+                ? new Decision.Reannounce(new TaskId(owner.Key), WhyLeftOut(owner.Key, ReasonCode.NotPlanned))
                 : (Decision)Move(owner.Key, awarded, owner.Value.Traded));
     }
 }

@@ -37,9 +37,9 @@ internal static class TradeRouteSearch
         var pickups = new DepotPickupRewriter(problem);
         RoutingPlan deal = pickups.AreFree ? pickups.Restore(Search(pickups.Problem())) : Search(problem);
         RoutingPlan present = PresentPlanOf(problem);
-        int[] LeftOutBy(RoutingPlan one) => terms.LossOf(one.Unplaced.Select(r => call.Requests[r]));
-        int order = LeftOutBy(deal).AsSpan().SequenceCompareTo(LeftOutBy(present));
-        long PriceOf(RoutingPlan one) => one.Cost + group.Zip(one.Routes)
+        IEnumerable<TransportRequest> LeftOutBy(RoutingPlan one) => one.Unplaced.Select(r => call.Requests[r]);
+        int order = terms.LossOf(LeftOutBy(deal)).AsSpan().SequenceCompareTo(terms.LossOf(LeftOutBy(present)));
+        double PriceOf(RoutingPlan one) => one.Cost + PlanTerms.CostOfLeavingOut(LeftOutBy(one)) + group.Zip(one.Routes)
             .Select(own => new Route(own.First.Vehicle, own.First.Start, own.Second))
             .Sum(route => (terms.Margin?.PriceOf(route) ?? 0) + (terms.Slack?.PriceOf(route) ?? 0));
         return order < 0 || (order == 0 && PriceOf(deal) < (1 - LeastGain) * PriceOf(present)) ? deal : present;

@@ -70,6 +70,11 @@ internal static class InsertionDiagnosis
             return new UnmetConstraint(Obstacle.Time, new FleetReason.RideTooLong(new SimDuration(limit)));
         }
 
+        if (request.Goods != 0 && route.BestInsertion(request with { Goods = 0, ApartFrom = 0 }).IsFeasible)
+        {
+            return new UnmetConstraint(Obstacle.Room, new FleetReason.OtherGoodsAboard());
+        }
+
         bool comesBack = !route.Start.InDepot || route.Stops.Any(stop => stop.Kind == StopKind.Reload);
         if (comesBack && Fits(route, vehicle with { TurnaroundMicros = 0 }, request))
         {

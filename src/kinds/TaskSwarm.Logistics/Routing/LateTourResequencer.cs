@@ -81,8 +81,8 @@ internal sealed class LateTourResequencer
     private static long DueOf(Stop stop) => stop.Kind switch
     {
         StopKind.Reload => TimeWindow.Latest,
-        StopKind.Pickup => (stop.Request.Pickup ?? stop.Site).Window.Due,
-        _ => stop.Request.Delivery.Window.Due,
+        StopKind.Pickup => (stop.Request.Pickup ?? stop.Site).Deadline,
+        _ => stop.Request.Delivery.Deadline,
     };
 
     /// <summary>Shrinks extended time windows back as far as the new sequence allows. Otherwise the next inserted order
@@ -91,8 +91,8 @@ internal sealed class LateTourResequencer
     {
         Stop Narrowed(Stop stop, int index)
         {
-            long due = Math.Min(stop.Window.Due, Math.Max(DueOf(stop), route.BeginOf(index)));
-            return stop with { Site = stop.Site with { Window = stop.Window with { Due = due } } };
+            long due = Math.Min(stop.Site.Deadline, Math.Max(DueOf(stop), route.BeginOf(index)));
+            return stop with { Site = stop.Site.WithDeadline(due) };
         }
 
         return new Route(route.Vehicle, route.Start, route.Stops.Select(Narrowed));

@@ -61,6 +61,8 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
     private long _broughtOn;
     private long _lateMicros;
     private double _loadKilometres;
+    private double _costOfLateness;
+    private double _costOfUnserved;
 
     [Transient]
     public required Func<RouteSheetRecorder> NewRoutes { get; init; }
@@ -109,6 +111,9 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
             case TaskCompleted done when _servedLate.Contains(done.Task.Number)
                 || done.CompletedAt > FleetPlan.TaskOf(plan.Requests[done.Task.Number], plan.Day).Due:
                 _doneLate++;
+                break;
+            case TaskFailed failed:
+                _costOfUnserved += Declared.ElementAtOrDefault(failed.Task.Number)?.CostIfUnserved ?? 0;
                 break;
             case BreakBegan rest:
                 _logs[vehicle].Spend(record.Time, rest.Until, ActivityType.Break);
@@ -193,7 +198,18 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
         _lateness.Report(metrics, FleetMetrics.StopsLatenessSeconds);
         metrics.Set(FleetMetrics.LoadUtilisation, kilometres > 0 ? _loadKilometres / kilometres : double.NaN);
         var prices = new ForkedCostCalculator(plan, Past);
-        metrics.Set(CommonMetrics.CostTotal, (_logs.Select(prices.CostOf).Sum() / 1e9) + DailyCosts);
+        double ofVehicles = (_logs.Select(prices.CostOf).Sum() / 1e9) + DailyCosts;
+        metrics.Set(CommonMetrics.CostTotal, ofVehicles + _costOfLateness + _costOfUnserved);
+        if (Declared.Any(order => order.CostPerLateMinute is not null))
+        {
+            metrics.Set(FleetMetrics.CostLateness, _costOfLateness);
+        }
+
+        if (Declared.Any(order => order.CostIfUnserved is not null))
+        {
+            metrics.Set(FleetMetrics.CostUnserved, _costOfUnserved);
+        }
+
         if (DailyCosts > 0)
         {
             metrics.Set(FleetMetrics.CostDaily, DailyCosts);
@@ -285,6 +301,7 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
         _deliveredAgain += isFetched || _delivered.Add(stop.Request) ? 0 : 1;
         _onTime += stop.LateMicros == 0 && !isInDepot ? 1 : 0;
         _lateMicros += stop.LateMicros;
+        _costOfLateness += Declared.ElementAtOrDefault(stop.Request)?.CostOfLateness(stop.LateMicros) ?? 0;
         if (_rides.LatenessOf(stop) > 0)
         {
             _lateByRide += stop is { LateMicros: 0, Node: >= 0 } && !isInDepot ? 1 : 0;

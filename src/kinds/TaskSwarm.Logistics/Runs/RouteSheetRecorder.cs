@@ -25,6 +25,7 @@ internal sealed class RouteSheetRecorder(FleetPlan plan, LogisticsSections secti
     private readonly SheetNoteCellBuilder _notes = new();
     private readonly int[] _charges = new int[plan.Fleet.Count];
     private readonly RideLog _rides = new();
+    private double _costOfLateness;
     private readonly (VehicleGroup? Group, long? Id)[] _declared =
     [
         .. from vehicles in sections.Vehicles ?? []
@@ -50,6 +51,7 @@ internal sealed class RouteSheetRecorder(FleetPlan plan, LogisticsSections secti
                 select tour with { HasSeveralShifts = declared.Group?.ShiftsOn(days) > 1 };
             return new DrivenRoutes([.. tours], orders, names, new SimTime(days.Start))
             {
+                CostOfLateness = _costOfLateness,
                 BreakdownsOffTour =
                 [
                     .. _diaries.SelectMany((diary, v) => diary.BreakdownsOffTour.Select(
@@ -74,6 +76,11 @@ internal sealed class RouteSheetRecorder(FleetPlan plan, LogisticsSections secti
         }
 
         _rides.OnEvent(record, plan);
+        if (record.Event is StopServed { LateMicros: > 0 } late)
+        {
+            _costOfLateness += sections.Requests?[late.Request].CostOfLateness(late.LateMicros) ?? 0;
+        }
+
         VehicleStopRecorder diary = _diaries[vehicle];
         switch (record.Event)
         {
@@ -121,8 +128,8 @@ internal sealed class RouteSheetRecorder(FleetPlan plan, LogisticsSections secti
                 StopServed served = stop with { LateMicros = _rides.LatenessOf(stop) };
                 diary.Serve(served, record.Time, kind, isTakenOver ? plan.Fleet[former].Name : null);
                 break;
-            case QueueJoined { For: StayFor.Stops } queue:
-                diary.Queue(queue.Since);
+            case QueueJoined queue:
+                diary.Queue(queue);
                 break;
             case StopFailed failed:
                 diary.Fail(failed, record.Time);
@@ -222,6 +229,7 @@ internal sealed class RouteSheetRecorder(FleetPlan plan, LogisticsSections secti
                 RouteStopKind.Start => StartLabel(_declared.ElementAtOrDefault(vehicle).Group),
                 _ => stop.Label,
             },
+            Queued = stop.Queued,
             TakenFrom = stop.TakenFrom,
             Stranded = [.. stop.Stranded.Select(request => orders[request])],
         };

@@ -3,6 +3,7 @@ using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Plans;
+using TaskSwarm.Logistics.Queues;
 
 namespace TaskSwarm.Logistics.Runs;
 
@@ -25,6 +26,8 @@ internal sealed record RecordedStop(
     public long Millimetres { get; init; }
 
     public SimDuration Driving { get; init; }
+
+    public SimDuration Queued { get; init; }
 
     public LegDriven[] Legs { get; init; } = [];
 
@@ -53,6 +56,7 @@ internal sealed class VehicleStopRecorder(VehicleSpec vehicle)
     private Vec3 _position = vehicle.Depot;
     private SimTime _reached;
     private SimTime? _queuedSince;
+    private SimDuration _queued;
 
     /// <summary>Whether the vehicle has begun a tour but has not left its depot yet.</summary>
     public bool IsLoading => _tours is [.., [_]] && _position == vehicle.Depot && _millimetres < MinDetourMillimetres;
@@ -254,8 +258,11 @@ internal sealed class VehicleStopRecorder(VehicleSpec vehicle)
         Add(new RecordedStop(kind, -1, _position, arrived, from, until, default) { Label = label });
     }
 
-    /// <summary>Records when the vehicle joined a queue at its current location.</summary>
-    public void Queue(SimTime since) => _queuedSince = since;
+    public void Queue(QueueJoined queue)
+    {
+        _queuedSince = queue.For == StayFor.Stops ? queue.Since : _queuedSince;
+        _queued += queue.Turn - queue.Since;
+    }
 
     public void End(SimTime at)
     {
@@ -300,7 +307,7 @@ internal sealed class VehicleStopRecorder(VehicleSpec vehicle)
     private RecordedStop Here(RouteStopKind kind, SimTime at) => new(kind, -1, _position, at, at, at, default);
 
     private RecordedStop WithWay(RecordedStop stop) =>
-        stop with { Aboard = _aboard, Millimetres = _millimetres, Driving = _driving, Legs = _legs };
+        stop with { Aboard = _aboard, Millimetres = _millimetres, Driving = _driving, Queued = _queued, Legs = _legs };
 
     private double CostOf(List<RecordedStop> stops) => vehicle.CostOf(
         1, stops.Sum(s => s.Millimetres), (stops[^1].Served - stops[0].Arrived).Micros,
@@ -310,6 +317,7 @@ internal sealed class VehicleStopRecorder(VehicleSpec vehicle)
     {
         _tours[^1].Add(WithWay(stop));
         _queuedSince = null;
+        _queued = default;
         _millimetres = 0;
         _driving = default;
         _legs = [];

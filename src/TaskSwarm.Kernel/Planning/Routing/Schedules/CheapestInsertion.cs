@@ -56,7 +56,7 @@ internal sealed class CheapestInsertion
 
         // A bid is exact to the unit, and the price of driving time is rounded for the whole route.
         _estimatesAreExact = vehicle.HasFixedTrips && vehicle.SegmentsKnowRules && !vehicle.HasMaxStops
-            && vehicle.PerDrivingMicro == 0 && !current.HasRides;
+            && vehicle.PerDrivingMicro == 0 && !current.HasRides && !current.HasLatePrices;
         Segments.Begin(vehicle, nodes.Count);
         foreach (Node node in nodes)
         {
@@ -259,7 +259,8 @@ internal sealed class CheapestInsertion
     private void ConsiderDelivery(RouteDetour detour, int firstOfTour, int pickup, int delivery)
     {
         ref Halt next = ref Halts[delivery + 1];
-        if (!detour.Visit(_vehicle, TripTo(_delivery, detour), _delivery))
+        if (!Segments.AdmitsGoodsOf(_delivery, firstOfTour, pickup, delivery)
+            || !detour.Visit(_vehicle, TripTo(_delivery, detour), _delivery))
         {
             return;
         }
@@ -277,7 +278,7 @@ internal sealed class CheapestInsertion
             return;
         }
 
-        if (_estimatesAreExact && !_delivery.EndsRide)
+        if (_estimatesAreExact && !_delivery.EndsRide && !_delivery.HasLatePrice && _pickup?.HasLatePrice != true)
         {
             _best = new Insertion(estimate, pickup, delivery);
             return;

@@ -13,7 +13,7 @@ internal sealed class Node
     /// <summary>The start of the stop's first time window.</summary>
     public readonly Instant Ready;
 
-    /// <summary>The end of the stop's last time window.</summary>
+    /// <summary>The stop's <see cref="ServiceSite.Deadline"/>.</summary>
     public readonly Instant Due;
     public readonly Duration Service;
 
@@ -25,6 +25,12 @@ internal sealed class Node
 
     /// <summary>Whether the stop is the delivery of a request with a ride time limit.</summary>
     public readonly bool EndsRide;
+
+    /// <summary>Whether the stop may be late at a price.</summary>
+    public readonly bool HasLatePrice;
+
+    /// <summary>Whether the stop's load must be kept apart from some others.</summary>
+    public readonly bool HasGoods;
 
     private readonly Duration _setup;
     private readonly Duration _earlySetup;
@@ -43,7 +49,7 @@ internal sealed class Node
     {
         Stop = stop;
         At = at;
-        TimeWindow window = usable ?? stop.Window;
+        TimeWindow window = usable ?? stop.Window with { Due = stop.Site.Deadline };
         Ready = new Instant(window.Ready);
         Due = new Instant(window.Due);
         Service = new Duration(stop.ServiceMicros);
@@ -53,6 +59,8 @@ internal sealed class Node
         _earlySetup = new Duration(stop.Site.EarlySetupMicros);
         _withSetup = stop.Site.SetupMicros > 0 ? stop.Site.WithSetupInService() : null;
         EndsRide = stop.Request.MaxRideMicros is not null && stop.Kind is StopKind.Delivery or StopKind.DropOff;
+        HasLatePrice = stop.Site.CostPerLateSecond > 0;
+        HasGoods = stop.Request.Goods != 0;
         if (stop.Site.Windows is [var first, .., var last])
         {
             _firstDue = new Instant(first.Due);
@@ -73,6 +81,10 @@ internal sealed class Node
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Duration StayAfter(Node before) =>
         _setup == Duration.Zero || before.Stop.Place == Stop.Place ? Service : _setup + Service;
+
+    /// <summary>The cost of beginning the stay after the time window.</summary>
+    public double CostOfLateness(Instant begin) =>
+        HasLatePrice ? Stop.Site.CostPerLateSecond * (Math.Max(0, begin.Micros - Stop.Window.Due) / 1e6) : 0;
 
     /// <summary>The earliest start of a stay; after <see cref="Due"/> if the arrival is too late.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

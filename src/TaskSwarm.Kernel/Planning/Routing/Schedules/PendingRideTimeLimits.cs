@@ -35,8 +35,8 @@ internal sealed class PendingRideTimeLimits
 
         long longest = pickup.SetupMicros + pickup.ServiceMicros + limit + delivery.SetupMicros;
         return stop.Kind == StopKind.Pickup
-            ? stop.Window with { Ready = Math.Max(stop.Window.Ready, delivery.Window.Ready - longest) }
-            : stop.Window with { Due = Math.Min(stop.Window.Due, pickup.Window.Due + longest) };
+            ? new TimeWindow(Math.Max(stop.Window.Ready, delivery.Window.Ready - longest), stop.Site.Deadline)
+            : new TimeWindow(stop.Window.Ready, Math.Min(stop.Site.Deadline, pickup.Deadline + longest));
     }
 
     /// <summary>Whether a load with a ride time limit is aboard on the trip to a visit.</summary>

@@ -63,6 +63,13 @@ internal sealed partial class RouteEvaluator
         {
             ref Visit visit = ref _visits[k];
             visit.Latest = keepsBegins ? visit.Begin : visit.Node.LatestBegin(leave - visit.Stay, visit.Stay);
+            if (visit.Node.HasLatePrice)
+            {
+                // A later start must not cost anything.
+                var free = Instant.Max(visit.Begin, new Instant(visit.Node.Stop.Window.Due));
+                visit.Latest = Instant.Min(visit.Latest, free);
+            }
+
             leave = LatestFree(k);
         }
     }

@@ -58,9 +58,9 @@ internal struct Visit
 /// load, range and cost; two more files cover the times and the rules for drivers.</summary>
 internal sealed partial class RouteEvaluator
 {
-    /// <summary>Caps the cost of response times, which the ten-year travel time of a missing road would otherwise
-    /// overflow.</summary>
-    private const double MaxCostOfResponse = long.MaxValue / 64;
+    /// <summary>Caps the costs of response times and lateness, which the ten-year travel time of a missing road would
+    /// otherwise overflow.</summary>
+    private const double MaxCostOfTimes = long.MaxValue / 64;
 
     private RouteVehicle _vehicle = null!;
     private Visit[] _visits = [];
@@ -73,12 +73,17 @@ internal sealed partial class RouteEvaluator
     private int _tours;
     private Duration _busy;
     private PendingRideTimeLimits? _rides;
+    private GoodsAboard? _goods;
+    private bool _hasGoods;
 
     /// <summary>The stops and chargers in order; the last visit is the end of the last tour.</summary>
     public ReadOnlySpan<Visit> Visits => _visits.AsSpan(0, _count);
 
     /// <summary>Whether any delivery on the route has a ride time limit.</summary>
     public bool HasRides { get; private set; }
+
+    /// <summary>Whether any stop on the route may be late at a price.</summary>
+    public bool HasLatePrices { get; private set; }
 
     /// <summary>The route's length from its start to its end, including detours to chargers.</summary>
     public Distance Length { get; private set; }
@@ -91,7 +96,7 @@ internal sealed partial class RouteEvaluator
     public Duration PaidSlack => Duration.Max(Duration.Zero, Worked - _busy);
 
     /// <summary>The route's total cost: distance (including the part already driven), fixed costs of tours, working and
-    /// driving time, and the requests' response times.</summary>
+    /// driving time, and the requests' response times and lateness.</summary>
     public long Cost
     {
         get
@@ -103,7 +108,7 @@ internal sealed partial class RouteEvaluator
 
             long distance = (_vehicle.Start.Driven + Length.Millimetres) * Spec.CostPerMillimetre;
             long time = Spec.Duty?.CostOf(Worked.Micros, _vehicle.HasRoads ? Driving.Micros : 0) ?? 0;
-            return distance + time + (_tours * Spec.FixedCost) + (long)CostOfResponse;
+            return distance + time + (_tours * Spec.FixedCost) + (long)CostOfResponse + (long)CostOfLateness;
         }
     }
 
@@ -120,7 +125,22 @@ internal sealed partial class RouteEvaluator
                 cost += _vehicle.CostOfResponse(visit.Node, visit.Begin + visit.Stay);
             }
 
-            return Math.Min(cost, MaxCostOfResponse);
+            return Math.Min(cost, MaxCostOfTimes);
+        }
+    }
+
+    /// <summary>See <see cref="ServiceSite.CostPerLateSecond"/>.</summary>
+    public double CostOfLateness
+    {
+        get
+        {
+            double cost = 0;
+            for (int k = 0; HasLatePrices && k < Last; k++)
+            {
+                cost += _visits[k].Node.CostOfLateness(_visits[k].Begin);
+            }
+
+            return Math.Min(cost, MaxCostOfTimes);
         }
     }
 
@@ -141,6 +161,8 @@ internal sealed partial class RouteEvaluator
         _vehicle = vehicle;
         _count = 0;
         HasRides = false;
+        HasLatePrices = false;
+        _hasGoods = false;
     }
 
     public void Add(Trip trip, Node node)
@@ -152,6 +174,8 @@ internal sealed partial class RouteEvaluator
         visit.Extra = 0;
         visit.Release = default;
         HasRides |= node.EndsRide;
+        HasLatePrices |= node.HasLatePrice;
+        _hasGoods |= node.HasGoods;
         _count++;
     }
 
@@ -166,7 +190,7 @@ internal sealed partial class RouteEvaluator
         _isTrial = isTrial;
         _isIdle = _count == 0 && Start.InDepot;
         Add(_isIdle ? default : tripToEnd, _vehicle.End);
-        bool fits = KeepsCapacity() && CountStops().IsAllowed;
+        bool fits = KeepsCapacity() && CountStops().IsAllowed && (!_hasGoods || KeepsGoodsApart());
         if (_isTrial && !fits)
         {
             return false;
@@ -246,6 +270,18 @@ internal sealed partial class RouteEvaluator
 
         _visits[Last].Extra = mass?.ExtraFor(load) ?? 0;
         return fits;
+    }
+
+    private bool KeepsGoodsApart()
+    {
+        _goods ??= new GoodsAboard();
+        _goods.Begin(Start);
+        foreach (ref Visit visit in _visits.AsSpan(0, Last))
+        {
+            _goods.Add(visit.Node);
+        }
+
+        return _goods.Finish();
     }
 
     private LoadVector LoadedInDepotFor(int firstOfTour)
@@ -365,9 +401,9 @@ internal sealed partial class RouteEvaluator
 
     private bool DriveWith(List<Visit> visits, out bool isInRange)
     {
-        bool hasRides = HasRides;
+        (bool, bool) rules = (HasRides, HasLatePrices);
         Begin(_vehicle, visits.Count);
-        HasRides = hasRides;
+        (HasRides, HasLatePrices) = rules;
         visits.CopyTo(_visits);
         _count = visits.Count;
         return Drive(out _, out isInRange) && isInRange;

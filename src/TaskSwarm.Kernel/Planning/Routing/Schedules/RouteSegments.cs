@@ -67,6 +67,14 @@ internal class RouteSegments
     /// segments.</summary>
     private int _takenOver;
 
+    private GoodsAboard? _goods;
+
+    /// <summary>Null until it is asked for, since most routes have no such goods.</summary>
+    private bool? _areGoodsApart;
+
+    /// <summary>Whether the route keeps apart the goods that must not travel together.</summary>
+    public bool AreGoodsApart => _areGoodsApart ??= FindGoods();
+
     public void Begin(RouteVehicle vehicle, int maxStops)
     {
         if (Halts.Length < maxStops + 2)
@@ -76,6 +84,7 @@ internal class RouteSegments
 
         _vehicle = vehicle;
         _takenOver = 0;
+        _areGoodsApart = null;
         IsInTime = true;
         Count = 0;
         ref Halt start = ref Halts[0];
@@ -164,6 +173,16 @@ internal class RouteSegments
 
         return halt;
     }
+
+    /// <summary>Whether a request's goods would meet none from which they must be kept apart.</summary>
+    /// <param name="last">The request's last stop.</param>
+    /// <param name="first">The halt at which the tour begins.</param>
+    /// <param name="pickup">The halt after which it would be picked up.</param>
+    /// <param name="delivery">The halt after which its last stop would be.</param>
+    public bool AdmitsGoodsOf(Node last, int first, int pickup, int delivery) => !last.HasGoods
+        || (AreGoodsApart && _goods!.Admits(
+            last.Stop.Request, last.Stop.Kind == StopKind.DropOff ? first : pickup,
+            last.Stop.Kind == StopKind.Collection ? Halts[first].LastOfTour : delivery));
 
     /// <summary>Whether inserting a pickup after a halt is equivalent to inserting it before, because both are pickups
     /// at the same place and take no time.</summary>
@@ -320,6 +339,18 @@ internal class RouteSegments
         VehicleSpec spec = _vehicle.Spec;
         long departure = spec.Roads!.LatestDeparture(spec, Halts[index - 1].Node.At, halt.Node.At, halt.Latest.Micros);
         return halt.Latest - new Instant(departure);
+    }
+
+    private bool FindGoods()
+    {
+        _goods ??= new GoodsAboard();
+        _goods.Begin(_vehicle.Start);
+        foreach (ref Halt halt in Halts.AsSpan(1, Count))
+        {
+            _goods.Add(halt.Node);
+        }
+
+        return _goods.Finish();
     }
 
     private bool HasStopsLeft()
