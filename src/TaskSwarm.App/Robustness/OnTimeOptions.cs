@@ -66,6 +66,7 @@ internal sealed class OnTimeOptions(Terminal terminal)
             throw new UsageException("--on-time: peers cannot keep a plan");
         }
 
+        PortableScenario plain = scenario;
         if (scenario.Simulation.Days is DaySimulationBuilder { BidsByDefault: true })
         {
             scenario = scenario.With($"allocation.rule={StrategyOptions.CentralRule}");
@@ -80,29 +81,54 @@ internal sealed class OnTimeOptions(Terminal terminal)
         double aim = PlanRisk.SafelyAbove(share, Checks.Count);
         double enough = (share + aim) / 2;
         ISlackPlanner planner = Showing("planning", () => scenario.With("faults=[]").Simulation.Days!.PlannerFor(aim));
-        List<(PortableScenario Scenario, TestedPlan Plan, PlanRisk Risk)> rounds = [];
+        Candidate Check(PortableScenario planned)
+        {
+            (byte[] sheet, int late) = planned.Drive();
+            var plan = new TestedPlan(scenario, PlanName, sheet);
+            DayTrials checks = DayTrials.Of([plan], Checks, renegotiated: 0).MakeHere(terminal, scenario.Loader);
+            return new Candidate(planned, late, plan, new(plan.Driver, checks.DaysOf(0, renegotiated: false)));
+        }
+
+        List<Candidate> rounds = [];
         RouteStop[] missed = [];
         do
         {
             string sheet = Showing("adding slack", () => string.Concat(
                 planner.Plan(missed.Select(stop => (stop.Order!.Task, stop.Risk!.OnTime))).Select(CsvWriter.Line)));
-            PortableScenario slack =
-                scenario.Following(PlanName, Encoding.UTF8.GetBytes(sheet), "fromPlan.central=true");
-            var plan = new TestedPlan(scenario, PlanName, slack.Plan());
-            DayTrials checks = DayTrials.Of([plan], Checks, renegotiated: 0).MakeHere(terminal, scenario.Loader);
-            rounds.Add((slack, plan, new(plan.Driver, checks.DaysOf(0, renegotiated: false))));
+            rounds.Add(Check(scenario.Following(PlanName, Encoding.UTF8.GetBytes(sheet), "fromPlan.central=true")));
             missed = Below(rounds[^1].Risk, enough);
         }
         while (missed.Length > 0 && rounds.Count < MaxRounds);
 
-        (PortableScenario best, TestedPlan tested, PlanRisk risk) = rounds.MinBy(round =>
-            (round.Plan.LeftOut.Count, Below(round.Risk, share).Length, Below(round.Risk, enough).Length,
-                round.Risk.PlannedCost));
+        // The search knows no queues, and only estimates risks, so the plan without slack may be the better one.
+        Candidate usual = Check(plain);
+        (PortableScenario best, _, TestedPlan tested, PlanRisk risk) = rounds.Where(round => !round.IsWorseThan(usual))
+            .Append(usual).MinBy(round => (
+                round.Plan.LeftOut.Count, Below(round.Risk, share).Length, Below(round.Risk, enough).Length,
+                round.Risk.PlannedCost))!;
         return (best.Loaded, [.. Verdict(planner.Usual, tested, risk, share)], Below(risk, share) is []);
     }
 
     private static RouteStop[] Below(PlanRisk risk, double share) =>
         [.. risk.Stops.Where(stop => stop.Risk!.OnTime < share).OrderBy(stop => stop.Risk!.OnTime)];
+
+    /// <summary>A plan's times include the queues of the run that made it, so those count for its own lateness.
+    /// </summary>
+    private static string AdviceOn(RouteStop[] missed, RunResult usual, PlanRisk risk)
+    {
+        IEnumerable<string> places = usual.Metrics.Values.Where(metric => metric.Value > 0)
+            .Select(metric => FleetMetrics.PlaceVisits.For(metric.Key)?.Part).OfType<string>();
+        string queues = $"vehicles queue at {Listing.Some(places)}: try more capacity or fewer vehicles";
+        return risk.Culprits.Select(culprit => culprit.Cause).FirstOrDefault() switch
+        {
+            DelayCause.Queues => queues,
+            DelayCause.ThePlanItself when usual.Metrics.Find(FleetMetrics.QueuesWaitSeconds) > 0 => queues,
+            DelayCause.LongRides => "rides get too long: try a longer maxRide",
+            _ when missed.Any(stop => usual.Ledger.Find(stop.Order!.Task)?.Release > SimTime.Zero) =>
+                "orders that are released during the day get no slack",
+            _ => "try wider windows, earlier shifts, a longer maxDuty or another vehicle",
+        };
+    }
 
     private static IEnumerable<string> Verdict(RunResult usual, TestedPlan plan, PlanRisk risk, double share)
     {
@@ -112,9 +138,7 @@ internal sealed class OnTimeOptions(Terminal terminal)
             ? $"holds {days}: the least punctual stop has {RouteTable.Percent(risk.Least)}"
             : $"is NOT reached for {Readable.Of(missed.Length, "stop")} {days}: "
                 + Listing.Some(missed.Select(stop => $"{stop.Order!.Name} {RouteTable.Percent(stop.Risk!.OnTime)}"))
-                + (missed.Any(stop => plan.Driver.Calm.Ledger.Find(stop.Order!.Task)?.Release > SimTime.Zero)
-                    ? "; orders that are released during the day get no slack"
-                    : "; try wider windows, earlier shifts, a longer maxDuty or another vehicle"));
+                + $"; {AdviceOn(missed, usual, risk)}");
         static string Use(RunResult run) => $"{Readable.Digits(run.Metrics.Values[CommonMetrics.CostTotal])} for "
             + $"{Readable.Of((long)run.Metrics.Values[FleetMetrics.RequestsServed], "order")} with "
             + Readable.Of((long)run.Metrics.Values[FleetMetrics.VehiclesUsed], "vehicle");
@@ -134,5 +158,13 @@ internal sealed class OnTimeOptions(Terminal terminal)
         }
 
         yield return "  " + plan.Scenario.Simulation.Days!.Variation;
+    }
+
+    /// <summary>A scenario with its plan, the stops that are late without any delay, and its risks.</summary>
+    private sealed record Candidate(PortableScenario Scenario, int Late, TestedPlan Plan, PlanRisk Risk)
+    {
+        /// <summary>Whether it is both dearer and less punctual than another, and serves no more orders.</summary>
+        public bool IsWorseThan(Candidate other) => Plan.LeftOut.Count >= other.Plan.LeftOut.Count
+            && Risk.PlannedCost > other.Risk.PlannedCost && (Late > other.Late || Risk.Missed > other.Risk.Missed);
     }
 }

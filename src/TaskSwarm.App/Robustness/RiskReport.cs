@@ -146,7 +146,8 @@ internal sealed record RiskReport(
 
     private static double Cost(DayOutcome day) => day.Cost;
 
-    private static string Words(DelayCause cause) => Readable.Words($"{cause}");
+    private static string Words(DelayCause cause) =>
+        cause == DelayCause.LongRides ? "rides beyond maxRide" : Readable.Words($"{cause}");
 
     private string Time(SimTime? time) => time is { } at ? Clock.TextOf(at, Clock.DateOf(Risk.Routes.Day)?.Date) : "";
 
@@ -179,8 +180,9 @@ internal sealed record RiskReport(
             $"  variation      {Simulation.Days!.Variation}",
             .. Risk.Culprits.Take(Culprits).Select(c =>
                 $"  {c.Stop.Order!.Name} ruins {Readable.Of(c.Days, "day")}, mostly by {Words(c.Cause)}: it is planned "
-                + Invariant(
-                    $"for {Time(c.Stop.Began)} and closes at {Time(c.Stop.Closes)}; late stops then: {c.Late:0.#}")),
+                + $"for {Time(c.Stop.Began)}"
+                + (c.Cause == DelayCause.LongRides ? "" : $" and closes at {Time(c.Stop.Closes)}")
+                + Invariant($"; late stops then: {c.Late:0.#}")),
         ];
         return lines.OfType<string>();
     }

@@ -48,11 +48,16 @@ internal sealed record PortableScenario(ScenarioLoader Loader, string File, Scen
     }
 
     /// <summary>The route sheet of a run of it without faults, as CSV.</summary>
-    public byte[] Plan()
+    public byte[] Plan() => Drive().Sheet;
+
+    /// <summary>The <see cref="Plan"/>, and how many stops are late in its run.</summary>
+    public (byte[] Sheet, int Late) Drive()
     {
         Simulation calm = With("faults=[]", "variation.day=0").Simulation;
         DrivenRoutes routes = DayDriver.Run(calm, keepsReaders: false).Routes;
-        return RouteFile.Csv(new RouteSheet(calm, routes, new SheetClock(calm.Calendar, routes.Day), []));
+        return (
+            RouteFile.Csv(new RouteSheet(calm, routes, new SheetClock(calm.Calendar, routes.Day), [])),
+            routes.Tours.SelectMany(tour => tour.Stops).Count(stop => stop.Late.Micros > 0));
     }
 
     /// <summary>Only a dispatcher can award a plan. A protocol of peers has none, whatever the initiator is, so the

@@ -44,6 +44,7 @@ internal sealed record SampledDays(
     public const string OnTime = "requests.on.time";
     public const string Cost = "cost.total";
     public const string DailyCost = "cost.daily";
+    public const string CostOfUnserved = "cost.unserved";
     public const string Used = "vehicles.used";
 
     /// <summary>What is kept of each run, beside the metrics that are asked for.</summary>

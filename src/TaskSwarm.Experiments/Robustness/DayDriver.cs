@@ -56,9 +56,6 @@ internal sealed class DayDriver
 
     public DrivenRoutes Planned { get; }
 
-    /// <summary>What the vehicles cost whether or not they leave, which no tour includes.</summary>
-    public double DailyCosts => Calm.Metrics.Values.GetValueOrDefault(SampledDays.DailyCost);
-
     /// <summary>The planned stops at customers.</summary>
     public IReadOnlyList<RouteStop> Stops { get; }
 
@@ -81,6 +78,12 @@ internal sealed class DayDriver
             ? throw new InvalidOperationException($"{failure}")
             : (result, tap.Reader.Routes);
     }
+
+    /// <summary>The cost of a day: its tours and lateness, the vehicles' daily costs, and the orders that the plan
+    /// leaves unserved.</summary>
+    public double CostOf(DrivenRoutes routes) => routes.Tours.Sum(tour => tour.Cost) + routes.CostOfLateness
+        + Calm.Metrics.Values.GetValueOrDefault(SampledDays.DailyCost)
+        + Calm.Metrics.Values.GetValueOrDefault(SampledDays.CostOfUnserved);
 
     public DayOutcome Drive(int day)
     {
@@ -116,7 +119,7 @@ internal sealed class DayDriver
         }
 
         return new DayOutcome(
-            day, routes.Tours.Sum(tour => tour.Cost) + DailyCosts, overtime / 60e6, lateBreaks, begins,
+            day, CostOf(routes), overtime / 60e6, lateBreaks, begins,
             [.. Enumerable.Range(0, Stops.Count).Except(punctual)], [.. setbacks]);
     }
 
@@ -124,12 +127,14 @@ internal sealed class DayDriver
     {
         long driving = 0;
         long service = 0;
+        long queued = 0;
         foreach (RouteStop stop in tours.SelectMany(tour => tour.Stops))
         {
             driving += stop.Driving.Micros;
+            queued += stop.Queued.Micros;
             if (stop is { Order: not null, TakenFrom: null })
             {
-                yield return new Passage(stop, driving, service);
+                yield return new Passage(stop, driving, service, queued);
                 service += (stop.Served - stop.Began).Micros;
             }
         }
@@ -150,9 +155,17 @@ internal sealed class DayDriver
         bool Strikes(DelayCause mishap, Range stops) =>
             passages[stops].Any(passage => mishaps[mishap].Contains(passage.Stop.Order!.Name));
         DelayCause cause = DelayCause.BreaksOrCharging;
-        if (Plan(passages[first]).IsLate)
+        if (passages[first] is { IsLate: true, Stop: var stop } && !(stop.Began > stop.Closes))
         {
-            cause = DelayCause.ThePlanItself;
+            cause = DelayCause.LongRides;
+        }
+        else if (Plan(passages[first]) is { IsLate: true } planned)
+        {
+            cause = planned.Queued >= planned.Stop.Late.Micros ? DelayCause.Queues : DelayCause.ThePlanItself;
+        }
+        else if (Gained(p => p.Queued) is > 0 and long queued && queued >= Math.Max(driving, service))
+        {
+            cause = DelayCause.Queues;
         }
         else if (driving >= Math.Max(service, standing))
         {
@@ -178,8 +191,8 @@ internal sealed class DayDriver
         return new Setback(_stops[passages[first].Key].Number, cause, passages.Count(passage => passage.IsLate));
     }
 
-    /// <summary>A stop, and the microseconds that its vehicle has driven and served before it.</summary>
-    private sealed record Passage(RouteStop Stop, long Driving, long Service)
+    /// <summary>A stop, and the microseconds that its vehicle has driven, served and queued before it.</summary>
+    private sealed record Passage(RouteStop Stop, long Driving, long Service, long Queued)
     {
         public (TaskId, RouteStopKind) Key => (Stop.Order!.Task, Stop.Kind);
 

@@ -14,7 +14,7 @@ internal sealed class PlanRisk
     {
         var missed = days.SelectMany(day => day.Missed).CountBy(stop => stop).ToDictionary();
         Days = days;
-        PlannedCost = plan.Planned.Tours.Sum(tour => tour.Cost) + plan.DailyCosts;
+        PlannedCost = plan.CostOf(plan.Planned);
         Stops = [.. plan.Stops.Select((stop, k) => stop with { Risk = RiskOf(stop, k, missed.GetValueOrDefault(k)) })];
         var rated = plan.Stops.Zip(Stops).ToDictionary();
         Routes = plan.Planned with

@@ -279,6 +279,20 @@ public sealed class RobustnessTests : CommandLineTest
         text.ShouldContain("2 of 2 done");
     }
 
+    /// <summary>The ride to a takes 30 min, and so is too long whenever the traffic is 3 % slower.</summary>
+    [Fact]
+    [Trait("Category", "Long")]
+    public void A_ride_that_gets_too_long_is_named_as_the_cause() =>
+        Drive("variation.travel=20%;requests[0].maxRide=31min;requests[0].delivery.window=[0h, 2h]", "--days", "50")
+            ["culprits"]![0]!["cause"]!.ToString().ShouldBe("rides beyond maxRide");
+
+    /// <summary>Each order fills a van. The second leaves the dock after 10 min, too late for its order.</summary>
+    [Fact]
+    [Trait("Category", "Long")]
+    public void Slack_that_a_queue_defeats_names_the_dock() => OnTime(
+        "places={ hub: { capacity: 1, loading: 5min } };vehicles[0].capacity={ kg: 1 };requests[1].delivery="
+        + "{ at: [-30km, 0km], window: [0h, 36min] }").ShouldContain("vehicles queue at hub");
+
     [Theory]
     [Trait("Category", "Long")]
     [InlineData(0)]
