@@ -48,7 +48,7 @@ public sealed class ChangedDataTests : JobCluster
     /// <summary>With the snapshot, the total would be 4 of the old files and 13 of the new.</summary>
     [Theory]
     [InlineData("table")]
-    [InlineData("captured")]
+    [MoreData("captured")]
     [MoreData("created")]
     [MoreData("static")]
     public void Resume_and_fork_give_what_the_changed_file_gives_from_the_start(string file)

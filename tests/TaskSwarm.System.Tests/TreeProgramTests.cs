@@ -89,7 +89,7 @@ public sealed class TreeProgramTests(TreeProgram program) : IClassFixture<TreePr
 
     [Theory]
     [InlineData("worker-3")]
-    [InlineData("lead-2")]
+    [MoreData("lead-2")]
     public void A_fork_with_a_second_crash_reads_as_a_success(string victim)
     {
         TaskSwarmProcess.Ended fork = program.Run(

@@ -49,6 +49,7 @@ public sealed class RegretTests
     /// they run only at the full extent.</summary>
     [Fact]
     [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     public void Workflows_on_congested_shared_links_are_not_far_behind_the_best_rule()
     {
         var kind = new WorkflowRegret();

@@ -24,6 +24,7 @@ public sealed class ServiceLevelTests : FleetCommandTest
     /// <summary>No trip takes over 22 minutes, with a deviation of 5, and no window is shorter than 20. So a van for
     /// each order would reach the level.</summary>
     [Fact]
+    [Trait("Category", "Exhaustive")]
     public void On_tables_with_tight_windows_a_fleet_is_named_that_holds_the_level_on_fresh_days()
     {
         int tables = TestExtent.Of(1, AllTables);

@@ -51,6 +51,7 @@ public sealed class FileOrderLaws
     /// <summary>The longest tasks are best begun first, and agents with a rare skill are best kept free.</summary>
     [Theory]
     [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     [MemberData(nameof(Allocations))]
     public void The_order_of_durations_in_a_file_does_not_change_the_mean_makespan(string allocation) =>
         AssertSameMeans(allocation, random =>

@@ -62,6 +62,7 @@ public sealed class ReturnTests
 
     [Theory]
     [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     [MemberData(nameof(Auctions))]
     public void Five_of_ten_robots_that_are_down_for_45_seconds_cost_at_most_30_percent(string allocation)
     {

@@ -389,6 +389,7 @@ public sealed class SuccessionTests
     /// <summary>On one full day, chance decides whether the twentieth order fits, also without any trouble.</summary>
     [Fact]
     [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     public void A_fleet_that_bids_does_its_orders_on_six_days_under_each_of_those_troubles()
     {
         Ordeal[][] days = [.. Enumerable.Range(1, 6).Select(seed => OrdealsOf("logistics", seed))];

@@ -67,6 +67,7 @@ public sealed class LargeFleetTests
 
     [Fact]
     [Trait("Category", "Long")]
+    [Trait("Category", "Exhaustive")]
     public void More_than_256_drones_that_lose_their_links_together_fly_home_apart()
     {
         var flown = FlownMission.Of("""

@@ -13,6 +13,7 @@ public sealed class VisitLaws(ITestOutputHelper output)
 {
     /// <summary>Each central route is flown by its drone alone, so no other is ever in its way.</summary>
     [Fact]
+    [Trait("Category", "Exhaustive")]
     public void The_last_visit_ends_within_a_tenth_of_that_of_a_central_plan_in_nineteen_of_twenty_flights()
     {
         List<double> ratios = [];
