@@ -6,6 +6,7 @@ using TaskSwarm.Hosting;
 using TaskSwarm.Kernel;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Logistics;
@@ -104,7 +105,7 @@ internal sealed class OnTimeOptions(Terminal terminal)
         Candidate usual = Check(plain);
         (PortableScenario best, _, TestedPlan tested, PlanRisk risk) = rounds.Where(round => !round.IsWorseThan(usual))
             .Append(usual).MinBy(round => (
-                round.Plan.LeftOut.Count, Below(round.Risk, share).Length, Below(round.Risk, enough).Length,
+                round.Unserved, Below(round.Risk, share).Length, Below(round.Risk, enough).Length,
                 round.Risk.PlannedCost))!;
         return (best.Loaded, [.. Verdict(planner.Usual, tested, risk, share)], Below(risk, share) is []);
     }
@@ -163,8 +164,12 @@ internal sealed class OnTimeOptions(Terminal terminal)
     /// <summary>A scenario with its plan, the stops that are late without any delay, and its risks.</summary>
     private sealed record Candidate(PortableScenario Scenario, int Late, TestedPlan Plan, PlanRisk Risk)
     {
+        /// <summary>The orders that it leaves out, except those whose price is in its cost.</summary>
+        public int Unserved => Plan.LeftOut.Count(
+            order => ((IRoutingFacts)Scenario.Simulation.Facts!).RequestOf(order.Task)?.CostIfUnserved is null);
+
         /// <summary>Whether it is both dearer and less punctual than another, and serves no more orders.</summary>
-        public bool IsWorseThan(Candidate other) => Plan.LeftOut.Count >= other.Plan.LeftOut.Count
+        public bool IsWorseThan(Candidate other) => Unserved >= other.Unserved
             && Risk.PlannedCost > other.Risk.PlannedCost && (Late > other.Late || Risk.Missed > other.Risk.Missed);
     }
 }

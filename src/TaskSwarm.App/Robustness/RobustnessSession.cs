@@ -62,8 +62,15 @@ internal sealed class RobustnessSession
         {
             string[] words = order.Plans[index];
             var risk = new PlanRisk(plan.Driver, trials.DaysOf(index, renegotiated: false));
+
+            // Days with renegotiation cancel the orders that the plan leaves out, and so lack their cost.
+            DayOutcome[] renegotiated =
+            [
+                .. trials.DaysOf(index, renegotiated: true)
+                    .Select(day => day with { Cost = day.Cost + plan.Driver.CostOfUnserved }),
+            ];
             return new RiskReport(
-                words[0], plan, risk, trials.DaysOf(index, renegotiated: true),
+                words[0], plan, risk, renegotiated,
                 ShellCommand.Of(["robustness", .. words, "--day", $"{risk.Worst.Day}"]));
         }
 

@@ -56,6 +56,8 @@ internal sealed class DayDriver
 
     public DrivenRoutes Planned { get; }
 
+    public double CostOfUnserved => Calm.Metrics.Values.GetValueOrDefault(SampledDays.CostOfUnserved);
+
     /// <summary>The planned stops at customers.</summary>
     public IReadOnlyList<RouteStop> Stops { get; }
 
@@ -82,8 +84,7 @@ internal sealed class DayDriver
     /// <summary>The cost of a day: its tours and lateness, the vehicles' daily costs, and the orders that the plan
     /// leaves unserved.</summary>
     public double CostOf(DrivenRoutes routes) => routes.Tours.Sum(tour => tour.Cost) + routes.CostOfLateness
-        + Calm.Metrics.Values.GetValueOrDefault(SampledDays.DailyCost)
-        + Calm.Metrics.Values.GetValueOrDefault(SampledDays.CostOfUnserved);
+        + Calm.Metrics.Values.GetValueOrDefault(SampledDays.DailyCost) + CostOfUnserved;
 
     public DayOutcome Drive(int day)
     {

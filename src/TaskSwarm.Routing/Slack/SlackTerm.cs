@@ -147,8 +147,11 @@ internal sealed class SlackTerm
             }
         }
 
-        return node.Due.Micros;
+        return LastDueOf(node);
     }
+
+    /// <summary>A stop that may be late at a price still needs slack to be on time.</summary>
+    private static long LastDueOf(Node node) => Math.Min(node.Due.Micros, node.Stop.Window.Due);
 
     private double PriceOf(SearchRoute route, RouteEvaluator schedule, Duration worked)
     {
@@ -257,7 +260,7 @@ internal sealed class SlackTerm
         long due = DueAt(node, day.Now.Mean);
         if (due < TimeWindow.Latest)
         {
-            double z = due < node.Due.Micros ? _zBeforeGap : _z;
+            double z = due < LastDueOf(node) ? _zBeforeGap : _z;
             double caution = Caution[node.Stop.Request.Id];
             double missing = day.Now.Mean + (caution * day.Now.Margin(z)) - due;
             if (missing > 0)

@@ -248,7 +248,7 @@ internal sealed record RequestDeclaration(
         Above = "0s", Max = "3650d")]
     SimDuration? MaxRide,
     [Field(
-        "lets its stops begin after their windows, at this cost a minute (default: the windows are constraints)",
+        "lets its stops begin after their last windows, at this cost a minute (default: no lateness)",
         Min = 0.000_001, Max = 100_000)]
     double? CostPerLateMinute = null,
     [Field(
@@ -276,10 +276,10 @@ internal sealed record RequestDeclaration(
         if (MaxRide is not null && (Delivery is null || IsVisit))
         {
             problems.Add(
-                nameof(MaxRide), "a maxRide, but nothing that is delivered", "a delivery with a load or a pickup");
+                nameof(MaxRide), "a maxRide, but nothing that is delivered", "a delivery, and a load or a pickup");
         }
 
-        if (Goods is not null && IsVisit)
+        if (Goods is not null && Load is null && (Pickup is null || Delivery is null))
         {
             problems.Add(nameof(Goods), "goods, but nothing that is carried", "a load, or a pickup and a delivery");
         }

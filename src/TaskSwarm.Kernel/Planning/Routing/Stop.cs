@@ -22,8 +22,8 @@ public readonly record struct Stop(TransportRequest Request, StopKind Kind, Serv
         Kind is StopKind.Pickup or StopKind.Collection ? Request.Load : Request.TakenBack - Request.Load;
 
     /// <summary>The <see cref="TransportRequest.Goods"/> that stay aboard from here until the end of the tour.
-    /// </summary>
-    public ulong CollectedGoods => Kind == StopKind.Collection ? Request.Goods : 0;
+    /// What is taken back in an exchange counts as the goods that were brought.</summary>
+    public ulong CollectedGoods => Collected == LoadVector.Zero ? 0 : Request.Goods;
 
     /// <summary>The load that is taken aboard here and stays aboard until the end of the tour.</summary>
     public LoadVector Collected => Kind == StopKind.Pickup ? LoadVector.Zero : Request.Kept;

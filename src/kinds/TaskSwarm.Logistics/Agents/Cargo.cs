@@ -24,9 +24,16 @@ internal sealed class Cargo(ContractNetParticipant participant)
     /// </summary>
     public LoadVector TakenBack { get; set; }
 
+    /// <summary>The <see cref="TransportRequest.Goods"/> of <see cref="TakenBack"/>.</summary>
+    public ulong GoodsTakenBack { get; set; }
+
     public IEnumerable<int> Awarded => participant.Held.Select(held => held.Task.Id.Number);
 
     public bool IsAwarded(int request) => participant.Find(new TaskId(request)) is not null;
+
+    /// <summary>See <see cref="RouteStart.CollectedGoods"/>.</summary>
+    public ulong CollectedGoods(FleetPlan plan) => Aboard.Select(id => plan.Requests[id])
+        .Where(request => request.IsReturn).Aggregate(GoodsTakenBack, (goods, request) => goods | request.Goods);
 
     public List<LoadAboard> Loads() =>
         [.. Aboard.Select(id => new LoadAboard(id, participant.Find(new TaskId(id))?.Attempt ?? 0))];

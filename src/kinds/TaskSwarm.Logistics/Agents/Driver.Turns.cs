@@ -141,7 +141,7 @@ internal sealed partial class Driver
             Time = arrival,
             Driven = Odometer.Driven + part.Millimetres,
             InDepot = false,
-            CollectedGoods = plan.GoodsOfReturns(cargo.Aboard),
+            CollectedGoods = cargo.CollectedGoods(plan),
             Duty = start.Duty?.Drive(arrival - Odometer.Arrival).Work(clock),
         };
     }

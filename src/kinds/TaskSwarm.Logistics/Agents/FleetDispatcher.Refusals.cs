@@ -49,7 +49,7 @@ internal partial class FleetDispatcher
     private bool AreAllTooDear(AgentContext context, TaskSpec task, IReadOnlyList<Bid> bids)
     {
         bool isFirst = context.Now.Micros < _plan.PlanningEndMicros && _plan.Reauction.IsEnabled
-            && ContractNet.AttemptOf(task.Id) == 0;
+            && _plan.Kept.IsNone && ContractNet.AttemptOf(task.Id) == 0;
         return _plan.RequestOf(task).CostIfUnserved is long price && !isFirst && !IsCarried(task)
             && bids.All(bid => bid.Cost * PlanTerms.Unit > price);
     }

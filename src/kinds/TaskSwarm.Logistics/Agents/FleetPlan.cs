@@ -160,10 +160,6 @@ internal sealed record FleetPlan
         return terms with { Margin = margin };
     }
 
-    /// <summary>The <see cref="TransportRequest.Goods"/> of the returns among some requests.</summary>
-    public ulong GoodsOfReturns(IEnumerable<int> requests) =>
-        requests.Where(id => Requests[id].IsCollected).Aggregate(0UL, (goods, id) => goods | Requests[id].Goods);
-
     public bool Commands(int vehicle) => (Districts?.OfVehicle[vehicle] ?? 0) == District;
 
     /// <summary>A pseudo-angle from 0 to 4 that increases with the vector's polar angle. It needs no trigonometry.

@@ -75,7 +75,7 @@ internal sealed class Recovery(FleetPlan plan, VehicleSpec spec, OwnedRoute own,
             {
                 Load = cargo.Carried,
                 Collected = collected,
-                CollectedGoods = plan.GoodsOfReturns(cargo.Aboard),
+                CollectedGoods = cargo.CollectedGoods(plan),
             };
 
         // A fault that slows the vehicle may have begun or ended while the vehicle was down.

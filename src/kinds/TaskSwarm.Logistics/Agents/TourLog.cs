@@ -106,6 +106,7 @@ internal sealed class TourLog(FleetPlan plan, VehicleSpec spec, Cargo cargo)
             EndRide(context, asked);
             cargo.Deliver(context, asked.Id);
             cargo.TakenBack += asked.TakenBack;
+            cargo.GoodsTakenBack |= stop.CollectedGoods;
         }
     }
 
@@ -121,6 +122,7 @@ internal sealed class TourLog(FleetPlan plan, VehicleSpec spec, Cargo cargo)
     {
         context.Emit(new TourEnded(Odometer.Driven));
         cargo.TakenBack = LoadVector.Zero;
+        cargo.GoodsTakenBack = 0;
         RideBegan.Clear();
         foreach (int id in cargo.Aboard.Where(id => plan.Requests[id].IsReturn).ToArray())
         {

@@ -48,9 +48,9 @@ internal sealed class GoodsAudit(FleetPlan plan, LogisticsSections sections) : R
         }
 
         int from = _fetched.Remove(stop.Request, out (int Van, int Stop) pickup) && pickup.Van == van ? pickup.Stop : 0;
-        Add(van, stop.Kind == StopKind.Collection
-            ? new Load(stop.Request, _stops, int.MaxValue)
-            : new Load(stop.Request, from, _stops), stop.Began);
+        bool isCollected = stop.Kind == StopKind.Collection;
+        bool stays = isCollected || plan.Requests[stop.Request].TakenBack != LoadVector.Zero;
+        Add(van, new Load(stop.Request, isCollected ? _stops : from, stays ? int.MaxValue : _stops), stop.Began);
     }
 
     private void Add(int van, Load load, SimTime at)

@@ -132,7 +132,7 @@ internal sealed class SharedPlaces(IReadOnlyList<SharedPlace> all)
         {
             string cause = place switch
             {
-                { UnloadingMicros: > 0 } => "no order with a pickup names it as its depot",
+                { UnloadingMicros: > 0 } => "no return names it as its depot; takeBack is unloaded in the turnaround",
                 { LoadingMicros: > 0 } => "no vehicle loads there; the time for what they bring is unloading",
                 { Capacity: null } => "it has neither a capacity, nor vehicles that it takes time to load",
                 { Kind: PlaceKind.Depot } => "no vehicle loads or charges there; give it a time for loading",

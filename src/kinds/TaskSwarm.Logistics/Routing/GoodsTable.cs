@@ -58,6 +58,11 @@ internal sealed class GoodsTable
             scenario.Note("goods have no effect: apart does not say which must not travel together");
         }
 
+        if (_names is not [] && scenario.Sections.Requests!.All(order => order.Goods is null))
+        {
+            scenario.Note("warning: apart has no effect: no order has goods; for a table, say --column goods=TITLE");
+        }
+
         foreach (string name in unlisted)
         {
             if (Suggestion.DidYouMean(name, _names) is { } meant)

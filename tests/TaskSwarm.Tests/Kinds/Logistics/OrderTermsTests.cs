@@ -90,6 +90,16 @@ public sealed class OrderTermsTests
               - { name: meal, goods: food, release: 08:15, pickup: { at: [10km, 0km] }, delivery: { at: [5km, 0km] } }
             """).Metric("cost.total").ShouldBe(20 + 20, 0.01);
 
+    /// <summary>The empty drum stays aboard, and the meal is ready only after the drum's window.</summary>
+    [Fact]
+    public void What_is_taken_back_counts_as_the_goods_that_were_brought() => Day("rule: reauction", Van + """
+        apart: [[food, solvent]]
+        requests:
+          - { name: drum, goods: solvent, load: { kg: 9 }, takeBack: { kg: 1 },
+              delivery: { at: [10km, 0km], window: 08:00-08:15 } }
+          - { name: meal, goods: food, load: { kg: 1 }, pickup: { at: [10km, 0km], window: 09:00-12:00 } }
+        """).Metric("cost.total").ShouldBe(20 + 20, 0.01);
+
     /// <summary>The van fetches both bins in 10 + 5 + 2 + 5 min, and is back 12 min later.</summary>
     [Fact]
     public void Returns_are_unloaded_in_one_time_however_many() => Day("rule: reauction", Van + """
@@ -129,8 +139,9 @@ public sealed class OrderTermsTests
     {
         var random = new Random(seed);
         string Place() => $"{{ at: [{random.Next(-9, 10)}km, {random.Next(-9, 10)}km], service: 4min }}";
-        string Stops() => random.Next(3) switch
+        string Stops() => random.Next(4) switch
         {
+            3 => $"takeBack: {{ kg: 5 }}, delivery: {Place()}",
             0 => $"delivery: {Place()}",
             1 => $"pickup: {Place()}",
             _ => $"pickup: {Place()}, delivery: {Place()}",

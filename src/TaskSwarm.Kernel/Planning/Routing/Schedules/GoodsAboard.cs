@@ -26,7 +26,7 @@ internal sealed class GoodsAboard
     public void Add(Node stop)
     {
         _stops.Add(stop);
-        _leaving.Add(stop.EndsTour ? 0 : _leaving[^1] | stop.Stop.CollectedGoods);
+        _leaving.Add(stop.EndsTour ? 0 : _leaving[^1] | (stop.HasGoods ? stop.Stop.CollectedGoods : 0));
     }
 
     /// <summary>Adds the loads that are delivered. It goes backwards, since those without a pickup in the route are

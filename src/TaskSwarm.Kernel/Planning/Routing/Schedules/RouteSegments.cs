@@ -182,7 +182,7 @@ internal class RouteSegments
     public bool AdmitsGoodsOf(Node last, int first, int pickup, int delivery) => !last.HasGoods
         || (AreGoodsApart && _goods!.Admits(
             last.Stop.Request, last.Stop.Kind == StopKind.DropOff ? first : pickup,
-            last.Stop.Kind == StopKind.Collection ? Halts[first].LastOfTour : delivery));
+            last.Stop.CollectedGoods == 0 ? delivery : Halts[first].LastOfTour));
 
     /// <summary>Whether inserting a pickup after a halt is equivalent to inserting it before, because both are pickups
     /// at the same place and take no time.</summary>
