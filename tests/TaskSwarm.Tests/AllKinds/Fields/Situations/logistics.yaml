@@ -92,6 +92,18 @@ situations:
       - { name: tea, load: { kg: 1 }, delivery: { at: [5km, 0km], window: [0h, 1h], service: 30min } }
       - { name: rice, load: { kg: 1 }, delivery: { at: [5km, 0km], window: [0h, 1h], service: 30min } }
   - <<: *base
+    name: goods
+    x-for: apart|requests...goods|places.*unloading
+    x-try: { apart: [[food, glass]], "requests[].goods": glass }
+    traffic: []
+    depots: { hub: [0, 0] }
+    places: { hub: { unloading: 10min } }
+    apart: [[food, solvent]]
+    vehicles: [{ name: van, depot: hub, speed: 30km/h, shift: [2h, 6h] }]
+    requests:
+      - { name: peel, release: 1h, goods: food, load: { kg: 1 }, pickup: { at: [5km, 0km] } }
+      - { name: drum, release: 1h, goods: solvent, load: { kg: 1 }, pickup: { at: [6km, 0km] } }
+  - <<: *base
     name: days
     x-for: days|chargers|lateService|vehicles...chargeTime|requests.*daily
     duration: 2d
