@@ -62,8 +62,8 @@ internal sealed partial class MipModel
         const double Rounding = 1e-9;
         double bound = Objective.BoundOf(solverBound);
         double lacking = _problem.Objective.Unplaced - _unplaced.Penalty;
-        double leftOut = lacking > 0 ? Math.Ceiling(((bound - _unplaced.MostOfRest) / _unplaced.Penalty) - Rounding) : 0;
-        return bound + (lacking * Math.Max(0, leftOut));
+        double leftOut = Math.Ceiling(((bound - _unplaced.MostOfRest) / _unplaced.Penalty) - Rounding);
+        return lacking > 0 && leftOut > 0 ? bound + (lacking * leftOut) : bound;
     }
 
     private void AddIfPlaced(double amount, int task)

@@ -71,9 +71,9 @@ internal static class ComparisonSummary
         return best < 1 ? $"No run completes all its work: the best does {share}." : null;
     }
 
-    /// <summary>One sentence on the main metric, or on the completion rate if that differs: times and costs fall if work
-    /// is left undone, while a profit counts it. If all are equal, a second sentence names the first metric that tells
-    /// them apart. Null if no metric can be compared.</summary>
+    /// <summary>One sentence on the main metric, or on the completion rate if that differs: times and costs fall if
+    /// work is left undone, while a profit counts it. If all are equal, a second sentence names the first metric that
+    /// tells them apart. Null if no metric can be compared.</summary>
     public static string? Headline(ComparisonResult result)
     {
         MetricComparison[] ranked = [.. result.Metrics.Where(

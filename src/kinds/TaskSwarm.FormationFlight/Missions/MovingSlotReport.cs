@@ -61,7 +61,8 @@ internal sealed class MovingSlotReport(FlightPlan plan, FormationLeg leg)
         if (needed >= limit && !plan.Ideal)
         {
             string remedy = orbit > 0 ? "lengthen the orbit, or use faster drones" : "use faster drones";
-            string job = Target is null ? "its orbit" : Invariant($"{Target.Name} after [{(int)from.X}, {(int)from.Y}]");
+            string job =
+                Target is null ? "its orbit" : Invariant($"{Target.Name} after [{(int)from.X}, {(int)from.Y}]");
             return Invariant($"{Name} needs {needed:0.#} m/s to keep up with {job} (limit {limit:0.#} m/s), ")
                 + $"so drones fall behind; {remedy}";
         }

@@ -53,8 +53,8 @@ internal static class SlotPositionSampler
             }
 
             IEnumerable<Vec3> offsets = leg.Change?.OffsetsAfter(seconds) ?? shape.Offsets;
-            yield return (
-                seconds, [.. offsets.Where((_, i) => i % (1 + (shape.Count / MaxMovingSlots)) == 0).Select(frame.Place)]);
+            int every = 1 + (shape.Count / MaxMovingSlots);
+            yield return (seconds, [.. offsets.Where((_, i) => i % every == 0).Select(frame.Place)]);
         }
     }
 

@@ -114,7 +114,7 @@ internal sealed class TeamControl(FlightPlan plan, Fleet fleet, ContractNetIniti
             return true;
         }
 
-        AgentId[] drones = [.. plan.DronesOf(Leg).Where(fleet.MaySearch)];
+        AgentId[] drones = [.. plan.DronesOf(Leg).Where(fleet.MayFly)];
         bool Stays(AgentId drone, int point) =>
             book.HolderOf(point) == AgentId.None ? book.MayTake(drone, point) : book.HolderOf(point) == drone;
         if (team.Staffing(drones, Stays) is not null)
@@ -133,6 +133,8 @@ internal sealed class TeamControl(FlightPlan plan, Fleet fleet, ContractNetIniti
             }
         }
 
-        return places is not null;
+        // A silent drone may come back, so it still counts before the team is given up.
+        return places is not null
+            || team.Staffing([.. plan.DronesOf(Leg).Where(fleet.MaySearch)], book.MayTake) is not null;
     }
 }

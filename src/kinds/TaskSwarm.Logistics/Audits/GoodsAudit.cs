@@ -35,6 +35,14 @@ internal sealed class GoodsAudit(FleetPlan plan, LogisticsSections sections) : R
             _tours[van] = [];
         }
 
+        if (record.Event is LoadStranded stranded)
+        {
+            foreach (List<Load> tour in _tours.Values)
+            {
+                tour.RemoveAll(load => load.Request == stranded.Request);
+            }
+        }
+
         if (record.Event is not StopServed stop || plan.Requests[stop.Request].Goods == 0)
         {
             return;

@@ -31,7 +31,7 @@ internal sealed class TradeAgenda(FleetPlan plan, FleetState fleet, RequestBook 
     private const int MaxRequestsOfRoute = 3000;
 
     /// <summary>Problems with fewer requests than this get proportionally less search effort.
-    /// <see cref="FullEffortToFitFrom"/> applies instead if a request is unassigned or ride times are limited.
+    /// <see cref="FullEffortToFitFrom"/> applies instead if a request is unassigned or may be, or rides are limited.
     /// </summary>
     private const int FullEffortFrom = 150;
     private const int FullEffortToFitFrom = 40;
@@ -185,7 +185,8 @@ internal sealed class TradeAgenda(FleetPlan plan, FleetState fleet, RequestBook 
         // Small problems need less effort per request, but placing an unassigned request is hard even in a small
         // problem.
         bool isAnyLeftOut = _owners.Values.Any(owner => owner.Traded == Allotment.Nobody);
-        bool isTight = isAnyLeftOut || Plan.Requests.Any(static order => order.MaxRideMicros is not null);
+        bool isTight = isAnyLeftOut
+            || Plan.Requests.Any(static order => order.MaxRideMicros is not null || order.CostIfUnserved is not null);
         double fullEffortFrom = isTight ? FullEffortToFitFrom : FullEffortFrom;
         effort *= Plan.Reauction.Effort * Math.Min(1, _owners.Count / fullEffortFrom) / RoundsOfStage;
         _deals.CallForDeals(TradeGroupPartitioner.Form(_deals.Reports, held, size, random), effort, cooling, random);

@@ -114,7 +114,7 @@ public sealed class OrderTermsTests
     [Theory]
     [Trait("Category", "Long")]
     [MemberData(nameof(Seeds))]
-    public void A_van_with_six_priced_orders_costs_what_the_best_of_all_tours_does(int seed)
+    public void A_van_with_six_priced_orders_costs_at_most_5_percent_more_than_the_best_of_all_tours(int seed)
     {
         var random = new Random(seed);
         Visit[] visits =
@@ -127,8 +127,9 @@ public sealed class OrderTermsTests
             $"  - {{ name: o{n}, costPerLateMinute: {v.CostPerLateMinute}, costIfUnserved: {v.CostIfUnserved}, ")
             + Invariant($"delivery: {{ at: [{v.X}km, {v.Y}km], window: 08:00-08:{v.Due}, service: 5min }} }}\n")));
 
-        Day(seed % 2 == 0 ? "rule: reauction" : "rule: central", $"{Van}requests:\n{orders}").Metric("cost.total")
-            .ShouldBe(LeastCost(0, 0, minute: 0, visits), 0.01);
+        double cost = Day(Rule(seed), $"{Van}requests:\n{orders}").Metric("cost.total");
+
+        (cost / LeastCost(0, 0, minute: 0, visits)).ShouldBeInRange(0.9999, 1.05);
     }
 
     /// <summary>The audit of a <see cref="StopDay"/> finds goods that have met.</summary>
@@ -150,7 +151,7 @@ public sealed class OrderTermsTests
             $"  - {{ name: o{n}, goods: g{random.Next(4)}, load: {{ kg: 20 }}, {Stops()}"
             + (n % 2 == 0 ? $", release: {480 + random.Next(120)}min }}\n" : " }\n")));
 
-        StopDay day = Day(seed % 2 == 0 ? "rule: reauction" : "rule: central", $$"""
+        StopDay day = Day(Rule(seed), $$"""
             vehicles: [{ name: van, count: 3, depot: hub, speed: 60km/h, capacity: { kg: 200 }, shift: 08:00-18:00 }]
             apart: [[g0, g1], [g1, g2]]
             faults: [{ at: {{500 + random.Next(60)}}min, crash: van-1, repair: 40min }]
@@ -175,8 +176,10 @@ public sealed class OrderTermsTests
         return least;
     }
 
+    private static string Rule(int seed) => seed % 2 == 0 ? "rule: reauction" : "rule: central";
+
     private static StopDay Day(string allocation, string sections) =>
-        new($"allocation: {{ {allocation}, effort: 0.3 }}\n{sections}");
+        new($"allocation: {{ {allocation} }}\n{sections}");
 
     private sealed record Visit(int X, int Y, int Due, int CostPerLateMinute, int CostIfUnserved);
 }

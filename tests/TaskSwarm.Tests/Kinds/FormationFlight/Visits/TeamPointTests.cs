@@ -39,6 +39,13 @@ public sealed class TeamPointTests
         Joint, "drones=[{ count: 1, skills: [camera, lamp] }, { count: 1, maxSpeed: 5m/s, skills: [camera] }]",
         "allocation.rule=plain")).ShouldBeInRange(10, 12);
 
+    /// <summary>The slow drone has only a camera, so the second must move over to the lamp.</summary>
+    [Fact]
+    public void Members_change_places_soon_after_the_only_other_lamp_is_lost() => FlownMission.Of(
+        Joint, "drones=[{ count: 1, maxSpeed: 5m/s, skills: [camera] }, { count: 2, skills: [camera, lamp] }]",
+        "faults=[{ at: 10s, crash: drone-03, permanent: true }]", "duration=2min")
+        .Of<TaskCompleted>().Count().ShouldBe(2);
+
     [Fact]
     public void The_stay_begins_anew_with_the_successor_of_a_lost_member()
     {
