@@ -5,6 +5,7 @@ using TaskSwarm.Crews.Agents;
 using TaskSwarm.Crews.Passes;
 using TaskSwarm.Crews.Runs;
 using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Elections;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Runs;
@@ -63,7 +64,7 @@ public sealed class CrewBiddingLaws
         // Progress, and the times that the worker expects.
         WorkStarted or StillWaiting or ArrivalExpected or ProgressAnswer => true,
         TimesExpected expected => SentMessages.IsSet(expected.Times.Select(times => times.Task.Number)),
-        Fetch or FetchRest or WhereIs or TeamBroken => true,
+        JournalClaim or Fetch or FetchRest or WhereIs or TeamBroken => true,
         ParticipantHeartbeat beat => beat.Description
             is null or { Place: null, Speed: double.PositiveInfinity, WorkRate: double.PositiveInfinity },
         INegotiationWrapper wrapper => IsPublic(wrapper.Content),

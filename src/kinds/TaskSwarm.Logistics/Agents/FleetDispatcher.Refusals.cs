@@ -26,6 +26,9 @@ internal partial class FleetDispatcher
     /// a whole day.</summary>
     private const int ExtensionDivisor = 4;
 
+    /// <summary>The requests that were last left out for their <c>costIfUnserved</c>; null if none ever was.</summary>
+    private SortedSet<int>? _tooDear;
+
     /// <summary>Whether a request could still be served later, for example by a vehicle now in repair or on tour, or
     /// its load is already aboard a vehicle.</summary>
     public bool MayStillBeDone(AgentContext context, TaskSpec task)
@@ -33,9 +36,19 @@ internal partial class FleetDispatcher
         // Keep the request open for a late delivery as long as some vehicle's shift allows one.
         _requests.LeaveUntaken(task.Id.Number);
         TransportRequest request = Late(_plan.RequestOf(task));
-        bool isWanted = request.CostIfUnserved is null || HasOtherWork(context);
+        bool isWanted = _tooDear?.Contains(request.Id) != true || HasOtherWork(context);
         return (isWanted && Enumerable.Range(0, _plan.Fleet.Count).Any(v => BeginOf(context, v, request) is not null))
             || IsCarried(task);
+    }
+
+    private void NoteIfTooDear(TaskSpec task, Reason reason)
+    {
+        _tooDear?.Remove(task.Id.Number);
+        if (_plan.Requests[task.Id.Number].CostIfUnserved is not null
+            && reason.Code is ReasonCode.NoSufficientBid or ReasonCode.NotPlanned)
+        {
+            (_tooDear ??= []).Add(task.Id.Number);
+        }
     }
 
     /// <summary>Whether routes may still change, so that an order that was too dear may become worth serving. The day

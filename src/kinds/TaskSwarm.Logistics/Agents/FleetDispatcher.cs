@@ -324,6 +324,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
         _fleet.Track(task.Id);
         _fleet.HasMissedWindow |= reason.Code == ReasonCode.WindowMissed;
         _requests.AnnounceAgain(task.Id.Number);
+        NoteIfTooDear(task, reason);
         bool isReturned = lastHolder != AgentId.None || _changedByFork.ContainsKey(task.Id.Number);
         if (AwaitsSession || (isReturned && !_callsTogether && ContractNet.IsCalling))
         {

@@ -40,6 +40,9 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
     private double _cost;
     private bool _isRepriced;
 
+    /// <summary>What each closed order with a <c>costIfUnserved</c> costs; null if there is none.</summary>
+    private SortedDictionary<int, double>? _unserved;
+
     /// <inheritdoc cref="LogisticsSections.DailyCosts"/>
     [Transient]
     public double DailyCosts { get; init; }
@@ -56,6 +59,7 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
 
     public override void OnEvent(in EventRecord record)
     {
+        NoteFate(record.Event);
         int index = FleetAgentIds.IndexOf(record.Agent);
         if ((uint)index >= (uint)plan.Fleet.Count || record.Event is TaskEvent)
         {
@@ -125,7 +129,7 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
         .. _isRepriced
             ? []
             : Total(
-                result, CommonMetrics.CostTotal, (_cost / 1e9) + DailyCosts + CostOfUnserved(result),
+                result, CommonMetrics.CostTotal, (_cost / 1e9) + DailyCosts + (_unserved?.Values.Sum() ?? 0),
                 0.005 + (_cost / 1e18)),
     ];
 
@@ -194,8 +198,20 @@ internal sealed class FleetAudit(FleetPlan plan, IReadOnlyList<Fault> faults) : 
 
     private RequestDeclaration? OrderOf(int request) => Declared.ElementAtOrDefault(request);
 
-    private double CostOfUnserved(RunResult result) => result.Ledger.Tasks.Where(task => task.State == TaskState.Failed)
-        .Sum(task => OrderOf(task.Id.Number)?.CostIfUnserved ?? 0);
+    /// <summary>A dispatcher that is cut off may give up an order that a vehicle serves all the same.</summary>
+    private void NoteFate(DomainEvent happened)
+    {
+        (int request, bool isServed) = happened switch
+        {
+            TaskFailed failed => (failed.Task.Number, false),
+            StopServed { Kind: not StopKind.Pickup } stop => (stop.Request, true),
+            _ => (-1, false),
+        };
+        if (OrderOf(request)?.CostIfUnserved is double cost && (isServed || _unserved?.ContainsKey(request) != true))
+        {
+            (_unserved ??= [])[request] = isServed ? 0 : cost;
+        }
+    }
 
     private void Drive(VehicleSpec van, Day day, LegDriven leg, in EventRecord record)
     {

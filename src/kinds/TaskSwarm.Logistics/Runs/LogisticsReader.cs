@@ -37,6 +37,9 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
     private readonly Distribution _lateness = new();
     private readonly HashSet<int> _delivered = [];
     private readonly HashSet<int> _servedLate = [];
+
+    /// <summary>The cost of each priced order that a dispatcher has given up; null if there is none.</summary>
+    private SortedDictionary<int, double>? _givenUp;
     private readonly DisclosureLog _disclosure = new();
     private readonly RideLog _rides = new();
     private long _doneLate;
@@ -62,7 +65,6 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
     private long _lateMicros;
     private double _loadKilometres;
     private double _costOfLateness;
-    private double _costOfUnserved;
 
     [Transient]
     public required Func<RouteSheetRecorder> NewRoutes { get; init; }
@@ -112,8 +114,8 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
                 || done.CompletedAt > FleetPlan.TaskOf(plan.Requests[done.Task.Number], plan.Day).Due:
                 _doneLate++;
                 break;
-            case TaskFailed failed:
-                _costOfUnserved += Declared.ElementAtOrDefault(failed.Task.Number)?.CostIfUnserved ?? 0;
+            case TaskFailed failed when Declared.ElementAtOrDefault(failed.Task.Number)?.CostIfUnserved is double cost:
+                (_givenUp ??= [])[failed.Task.Number] = cost;
                 break;
             case BreakBegan rest:
                 _logs[vehicle].Spend(record.Time, rest.Until, ActivityType.Break);
@@ -199,7 +201,8 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
         metrics.Set(FleetMetrics.LoadUtilisation, kilometres > 0 ? _loadKilometres / kilometres : double.NaN);
         var prices = new ForkedCostCalculator(plan, Past);
         double ofVehicles = (_logs.Select(prices.CostOf).Sum() / 1e9) + DailyCosts;
-        metrics.Set(CommonMetrics.CostTotal, ofVehicles + _costOfLateness + _costOfUnserved);
+        double ofUnserved = _givenUp?.Where(order => !_delivered.Contains(order.Key)).Sum(order => order.Value) ?? 0;
+        metrics.Set(CommonMetrics.CostTotal, ofVehicles + _costOfLateness + ofUnserved);
         if (Declared.Any(order => order.CostPerLateMinute is not null))
         {
             metrics.Set(FleetMetrics.CostLateness, _costOfLateness);
@@ -207,7 +210,7 @@ internal sealed class LogisticsReader(FleetPlan plan, string name, BestKnown? be
 
         if (Declared.Any(order => order.CostIfUnserved is not null))
         {
-            metrics.Set(FleetMetrics.CostUnserved, _costOfUnserved);
+            metrics.Set(FleetMetrics.CostUnserved, ofUnserved);
         }
 
         if (DailyCosts > 0)
