@@ -55,8 +55,10 @@ public sealed class ReaderCaptureTests
             duration: 2h
             allocation: { heartbeat: 10s }
             depots: { yard: [0, 0] }
+            apart: [[mail, solvent]]
             vehicles: [{ name: van, depot: yard, speed: 10m/s }]
-            requests: [{ name: post, pickup: { at: [1000, 0], window: [0s, 3min] }, delivery: { at: [15km, 0] } }]
+            requests:
+              - { name: post, goods: mail, pickup: { at: [1000, 0], window: [0s, 3min] }, delivery: { at: [15km, 0] } }
             traffic: [{ during: [0s, 1h], factor: 0.3 }]
             """, ScenarioOverrides.None), bytes);
         ScenarioLoader withStrategy = TaskSwarmApp.Create().AddStrategy<OwnBidTests.MostExpensive>().Catalog.Loader;

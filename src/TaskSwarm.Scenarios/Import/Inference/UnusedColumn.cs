@@ -49,7 +49,7 @@ internal sealed class UnusedColumn(ResolvedTable table, ColumnProfile column)
 
     private bool HasOtherTitle => OtherTitles.Label().IsMatch(_title) || OtherTitles.Topic().IsMatch(_title)
         || (OtherTitles.Money().IsMatch(_title) && !table.Language.IsForeign(column)
-            && !table.Layout.Columns.Any(known => known.Units is ["eur"]))
+            && !table.Layout.Columns.Any(known => known is { Units: ["eur"], NeverAsks: false }))
         || column.Name.EndsWith('#');
 
     private bool IsCopy => table.Columns.Any(read => !read.Field.IsLabel && column.Means(read.Field)

@@ -328,13 +328,13 @@ public sealed class LatenessTests : DispatcherTest
 
     [Fact]
     [Trait("Category", "Long")]
-    public void A_comparison_names_the_van_that_took_over_from_the_first_winner()
+    public void A_comparison_names_the_van_that_took_over_from_the_one_that_began()
     {
         string day = Save("day.yaml", Head + """
             depots: { hub: [0, 0], far: [-20km, 0km] }
             vehicles: [{ name: near, depot: hub, speed: 60km/h }, { name: spare, depot: far, speed: 60km/h }]
-            requests: [{ name: a, pickup: { at: [30km, 0km] }, delivery: { at: [31km, 0km] } }]
-            faults: [{ at: 20min, crash: near, permanent: true }]
+            requests: [{ name: a, pickup: { at: [30km, 0km] }, delivery: { at: [50km, 0km] } }]
+            faults: [{ at: 45min, crash: near, permanent: true }]
             """);
 
         Call(Shipped.Catalog, "sweep", day, "--set", "depots.far[0]=-20km,29km", "--seeds", "1").ShouldBe(0, Said);
