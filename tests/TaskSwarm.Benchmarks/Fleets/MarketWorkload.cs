@@ -15,8 +15,8 @@ internal static class MarketWorkload
 
     /// <param name="only">The beginning of the names of the rows to measure.</param>
     /// <param name="first">The first seed.</param>
-    /// <param name="count">The days of a row whose orders are known in the morning; the others have three times as
-    /// many.</param>
+    /// <param name="count">The days of a row whose orders are known in the morning; the others have three or six
+    /// times as many.</param>
     public static int Run(string only, int first, int count)
     {
         Console.Error.WriteLine("Bids relative to a central plan, as means over a number of random days of each sort.");
@@ -56,6 +56,9 @@ internal static class MarketWorkload
         yield return ("arrivals from the depot", seeds.Select(seed => new ArrivalDay(seed, 0, 0).Text()));
         yield return ("arrivals with pickups", seeds.Select(seed => new ArrivalDay(seed, 1, 0).Text()));
         yield return ("arrivals and a breakdown", seeds.Select(seed => new ArrivalDay(seed, 0, 1).Text()));
+        yield return (
+            "arrivals in a mixed fleet",
+            Enumerable.Range(first, 6 * count).Select(seed => new CourierDay(seed).Text()));
         yield return ("arrivals in an overload", busy.Select(seed => new LogisticsRegret().Draw(seed).Text));
     }
 
