@@ -56,6 +56,9 @@ internal partial class FleetDispatcher
             case StrandedLoad load when ContractNet.Find(new TaskId(load.Request)) is { } task:
                 Recall(context, load, task);
                 break;
+            case VehicleBackTag:
+                Note(AllocationChange.Back);
+                break;
             case LateRequestTag late:
                 OfferLate(context, late.Task);
                 break;
@@ -162,8 +165,8 @@ internal partial class FleetDispatcher
 
         if (isSettled)
         {
-            Note(AllocationChange.Back);
             context.Send(self, new ResumeTour(gone, kept));
+            NoteBackSoon(context);
         }
     }
 
@@ -192,5 +195,12 @@ internal partial class FleetDispatcher
         return holder == AgentId.None || holder == carrier;
     }
 
+    /// <summary>Starts a session once a repaired vehicle has set out. Until its clearance and its awards have all
+    /// arrived, it would refuse to take part, and get no orders until the next one comes in.</summary>
+    private void NoteBackSoon(AgentContext context) =>
+        context.Schedule(_plan.ContractNet.ReplyWithin, new VehicleBackTag());
+
     private sealed record BreakdownTag(int Vehicle) : IMessage;
+
+    private sealed record VehicleBackTag : IMessage;
 }
