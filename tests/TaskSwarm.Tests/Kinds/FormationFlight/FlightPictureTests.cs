@@ -50,4 +50,22 @@ public sealed class FlightPictureTests
         chart.Series[0].Values.ShouldAllBe(metres => double.IsFinite(metres));
         chart.Series[0].Values.Max().ShouldBe(200, tolerance: 3);
     }
+
+    [Fact]
+    public void A_sinking_drone_does_not_hide_that_two_others_are_nearer_to_each_other()
+    {
+        RunResult run = SequentialHost.Run(SomeFlight.Of("""
+            taskswarm: 1
+            kind: formation-flight
+            name: sinking
+            duration: 120s
+            drones: { count: 3 }
+            formations: { wide: { shape: custom, offsets: [[0, 0, 0], [0, 25, 0], [0, 50, 0]] } }
+            mission: { at: [0, 0, 60], legs: [{ formation: wide, hold: 60s }] }
+            faults: [{ at: 50s, crash: drone-01, permanent: true }]
+            """));
+
+        run.Reader<FlightReader>()!.Plot(run.AgentNames).Panels.OfType<SeriesPanel>()
+            .Single(panel => panel.Title == "Smallest separation").Series[0].Values.Max().ShouldBe(25, tolerance: 1);
+    }
 }
