@@ -206,7 +206,7 @@ internal sealed class Teamwork(
         queue.Remove(job);
         if (job.Running)
         {
-            context.Emit(new WorkStopped(job.Id, job.Attempt, job.Start, reason));
+            context.Emit(new WorkStopped(job.Id, job.Attempt, job.Start, reason, job.Terms.Team));
         }
 
         Tell(context, job, new Disband(job.Task, job.Attempt));

@@ -33,8 +33,9 @@ internal sealed record WorkCommitted(
     public WorkInterval? Work() => new(Start, End, [.. Team.Select(CrewAgents.AgentOf)], Task);
 }
 
-/// <summary>Work on a task or part, under the award numbered <c>Attempt</c>, was aborted.</summary>
-internal sealed record WorkStopped(TaskId Task, int Attempt, SimTime Start, Reason Reason)
+/// <summary>Work on a task or part, under the award numbered <c>Attempt</c>, was aborted. <c>Team</c> holds the
+/// indices of the working agents; it is empty in runs that were stored without it.</summary>
+internal sealed record WorkStopped(TaskId Task, int Attempt, SimTime Start, Reason Reason, IReadOnlyList<int> Team)
     : DomainEvent, IExplainedEvent
 {
     /// <inheritdoc/>
@@ -42,7 +43,8 @@ internal sealed record WorkStopped(TaskId Task, int Attempt, SimTime Start, Reas
         EventExplanation.Of(ExplanationKind.Work, Task, $"gives the work up: {Reason}");
 
     /// <inheritdoc/>
-    public WorkInterval? Work() => new(Start, Task: Task);
+    public WorkInterval? Work() =>
+        new(Start, Agents: Team.Count > 0 ? [.. Team.Select(CrewAgents.AgentOf)] : null, Task: Task);
 }
 
 /// <summary>Work on a task was completed but failed its check.</summary>

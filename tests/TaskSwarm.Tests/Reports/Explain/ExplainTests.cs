@@ -9,6 +9,7 @@ using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Reports.Explain;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Tests.AllKinds;
 using TaskSwarm.Tests.Hosting;
 using TaskSwarm.Tests.Kernel;
 using TaskSwarm.Tests.Kinds.Logistics;
@@ -311,6 +312,28 @@ public sealed class ExplainTests
 
         Explainer.Agent(LiveHistory.Of(day), "ann").Conclusion.Sentence.ToText()
             .ShouldContain("it worked 71 % of the time and was idle 14 %, down 14 %");
+    }
+
+    /// <summary>Bob carries from 10 s to 60 s. Ann hears of his crash at 63 s, waits 20 s for Cat, and ends at 183 s.
+    /// </summary>
+    [Fact]
+    public void Work_that_a_team_gives_up_counts_for_each_member()
+    {
+        Simulation day = TextRuns.Load("""
+            taskswarm: 1
+            kind: assignment
+            name: move
+            duration: 1h
+            allocation: { heartbeat: 1s }
+            agents:
+              - { name: ann, skills: [lift], at: [0m, 0m], speed: 1m/s }
+              - { name: bob, skills: [lift], at: [0m, 0m], speed: 1m/s }
+              - { name: cat, skills: [lift], at: [20m, 0m], speed: 1m/s }
+            tasks: [{ name: sofa, skills: [lift, lift], duration: 100s, at: [0m, 0m] }]
+            faults: [{ at: 60s, crash: bob, permanent: true }]
+            """);
+
+        Explainer.Agent(LiveHistory.Of(day), "bob").Conclusion.Sentence.ToText().ShouldContain("it worked 27 %");
     }
 
     private static Explanation Cut(Workshop shop, double from, double until) => Explain(shop with

@@ -112,9 +112,9 @@ internal sealed class ExportedTables
         return OfTask[task].Any(e => e.Name switch
         {
             "WorkCommitted" => IsInTeam(e, agent) && Overlaps(e.Seconds("start_s"), e.Seconds("end_s")),
+            "WorkStopped" => IsInTeam(e, agent) && Overlaps(e.Seconds("start_s"), e.Time),
             _ when e.Agent != agent => false,
             "StopServed" => Overlaps(e.Seconds("arrived_s"), e.Time),
-            "WorkStopped" => Overlaps(e.Seconds("start_s"), e.Time),
             "TravelBegan" => Overlaps(e.Time, e.Seconds("until_s")),
             "TaskStarted" => !hasStops && Overlaps(e.Time, OfTask[task].Max(last => Math.Max(last.Time, EndOf(task)))),
             _ => false,
