@@ -81,7 +81,7 @@ public sealed class BenchmarkPageTests
     [Theory]
     [InlineData("market", "morning, plain", "cost")]
     [InlineData("market", "morning, tight", "cost")]
-    [InlineData("market", "arrivals in an overload", "worst")]
+    [InlineData("market", "arrivals in a mixed fleet", "worst")]
     [InlineData("vroom", "mean", "central")]
     [InlineData("vroom", "mean", "bids only")]
     [InlineData("vroom", "mean", "VROOM")]
