@@ -25,6 +25,7 @@ internal sealed class StoryPassage(SentenceValueFormatter writer, bool isNarrowe
 
     // How many events of one sort are told in full.
     private const int ToldOfNegotiation = 2;
+    private const int ToldOfTakeovers = 3;
     private const int ToldOfOthers = 5;
     private const int ToldIfNarrowed = 25;
 
@@ -108,7 +109,7 @@ internal sealed class StoryPassage(SentenceValueFormatter writer, bool isNarrowe
             EventImportance.Negotiation when told.Event is not TaskAwarded && told.Text == latest.First.Text => true,
             _ when isNarrowed => latest.Number >= ToldIfNarrowed,
             EventImportance.Negotiation => isSimultaneous || latest.Number >= ToldOfNegotiation,
-            _ => latest.Number >= ToldOfOthers,
+            _ => latest.Number >= (told.Event is TaskAwarded ? ToldOfTakeovers : ToldOfOthers),
         };
     }
 

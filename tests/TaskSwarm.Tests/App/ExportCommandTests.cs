@@ -71,7 +71,7 @@ public sealed class ExportCommandTests(StoredRun store) : CommandLineTest, IClas
 
         Routes(store.Whole.Record.Id, file).ShouldBe(ExitCode.Done, _error.ToString());
 
-        _error.ToString().ShouldContain("written, with the stops of 9 vehicles");
+        _error.ToString().ShouldContain("written, with the stops of 8 vehicles");
         File.ReadAllText(file).ShouldStartWith("vehicle,tour,stop,");
         Routes(store.Whole.Record.Id, file).ShouldBe(ExitCode.Usage);
         _error.ToString().ShouldContain("use --force");

@@ -28,7 +28,7 @@ public sealed class FoldingTests
     [InlineData(
         "logistics/city-couriers",
         "07:58  van-2 crashes.*09:10  drone-1 crashes.*10:12  van-2 crashes.*12:15  van-1 crashes"
-        + ".*truck-. takes over order-.. from van-1.*14:10  bike-2 crashes.*Left out: .. more re-auctions")]
+        + ".*van-2 takes over order-.. from van-1.*14:10  bike-2 crashes.*Left out: .. more re-auctions")]
     public void A_shipped_story_is_short_and_tells_who_failed_who_noticed_and_who_took_over(string name, string told)
     {
         string[] lines = [.. StoryOf(LiveHistory.Of(ShippedRuns.Load($"scenarios/{name}.yaml")))];
