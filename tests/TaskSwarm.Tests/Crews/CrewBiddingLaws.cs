@@ -62,12 +62,13 @@ public sealed class CrewBiddingLaws
         PassesOpened or PassBidsMade or QueueNoticeHeard => true,
 
         // Progress, and the times that the worker expects.
-        WorkStarted or StillWaiting or ArrivalExpected or ProgressAnswer => true,
+        WorkStarted or StillWaiting or ArrivalExpected or ProgressAnswer or PartDone => true,
         TimesExpected expected => SentMessages.IsSet(expected.Times.Select(times => times.Task.Number)),
         JournalClaim or Fetch or FetchRest or WhereIs or TeamBroken => true,
         ParticipantHeartbeat beat => beat.Description
             is null or { Place: null, Speed: double.PositiveInfinity, WorkRate: double.PositiveInfinity },
         INegotiationWrapper wrapper => IsPublic(wrapper.Content),
+        RelayedResult relayed => IsPublic(relayed.Result),
         UnansweredHeartbeat again => IsPublic(again.Heartbeat),
         _ => SentMessages.IsPublic(message),
     };
