@@ -473,7 +473,12 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker, ISt
                 _supplies.OnReordered(context, changed.Orders.Select(static order => order.Task));
                 break;
             case QueueNotice notice:
-                context.Send(sender, new QueueNoticeHeard(notice.Number));
+                // An award that is still to come has its former position, so the notice must be repeated after it.
+                if (notice.Change.Orders.All(order => _queue.Find(order.Task) is not null))
+                {
+                    context.Send(sender, new QueueNoticeHeard(notice.Number));
+                }
+
                 Handle(context, sender, notice.Change);
                 break;
             case Join join:

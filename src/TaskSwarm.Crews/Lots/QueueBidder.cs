@@ -69,8 +69,9 @@ internal sealed class QueueBidder
 
         // An award may still be under way.
         Draft.Reset(waiting.Skip(fixedCount));
-        return Draft.IsFeasible && _lots.Plan.TryAddAll([.. call.Held.Where(at => !_worker.Holds(call.Tasks[at]))])
-            ? Priced(call.At)
+        int[] missing = [.. call.Held.Where(at => !_worker.Holds(call.Tasks[at]))];
+        return Draft.IsFeasible && _lots.Plan.TryAddAll([.. missing])
+            ? Priced(call.At) with { LacksAward = missing.Length > 0 }
             : new PlanPriced(call.At, Price: 0, Tasks: default);
     }
 

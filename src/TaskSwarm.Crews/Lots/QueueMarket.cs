@@ -35,6 +35,7 @@ internal sealed class QueueMarket : ISessionAgenda
     private int _called;
     private int _stage;
     private bool _isImproved;
+    private bool _isAwardMissing;
 
     public QueueMarket(CrewState crew, PlanningWindow window)
     {
@@ -46,8 +47,8 @@ internal sealed class QueueMarket : ISessionAgenda
 
     public PlanNegotiation Negotiation => _auction;
 
-    /// <summary>Whether the last session has moved tasks although it had little time, so that another may gain more.
-    /// </summary>
+    /// <summary>Whether another session may gain more: the last one has moved tasks although it had little time, or a
+    /// lost award has kept a worker from pricing its real queue.</summary>
     public bool IsUnfinished { get; private set; }
 
     private AllocationObjective Weights => _crew.Plan.Whole.Objective;
@@ -72,6 +73,7 @@ internal sealed class QueueMarket : ISessionAgenda
         _before.Clear();
         _latest.Clear();
         _offers.Clear();
+        _isAwardMissing = false;
         (_sessions, _called, _stage, _isImproved) = (_sessions + 1, agents.Length, -1, false);
         _auction.ExpectLoss(context.IsNetworkLossy);
         _auction.Open(agents, held[Allotment.Nobody], (agent, at) => new OpenQueue(
@@ -85,6 +87,7 @@ internal sealed class QueueMarket : ISessionAgenda
         {
             _before.TryAdd(agent, priced.Stated);
             _latest[agent] = priced.Stated;
+            _isAwardMissing |= priced.LacksAward;
         }
         else if (reply is TimesOffered offer && _auction.Awaits(agent, reply))
         {
@@ -116,7 +119,8 @@ internal sealed class QueueMarket : ISessionAgenda
         bool isBetter = _auction.IsAdopted
             && (byLoss < 0 || (byLoss == 0 && after < before - (Rounding * Math.Abs(before))));
         Result[] moves = isBetter ? [.. results.Where(one => one.After != one.Before)] : [];
-        IsUnfinished = moves.Length > 0 && _schedule!.IsCutShortAt(_auction.Counts.Rounds);
+        IsUnfinished = (moves.Length > 0 && _schedule!.IsCutShortAt(_auction.Counts.Rounds))
+            || (_isAwardMissing && context.IsNetworkLossy);
         context.Emit(new QueuesNegotiated(began, traffic.Messages, traffic.Bytes));
         if (isBetter && !(moves.All(IsStillPossible) && results.All(IsOffered)))
         {

@@ -26,7 +26,12 @@ internal sealed record SetLevels(RoundStep At, PeakPrice Finish, PeakPrice Load)
 
 /// <summary>The price of a worker's queue, and the parts from which that is made.</summary>
 internal sealed record QueuePriced(RoundStep At, double Price, ImmutableArray<int> Tasks, QueueValue Stated)
-    : PlanPriced(At, Price, Tasks);
+    : PlanPriced(At, Price, Tasks)
+{
+    /// <summary>Whether the price includes an award that has not arrived, at a position that the worker has guessed.
+    /// </summary>
+    public bool LacksAward { get; init; }
+}
 
 /// <summary>The times that a worker offers for the tasks that it has won or kept, ascending by task.</summary>
 internal sealed record TimesOffered(

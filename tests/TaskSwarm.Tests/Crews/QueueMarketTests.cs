@@ -106,16 +106,26 @@ public sealed class QueueMarketTests
     [Theory]
     [InlineData("reauction")]
     [InlineData("central")]
-    public void A_lost_notice_of_a_new_order_is_repeated(string rule) => LawCases.ForSeeds(20, seed => Run($$"""
+    public void A_lost_notice_of_a_new_order_is_repeated(string rule) =>
+        LawCases.ForSeeds(20, seed => ShouldFollowTheLine(rule, seed, percentLost: 30));
+
+    /// <summary>On the first seed, a notice overtakes an award. On the second, the robot bids without one.</summary>
+    [Theory]
+    [InlineData(24)]
+    [InlineData(52)]
+    public void A_lost_award_leaves_no_task_out_of_order(int seed) =>
+        ShouldFollowTheLine("reauction", seed, percentLost: 5);
+
+    private static void ShouldFollowTheLine(string rule, int seed, int percentLost) => Run($$"""
         seed: {{seed}}
-        network: { loss: 30% }
+        network: { loss: {{percentLost}}% }
         allocation: { rule: {{rule}}, effort: 0.1, objective: { distance: 1 } }
         planning: 5min
         agents: [{ name: robot, at: [0m, 0m], speed: 1m/s }]
         tasks:
           - { name: spot, count: 6, area: [[10m, 0m], [190m, 0m]], duration: 10s }
           - { name: end, at: [200m, 0m], duration: 10s }
-        """).Metrics.Find("distance.km")!.Value.ShouldBe(0.2, 1e-6));
+        """).Metrics.Find("distance.km")!.Value.ShouldBe(0.2, 1e-6);
 
     private static RunResult Run(string rest) => CrewLaws.Check(Load(rest));
 
