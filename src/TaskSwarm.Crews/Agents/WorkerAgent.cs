@@ -474,7 +474,7 @@ internal sealed class WorkerAgent : Agent, IParticipantHost, IInterimWorker, ISt
                 break;
             case QueueNotice notice:
                 // An award that is still to come has its former position, so the notice must be repeated after it.
-                if (notice.Change.Orders.All(order => _queue.Find(order.Task) is not null))
+                if (notice.Change.Orders.All(order => Holds(order.Task)))
                 {
                     context.Send(sender, new QueueNoticeHeard(notice.Number));
                 }

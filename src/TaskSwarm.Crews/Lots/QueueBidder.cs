@@ -67,12 +67,9 @@ internal sealed class QueueBidder
             task => call.Held.Contains(call.Tasks.BinarySearch(task)));
         _terms.Begin(state, markups, context.BidFactor * call.Discount);
 
-        // An award may still be under way.
-        Draft.Reset(waiting.Skip(fixedCount));
-        int[] missing = [.. call.Held.Where(at => !_worker.Holds(call.Tasks[at]))];
-        return Draft.IsFeasible && _lots.Plan.TryAddAll([.. missing])
-            ? Priced(call.At) with { LacksAward = missing.Length > 0 }
-            : new PlanPriced(call.At, Price: 0, Tasks: default);
+        // Awards and new positions may still be under way, so the draft is the queue as it will be with them.
+        Draft.Reset(call.Held.Where(at => !_worker.Holds(call.Tasks[at]) || waiting.AsSpan(fixedCount).Contains(at)));
+        return Draft.IsFeasible ? Priced(call.At) : new PlanPriced(call.At, Price: 0, Tasks: default);
     }
 
     private QueuePriced Priced(RoundStep at)

@@ -35,7 +35,6 @@ internal sealed class QueueMarket : ISessionAgenda
     private int _called;
     private int _stage;
     private bool _isImproved;
-    private bool _isAwardMissing;
 
     public QueueMarket(CrewState crew, PlanningWindow window)
     {
@@ -47,8 +46,8 @@ internal sealed class QueueMarket : ISessionAgenda
 
     public PlanNegotiation Negotiation => _auction;
 
-    /// <summary>Whether another session may gain more: the last one has moved tasks although it had little time, or a
-    /// lost award has kept a worker from pricing its real queue.</summary>
+    /// <summary>Whether the last session has moved tasks although it had little time, so that another may gain more.
+    /// </summary>
     public bool IsUnfinished { get; private set; }
 
     private AllocationObjective Weights => _crew.Plan.Whole.Objective;
@@ -69,11 +68,11 @@ internal sealed class QueueMarket : ISessionAgenda
         SimDuration airtime = context.TimeToSend([.. agents.Select(CrewAgents.AgentOf)], RoundCall.TaskBytes);
         SimDuration roundTrip = (agents.Max(_crew.Tasks.Links.ArrivalAround) + airtime) * 2;
         SessionSchedule schedule = _schedule = SessionSchedule.Of(_crew, numbers.Length, context, roundTrip, _window);
-        ILookup<int, int> held = Enumerable.Range(0, numbers.Length).ToLookup(HolderOf);
+        ILookup<int, int> held = Enumerable.Range(0, numbers.Length)
+            .OrderBy(at => HolderOf(at) == Allotment.Nobody ? default : _crew[numbers[at]].Order).ToLookup(HolderOf);
         _before.Clear();
         _latest.Clear();
         _offers.Clear();
-        _isAwardMissing = false;
         (_sessions, _called, _stage, _isImproved) = (_sessions + 1, agents.Length, -1, false);
         _auction.ExpectLoss(context.IsNetworkLossy);
         _auction.Open(agents, held[Allotment.Nobody], (agent, at) => new OpenQueue(
@@ -87,7 +86,6 @@ internal sealed class QueueMarket : ISessionAgenda
         {
             _before.TryAdd(agent, priced.Stated);
             _latest[agent] = priced.Stated;
-            _isAwardMissing |= priced.LacksAward;
         }
         else if (reply is TimesOffered offer && _auction.Awaits(agent, reply))
         {
@@ -119,8 +117,7 @@ internal sealed class QueueMarket : ISessionAgenda
         bool isBetter = _auction.IsAdopted
             && (byLoss < 0 || (byLoss == 0 && after < before - (Rounding * Math.Abs(before))));
         Result[] moves = isBetter ? [.. results.Where(one => one.After != one.Before)] : [];
-        IsUnfinished = (moves.Length > 0 && _schedule!.IsCutShortAt(_auction.Counts.Rounds))
-            || (_isAwardMissing && context.IsNetworkLossy);
+        IsUnfinished = moves.Length > 0 && _schedule!.IsCutShortAt(_auction.Counts.Rounds);
         context.Emit(new QueuesNegotiated(began, traffic.Messages, traffic.Bytes));
         if (isBetter && !(moves.All(IsStillPossible) && results.All(IsOffered)))
         {

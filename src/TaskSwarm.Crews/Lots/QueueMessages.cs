@@ -11,7 +11,7 @@ namespace TaskSwarm.Crews.Lots;
 /// <param name="At">The step.</param>
 /// <param name="Began">See <see cref="OpenMarket"/>.</param>
 /// <param name="Tasks">The tasks that may move, ascending.</param>
-/// <param name="Held">Those that the dispatcher has awarded to this worker.</param>
+/// <param name="Held">Those that the dispatcher has awarded to this worker, in the order of their positions.</param>
 /// <param name="HandedOver">When the awards of the session will have arrived.</param>
 /// <param name="Discount">The factor on the worker's prices, from the promises that it has broken.</param>
 internal sealed record OpenQueue(
@@ -26,12 +26,7 @@ internal sealed record SetLevels(RoundStep At, PeakPrice Finish, PeakPrice Load)
 
 /// <summary>The price of a worker's queue, and the parts from which that is made.</summary>
 internal sealed record QueuePriced(RoundStep At, double Price, ImmutableArray<int> Tasks, QueueValue Stated)
-    : PlanPriced(At, Price, Tasks)
-{
-    /// <summary>Whether the price includes an award that has not arrived, at a position that the worker has guessed.
-    /// </summary>
-    public bool LacksAward { get; init; }
-}
+    : PlanPriced(At, Price, Tasks);
 
 /// <summary>The times that a worker offers for the tasks that it has won or kept, ascending by task.</summary>
 internal sealed record TimesOffered(
