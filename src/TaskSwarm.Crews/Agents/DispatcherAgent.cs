@@ -34,7 +34,9 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
     private string _strategy;
 
     public DispatcherAgent(CrewTaskTable tasks)
-        : base(WorkersOf(tasks.Plan), tasks.Plan.ContractNet, AllocationInitiator.AwardRuleFor(tasks.Plan))
+        : base(
+            WorkersOf(tasks.Plan), tasks.Plan.ContractNet with { SeeksRivals = tasks.Plan.ReauctionsByBids },
+            AllocationInitiator.AwardRuleFor(tasks.Plan))
     {
         Crew = new CrewState(tasks);
         _protocol = AllocationInitiator.For(Crew, ContractNet);

@@ -40,10 +40,13 @@ internal static class BiddingCrews
         return Of(seed, draw, agents, more, hasDirectory);
     }
 
-    /// <summary>Any three of the four agents could do all tasks, also when a fifth of the messages are lost.</summary>
+    /// <summary>Any two of the four agents could do all tasks, also when a fifth of the messages are lost.</summary>
     public static Simulation WithLiar(int seed) => Of(seed, new Draws(seed, isHarsh: false), agents: 4, Invariant($$"""
         network: { loss: {{seed % 5 * 5}}% }
-        faults: [{ at: 0s, lie: agent-1, factor: 1000 }, { at: 40s, slow: agent-2, factor: 0.5 }]
+        faults:
+          - { at: 0s, lie: agent-1, factor: 1000 }
+          - { at: 40s, slow: agent-2, factor: 0.5 }
+          - { at: {{seed % 97}}s, crash: {{(seed % 3 == 0 ? "dispatcher" : "agent-3")}} }
         """));
 
     public static Simulation Load(string kind, string rest)

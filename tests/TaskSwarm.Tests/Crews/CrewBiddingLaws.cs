@@ -38,9 +38,13 @@ public sealed class CrewBiddingLaws
     });
 
     [Fact]
-    public void An_agent_that_bids_a_thousand_times_its_cost_gets_no_task() => LawCases.ForSeeds(60, seed =>
-        CrewLaws.Check(BiddingCrews.WithLiar(seed)).Ledger.Tasks
-            .ShouldAllBe(task => task.State == TaskState.Done && task.Holder.Index != 1));
+    public void An_agent_that_bids_a_thousand_times_its_cost_gets_no_task() => LawCases.ForSeeds(60, LiarShouldLose);
+
+    /// <summary>In these crews, a call for a task or for a team first hears too few honest bids.</summary>
+    [Theory]
+    [InlineData(218)]
+    [InlineData(853)]
+    public void Lost_bids_do_not_let_a_liar_win(int seed) => LiarShouldLose(seed);
 
     [Fact]
     public void A_crew_captured_in_any_window_is_restored_whole() => LawCases.ForSeeds(16, seed =>
@@ -55,6 +59,9 @@ public sealed class CrewBiddingLaws
         SequentialHost.Run(Forgetful.Of(simulation)).Digest.ShouldBe(digest);
         ActorHost.Run(new RunCore(simulation, 3), new ActorHostOptions { Workers = 2 }).Digest.ShouldBe(digest);
     });
+
+    private static void LiarShouldLose(int seed) => CrewLaws.Check(BiddingCrews.WithLiar(seed)).Ledger.Tasks
+        .ShouldAllBe(task => task.State == TaskState.Done && task.Holder.Index != 1);
 
     private static bool IsPublic(IMessage message) => message switch
     {

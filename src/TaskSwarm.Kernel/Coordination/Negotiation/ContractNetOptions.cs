@@ -37,6 +37,10 @@ public sealed record ContractNetOptions
     /// <see cref="BidRule"/> still gets all terms, and so does an outside rule for awards.</summary>
     internal bool OffersOnlyTimes { get; init; }
 
+    /// <summary>Whether, on a lossy network, agents that have not answered are asked again before a bid wins without a
+    /// rival.</summary>
+    internal bool SeeksRivals { get; init; }
+
     /// <summary>Number of re-announcements after which a task fails, unless <see cref="KeepsPossibleTasks"/> keeps it
     /// open; default 10.</summary>
     public int MaxReannouncements

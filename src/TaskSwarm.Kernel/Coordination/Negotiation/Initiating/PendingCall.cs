@@ -31,6 +31,12 @@ internal sealed class PendingCall
 
     public bool ExpectsAnswers => Awaited.Count > Overdue.Count;
 
+    /// <summary>The agents that did not answer in the last round that asked them.</summary>
+    public SortedSet<AgentId> Unheard { get; } = [];
+
+    /// <summary>How many rounds have asked the <see cref="Unheard"/> agents again.</summary>
+    public int Repeats { get; set; }
+
     /// <summary>All agents called so far, when a directory selects them group by group.</summary>
     public SortedSet<AgentId> Asked { get; } = [];
 
@@ -50,6 +56,7 @@ internal sealed class PendingCall
     {
         Awaited.Clear();
         Awaited.UnionWith(agents);
+        Unheard.ExceptWith(agents);
         AskedInRound = agents.Count;
         RefusalsOfRound = 0;
         Overdue.Clear();

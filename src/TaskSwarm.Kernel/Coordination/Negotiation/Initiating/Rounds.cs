@@ -202,6 +202,23 @@ internal sealed class Rounds(
         return true;
     }
 
+    /// <summary>Repeats a call to the agents that have not answered, if a bid may have no rival: it is the only one, or
+    /// a team may need all. However dear that bid is, it would win just because the others were lost.</summary>
+    /// <returns>Whether the call was repeated.</returns>
+    public bool AsksForRivals(AgentContext context, OpenTask open)
+    {
+        if (!options.SeeksRivals || !context.IsNetworkLossy
+            || open.Call is not { Bids.Count: > 0, Unheard.Count: > 0, Repeats: < QuickRepeats }
+            || (open.Call.Bids.Count > 1 && !open.Task.IsTeamwork))
+        {
+            return false;
+        }
+
+        open.Call.Repeats++;
+        Ask(context, open, [.. open.Call.Unheard], double.PositiveInfinity);
+        return true;
+    }
+
     public IEnumerable<Outcome> Hear(AgentContext context, AgentId bidder, Refuse refuse)
     {
         window?.HearRefusal(bidder);
@@ -306,6 +323,7 @@ internal sealed class Rounds(
 
         open.LastCall.RoundsInVain =
             call.Awaited.Count > 0 && call.Bids.Count == 0 ? open.LastCall.RoundsInVain + 1 : 0;
+        call.Unheard.UnionWith(call.Awaited);
         if (isEarly)
         {
             call.Awaited.Clear();
@@ -469,6 +487,11 @@ internal sealed class Rounds(
     private Outcome? DecideAlone(AgentContext context, OpenTask open)
     {
         Bid[] valid = EndRound(context, open);
+        if (AsksForRivals(context, open))
+        {
+            return null;
+        }
+
         AwardDecision decision = Choose(context, open, valid);
         if (Rescore(context, open, decision))
         {

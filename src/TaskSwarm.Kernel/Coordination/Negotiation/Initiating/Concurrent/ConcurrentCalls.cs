@@ -96,7 +96,8 @@ internal sealed class ConcurrentCalls(
         call.Favourite = AgentId.None;
         Bid[] valid = rounds.ValidBids(open);
         var ranking = new BidRanking(context, open, valid, earlier, window.Bidders, ForecastFor(context));
-        if (!call.IsClosed && !TryCloseEarly(context, open, ranking, earlier))
+        if ((!call.IsClosed && !TryCloseEarly(context, open, ranking, earlier))
+            || rounds.AsksForRivals(context, open))
         {
             return null;
         }
