@@ -166,10 +166,7 @@ internal static class FlightPlot
                 Line("distance from slots", i => i.Holders > 0 ? i.Error : double.NaN));
         }
 
-        // Between two scans, distant drones sense only those that are down, which need not be the nearest.
-        Series nearest = SeparationCurve.Of(plan, paths, Line(
-            "nearest two drones",
-            i => i.Flock.SmallestSeparation > 0 ? Math.Min(i.Separation, i.Flock.SmallestSeparation) : i.Separation));
+        Series nearest = SeparationCurve.Of(plan, paths, Line("nearest two drones", SeparationCurve.SensedAt));
         if (nearest.Values.Count > 0)
         {
             yield return Chart("Smallest separation", DroneMetrics.SeparationSmallestM.Label, "m", nearest) with

@@ -8,6 +8,12 @@ namespace TaskSwarm.FormationFlight.Metrics;
 /// <summary>The least distance between two drones in the air, over time.</summary>
 internal static class SeparationCurve
 {
+    /// <summary>The least distance that was sensed, m. Between two scans, distant drones sense only those that are
+    /// down, which need not be the nearest; so the sampled positions count too.</summary>
+    public static double SensedAt(FlightInstant instant) => instant.Flock.SmallestSeparation > 0
+        ? Math.Min(instant.Separation, instant.Flock.SmallestSeparation)
+        : instant.Separation;
+
     /// <summary>Fills the gaps of what drones have sensed, which is NaN while none is near another, from their paths.
     /// Instants with fewer than two drones in the air are left out.</summary>
     public static Series Of(FlightPlan plan, TimedPath[] paths, Series sensed)

@@ -4,6 +4,7 @@ using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.World;
 using Xunit;
+using static System.FormattableString;
 
 namespace TaskSwarm.Tests.Kinds.FormationFlight.Visits;
 
@@ -33,6 +34,32 @@ public sealed class TeamPointTests
         SecondsTogether(flown).ShouldBeInRange(10, 12);
         flown.Of<TaskCompleted>().Count().ShouldBe(2);
     }
+
+    /// <summary>A coalition is the team whose last member is ready first. The first two drones can always form one.
+    /// </summary>
+    [Fact]
+    public void The_team_is_the_one_that_can_be_complete_first() => LawCases.ForSeeds(30, seed =>
+    {
+        var random = new RandomStream((ulong)seed, "team", "drones");
+        (int Speed, bool HasCamera, bool HasLamp)[] drones =
+        [
+            .. Enumerable.Range(0, 2 + random.NextInt(4)).Select(drone =>
+                (4 + random.NextInt(11), drone == 0 || random.NextInt(2) == 0, drone == 1 || random.NextInt(2) == 0)),
+        ];
+        int pace = (
+            from camera in drones.Index()
+            from lamp in drones.Index()
+            where camera.Index != lamp.Index && camera.Item.HasCamera && lamp.Item.HasLamp
+            select Math.Min(camera.Item.Speed, lamp.Item.Speed)).Max();
+        IEnumerable<string> types = drones.Select(drone => Invariant($"{{ count: 1, maxSpeed: {drone.Speed}m/s, ")
+            + $"skills: [fly{(drone.HasCamera ? ", camera" : "")}{(drone.HasLamp ? ", lamp" : "")}] }}");
+
+        var flown = FlownMission.Of(
+            Joint, $"drones=[{string.Join(", ", types)}]", "mission.legs[0].visit[0].at=[400, 0, 20]");
+
+        // Drones cruise at 80 % of their top speed, and need some seconds to take off and to brake.
+        flown.Of<TaskStarted>().Max(start => start.Seconds).ShouldBe((400 / (0.8 * pace)) + 3, tolerance: 5);
+    });
 
     [Fact]
     public void The_only_drone_with_a_lamp_leaves_the_camera_to_another() => SecondsTogether(FlownMission.Of(
