@@ -46,7 +46,8 @@ internal sealed class EscortForecast
 
     public IReadOnlyList<MissionLeg> Legs => _legs;
 
-    /// <summary>The warnings of legs whose drones will not find their target, or that will not end.</summary>
+    /// <summary>The warnings of legs whose drones will not find their target, or that will end early or never.
+    /// </summary>
     public IReadOnlyList<string> Warnings => _warnings;
 
     /// <summary>Instants between two times, s, as often as the station looks at the target, or fewer.</summary>
@@ -111,6 +112,7 @@ internal sealed class EscortForecast
             progress.Note(index, path.PositionAt(at), SimTime.FromSeconds(at));
             if (progress.IsOver(escort, SimTime.FromSeconds(ready), SimTime.FromSeconds(at)))
             {
+                WarnIfItMovesOn(leg, path, at);
                 return at;
             }
         }
@@ -118,6 +120,20 @@ internal sealed class EscortForecast
         string why = escort.Until is null ? "is not seen to move" : "does not pass the place of until";
         _warnings.Add(Invariant($"leg {leg.Number + 1} will not end, since {path.Name} {why}; give the leg a for"));
         return latest;
+    }
+
+    /// <summary>A halt on the way, as at a traffic light, looks to the drones like the end of the way.</summary>
+    private void WarnIfItMovesOn(FormationLeg leg, TimedPath path, double ends)
+    {
+        Escort escort = leg.Escort!;
+        double left = path.PositionAt(ends).DistanceTo(path.PositionAt(path.End));
+        bool isFollowedOn = _plan.Legs.Skip(leg.Number + 1).OfType<FormationLeg>()
+            .Any(next => next.Escort?.Target == escort.Target);
+        if (escort is { For: null, Until: null } && left > _plan.Control.Tolerance && !isFollowedOn)
+        {
+            _warnings.Add(Invariant($"leg {leg.Number + 1} will end at {ends:0} s, since {path.Name} stands, but that ")
+                + "moves on later; give the leg a longer hold, or an until");
+        }
     }
 
     /// <summary>The course of an origin that stays above a path between two times, s.</summary>

@@ -95,9 +95,9 @@ internal sealed class TargetTracker(FlightPlan plan)
         return new Reference(origin, target.Velocity, DirectionOf(angle), rate);
     }
 
-    /// <summary>The frame over the true target, for the record only. While that is lost, the one that the drone holds.
-    /// </summary>
-    public Reference TrueFrameAt(FormationLeg leg, double seconds) => _latest is Sighting seen && !seen.IsLostAt(_now)
+    /// <summary>The frame over the true target, for the record only. Until the drone knows of the target, the frame in
+    /// which the leg forms up.</summary>
+    public Reference TrueFrameAt(FormationLeg leg, double seconds) => _latest is Sighting seen
         ? FrameAt(leg, seconds) with { Origin = plan.Targets[seen.Target].Path.PositionAt(seconds) + leg.Escort!.Lift }
         : FrameAt(leg, seconds);
 

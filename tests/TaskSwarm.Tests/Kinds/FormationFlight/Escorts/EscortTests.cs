@@ -130,6 +130,24 @@ public sealed class EscortTests
         flown.Of<TargetGivenUp>().Single().Seconds.ShouldBe(lost + 57.5, 0.6);
         flown.Troubles[0].ShouldStartWith("all drones lost boat at 2");
         flown.HasFailed.ShouldBeTrue();
+
+        // The drones stay within 150 m of the start, and the boat goes on for a minute.
+        flown.Metric("formation.error.largest.m").ShouldBeInRange(1650, 2000);
+    }
+
+    [Theory]
+    [InlineData("5s", true)]
+    [InlineData("30s", false)]
+    public void The_report_foresees_that_a_halt_on_the_way_ends_the_escort(string hold, bool warns)
+    {
+        string track = Path.Combine(Path.GetTempPath(), Path.GetRandomFileName() + ".csv");
+        File.WriteAllText(track, "time_s,x,y,z\n0,0,0,0\n40,160,0,0\n60,160,0,0\n100,320,0,0\n");
+        Simulation escort = SomeFlight.Of(
+            FlownMission.Text(Ring), $"targets=[{{ name: boat, track: '{track}', release: 20s }}]",
+            $"mission.legs[0].hold={hold}");
+        File.Delete(track);
+
+        escort.Briefing!().Lines.Any(line => line.Contains("will end at 65 s, since boat stands")).ShouldBe(warns);
     }
 
     [Fact]
