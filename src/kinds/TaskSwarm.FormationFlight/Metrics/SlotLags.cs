@@ -136,6 +136,12 @@ internal sealed class SlotLags(FlightPlan plan)
         }
     }
 
+    /// <summary>How far the target of a leg has moved in an interval, m. It may be faster than any drone.</summary>
+    private double TargetMove(int leg, SimTime from, SimTime until) =>
+        plan.LegAt(leg) is FormationLeg { Escort.Target: int target } && plan.Targets[target].Path is var path
+            ? path.PositionAt(from.Seconds).DistanceTo(path.PositionAt(until.Seconds))
+            : 0;
+
     private void Follow(AgentId drone, SimTime now, DroneSampled sample, Setbacks setbacks)
     {
         if (!_pursuits.TryGetValue(drone.Index, out Pursuit? pursuit) || pursuit.Leg != sample.Leg)
@@ -149,7 +155,8 @@ internal sealed class SlotLags(FlightPlan plan)
 
         // A slot jumps if the shape is redrawn, or if the formation goes back along its course.
         double moved = sample.Target.DistanceTo(pursuit.Target);
-        bool hasJumped = moved > reach + (plan.TopSpeed * (now - pursuit.At).Seconds) && !plan.Ideal;
+        double flown = (plan.TopSpeed * (now - pursuit.At).Seconds) + TargetMove(sample.Leg, pursuit.At, now);
+        bool hasJumped = moved > reach + flown && !plan.Ideal;
         pursuit.Nearest = hasJumped ? error : Math.Min(pursuit.Nearest, error);
         pursuit.Target = sample.Target;
         pursuit.At = now;
