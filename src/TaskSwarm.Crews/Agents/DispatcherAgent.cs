@@ -237,7 +237,7 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
     /// </summary>
     public void OnReturned(AgentContext context, TaskSpec spec, bool wasHeld, Decision next)
     {
-        if (!wasHeld || next is not PlannedAward award || !award.Team.All(Crew.IsUp))
+        if (next is not PlannedAward award || !award.Team.All(Crew.IsUp))
         {
             ContractNet.Reannounce(
                 context, spec.Id, wasHeld ? ReasonCode.HolderLost : (Reason)new CrewReason.AwardUnknown());
@@ -425,7 +425,7 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
                 Note(_stragglers.OnLate(context, late));
                 break;
             case QueueNotices.RepeatTag repeat:
-                _queues.Notices.OnTimer(context, repeat);
+                _queues.Notices.OnTimer(context, repeat, _updates);
                 break;
             case HandOvers.RepeatTag again:
                 _handOvers.OnTimer(context, again);
@@ -463,6 +463,7 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
     protected override void OnAwarded(AgentContext context, TaskSpec spec, Bid winner)
     {
         _updates.FormTeam(context, spec.Id.Number);
+        _queues.Notices.OnTeamFormed(context, spec.Id.Number);
         _updates.SendSource(context, spec.Id.Number);
         _queues.PushBack(spec.Id.Number);
     }

@@ -34,6 +34,16 @@ internal sealed class QueueNotices(CrewState crew)
         }
     }
 
+    /// <summary>Has the members of a new team confirm their queues. One that has missed its <see cref="Join"/> would
+    /// set out only when the leader has arrived and asks for it.</summary>
+    public void OnTeamFormed(AgentContext context, int task)
+    {
+        foreach (int member in context.IsNetworkLossy ? crew[task].Team.Skip(1) : [])
+        {
+            SendWholeQueue(context, member, count: 1);
+        }
+    }
+
     public void OnHeard(int worker, QueueNoticeHeard heard)
     {
         if (_unconfirmed.GetValueOrDefault(worker) == heard.Number)
@@ -42,10 +52,11 @@ internal sealed class QueueNotices(CrewState crew)
         }
     }
 
-    public void OnTimer(AgentContext context, RepeatTag tag)
+    public void OnTimer(AgentContext context, RepeatTag tag, WorkerUpdates updates)
     {
         if (_unconfirmed.GetValueOrDefault(tag.Worker) == tag.Number && tag.Count < MaxNotices)
         {
+            updates.RepeatJoins(context, tag.Worker);
             SendWholeQueue(context, tag.Worker, tag.Count + 1);
         }
     }

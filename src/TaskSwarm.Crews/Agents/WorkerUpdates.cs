@@ -38,7 +38,17 @@ internal sealed class WorkerUpdates(CrewState crew, ContractNetInitiator contrac
         if (crew[task].Team is { Count: > 1 } team)
         {
             crew[task].Teams.Add((AttemptOf(task), team));
-            Send(context, team.Skip(1), new Join(task, AttemptOf(task), crew.TermsOf(task)));
+            Send(context, team.Skip(1), JoinFor(task));
+        }
+    }
+
+    /// <summary>Invites a worker again to the teams that it is to join.</summary>
+    public void RepeatJoins(AgentContext context, int worker)
+    {
+        foreach (int task in crew.CurrentOf(worker)
+            .Where(task => crew[task].Phase == TaskPhase.Held && crew[task].Team[0] != worker))
+        {
+            context.Send(AgentOf(worker), JoinFor(task));
         }
     }
 
@@ -47,6 +57,8 @@ internal sealed class WorkerUpdates(CrewState crew, ContractNetInitiator contrac
 
     private static void Send(AgentContext context, IEnumerable<int> workers, IMessage message) =>
         context.Broadcast([.. workers.Select(AgentOf)], message);
+
+    private Join JoinFor(int task) => new(task, AttemptOf(task), crew.TermsOf(task));
 
     private int AttemptOf(int task) => contractNet.AttemptOf(new TaskId(task));
 

@@ -42,6 +42,22 @@ public sealed class ShortTeamworkTests
         (beam.StartedAt - beam.AnnouncedAt).Seconds.ShouldBe(0.5, tolerance: 0.005);
     }
 
+    /// <summary>Work opens at 10 s, and the farthest member travels 100 s.</summary>
+    [Fact]
+    public void A_member_whose_invitation_is_lost_sets_out_with_the_others() => LawCases.ForSeeds(60, seed =>
+        TextRuns.RunWithoutOptimum($$"""
+            taskswarm: 1
+            kind: assignment
+            name: teams
+            duration: 1h
+            seed: {{seed}}
+            network: { loss: 10% }
+            agents:
+              - { name: crane, skills: [lift], at: [90m, 0m], speed: 1m/s }
+              - { name: welder, skills: [weld], at: [0m, 100m], speed: 1m/s }
+            tasks: [{ name: beam, duration: 60s, skills: [lift, weld], team: true, at: [0m, 0m] }]
+            """).Ledger.Tasks.Single().StartedAt.Seconds.ShouldBeInRange(110, 130));
+
     /// <summary>The first crane is not heard, so at the opening both it and the welder lead a team for the task.
     /// </summary>
     [Fact]
