@@ -239,8 +239,15 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
     {
         if (next is not PlannedAward award || !award.Team.All(Crew.IsUp))
         {
-            ContractNet.Reannounce(
-                context, spec.Id, wasHeld ? ReasonCode.HolderLost : (Reason)new CrewReason.AwardUnknown());
+            ContractNet.Reannounce(context, spec.Id, ReasonCode.HolderLost);
+            return;
+        }
+
+        if (!wasHeld)
+        {
+            // The holder may have begun it, and forgotten it in a crash: that attempt has to be ended first.
+            ContractNet.Reannounce(context, spec.Id, new CrewReason.AwardUnknown());
+            Enqueue(next);
             return;
         }
 
