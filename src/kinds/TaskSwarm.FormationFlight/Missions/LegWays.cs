@@ -45,13 +45,25 @@ internal sealed class LegWays(Airspace known, LegSection leg, Formation shape)
     public (List<Vec3> Corners, Detour? Detour) To(int waypoint, Vec3 from, Vec3 to, bool avoids)
     {
         if (avoids && leg.Swath is null && FindDetour(from, to) is var (round, past)
-            && OverGround(from, round) is var way && StaysAloft(from, way))
+            && OverGround(from, round) is var way && StaysAloft(from, way)
+            && (waypoint + 1 < leg.Waypoints.Count || EndsFree(from, round) || !EndsFree(from, [to])))
         {
             return (way, new Detour(waypoint, from, to, PathPlanner.Length(from, round)) { Past = past });
         }
 
         return (OverGround(from, [to]), null);
     }
+
+    /// <summary>Whether no slot is in a hazard at the end of a way. A detour arrives from another side than the
+    /// straight line, and must not turn a slot into one.</summary>
+    private bool EndsFree(Vec3 start, List<Vec3> way)
+    {
+        Vec3 facing = FacingAlong(
+            Course.HeadingsAlong(start, way, Course.Shortest).LastOrDefault(ahead => ahead is not null) ?? Vec3.Zero);
+        return shape.Offsets.All(offset => known.Covering(way[^1] + VectorMath.Turn(offset, facing)) is null);
+    }
+
+    private Vec3 FacingAlong(Vec3 way) => leg.Heading?.Normalized() ?? Course.HeadingFor(way) ?? new Vec3(1, 0, 0);
 
     /// <summary>Whether a detour keeps off the ground, of which its planner knows nothing.</summary>
     private bool StaysAloft(Vec3 start, List<Vec3> way) => !Terrain.IsStated
@@ -83,7 +95,7 @@ internal sealed class LegWays(Airspace known, LegSection leg, Formation shape)
     /// <summary>The highest ground under the formation at a place, as it flies in a direction, m.</summary>
     private double LevelUnder(Vec3 origin, Vec3 way)
     {
-        Vec3 facing = leg.Heading?.Normalized() ?? Course.HeadingFor(way) ?? new Vec3(1, 0, 0);
+        Vec3 facing = FacingAlong(way);
         return _outermost.Max(offset => Terrain.LevelAt(origin + VectorMath.Turn(offset, facing)));
     }
 }

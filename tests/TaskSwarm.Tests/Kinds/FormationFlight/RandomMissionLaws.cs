@@ -29,6 +29,11 @@ public sealed class RandomMissionLaws
     [MemberData(nameof(More))]
     public void Drones_stay_apart_and_arrive_or_are_reported_on_many_missions(int seed) => Judge(seed);
 
+    /// <summary>Each obstacle of this mission leaves room alone, but the way round them all arrives askew.</summary>
+    [Fact]
+    [Trait("Category", "Long")]
+    public void A_detour_does_not_turn_a_last_slot_into_an_obstacle() => Judge(33);
+
     private static void Judge(int seed)
     {
         string mission = Mission(seed);
