@@ -85,17 +85,21 @@ internal sealed class MipAllocator : IAllocator
 /// <summary>The warm start: the best of list schedules by several priority rules, HEFT, LP and static.</summary>
 internal static class WarmStart
 {
+    /// <summary>CP-SAT soon proves the optimum of a graph with up to so many tasks, from any start.</summary>
+    private const int FewTasks = 12;
+
     public static Assignment Of(AllocationProblem problem, RandomStream random)
     {
         IAllocator[] quick = [new Heft(), new LpAllocator(), new StaticAllocator(new StrategyOptions())];
 
         // CP-SAT proves the optimum of a job shop much faster if it only has to refute a shorter makespan.
-        // List schedules make poor routes, and CP-SAT hardly improves those of a few dozen places.
-        if (RouteMoves.Fits(problem))
+        // Other list schedules, of routes or graphs with a few dozen tasks, are poor, and it hardly improves them.
+        bool isShop = CriticalPathSearch.Fits(problem);
+        if (RouteMoves.Fits(problem) || (problem.HasPrecedence && !isShop && problem.Tasks.Count > FewTasks))
         {
             quick = [.. quick, new AnnealingAllocator(new()), new GeneticAllocator(new())];
         }
-        else if (CriticalPathSearch.Fits(problem) || problem.HasTravel)
+        else if (isShop || problem.HasTravel)
         {
             quick = [.. quick, new GeneticAllocator(new StrategyOptions { Effort = 0.3 })];
         }

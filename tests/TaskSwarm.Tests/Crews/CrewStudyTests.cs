@@ -80,6 +80,22 @@ public sealed class CrewStudyTests
     }
 
     [Fact]
+    [Trait("Category", "Long")]
+    public void No_search_beats_the_solver_on_a_graph_by_three_percent() => LawCases.ForSeeds(8, seed =>
+    {
+        double MakespanBy(string strategy) => Run("workflow", $$"""
+            seed: {{seed}}
+            allocation: { strategy: {{strategy}} }
+            units:
+              - { name: fast, count: 2, speed: 2, bandwidth: 100Mbit/s }
+              - { name: slow, count: 3, speed: 1.5, bandwidth: 100Mbit/s }
+            graph: { tasks: 40, ccr: 0.3 }
+            """).Metrics.Find("crew.makespan.seconds")!.Value;
+
+        MakespanBy("mip").ShouldBeLessThan(1.03 * MakespanBy("genetic"));
+    });
+
+    [Fact]
     public void No_gap_is_stated_under_shared_links() => new CrewSummaryRules().Lines(Run("workflow", """
         allocation: { strategy: genetic, effort: 0.1 }
         sharedLinks: true
