@@ -253,7 +253,9 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
 
         Crew.Move(spec.Id.Number, TaskPhase.Open);
         Enqueue(next);
-        if (_protocol.IsInSession
+
+        // A session that began before this return is begun anew, but only after the last one of its plan.
+        if ((_protocol.IsInSession && !Crew.In(TaskPhase.Held).Any(task => ContractNet.IsAskedBack(new TaskId(task))))
             || TasksOf(award.Team, TaskPhase.Running).Any(t => _queues.Overtakes(t, spec.Id.Number, award.Order)))
         {
             Note(AllocationChange.Outdated);
