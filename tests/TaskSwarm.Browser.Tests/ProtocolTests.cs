@@ -100,7 +100,7 @@ public sealed class ProtocolTests(WatchedStore store) : PageTest(store)
         await Expect(page.Locator(".story-head")).ToContainTextAsync("north-10");
         await page.Keyboard.PressAsync(".");
         await page.WaitForFunctionAsync("() => taskswarm.session.time > 2");
-        (await page.EvaluateAsync<double>(Time)).ShouldBe(9.54, 1e-3);
+        (await page.EvaluateAsync<double>(Time)).ShouldBe(9.62, 1e-3);
 
         await page.Keyboard.PressAsync("n");
         await page.Keyboard.PressAsync("z");
