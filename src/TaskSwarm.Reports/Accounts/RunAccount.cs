@@ -22,6 +22,7 @@ internal sealed class RunAccount
 {
     private readonly Simulation _simulation;
     private readonly StoredEventReconciler _history;
+    private readonly IMissLog? _misses;
     private readonly SortedDictionary<int, TaskLife> _lives = [];
     private readonly HashSet<AgentId> _interims = [];
 
@@ -36,6 +37,7 @@ internal sealed class RunAccount
     {
         _simulation = simulation;
         _history = new StoredEventReconciler(simulation);
+        _misses = (simulation.Facts as IServiceLevels)?.NewMissLog();
         Leaders = new LeaderLog(simulation, _history.Kind);
         Fates = new MessageFates(simulation, Outages);
         Jobs = new JobLog(simulation.Facts as IJobs);
@@ -166,6 +168,7 @@ internal sealed class RunAccount
     /// <summary>The life of a task begins with its announcement.</summary>
     private void FollowTasks(in EventRecord record)
     {
+        _misses?.OnEvent(record);
         if (record.Event is IExplainedEvent stated && stated.Work() is { Task: TaskId worked } interval)
         {
             foreach (AgentId agent in interval.Agents ?? [record.Agent])
@@ -218,7 +221,7 @@ internal sealed class RunAccount
                 life.OnSale(SaleOf(record, told));
             }
 
-            if ((_simulation.Facts as IServiceLevels)?.MissedBy(record.Event, life.Release) is { } missed)
+            if (_misses?.MissedBy(record.Event, life.Release) is { } missed)
             {
                 life.OnMiss(record.Agent, missed);
             }

@@ -11,7 +11,7 @@ using TaskSwarm.Serving.Sessions;
 namespace TaskSwarm.Serving;
 
 /// <summary>The requests by name, for explanations.</summary>
-internal sealed class ServingFacts(ServingPlan plan, SimTime end) : IScenarioFacts, IServiceLevels, IJobs
+internal sealed class ServingFacts(ServingPlan plan, SimTime end) : IScenarioFacts, IServiceLevels, IMissLog, IJobs
 {
     public ServingPlan Plan => plan;
 
@@ -44,6 +44,8 @@ internal sealed class ServingFacts(ServingPlan plan, SimTime end) : IScenarioFac
         ToolUsed e => new JobFact.Tool(e.Session, e.Step, e.Asked, e.Began, record.Time),
         _ => null,
     };
+
+    public IMissLog NewMissLog() => this;
 
     public IEnumerable<TaskSpec> Unannounced(Predicate<TaskId> isAnnounced) => plan.ArrivingBefore(end)
         .Where(request => !isAnnounced(new TaskId(request.Number)))

@@ -9,6 +9,19 @@ namespace TaskSwarm.Kernel.Tasks;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public interface IServiceLevels
 {
+    /// <summary>A log for one reading of a run's events.</summary>
+    IMissLog NewMissLog();
+}
+
+/// <summary>Finds the service levels that tasks miss, in the events of a run.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public interface IMissLog
+{
+    /// <summary>Sees each event, before <see cref="MissedBy"/> is asked about it.</summary>
+    void OnEvent(in EventRecord record)
+    {
+    }
+
     /// <summary>The service level that a task missed according to an event; null if the event shows no miss.</summary>
     MissedLevel? MissedBy(DomainEvent told, SimTime release);
 }

@@ -63,7 +63,7 @@ internal sealed class FleetFacts(FleetPlan plan) : IScenarioFacts, IRoutingFacts
             new(TimeUse.Shift, SimTime.Max(from, new(shift.Due)), until),
         ];
 
-    public MissedLevel? MissedBy(DomainEvent told, SimTime release) => (told as RideTooLong)?.Missed;
+    public IMissLog NewMissLog() => new RideMisses(plan);
 
     public SimTime OpeningOf(TaskId task) => RequestOf(task) is { } request
         ? new SimTime((request.Pickup ?? request.Delivery).Window.Ready)

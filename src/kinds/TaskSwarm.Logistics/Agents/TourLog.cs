@@ -2,7 +2,6 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
-using TaskSwarm.Logistics.Audits;
 using TaskSwarm.Logistics.Days;
 using TaskSwarm.Logistics.Runs;
 
@@ -21,7 +20,7 @@ internal sealed class TourLog(FleetPlan plan, VehicleSpec spec, Cargo cargo)
     /// <summary>When the vehicle arrived at the current stop.</summary>
     public long Arrived { get; set; }
 
-    /// <summary>By request, the start time of each ride in progress that has a time limit.</summary>
+    /// <summary>By request, when the driver took aboard each load whose ride has a time limit.</summary>
     public SortedDictionary<int, long> RideBegan { get; } = [];
 
     /// <summary>When the vehicle's last service ended.</summary>
@@ -103,7 +102,7 @@ internal sealed class TourLog(FleetPlan plan, VehicleSpec spec, Cargo cargo)
         }
         else if (!RouteSteps.TakesLoadAt(stop))
         {
-            EndRide(context, asked);
+            RideBegan.Remove(asked.Id);
             cargo.Deliver(context, asked.Id);
             cargo.TakenBack += asked.TakenBack;
             cargo.GoodsTakenBack |= stop.CollectedGoods;
@@ -135,14 +134,6 @@ internal sealed class TourLog(FleetPlan plan, VehicleSpec spec, Cargo cargo)
         if (plan.Requests[request].MaxRideMicros is not null)
         {
             RideBegan[request] = context.Now.Micros;
-        }
-    }
-
-    private void EndRide(AgentContext context, TransportRequest order)
-    {
-        if (RideBegan.Remove(order.Id, out long since) && _began - since > order.MaxRideMicros + FleetAudit.Slack)
-        {
-            context.Emit(new RideTooLong(order.Id, _began - since, order.MaxRideMicros!.Value, new SimTime(_began)));
         }
     }
 

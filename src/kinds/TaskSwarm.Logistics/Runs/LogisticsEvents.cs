@@ -71,24 +71,6 @@ internal enum WaitFor
 /// <summary>A vehicle has chosen to wait before driving on; the event's time is its departure.</summary>
 internal sealed record VehicleWaited(SimTime Since, WaitFor For) : DomainEvent;
 
-/// <summary>A load was aboard for longer than its <c>maxRide</c>, measured in microseconds to the start of delivery.
-/// </summary>
-internal sealed record RideTooLong(int Request, long Micros, long LimitMicros, SimTime Ended)
-    : DomainEvent, IExplainedEvent
-{
-    public MissedLevel Missed => new(
-        new SimDuration(Micros - LimitMicros),
-        $"its ride took {new SimDuration(Micros).InWords()}, with a limit of {new SimDuration(LimitMicros).InWords()}",
-        Ended);
-
-    public EventExplanation Explain()
-    {
-        var order = new TaskId(Request);
-        FormattableString words = $"has had {order} aboard for {Missed.Late.InWords()} too long";
-        return EventExplanation.Of(ExplanationKind.Work, order, words) with { Late = Missed.Late };
-    }
-}
-
 /// <summary>An imported route sheet reports a failed attempt at a stop; the event's time is the vehicle's departure.
 /// </summary>
 /// <param name="Request">Number of the request.</param>

@@ -39,13 +39,13 @@ public sealed class RideTests
         (day.Metric("rides.late"), day.Metric("requests.late"), day.Metric("stops.late")).ShouldBe((1, 1, 0));
         day.Metric("stops.on.time.share").ShouldBe(0.5);
         day.Result.Audit!.Causes.ShouldHaveSingleItem().Text.ShouldBe("its ride was 10 min too long");
-        day.Events.Of<RideTooLong>().Single().Missed.Text.ShouldBe("its ride took 40 min, with a limit of 30 min");
+        day.MissOf(0).Text.ShouldBe("its ride took 40 min, with a limit of 30 min");
     }
 
     /// <summary>The meal is picked up at 12:00 and stranded at 12:05, at 10 km. The other van has to come 10 km for it,
     /// and bring it 5 km more: it is delivered at 12:20 or later, though in that van for only 5 minutes.</summary>
     [Fact]
-    public void The_sheet_has_a_ride_as_late_that_took_too_long_in_two_vans()
+    public void The_sheet_and_explain_have_a_ride_as_late_that_took_too_long_in_two_vans()
     {
         var day = new StopDay("""
             vehicles:
@@ -64,6 +64,7 @@ public sealed class RideTests
         double limitEnds = new TimeSpan(12, 25, 0).TotalSeconds;
         delivery.Late.Seconds.ShouldBe(delivery.Began.Seconds - limitEnds, tolerance: 1);
         delivery.Late.Seconds.ShouldBeGreaterThan(4 * 60);
+        day.MissOf(0).Late.ShouldBe(delivery.Late);
     }
 
     /// <summary>In one tour the second would arrive after 10 + 20 minutes.</summary>

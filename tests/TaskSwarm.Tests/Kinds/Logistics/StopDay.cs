@@ -3,7 +3,10 @@ using Shouldly;
 using TaskSwarm.Experiments.Robustness;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Runs;
+using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Reports.Accounts;
 using TaskSwarm.Scenarios.Format;
+using TaskSwarm.Tests.AllKinds;
 
 namespace TaskSwarm.Tests.Kinds.Logistics;
 
@@ -34,6 +37,18 @@ internal sealed class StopDay
     /// <summary>The rows of its route sheet.</summary>
     public DrivenRoutes Routes() => DayDriver.Run(
         Shipped.Loader.LoadText("day.yaml", _text, ScenarioOverrides.None).Simulation!, keepsReaders: false).Routes;
+
+    /// <summary>The service level that an order has missed, as explanations have it.</summary>
+    public MissedLevel MissOf(int order)
+    {
+        var account = new RunAccount(TextRuns.Load(_text));
+        foreach (EventRecord record in Events.Records)
+        {
+            account.OnEvent(record);
+        }
+
+        return account.Lives[order].Missed.ShouldNotBeNull();
+    }
 
     /// <summary>The times of day of some events, rounded to the minute.</summary>
     public string TimesOf<T>()

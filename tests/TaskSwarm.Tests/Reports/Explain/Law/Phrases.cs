@@ -213,13 +213,9 @@ internal static class Phrases
     /// <summary>The export lacks the limits for tokens, by which an answer is late.</summary>
     private static bool IsLate(Statement s) => s.Span.Is(s.Run.EndOf(s.Task) - s.Run.Seconds(s.Task, "due_s"))
         || s.Run.Events(s.Task, "StopServed").Any(stop => s.Span.Is(LateSeconds(stop)))
-        || s.Run.Events(s.Task, "RideTooLong").Any(ride => s.Span.Is(ExcessSeconds(ride)))
         || s.Run.OfTask[s.Task].Any(e => e.Data["first_token_s"] is not null);
 
     private static double LateSeconds(ExportedLine stop) => (double)stop.Data["late_micros"]! / 1e6;
-
-    private static double ExcessSeconds(ExportedLine ride) =>
-        ((double)ride.Data["micros"]! - (double)ride.Data["limit_micros"]!) / 1e6;
 
     private static IEnumerable<ExportedLine> Visits(Statement s) =>
         s.Run.OfAgent[s.Agent].Where(e => e.Name == "PlaceLeft");
