@@ -90,7 +90,7 @@ internal sealed partial class Annealing
     /// judged after the routes around have adapted.</summary>
     private void ChangeFleet(double temperature)
     {
-        int[][] plan = _solution.Save();
+        SavedSolution plan = _solution.Save();
         Score before = Current;
         int absent = _solution.Absent.Count;
         double fixedCost = FixedCost;

@@ -58,8 +58,7 @@ internal sealed partial class Annealing
         Best = _solution.Save();
     }
 
-    /// <summary>The nodes of each route of the best plan so far.</summary>
-    public int[][] Best { get; private set; }
+    public SavedSolution Best { get; private set; }
 
     public long Work => _solution.Work;
 

@@ -1,5 +1,6 @@
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Routing.Queues;
 using TaskSwarm.Kernel.Runs;
 
 namespace TaskSwarm.Routing;
@@ -22,6 +23,9 @@ internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
     /// second.</summary>
     private const long MaxWorkUnshown = 10_000_000;
 
+    /// <summary>The times of all vehicles at shared places, for the routes so far.</summary>
+    private PlaceCalendar? _calendar;
+
     /// <summary>Whether the user is shown the best plan so far.</summary>
     public bool ShowsProgress { get; init; }
 
@@ -37,16 +41,18 @@ internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
     {
         var unplanned = problem.Requests.ToDictionary(request => request.Id);
         var routes = new Route[problem.Vehicles.Count];
+        _calendar = problem.Vehicles.Select(own => own.Vehicle.Calendar).MaxBy(one => one?.Edition)?.Binding;
         for (int v = 0; v < routes.Length; v++)
         {
             routes[v] = FeasiblePart(problem.Vehicles[v], unplanned);
+            _calendar = _calendar?.With(routes[v]);
         }
 
         TransportRequest[] movable = MovableRequests(routes);
         long work = 0;
         if (movable.Length > 0 && routes.Any(route => !IsPinned(route)))
         {
-            var model = new RoutingModel(movable, routes, problem.Places(), terms);
+            var model = new RoutingModel(movable, routes, problem.Places(), terms) { Calendar = _calendar };
             var annealing = new Annealing(model, random);
 
             // Without a price for moves, a kept plan that has room for all requests has nothing to gain.
@@ -55,6 +61,7 @@ internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
             double allowed = staysAsKept ? 0 : Math.Min(effort, problem.EffortLimit);
             Anneal(model, annealing, (long)(allowed * SearchWork.PerEffort));
             routes = RoutesOf(model, annealing.Best);
+            _calendar = annealing.Best.Calendar;
             work = annealing.Work;
         }
 
@@ -66,7 +73,10 @@ internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
 
         return new RoutingPlan(
             [.. routes.Zip(problem.Vehicles, StopsOf)], carriers, routes.Sum(route => route.Cost),
-            work / SearchWork.PerEffort);
+            work / SearchWork.PerEffort)
+        {
+            Calendar = _calendar,
+        };
     }
 
     /// <summary>Loads aboard get their own windows back, which the search extends if they are late.</summary>
@@ -76,14 +86,18 @@ internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
             : before.Stops.FirstOrDefault(old => (old.Request.Id, old.Kind) == (stop.Request.Id, stop.Kind), stop)),
     ];
 
-    private static Route[] RoutesOf(RoutingModel model, int[][] plan) =>
-        [.. model.Fleet.Select(v => new Route(v.Spec, v.Start, model.StopsOf(v.Index, plan[v.Index])))];
+    private static Route[] RoutesOf(RoutingModel model, SavedSolution plan) =>
+    [
+        .. from vehicle in model.Fleet
+           let route = new Route(vehicle.Spec, vehicle.Start, model.StopsOf(vehicle.Index, plan.Routes[vehicle.Index]))
+           select route.In(plan.Calendar?.Binding),
+    ];
 
     /// <summary>A vehicle's route with the requests as they are now, without those that it must not or cannot keep.
     /// </summary>
-    private static Route FeasiblePart(VehicleState vehicle, Dictionary<int, TransportRequest> unplanned)
+    private Route FeasiblePart(VehicleState vehicle, Dictionary<int, TransportRequest> unplanned)
     {
-        var route = new Route(vehicle.Vehicle, vehicle.Start, []);
+        var route = new Route(vehicle.Vehicle, vehicle.Start, []).In(_calendar);
         var stops = new List<Stop>();
         foreach (Stop stop in vehicle.Stops)
         {
@@ -165,7 +179,7 @@ internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
 
             showAt += Math.Min(work / 100, MaxWorkUnshown);
             Route[] best = RoutesOf(model, annealing.Best);
-            int placed = annealing.Best.SelectMany(nodes => nodes).Where(model.IsMovable)
+            int placed = annealing.Best.Routes.SelectMany(nodes => nodes).Where(model.IsMovable)
                 .DistinctBy(RoutingModel.RequestOf).Count();
             PlanningProgress.Report(
                 (double)annealing.Work / work, best.Sum(route => route.Cost / PlanTerms.Unit),
@@ -201,6 +215,7 @@ internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
             {
                 routes[vehicle] = longer;
                 carriers[r] = vehicle;
+                _calendar = _calendar?.With(longer);
             }
         }
     }
@@ -213,7 +228,8 @@ internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
         for (int v = 0; v < routes.Length; v++)
         {
             bool mayTake = pin is null ? !IsPinned(routes[v]) : routes[v].Vehicle.Name == pin;
-            if (mayTake && routes[v].With(request) is { } longer && longer.Cost - routes[v].Cost < lowest)
+            if (mayTake && routes[v].In(_calendar?.Open).With(request) is { } longer
+                && longer.Cost - routes[v].Cost < lowest)
             {
                 best = (v, longer);
                 lowest = longer.Cost - routes[v].Cost;

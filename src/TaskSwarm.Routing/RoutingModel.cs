@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Routing.Queues;
 using TaskSwarm.Kernel.Routing.Schedules;
 using TaskSwarm.Kernel.World;
 
@@ -39,6 +40,7 @@ internal sealed class RoutingModel
     {
         Requests = requests;
         Terms = terms;
+        Calendar = routes[0].Vehicle.Calendar;
         _places = places.Index().ToDictionary(place => place.Item, place => place.Index);
         List<Stop> stops = [.. requests.SelectMany(StopsOf)];
         Start = NumberStops(routes, stops);
@@ -111,6 +113,10 @@ internal sealed class RoutingModel
 
     /// <summary>When the first vehicle can start.</summary>
     public Instant FirstStart { get; }
+
+    /// <summary>The times that the routes of the search, and all other vehicles, have at shared places; null if there
+    /// are no queues.</summary>
+    public PlaceCalendar? Calendar { get; set; }
 
     /// <summary>Shared by all routes, so it holds the times of the route that was set last.</summary>
     public RouteEvaluator Evaluator { get; } = new();
@@ -222,9 +228,10 @@ internal sealed class RoutingModel
             }
 
             // A kept plan tells equal vehicles apart.
-            (VehicleSpec, RouteStart) type = (Terms.Kept.Count > 0 ? spec : spec with { Name = "" }, route.Start);
+            (VehicleSpec, RouteStart) type =
+                (spec with { Name = Terms.Kept.Count > 0 ? spec.Name : "", Calendar = null }, route.Start);
             types.TryAdd(type, index);
-            yield return new SearchVehicle(route, trips, Locate, Terms, NeedsTimes)
+            yield return new SearchVehicle(route, trips, Locate, this)
             {
                 Index = index,
                 Type = types[type],

@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Routing.Queues;
 using TaskSwarm.Kernel.Routing.Schedules;
 
 namespace TaskSwarm.Routing;
@@ -29,6 +30,9 @@ internal sealed class SearchRoute(RoutingModel model) : RouteSegments
 
     /// <summary>Paid time that is neither driving nor service.</summary>
     public Duration PaidSlack { get; private set; }
+
+    /// <summary>Its times at shared places.</summary>
+    public List<Stay> Stays { get; } = [];
 
     /// <summary>The length of its day.</summary>
     public double Hours { get; private set; }
@@ -66,6 +70,7 @@ internal sealed class SearchRoute(RoutingModel model) : RouteSegments
     {
         Vehicle = vehicle;
         _hasColumns = false;
+        Stays.Clear();
         bool fits = SetSegments(WithoutEmptyTours(nodes), before is { IsInTime: true } ? before : null)
             && (!model.HasGoods || AreGoodsApart);
         Cost = DrivingCost;
@@ -227,6 +232,11 @@ internal sealed class SearchRoute(RoutingModel model) : RouteSegments
                 + evaluator.CostOfLateness
             : evaluator.Cost;
         PaidSlack = evaluator.PaidSlack;
+        if (fits)
+        {
+            StayList.Fill(Stays, Vehicle, evaluator);
+        }
+
         if (Vehicle.Spec.Duty is { LeavesLate: true })
         {
             Hours = (Busy + PaidSlack).Hours;

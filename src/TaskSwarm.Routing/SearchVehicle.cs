@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Routing.Queues;
 using TaskSwarm.Kernel.Routing.Schedules;
 using TaskSwarm.Kernel.World;
 
@@ -12,26 +13,26 @@ internal sealed class SearchVehicle : RouteVehicle
 
     /// <summary>Nanoseconds for each unit of <see cref="TripTable.Time"/>.</summary>
     private readonly long _pace;
+    private readonly RoutingModel _model;
 
     /// <param name="route">Its route before the search.</param>
     /// <param name="trips">A table that suits it.</param>
     /// <param name="locate">Gives a place its number in the table.</param>
-    /// <param name="terms">The terms of the search.</param>
-    /// <param name="needsTimes">Whether some request of the search has a limit on its ride or a price on lateness.
-    /// </param>
-    public SearchVehicle(Route route, TripTable trips, Func<Vec3, Waypoint> locate, PlanTerms terms, bool needsTimes)
+    /// <param name="model">The problem of the search.</param>
+    public SearchVehicle(Route route, TripTable trips, Func<Vec3, Waypoint> locate, RoutingModel model)
         : base(
             route.Vehicle, route.Start, locate(route.Start.Place), locate(route.Vehicle.Depot),
             EndOf(route.Vehicle, trips, locate), hasTripsByHour: false)
     {
         Trips = trips;
-        HasPrices = terms.HasPrices;
+        _model = model;
+        HasPrices = model.Terms.HasPrices;
         Reloads = !Spec.HasOneTour;
         _pace = HasRoads ? NanosPerMicro : Spec.PaceNanos;
         MicrosPerTime = (float)_pace / NanosPerMicro;
 
         // The prices of the terms depend on the working time, of which a break is a part.
-        NeedsEvaluator = !HasFixedTrips || !SegmentsKnowRules || (HasOneBreak && HasPrices) || needsTimes;
+        NeedsEvaluator = !HasFixedTrips || !SegmentsKnowRules || (HasOneBreak && HasPrices) || model.NeedsTimes;
         HasExactEstimates = !NeedsEvaluator && !HasPrices && !HasMaxStops;
     }
 
@@ -63,6 +64,8 @@ internal sealed class SearchVehicle : RouteVehicle
 
     /// <summary>Whether segments judge and price an insertion exactly, and do not only bound it.</summary>
     public bool HasExactEstimates { get; }
+
+    public override PlaceCalendar? Calendar => _model.Calendar;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Trip TripBetween(int from, int to)

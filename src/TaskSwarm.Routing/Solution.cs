@@ -2,9 +2,13 @@ using System.Numerics;
 using System.Runtime.InteropServices;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Routing.Queues;
 using static TaskSwarm.Routing.RoutingModel;
 
 namespace TaskSwarm.Routing;
+
+/// <summary>The nodes of each route, and the times at shared places with which the routes fit together.</summary>
+internal sealed record SavedSolution(int[][] Routes, PlaceCalendar? Calendar);
 
 /// <summary>The routes of a fleet during a search. They are feasible, and changes can be undone until they are
 /// accepted. A change builds a new route and keeps the old one, so undoing it only swaps them back.</summary>
@@ -53,7 +57,7 @@ internal sealed class Solution
         _isChanged = new bool[Routes.Length];
         _typeHasIdle = new bool[Routes.Length];
         _isDistinct = new bool[Routes.Length];
-        Load(model.Start);
+        Load(new SavedSolution(model.Start, model.Calendar));
     }
 
     public SearchRoute[] Routes { get; }
@@ -85,17 +89,20 @@ internal sealed class Solution
 
     public bool IsChanged(int vehicle) => _isChanged[vehicle];
 
-    public int[][] Save() => Array.ConvertAll(Routes, route => route.Nodes.ToArray());
+    public SavedSolution Save() => new(Array.ConvertAll(Routes, route => route.Nodes.ToArray()), _model.Calendar);
 
-    public void Load(int[][] plan)
+    public void Load(SavedSolution plan)
     {
         Array.Fill(VehicleOf, Nobody);
-        for (int vehicle = 0; vehicle < plan.Length; vehicle++)
+        _model.Calendar = plan.Calendar?.Binding;
+        for (int vehicle = 0; vehicle < Routes.Length; vehicle++)
         {
-            Routes[vehicle].Set(_model.Fleet[vehicle], plan[vehicle]);
+            Routes[vehicle].Set(_model.Fleet[vehicle], plan.Routes[vehicle]);
             AssignRequestsOf(Routes[vehicle]);
+            Book(Routes[vehicle]);
         }
 
+        _model.Calendar = _model.Calendar?.Open;
         Absent.Clear();
         Absent.AddRange(Enumerable.Range(0, VehicleOf.Length).Where(request => VehicleOf[request] == Nobody));
         Cost = Routes.Sum(route => route.Cost);
@@ -256,6 +263,14 @@ internal sealed class Solution
             return false;
         }
 
+        // Each was timed with the other's old stays, so the new ones could collide.
+        if (first.Stays.Count > 0 && second.Stays.Count > 0)
+        {
+            _pool.Push(first);
+            _pool.Push(second);
+            return false;
+        }
+
         Put(first);
         Put(second);
         AssignRequestsOf(first);
@@ -403,10 +418,18 @@ internal sealed class Solution
             _distinctVehicles.Clear();
         }
 
+        if (old.Stays.Count + route.Stays.Count > 0 && !old.Stays.SequenceEqual(route.Stays))
+        {
+            Book(route);
+        }
+
         Routes[vehicle] = route;
         _isChanged[vehicle] = true;
         Cost += route.Cost - old.Cost;
     }
+
+    private void Book(SearchRoute route) =>
+        _model.Calendar = _model.Calendar?.With(route.Vehicle.Spec.Name, CollectionsMarshal.AsSpan(route.Stays));
 
     private void AssignRequestsOf(SearchRoute route)
     {

@@ -54,13 +54,19 @@ internal sealed class TaskDiagnosis(RunMetadata facts, RunTimes times)
         };
     }
 
-    /// <summary>Adds the queue that the summary names, which may have held the vehicle up before it had the task.
-    /// </summary>
-    private Diagnosis[] WithQueue(TaskLife task, Diagnosis[] causes) =>
-        facts.Audit?.Causes.FirstOrDefault(cause => cause.Task == task.Id) is { IsQueue: true } queue
-        && !causes.Any(cause => cause.IsAtPlace)
-            ? [.. causes, new Diagnosis(Cause.Audit, $"{queue.Text}")]
-            : causes;
+    /// <summary>Adds the queue that the summary names, which may have done its harm before the vehicle had the task.
+    /// If nothing else went wrong, it is why the plan was late.</summary>
+    private Diagnosis[] WithQueue(TaskLife task, Diagnosis[] causes)
+    {
+        if (facts.Audit?.Causes.FirstOrDefault(cause => cause.Task == task.Id) is not { IsQueue: true } queue
+            || causes.Any(cause => cause.IsAtPlace))
+        {
+            return causes;
+        }
+
+        var named = new Diagnosis(Cause.Audit, $"{queue.Text}");
+        return causes[0].Cause is Cause.Window or Cause.Plan ? [named, .. causes[1..]] : [.. causes, named];
+    }
 
     private Conclusion Punctual(TaskLife task, AgentId agent, Sentence by)
     {
@@ -69,12 +75,6 @@ internal sealed class TaskDiagnosis(RunMetadata facts, RunTimes times)
         if (task.Notes is [.., { Kind: EntryKind.Failure } flaw] && flaw.Agent == agent && flaw.At == task.EndedAt)
         {
             text = $"{text}, but {facts.Mention(agent)} {flaw.Sentence}";
-        }
-
-        // Only the audit sees a ride that is too long over two vehicles.
-        if (times.HasStops && facts.Audit?.CauseOf(task.Id) is string missed)
-        {
-            text = $"{text}, but {missed}";
         }
 
         List<Diagnosis> causes = [];

@@ -26,6 +26,9 @@ internal sealed class Allotment
     /// <summary>The number of the best allocation so far, from 1.</summary>
     public int Epoch { get; private set; }
 
+    /// <summary>What the agents' waits for each other have added to their prices since the opening.</summary>
+    public double SharedPrice { get; set; }
+
     public double BestPrice { get; private set; }
 
     /// <summary>The <see cref="ILotTasks.LossOf"/> the tasks that the best allocation leaves out.</summary>
@@ -39,6 +42,7 @@ internal sealed class Allotment
         Tasks.Clear();
         Open.Clear();
         Agents.Clear();
+        SharedPrice = 0;
     }
 
     public void AddAgent(int agent)
@@ -111,7 +115,8 @@ internal sealed class Allotment
     }
 
     private double PriceWith(ILotTasks tasks) =>
-        Agents.Sum(agent => _members[agent].Price) + Open.Sum(task => tasks.PriceOfLeavingOut(task) ?? 0);
+        Agents.Sum(agent => _members[agent].Price) + Open.Sum(task => tasks.PriceOfLeavingOut(task) ?? 0)
+        + SharedPrice;
 
     private void Assign(int task, int winner, WinningBid bid)
     {

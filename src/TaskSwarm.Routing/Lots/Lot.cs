@@ -65,15 +65,20 @@ internal sealed class Lot(int number)
     /// <summary>The agents whose plans the settled lot changes.</summary>
     public IEnumerable<int> Agents => _changes.Select(static own => own.Agent);
 
+    /// <summary>The sales in which a task changes hands.</summary>
+    public IEnumerable<Sale> Moves => Sales.Where(static sale => sale.Winner != sale.Holder);
+
     public int NextTask => Tasks[Sales.Count];
 
     /// <summary>Whether it will leave out more than before.</summary>
     public bool IsHopeless => _unsold > OpenBefore + MaxDisplaced;
 
-    /// <summary>The most that the next task may cost. Room for an open task has no limit on its price.</summary>
-    public double Ceiling => OpenBefore > 0
-        ? double.PositiveInfinity
-        : Tolerance - Change - (_reserve * (Tasks.Count - Sales.Count - 1));
+    /// <summary>By how much more it may raise the sum of all prices. Room for an open task has no limit on its price.
+    /// </summary>
+    public double Room => OpenBefore > 0 ? double.PositiveInfinity : Tolerance - Change;
+
+    /// <summary>The most that the next task may cost.</summary>
+    public double Ceiling => Room - (_reserve * (Tasks.Count - Sales.Count - 1));
 
     /// <summary>How many more tasks than its open ones may stay unsold, since those are more important.</summary>
     public int MaxDisplaced { get; set; }

@@ -49,8 +49,8 @@ internal sealed class LotAcceptance
         }
     }
 
-    /// <summary>Takes the lots to keep now out of some settled ones, the best first. It also removes those that will
-    /// never be kept: the rest need new prices from the agents of the kept ones.</summary>
+    /// <summary>Takes the lots to keep now out of some settled ones, the best first. It also removes those that are
+    /// too dear: the rest need new prices from the agents of the kept ones.</summary>
     public List<Lot> TakeBest(List<Lot> sold, ILotTasks tasks, LotOptions options)
     {
         Lot[] passed =
@@ -70,13 +70,13 @@ internal sealed class LotAcceptance
             if (!changed.Overlaps(lot.Agents) && !moved.Overlaps(lot.Tasks))
             {
                 changed.UnionWith(lot.Agents);
-                moved.UnionWith(from sale in lot.Sales where sale.Winner != sale.Holder select sale.Task);
+                moved.UnionWith(lot.Moves.Select(static sale => sale.Task));
                 kept.Add(lot);
             }
         }
 
         sold.Clear();
-        sold.AddRange(passed.Except(kept).Where(lot => !moved.Overlaps(lot.Tasks)));
+        sold.AddRange(passed.Except(kept));
         return kept;
     }
 

@@ -17,8 +17,14 @@ internal sealed class LotAuction(ILotTasks tasks) : Market(tasks)
     /// <summary>A round takes about so many round trips.</summary>
     public const int StepsOfRound = 15;
 
+    /// <summary>A <see cref="LotOptions.Clearer"/> adds about so many.</summary>
+    public const int StepsToClear = 10;
+
     /// <summary>So often an agent is not asked for a bid, which varies the auctions of equal lots.</summary>
     private const double BlinkRate = 0.01;
+
+    /// <summary>The same for an open task if lots must be cleared: its lowest bid may be one that never is.</summary>
+    private const double BlinkRateIfCleared = 0.2;
 
     /// <summary>Lots are kept in at most so many steps of a round.</summary>
     private const int MaxKeepings = 8;
@@ -30,6 +36,9 @@ internal sealed class LotAuction(ILotTasks tasks) : Market(tasks)
     private readonly List<Lot> _lots = [];
     private readonly List<Lot> _selling = [];
     private readonly List<Lot> _sold = [];
+
+    /// <summary>The lots that are kept next, unless they are not cleared.</summary>
+    private readonly List<Lot> _chosen = [];
 
     /// <summary>The agents whose plans have changed since they last improved them.</summary>
     private readonly SortedSet<int> _unimproved = [];
@@ -47,6 +56,8 @@ internal sealed class LotAuction(ILotTasks tasks) : Market(tasks)
         Bidding,
         Keeping,
         Improving,
+        Trying,
+        Clearing,
     }
 
     public LotCounts Counts { get; private set; }
@@ -114,6 +125,12 @@ internal sealed class LotAuction(ILotTasks tasks) : Market(tasks)
             case (CallForLotBids asked, BidsMade made):
                 Hear(agent, asked, made);
                 break;
+            case (TryLot asked, LotTried { Fits: false }):
+                _chosen.Remove(_lots[asked.Share.Lot]);
+                break;
+            case (_, LotsCleared cleared):
+                Hear(cleared);
+                break;
             case (KeepLot asked, LotKept kept):
                 Hear(agent, asked, kept);
                 break;
@@ -159,6 +176,15 @@ internal sealed class LotAuction(ILotTasks tasks) : Market(tasks)
                 SellNextTasks();
                 SellOrKeep(random);
                 break;
+            case Phase.Trying when _chosen.Count > 0:
+                CallForClearance();
+                break;
+            case Phase.Clearing when _chosen.Count > 0:
+                KeepChosenLots();
+                break;
+            case Phase.Trying or Phase.Clearing:
+                KeepBestLots();
+                break;
             case Phase.Keeping when !HasLostAgent:
                 NoteIfBest();
                 KeepBestLots();
@@ -195,6 +221,21 @@ internal sealed class LotAuction(ILotTasks tasks) : Market(tasks)
         for (int i = 0; i < kept.Changes.Length; i++)
         {
             _lots[call.Others[i].Lot].Requote(agent, kept.Changes[i]);
+        }
+    }
+
+    private void Hear(LotsCleared cleared)
+    {
+        for (int i = _chosen.Count - 1; i >= 0; i--)
+        {
+            if (double.IsFinite(cleared.Changes[i]))
+            {
+                Allotment.SharedPrice += cleared.Changes[i];
+            }
+            else
+            {
+                _chosen.RemoveAt(i);
+            }
         }
     }
 
@@ -262,7 +303,8 @@ internal sealed class LotAuction(ILotTasks tasks) : Market(tasks)
     {
         foreach (Lot lot in _selling)
         {
-            int skipped = random.NextDouble() < BlinkRate * lot.Bidders.Count
+            double rate = lot.OpenBefore > 0 && _options.Clearer is not null ? BlinkRateIfCleared : BlinkRate;
+            int skipped = random.NextDouble() < rate * lot.Bidders.Count
                 ? lot.Bidders[random.NextInt(lot.Bidders.Count)]
                 : Allotment.Nobody;
             foreach (int agent in lot.Bidders)
@@ -303,23 +345,53 @@ internal sealed class LotAuction(ILotTasks tasks) : Market(tasks)
     /// <summary>Keeps the best lots that have no agent in common. It is repeated with the others' new prices.</summary>
     private void KeepBestLots()
     {
-        List<Lot> kept = _acceptance.TakeBest(_sold, Tasks, _options);
+        _chosen.Clear();
+        _chosen.AddRange(_acceptance.TakeBest(_sold, Tasks, _options));
         _keepings++;
         if (_keepings == MaxKeepings)
         {
             _sold.Clear();
         }
 
-        if (kept.Count == 0)
+        if (_chosen.Count == 0)
         {
             return;
         }
 
+        if (_options.Clearer is null)
+        {
+            KeepChosenLots();
+            return;
+        }
+
+        BeginStep();
+        _phase = Phase.Trying;
+        foreach (Lot lot in _chosen)
+        {
+            foreach (int agent in lot.Agents)
+            {
+                Call(agent, new TryLot(Current, lot.ShareOf(agent)));
+            }
+        }
+    }
+
+    private void CallForClearance()
+    {
+        BeginStep();
+        _phase = Phase.Clearing;
+        IEnumerable<LotToClear> lots = _chosen.Select(static lot => new LotToClear([.. lot.Agents], lot.Room));
+        Call(_options.Clearer!.Value, new CallForClearance(Current, [.. Allotment.Agents], [.. lots]));
+    }
+
+    private void KeepChosenLots()
+    {
+        HashSet<int> moved = [.. _chosen.SelectMany(static lot => lot.Moves, static (_, sale) => sale.Task)];
+        _sold.RemoveAll(lot => moved.Overlaps(lot.Tasks));
         BeginStep();
         _phase = Phase.Keeping;
-        foreach (Lot lot in kept)
+        foreach (Lot lot in _chosen)
         {
-            foreach (Sale sale in lot.Sales.Where(static sale => sale.Winner != sale.Holder))
+            foreach (Sale sale in lot.Moves)
             {
                 Allotment.Move(
                     sale.Task, sale.Winner,

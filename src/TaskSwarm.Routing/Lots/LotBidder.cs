@@ -74,6 +74,17 @@ internal sealed class LotBidder(Func<IPricedPlan> newPlan)
         };
     }
 
+    /// <summary>The plan with a share of a sold lot, until the next call; null if the share does not fit.</summary>
+    public IPricedPlan? PlanWith(Share share)
+    {
+        // No variant is used after the bids, so one plan serves all shares.
+        _usedOfPool = 0;
+        IPricedPlan trial = SparePlan();
+        ImmutableArray<int> offered = _variants.GetValueOrDefault(share.Lot)?.Offered ?? [];
+        IEnumerable<(int, double)> won = share.Won.Select(static task => (task, double.PositiveInfinity));
+        return TryBuild(trial, offered, won) ? trial : null;
+    }
+
     private void BeginRound(int round)
     {
         _round = round;
@@ -130,22 +141,15 @@ internal sealed class LotBidder(Func<IPricedPlan> newPlan)
 
     private LotKept Keep(KeepLot keep)
     {
-        // No variant is used after the bids, so one plan serves all shares.
-        _usedOfPool = 0;
-        IPricedPlan trial = SparePlan();
-        bool TryTake(Share share) => TryBuild(
-            trial, _variants.GetValueOrDefault(share.Lot)?.Offered ?? [],
-            share.Won.Select(static task => (task, double.PositiveInfinity)));
-
-        if (!TryTake(keep.Kept))
+        if (PlanWith(keep.Kept) is not { } kept)
         {
             return new LotKept(keep.At, double.PositiveInfinity, []);
         }
 
         PrepareChange(keep.Epoch);
-        _plan.CopyFrom(trial);
+        _plan.CopyFrom(kept);
         double ChangeBy(Share share) =>
-            TryTake(share) ? _factor * (trial.Price - _plan.Price) : double.PositiveInfinity;
+            PlanWith(share) is { } trial ? _factor * (trial.Price - _plan.Price) : double.PositiveInfinity;
         return new LotKept(keep.At, Price, [.. keep.Others.Select(ChangeBy)]);
     }
 

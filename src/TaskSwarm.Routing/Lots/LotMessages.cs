@@ -57,6 +57,33 @@ internal readonly record struct Share(int Lot, ImmutableArray<int> Won)
     public int SizeBytes => RoundCall.NumberBytes * (1 + Won.Length);
 }
 
+/// <summary>A lot may be kept. The agent tells the <see cref="LotOptions.Clearer"/> what its share would need.
+/// </summary>
+internal sealed record TryLot(RoundStep At, Share Share) : RoundCall(At)
+{
+    public override int SizeBytes => HeaderBytes + Share.SizeBytes;
+}
+
+internal sealed record LotTried(RoundStep At, bool Fits) : RoundReply(At);
+
+/// <summary>The agents whose plans a lot changes, and the most that it may add to the price of their waits.</summary>
+internal readonly record struct LotToClear(ImmutableArray<int> Agents, double Ceiling);
+
+/// <summary>Asks which lots can be kept together, in this order of preference. <c>Members</c> are the agents of the
+/// auction.</summary>
+internal sealed record CallForClearance(RoundStep At, ImmutableArray<int> Members, ImmutableArray<LotToClear> Lots)
+    : RoundCall(At)
+{
+    public override int SizeBytes => HeaderBytes + (PriceBytes * Lots.Length)
+        + (NumberBytes * (Members.Length + Lots.Sum(static lot => lot.Agents.Length)));
+}
+
+/// <summary>For each lot, by how much it changes the price of all waits; infinity if it cannot be kept.</summary>
+internal sealed record LotsCleared(RoundStep At, ImmutableArray<double> Changes) : RoundReply(At)
+{
+    public override int SizeBytes => RoundCall.HeaderBytes + (RoundCall.PriceBytes * Changes.Length);
+}
+
 /// <summary>A lot is kept. That voids the agent's bids in the others, so it is asked what its shares of those that may
 /// still be kept cost now.</summary>
 internal sealed record KeepLot(RoundStep At, Share Kept, ImmutableArray<Share> Others, int Epoch) : RoundCall(At)

@@ -18,4 +18,8 @@ internal sealed record LotOptions(int Lots, int Size, double Heat)
 
     /// <summary>Whether an open task may take the place of another of its rank.</summary>
     public bool MayReplace { get; init; }
+
+    /// <summary>The agent that grants what the bidders share, and must clear a lot before it is kept; null if they
+    /// share nothing.</summary>
+    public int? Clearer { get; init; }
 }

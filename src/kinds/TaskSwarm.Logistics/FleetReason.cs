@@ -46,6 +46,8 @@ internal closed record FleetReason : ReasonData
 
     public sealed record RideTooLong(SimDuration Limit) : FleetReason;
 
+    public sealed record NoTurn(string Place) : FleetReason;
+
     public sealed record TourTooLong(double RangeKm, double TourKm, bool DependsOnLoad) : FleetReason;
 
     public sealed record NoRoomBesideLoads : FleetReason;
@@ -112,6 +114,7 @@ internal closed record FleetReason : ReasonData
         LoadTooLarge => $"cannot carry so much",
         OnTour => $"is on tour, and is loaded only between two tours",
         NoRoundTrip => $"has no road there and back",
+        NoTurn c => $"cannot get a turn at {c.Place} in time",
         RideTooLong c => $"cannot keep the ride within {c.Limit.InWords()}",
         TourTooLong { DependsOnLoad: true } c =>
             $"has a range of {c.RangeKm:0.#} km empty, and less with a load, but the tour would be {c.TourKm:0.#} km",

@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Routing.Queues;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Agents;
 using TaskSwarm.Logistics.Futures;
@@ -34,7 +35,7 @@ internal sealed class FleetSectionsReader(ScenarioReading<LogisticsSections> sce
     private readonly GoodsTable _goods = new(scenario.Sections);
     private readonly List<string> _dimensions = Dimensions(scenario.Sections);
     private readonly Dictionary<string, Vec3> _depots = scenario.Sections.Depots!.ToDictionary(StringComparer.Ordinal);
-    private readonly SharedPlaces _places = SharedPlaces.Read(scenario);
+    private readonly SharedPlaces _places = SharedPlacesReader.Read(scenario);
     private bool _isGood = true;
 
     private LogisticsSections Sections => scenario.Sections;

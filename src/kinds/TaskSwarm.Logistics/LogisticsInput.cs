@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Routing.Queues;
 using TaskSwarm.Logistics.Audits;
 using TaskSwarm.Logistics.Import;
 using TaskSwarm.Logistics.Queues;

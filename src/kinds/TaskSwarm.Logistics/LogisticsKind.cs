@@ -148,7 +148,7 @@ internal sealed class LogisticsKind : IScenarioKind<LogisticsSections>
         var strategy = new FleetStrategy(scenario);
         strategy.Warn();
         UnusedFleetFields.Warn(scenario);
-        found.Places.WarnOfUnused(scenario, found);
+        SharedPlacesReader.WarnOfUnused(scenario, found);
         FitHeartbeat(scenario, found);
         AllocationSettings settings =
             scenario.ForFleet(found.Fleet.Count, DirectoryThreshold(scenario, found), FirstCallSize);
@@ -284,8 +284,8 @@ internal sealed class LogisticsKind : IScenarioKind<LogisticsSections>
                 },
                 new CustodyAudit(plan),
                 .. scenario.Sections.Apart is null ? [] : new[] { new GoodsAudit(plan, scenario.Sections) },
-                .. plan.Kept.IsAsIs ? [] : new[] { new UnservedOrders(plan, units) },
                 new LateStops(plan),
+                .. plan.Kept.IsAsIs ? [] : new[] { new UnservedOrders(plan, units) },
                 .. plan.Places.HasQueues ? new[] { new QueueAudit(plan) } : [],
             ],
             Forks = new FleetForkPolicy(plan, scenario),
@@ -418,7 +418,7 @@ internal sealed class LogisticsKind : IScenarioKind<LogisticsSections>
         scenario.OwnSquads = parts.Select(SquadOf);
         IEnumerable<AgentBlueprint> vehicles = VehiclesOf(plan, v => new VehicleAgent(PartOf(v), v))
             .Select((vehicle, v) => vehicle with { Squad = SquadOf(PartOf(v)) });
-        return [LeaderOf(parts[0]), .. vehicles, .. parts.Skip(1).Select(LeaderOf), .. QueueAgent.For(plan.Places)];
+        return [LeaderOf(parts[0]), .. vehicles, .. parts.Skip(1).Select(LeaderOf), .. QueueAgent.For(plan)];
     }
 
     private static IEnumerable<AgentBlueprint> VehiclesOf(FleetPlan plan, Func<int, Agent> create) => plan.Fleet.Select(
@@ -440,6 +440,6 @@ internal sealed class LogisticsKind : IScenarioKind<LogisticsSections>
         var peers = new PeerFleetPlan(settings, plan);
         var world = new AgentBlueprint(FleetAgentIds.DispatcherName, () => new PeerWorld(peers));
         IEnumerable<AgentBlueprint> vehicles = VehiclesOf(plan, index => new PeerAgent(new VehicleWork(peers, index)));
-        return scenario.AssemblePeers([world, .. vehicles, .. QueueAgent.For(plan.Places)], centre);
+        return scenario.AssemblePeers([world, .. vehicles, .. QueueAgent.For(plan)], centre);
     }
 }

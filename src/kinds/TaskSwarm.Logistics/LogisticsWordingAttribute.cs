@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Logistics;
 using TaskSwarm.Logistics.Queues;
 using TaskSwarm.Logistics.Runs;
@@ -17,6 +18,7 @@ internal sealed class LogisticsWordingAttribute : EventWordingAttribute
         VehicleWaited { For: WaitFor.ShortRide } e => $"has waited since {e.Since}, to keep a ride short",
         VehicleWaited e => $"has waited for further orders since {e.Since}",
         QueueJoined e => $"queues at {e.Place} until {e.Turn}",
+        TurnLacking e => $"finds no turn at {e.Place} in time for {new TaskId(e.Request)}",
         PlaceLeft e => $"is done at {e.Place}, where it came at {e.Joined}",
         RoutesDisclosed => $"asks the vehicles to trade the orders that are not aboard",
         SessionEnded e => $"ends a negotiation that began at {e.Began}",
@@ -32,7 +34,7 @@ internal sealed class LogisticsWordingAttribute : EventWordingAttribute
         BrokeDownOnTour => EventImportance.Recovery,
         ReauctionEnded { Improvements: > 0 } or ReauctionCutShort => EventImportance.Negotiation,
         ReauctionEnded or RoutesDisclosed or BreakBegan or TourBegan or TourEnded => EventImportance.Routine,
-        SessionEnded or OrderAuctioned or VehicleWaited or PlaceLeft => EventImportance.Routine,
+        SessionEnded or OrderAuctioned or VehicleWaited or PlaceLeft or TurnLacking => EventImportance.Routine,
         _ => base.ImportanceOf(domainEvent),
     };
 }

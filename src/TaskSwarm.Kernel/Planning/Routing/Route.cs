@@ -1,5 +1,7 @@
+using System.ComponentModel;
 using System.Runtime.InteropServices;
 using TaskSwarm.Kernel.Codec;
+using TaskSwarm.Kernel.Routing.Queues;
 using TaskSwarm.Kernel.Routing.Schedules;
 
 namespace TaskSwarm.Kernel.Routing;
@@ -100,6 +102,18 @@ public sealed partial class Route : IRestorable
     public (Stop Stop, long Gain)? NextCharge =>
         _schedule.Visits[0] is { Charge: { } gain } next ? (next.Node.Stop, gain.Millimetres) : null;
 
+    /// <summary>The turn at a shared place that the vehicle has at the end of its next leg; null for none.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public Stay? NextStay => Vehicle.Calendar is { } calendar
+        && new RouteTurns(_vehicle, calendar, _schedule.Visits).First is { Exists: true } turn
+        ? new Stay(turn.Key, turn.Begin.Micros, turn.Length.Micros)
+        : null;
+
+    /// <summary>When the vehicle can leave its depot after its turn at a dock; otherwise the time of its start.
+    /// Microseconds.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public long ReadyTime => _schedule.Ready.Micros;
+
     /// <summary>The start state of a vehicle that is loaded in its depot. Loading begins at the given time, or at the
     /// start of the shift if that is later.</summary>
     public static RouteStart StartInDepot(VehicleSpec vehicle, long nowMicros) => new(
@@ -149,6 +163,20 @@ public sealed partial class Route : IRestorable
 
         return -1;
     }
+
+    /// <summary>The route's stays at shared places; none if its vehicle has no calendar.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public Itinerary Itinerary()
+    {
+        List<Stay> stays = [];
+        StayList.Fill(stays, _vehicle, _schedule);
+        return new Itinerary(Vehicle.Name, [.. stays]);
+    }
+
+    /// <summary>The same stops, timed by another calendar or by none.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public Route In(PlaceCalendar? calendar) =>
+        calendar is null && Vehicle.Calendar is null ? this : new(Vehicle with { Calendar = calendar }, Start, _stops);
 
     /// <summary>An independent copy with the same start and stops.</summary>
     public Route Copy() => new(Vehicle, Start, _stops);

@@ -5,6 +5,7 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Allocation;
 using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Random;
+using TaskSwarm.Kernel.Routing.Queues;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.World;
 
@@ -114,6 +115,10 @@ public sealed record VehicleSpec(
     /// <summary>Whether the vehicle starts directly at its first stop. Its <see cref="Depot"/> is then a virtual place:
     /// trips from there have zero length, and no road leads back.</summary>
     public bool HasOpenStart { get; init; }
+
+    /// <summary>The times that are taken at shared docks, plugs and sites; null to plan as if all were free.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public PlaceCalendar? Calendar { get; init; }
 
     /// <summary>Whether the vehicle can make only one tour, which is expressed as a turnaround at least as long as the
     /// shift.</summary>
@@ -248,6 +253,10 @@ public interface IRoutingFacts
 public sealed record RoutingPlan(
     IReadOnlyList<IReadOnlyList<Stop>> Routes, IReadOnlyList<int> Carriers, long Cost, long Effort)
 {
+    /// <summary>The times at shared places with which the routes fit together; null if they are not planned.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public PlaceCalendar? Calendar { get; init; }
+
     /// <summary>Indices of the requests that fit into no route, ascending.</summary>
     public IReadOnlyList<int> Unplaced => [.. Enumerable.Range(0, Carriers.Count).Where(r => Carriers[r] < 0)];
 }

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Routing;
@@ -72,6 +73,10 @@ public readonly record struct RouteStart(Vec3 Place, long Time, LoadVector Load,
     /// <summary>The range gained at chargers on the tour so far, minus the extra range that a drone's loads have
     /// consumed, millimetres.</summary>
     public long Charged { get; init; }
+
+    /// <summary>Whether a vehicle in its depot has had its turn at a shared dock, or has it now.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public bool IsLoaded { get; init; }
 
     /// <summary>The vehicle's shift so far; null before its first departure, or if its working time has no rules.
     /// </summary>

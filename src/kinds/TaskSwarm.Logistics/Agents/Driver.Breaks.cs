@@ -43,7 +43,7 @@ internal sealed partial class Driver
             long stay = Goal?.ServiceMicros ?? free - arrival;
             bool works = Goal is not null || start.InDepot;
             arrival = Rule.Drive(ref clock, Math.Min(Departure, arrival), arrival - Departure);
-            long begin = works ? Rule.Serve(ref clock, Goal?.Site, arrival, stay) : arrival;
+            long begin = works ? Rule.Serve(ref clock, BookedGoal?.Site, arrival, stay) : arrival;
             free = begin + stay;
         }
 

@@ -213,10 +213,10 @@ internal sealed partial class Driver
         if (IsReturning)
         {
             bool turnsAround = Route.Start.InDepot || _spec.HasOneTour;
-            return Odometer.Arrival + (turnsAround ? _spec.TurnaroundAfter(UsedOnArrival) : 0);
+            return turnsAround ? _depot.ReadyAfter(Odometer.Arrival, UsedOnArrival) : Odometer.Arrival;
         }
 
-        if (Goal is { } stop)
+        if (BookedGoal is { } stop)
         {
             return RouteSteps.EndOfService(stop, Odometer.Arrival);
         }
@@ -237,6 +237,7 @@ internal sealed partial class Driver
     private void DriveHome(AgentContext context)
     {
         cargo.Carried = Route.Start.Load;
+        bookings.Next = Route.NextStay;
         bool mayTurn = _skipsStop && Route.Count == 0 && CanTurnBefore(Steps.Home);
         Enter(mayTurn ? DriverMode.Retreating : DriverMode.Returning);
         BeginLeg(context, Route.Start.Place, Steps.Home);
@@ -258,8 +259,8 @@ internal sealed partial class Driver
 
     /// <summary>Moves the route's start to the end of the tour: after the arrival and the turnaround there.</summary>
     private void MoveStartHome() => own.Change(route => route.StartFrom(WithBreaks(Steps.AtHome(
-        Odometer.Leg.To, Odometer.Arrival, Odometer.DrivenAt(Odometer.Arrival), Odometer.Charged,
-        Odometer.Arrival - Departure))));
+        Odometer.Leg.To, Odometer.Arrival, _depot.ReadyAfter(Odometer.Arrival, UsedOnArrival),
+        Odometer.DrivenAt(Odometer.Arrival), Odometer.Charged, Odometer.Arrival - Departure))));
 
     private void ArriveHome(AgentContext context)
     {

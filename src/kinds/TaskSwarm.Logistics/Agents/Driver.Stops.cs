@@ -1,5 +1,6 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Routing.Queues;
 using TaskSwarm.Logistics.Queues;
 using TaskSwarm.Logistics.Routing;
 
@@ -12,6 +13,20 @@ internal sealed partial class Driver
     /// <summary>The actual service time at the current stop, with random variation. The driver learns it only on
     /// arrival.</summary>
     private long _actualService;
+
+    /// <summary>The stay that the vehicle drives to or waits for; null if there is none.</summary>
+    private Stay? NextStay
+    {
+        get
+        {
+            bool isAhead = IsReturning || _depot.AwaitsPlug
+                || (_mode is DriverMode.Driving or DriverMode.Waiting && Goal is not null && visit.Stay is null);
+            long ready = Goal?.Site.BeginAt(Odometer.Arrival) ?? Odometer.Arrival;
+            return isAhead && bookings.Next is { } stay
+                ? stay with { Begin = Math.Max(stay.Begin, ready), Earliest = ready, IsFixed = true }
+                : null;
+        }
+    }
 
     public bool IsHeadingFor(int request) =>
         _mode is DriverMode.Driving or DriverMode.Waiting && Current?.Request.Id == request;
@@ -130,6 +145,23 @@ internal sealed partial class Driver
         }
     }
 
+    /// <summary>The place that the vehicle drives to or waits for is free sooner than it had booked.</summary>
+    private void MoveUpTo(AgentContext context, long begin)
+    {
+        if (visit.AwaitsBookedTime)
+        {
+            AwaitTurn(context, Goal!.Value, begin);
+        }
+        else if (!IsIdle)
+        {
+            own.StartFrom(WithBreaks(Route.Start with { Time = FreeAfterLeg(context.Now.Micros) }));
+        }
+        else
+        {
+            own.StartFrom(Route.Start with { Time = _depot.ReadyAfter(Odometer.Arrival, UsedOnArrival) });
+        }
+    }
+
     private void AwaitTurn(AgentContext context, Stop stop, long turn)
     {
         WorkClock clock = _clock;
@@ -172,8 +204,14 @@ internal sealed partial class Driver
             return;
         }
 
-        if (_queue.TakeTurn(context, stop) is not long begin)
+        long booked = bookings.Next?.Begin ?? 0;
+        if (_queue.TakeTurn(context, stop, booked) is not long begin)
         {
+            if (visit.AwaitsBookedTime)
+            {
+                AwaitTurn(context, stop, booked);
+            }
+
             return;
         }
 

@@ -66,6 +66,7 @@ internal sealed partial class Driver
         Enter(DriverMode.Turning);
         _skipsStop = false;
         Current = null;
+        bookings.Next = null;
         Odometer.BeginLeg(plan.Traffic.ProgressOn(turn.Leg, _spec.Roads));
         own.Reset(turn.Route.Start, turn.Route.Stops);
         tour.PublishPlace(context);

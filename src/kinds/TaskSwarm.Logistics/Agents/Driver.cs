@@ -1,5 +1,7 @@
+using System.Collections.Immutable;
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Routing.Queues;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Logistics.Queues;
@@ -16,10 +18,11 @@ namespace TaskSwarm.Logistics.Agents;
 /// the route's start. This file handles departures; the other files of the class handle legs, stops, breaks and turns.
 /// </remarks>
 internal sealed partial class Driver(
-    FleetPlan plan, int index, OwnedRoute own, Cargo cargo, TourLog tour, WakeTimer timer, PlaceVisit visit)
+    FleetPlan plan, int index, OwnedRoute own, Cargo cargo, TourLog tour, WakeTimer timer, PlaceVisit visit,
+    VehicleBookings bookings)
 {
     private readonly VehicleSpec _spec = plan.Fleet[index];
-    private readonly DepotStay _depot = new(plan, plan.Fleet[index], own, visit, timer);
+    private readonly DepotStay _depot = new(plan, plan.Fleet[index], own, visit, timer, bookings);
     private readonly StopQueue _queue = new(plan, plan.Fleet[index], own.Route, visit);
     private DriverMode _mode;
 
@@ -62,6 +65,9 @@ internal sealed partial class Driver(
     public bool IsBack => IsInDepot || _isAtEnd;
 
     private Route Route => own.Route;
+
+    /// <summary>The <see cref="Goal"/> with the time that the vehicle has booked there.</summary>
+    private Stop? BookedGoal => Goal is { } goal ? bookings.AtBookedTime(goal) : null;
 
     private Odometer Odometer => tour.Odometer;
 
@@ -115,6 +121,42 @@ internal sealed partial class Driver(
         {
             _queue.Leave(context);
         }
+    }
+
+    /// <summary>Takes up the times that the shared places have granted. A later time is a delay like any other.
+    /// </summary>
+    public void TakeBookedTimes(AgentContext context)
+    {
+        long? before = bookings.Next?.Begin;
+        if (IsInRound || !bookings.TryTakeAnswer() || IsSuspended)
+        {
+            return;
+        }
+
+        if (bookings.Next?.Begin < before && NextStay is { } stay)
+        {
+            MoveUpTo(context, Math.Max(context.Now.Micros, stay.Begin));
+        }
+
+        GiveUpLateRequests(context);
+    }
+
+    /// <summary>The stays at shared places that the vehicle needs, beginning with the one that it has or drives to.
+    /// </summary>
+    public ImmutableArray<Stay> StaysAhead(long now)
+    {
+        if (!IsInRound)
+        {
+            _depot.UpdateRoute(now);
+        }
+
+        Stay[] stays = [.. Route.Itinerary().Stays];
+        if (stays is [{ Key.Kind: StayKind.Loading } first, ..] && _depot.LoadingAhead > 0 && IsIdle)
+        {
+            stays[0] = _depot.LoadingFor(first, DepartureAt(now));
+        }
+
+        return (visit.Stay ?? NextStay) is { } present ? [present, .. stays] : [.. stays];
     }
 
     /// <summary>Handles the driver's timer: ends the current leg, wait or service.</summary>
@@ -197,6 +239,8 @@ internal sealed partial class Driver(
 
         // A broken-down vehicle frees its dock, plug or place in the queue.
         visit.Leave(context, at);
+        _depot.OnBreakdown();
+        bookings.Next = null;
         _queue.Leave(context);
     }
 
@@ -417,11 +461,12 @@ internal sealed partial class Driver(
         Stop stop = WithService(drawn, planned.ServiceMicros);
         _actualService = drawn.ServiceMicros;
         cargo.Carried = Steps.NextLoad;
+        bookings.Next = Route.NextStay;
         Enter(DriverMode.Driving);
         BeginLeg(context, Route.Start.Place, stop.Place);
         Current = stop;
         _skipsStop = false;
-        RouteStart after = WithBreaks(Steps.AfterServing(stop, Odometer.Leg, Odometer.Arrival));
+        RouteStart after = WithBreaks(Steps.AfterServing(bookings.AtBookedTime(stop), Odometer.Leg, Odometer.Arrival));
         if (stop.Kind == StopKind.Charge)
         {
             own.StartFrom(after);

@@ -4,6 +4,7 @@ using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Tasks;
+using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Futures;
 using TaskSwarm.Logistics.Reauction;
@@ -42,6 +43,10 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
     /// has changed the plan.</summary>
     private int _knownRequests;
     private string _strategy;
+
+    /// <summary>When all vehicles know the times that the last winner has booked. No call goes out sooner, since its
+    /// bids would count on those times too.</summary>
+    private SimTime _bookedAt;
 
     public FleetDispatcher(FleetPlan plan, IAwardRule rule)
         : base(plan.Vehicles, plan.ContractNet, rule)
@@ -85,7 +90,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
     /// <summary>Whether a call for bids may be made for a queued request now. A re-auction changes the routes, so calls
     /// wait for its end. Under the other strategies a call only queues the request for the next session, and need not
     /// wait.</summary>
-    private bool MayCallForQueued => _requests.HasQueued
+    private bool MayCallForQueued(AgentContext context) => _requests.HasQueued && context.Now >= _bookedAt
         && (_callsTogether || !ContractNet.IsCalling)
         && (!_market.IsOpen || !_plan.HasCalls);
 
@@ -199,7 +204,8 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
     }
 
     private bool MayCallForReturned(AgentContext context) =>
-        _requests.HasReturned && !ContractNet.IsCalling && !AwaitsSession && context.Now.Micros >= _plan.Kept.Now;
+        _requests.HasReturned && !ContractNet.IsCalling && !AwaitsSession && context.Now.Micros >= _plan.Kept.Now
+        && context.Now >= _bookedAt;
 
     private void CallForReturned(AgentContext context)
     {
@@ -211,7 +217,7 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
 
     private void CallForQueued(AgentContext context)
     {
-        while (MayCallForQueued)
+        while (MayCallForQueued(context))
         {
             TaskSpec task = FleetPlan.TaskOf(_plan.Requests[_requests.TakeQueued()], _plan.Day);
             if (ContractNet.Knows(task.Id))
@@ -313,6 +319,11 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
         _fleet.Track(task.Id);
         _fleet.Called.Add(winner.Bidder);
         Note(AllocationChange.Awarded);
+        if (_plan.Places.HasQueues && !_callsTogether && context.Now.Micros >= _plan.Kept.Now)
+        {
+            _bookedAt = context.Now + (_plan.TalkTime * 2);
+            context.Schedule(_bookedAt - context.Now, new BookedTag());
+        }
     }
 
     /// <summary>Revises a request before it is announced again, after a call without bids or the loss of its holder. If
@@ -414,4 +425,6 @@ internal partial class FleetDispatcher : Dispatcher, IInitiatorHost
         _fleet.Track(task);
         _requests.Queue(task.Number);
     }
+
+    private sealed record BookedTag : IUnrecordedMessage;
 }

@@ -1,6 +1,7 @@
 using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Routing.Queues;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
@@ -124,6 +125,9 @@ internal sealed record FleetPlan
     /// <summary>The id of the <see cref="QueueAgent"/>, which is numbered after the vehicles and the dispatchers.
     /// </summary>
     public AgentId Queues => new(Fleet.Count + (Districts?.Count ?? 1));
+
+    /// <summary>Whether the <see cref="BookingDesk"/> must clear the lots of a re-auction.</summary>
+    public bool ClearsLots => Places.HasQueues && Bundles is null;
 
     public TrafficModel Traffic { get; init; } = TrafficModel.Free;
 

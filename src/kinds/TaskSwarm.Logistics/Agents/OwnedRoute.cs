@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Routing.Queues;
 using TaskSwarm.Logistics.Plans;
 using TaskSwarm.Logistics.Routing;
 
@@ -41,12 +42,23 @@ internal sealed class OwnedRoute(VehicleSpec vehicle)
 
     public void Reset(RouteStart start, IEnumerable<Stop> stops) => Change(route => route.Reset(start, stops));
 
+    /// <summary>Takes new stops, and the times at shared places with which they were planned.</summary>
+    public static void Replace(Route route, IEnumerable<Stop> stops, PlaceCalendar? calendar)
+    {
+        if (calendar is not null)
+        {
+            route.Retime(route.Vehicle with { Calendar = calendar.Binding });
+        }
+
+        route.Reset(route.Start, stops);
+    }
+
     /// <summary>Changes the route tentatively, until the round is kept or undone.</summary>
     public void ChangeInRound(int round, Action<Route> change)
     {
         if (OpenRound != round)
         {
-            _undo = new Plan(Route.Version, Route.Start, [.. Route.Stops]);
+            _undo = new Plan(Route.Version, Route.Start, [.. Route.Stops]) { Calendar = Route.Vehicle.Calendar };
             OpenRound = round;
         }
 
@@ -196,10 +208,14 @@ internal sealed class OwnedRoute(VehicleSpec vehicle)
     {
         if (plan is not null)
         {
-            Route.Reset(plan.Start, plan.Stops);
+            Route.StartFrom(plan.Start);
+            Replace(Route, plan.Stops, plan.Calendar);
             Route.Version = plan.Version;
         }
     }
 
-    private sealed record Plan(int Version, RouteStart Start, Stop[] Stops);
+    private sealed record Plan(int Version, RouteStart Start, Stop[] Stops)
+    {
+        public PlaceCalendar? Calendar { get; init; }
+    }
 }

@@ -2,6 +2,7 @@ using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Logistics.Queues;
 using TaskSwarm.Logistics.Reauction;
 using TaskSwarm.Logistics.Routing;
 using TaskSwarm.Routing;
@@ -11,7 +12,8 @@ namespace TaskSwarm.Logistics.Agents;
 /// <summary>Computes a vehicle's bids in the contract net, and adds awarded requests to its route. A bid is the
 /// marginal cost of the best way to serve the request. During the day, that may be an additional tour, or a turn off
 /// the current leg.</summary>
-internal sealed class RouteBids(FleetPlan plan, VehicleSpec spec, OwnedRoute own, VehicleBidder bidder)
+internal sealed class RouteBids(
+    FleetPlan plan, VehicleSpec spec, OwnedRoute own, VehicleBidder bidder, VehicleBookings bookings)
 {
     /// <summary>Two prices count as equal if they differ by at most the cost of this many millimetres, which covers
     /// rounding.</summary>
@@ -20,8 +22,6 @@ internal sealed class RouteBids(FleetPlan plan, VehicleSpec spec, OwnedRoute own
     /// <summary>A vehicle turns back for a load that could wait only if turning costs at most this share of fetching
     /// the load later. The later tour will probably be shared with other loads, so its price is overstated.</summary>
     private const double MaxShareForTurningBack = 2.0 / 3;
-
-    private Route Route => own.Route;
 
     /// <summary>The details of a bid: the added distance, the route's peak load, and the request's start and end. They
     /// are given to a user-defined bid rule, and used in explanations unless routes are private.</summary>
@@ -61,19 +61,21 @@ internal sealed class RouteBids(FleetPlan plan, VehicleSpec spec, OwnedRoute own
 
         if (!request.Load.FitsIn(spec.Capacity))
         {
-            return BidDecision.Refuse(new FleetReason.TooSmall(), InsertionDiagnosis.Of(Route, request, plan.Skills));
+            return BidDecision.Refuse(
+                new FleetReason.TooSmall(), InsertionDiagnosis.Of(own.Route, request, plan.Skills));
         }
 
-        Option? best = Cheapest(request, now, turn);
+        Route route = bookings.ForBids(own.Route);
+        Option? best = Cheapest(route, request, now, turn);
         Route? changed = best is not null ? null : terms switch
         {
-            AdditionalTours => Route.WithTourFor(request),
-            PlacesOfOthers => WithRoomFor(request),
+            AdditionalTours => route.WithTourFor(request),
+            PlacesOfOthers => WithRoomFor(route, request),
             _ => null,
         };
-        best ??= changed is null ? null : OptionOf(Route, changed);
+        best ??= changed is null ? null : OptionOf(route, changed);
         return best is null
-            ? InsertionDiagnosis.Refuse(Route, request, plan.Skills)
+            ? InsertionDiagnosis.Refuse(route, request, plan.Skills)
             : Propose(best, request, now, winsTies: isOnTour && PaysToWait(request));
     }
 
@@ -86,24 +88,25 @@ internal sealed class RouteBids(FleetPlan plan, VehicleSpec spec, OwnedRoute own
     /// <returns>The less important requests that were displaced; null if the request does not fit.</returns>
     public int[]? Take(TransportRequest request, long now, Diversion? turn, Action<Diversion> takeTurn)
     {
-        if (Cheapest(request, now, turn) is { } best)
+        Route route = bookings.ForBids(own.Route);
+        if (Cheapest(route, request, now, turn) is { } best)
         {
             if (best.Turn is not null)
             {
                 takeTurn(best.Turn);
             }
 
-            own.Reset(Route.Start, best.After.Stops);
+            Follow(best.After);
             return [];
         }
 
-        if (WithRoomFor(request) is not { } changed)
+        if (WithRoomFor(route, request) is not { } changed)
         {
             return null;
         }
 
         int[] displaced = [.. DisplacedBy(changed).Select(other => other.Id)];
-        own.Reset(Route.Start, changed.Stops);
+        Follow(changed);
         return displaced;
     }
 
@@ -117,24 +120,30 @@ internal sealed class RouteBids(FleetPlan plan, VehicleSpec spec, OwnedRoute own
         return liesInDepot && !isHurried && (request.Load + request.Load).FitsIn(spec.Capacity);
     }
 
-    private Route? WithRoomFor(TransportRequest request)
+    private void Follow(Route planned)
+    {
+        own.Change(route => OwnedRoute.Replace(route, planned.Stops, bookings.Calendar?.With(planned)));
+        bookings.AskAgain();
+    }
+
+    private Route? WithRoomFor(Route route, TransportRequest request)
     {
         Route? changed =
-            Route.WithTourFor(request) ?? Route.InPlaceOfOthers(request, id => own.IsOpen(id) && !own.IsPinned(id));
+            route.WithTourFor(request) ?? route.InPlaceOfOthers(request, id => own.IsOpen(id) && !own.IsPinned(id));
         return changed is not null
             && plan.Terms.LossOf(DisplacedBy(changed)).AsSpan().SequenceCompareTo(plan.Terms.LossOf([request])) < 0
             ? changed
             : null;
     }
 
-    private IEnumerable<TransportRequest> DisplacedBy(Route changed) => Route.Stops
+    private IEnumerable<TransportRequest> DisplacedBy(Route changed) => own.Route.Stops
         .Where(stop => stop.Kind != StopKind.Reload && changed.IndexOf(stop.Request.Id) < 0)
         .Select(stop => stop.Request).DistinctBy(request => request.Id);
 
-    private Option? Cheapest(TransportRequest request, long now, Diversion? turn)
+    private Option? Cheapest(Route route, TransportRequest request, long now, Diversion? turn)
     {
-        Option? ahead = CheapestOn(Route, request, addsTours: now >= plan.PlanningEndMicros);
-        if (turn is null || CheapestOn(turn.Route, request, addsTours: true) is not { } turning
+        Option? ahead = CheapestOn(route, request, addsTours: now >= plan.PlanningEndMicros);
+        if (turn is null || CheapestOn(bookings.ForBids(turn.Route), request, addsTours: true) is not { } turning
             || turn.IsNeedlessFor(turning.After.Stops))
         {
             return ahead;

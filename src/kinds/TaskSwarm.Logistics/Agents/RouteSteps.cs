@@ -61,7 +61,7 @@ internal sealed class RouteSteps(VehicleSpec spec, Route route)
     }
 
     /// <summary>Whether the vehicle delays its departure to keep the next ride within its time limit.</summary>
-    public bool WaitsToShortenRide(long now) => route.LeaveTime > Math.Max(now, Start.Time)
+    public bool WaitsToShortenRide(long now) => route.LeaveTime > Math.Max(now, route.ReadyTime)
         && !(Start.InDepot && spec.Duty is { LeavesLate: true });
 
     /// <summary>The route start after driving to <see cref="NextStop"/> and serving it.</summary>
@@ -86,9 +86,9 @@ internal sealed class RouteSteps(VehicleSpec spec, Route route)
 
     /// <summary>The route start after a tour of <paramref name="length"/> millimetres has ended at <see cref="Home"/>.
     /// A vehicle that ends outside its depot still counts as on tour if it gets another request.</summary>
-    public RouteStart AtHome(Vec3 home, long arrival, long length, long charged, long driving)
+    public RouteStart AtHome(Vec3 home, long arrival, long turnedAround, long length, long charged, long driving)
     {
-        long ready = arrival + (EndsInDepot || spec.HasOneTour ? spec.TurnaroundAfter(length - charged) : 0);
+        long ready = EndsInDepot || spec.HasOneTour ? turnedAround : arrival;
         RouteStart next = EndsInDepot
             ? new(home, ready, LoadVector.Zero, 0, InDepot: true)
             : new(home, ready, LoadVector.Zero, length, InDepot: false) { Charged = charged };
@@ -114,6 +114,15 @@ internal sealed class RouteSteps(VehicleSpec spec, Route route)
 
     public static long EndOfService(Stop stop, long arrival) => stop.Site.BeginAt(arrival) + stop.ServiceMicros;
 
+    /// <summary>A stop whose service begins no sooner than a time.</summary>
+    public static Stop NotBefore(Stop stop, long begin)
+    {
+        TimeWindow From(TimeWindow window) => window with { Ready = Math.Max(window.Ready, begin) };
+        TimeWindow[]? windows = stop.Site.Windows?.Where(window => window.Due >= begin).Select(From).ToArray();
+        windows = windows is [] ? null : windows;
+        return stop with { Site = stop.Site with { Window = From(stop.Window), Windows = windows } };
+    }
+
     private DutyLog? DutyOnLeaving(long at) =>
         Start.InDepot || Start.Duty is null ? spec.Leave(Start.Duty, at) : Start.Duty;
 
@@ -122,18 +131,8 @@ internal sealed class RouteSteps(VehicleSpec spec, Route route)
     /// <summary>For a pickup with a ride limit, opens the time window no earlier than the planned service. If a route
     /// sheet or a break forces an early departure, the vehicle then waits at the pickup instead of lengthening the
     /// ride.</summary>
-    private Stop WithRideHeld(Stop stop)
-    {
-        if (stop is not { Kind: StopKind.Pickup, Request.MaxRideMicros: not null })
-        {
-            return stop;
-        }
-
-        long begin = route.BeginOf(0);
-        TimeWindow From(TimeWindow window) => window with { Ready = Math.Max(window.Ready, begin) };
-        TimeWindow[]? windows = stop.Site.Windows?.Where(window => window.Due >= begin).Select(From).ToArray();
-        return stop with { Site = stop.Site with { Window = From(stop.Window), Windows = windows } };
-    }
+    private Stop WithRideHeld(Stop stop) =>
+        stop is { Kind: StopKind.Pickup, Request.MaxRideMicros: not null } ? NotBefore(stop, route.BeginOf(0)) : stop;
 
     private bool IsLoading(Stop stop) => stop.Kind == StopKind.Pickup && stop.Place == spec.Depot;
 }

@@ -3,6 +3,7 @@ using TaskSwarm.Kernel.Elections;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Routing.Queues;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
@@ -38,6 +39,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
     private readonly ContractNetParticipant _participant;
     private readonly Cargo _cargo;
     private readonly OwnedRoute _own;
+    private readonly VehicleBookings _bookings;
     private readonly VehicleBidder _bidder;
     private readonly RouteBids _bids;
     private readonly WakeTimer _timer = new();
@@ -63,11 +65,12 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
         _participant = new ContractNetParticipant(plan.ContractNet, this);
         _cargo = new Cargo(_participant);
         _own = new OwnedRoute(_spec) { Aboard = _cargo.Aboard, Kept = plan.Kept };
-        _bidder = new VehicleBidder(plan, index, _own);
-        _bids = new RouteBids(plan, _spec, _own, _bidder);
+        _bookings = new VehicleBookings(plan, _own);
+        _bidder = new VehicleBidder(plan, index, _own, _bookings);
+        _bids = new RouteBids(plan, _spec, _own, _bidder, _bookings);
         var tour = new TourLog(plan, _spec, _cargo);
         var visit = new PlaceVisit(plan.Places, plan.Queues);
-        _driver = new Driver(plan, index, _own, _cargo, tour, _timer, visit);
+        _driver = new Driver(plan, index, _own, _cargo, tour, _timer, visit, _bookings);
         _recall = new SheetRecall(plan, index, _cargo, _driver, tour, _timer, visit);
         _recovery = new Recovery(plan, _spec, _own, _cargo, _driver);
         _link = new DispatcherLink(plan);
@@ -91,7 +94,11 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
     /// <summary>When the vehicle next departs, arrives, or begins or ends a service; null if no timer is set.</summary>
     public long? WakeAt => _timer.At;
 
-    public IReadOnlyList<Stop> Stops => _own.Route.Stops;
+    /// <summary>The caller must not change it.</summary>
+    public Route Route => _own.Route;
+
+    /// <inheritdoc cref="VehicleBookings.Calendar"/>
+    public PlaceCalendar? Calendar => _bookings.Calendar;
 
     private ArrivalsSoFar Arrivals => _driver.Wait.Arrivals;
 
@@ -125,6 +132,9 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
         {
             _recall.Advance(context);
         }
+
+        _driver.TakeBookedTimes(context);
+        Book(context);
     }
 
     public override void OnMessage(AgentContext context, AgentId sender, IMessage message)
@@ -146,6 +156,13 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
             case QueueTurn turn:
                 _driver.Hear(context, turn);
                 break;
+            case TimesGranted granted:
+                if (_bookings.Hear(granted))
+                {
+                    Advance(context, isAfterAnswer: true);
+                }
+
+                return;
             case ResumeTour resume:
                 _recovery.Resume(context, resume);
                 break;
@@ -202,6 +219,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
         _recovery.Stand(context, _lastFix);
         _participant.OnRestart(context);
         _recovery.ReportRepair(context);
+        _bookings.AskAgain();
         Advance(context);
     }
 
@@ -210,6 +228,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
         _lastFix = context.Now.Micros;
         _recall.Abort(context);
         _recovery.BreakDown(context, _link.IsBad);
+        _bookings.Request(context, [], isAfterAnswer: false);
         if (isLost)
         {
             _driver.StopAfterBreakdown(context, _lastFix);
@@ -236,7 +255,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
         }
 
         _driver.AdvanceTo(now.Micros);
-        return _own.Route;
+        return _bookings.ForBids(_own.Route);
     }
 
     public BidDecision Evaluate(AgentContext context, CallForProposals call)
@@ -290,7 +309,9 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
         }
 
         Diversion? turn = _driver.TurnFrom(context.Now.Micros);
-        return _bids.For(wanted, call.Terms, context.Now.Micros, turn, isOnTour: !_driver.IsInDepot);
+        BidDecision bid = _bids.For(wanted, call.Terms, context.Now.Micros, turn, isOnTour: !_driver.IsInDepot);
+        _bookings.NoteRefusal(context, id, bid);
+        return bid;
     }
 
     public double? Quote(AgentContext context, CallForProposals call) =>
@@ -405,12 +426,28 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
         _own.Drop(request);
     }
 
-    private void Advance(AgentContext context)
+    private void Advance(AgentContext context, bool isAfterAnswer = false)
     {
         _lastFix = context.Now.Micros;
-        if (!_recovery.AwaitsClearance && !AwaitsAward(_own.Route, _lastFix))
+        if (_recovery.AwaitsClearance)
+        {
+            return;
+        }
+
+        _driver.TakeBookedTimes(context);
+        if (!AwaitsAward(_own.Route, _lastFix))
         {
             _driver.Advance(context);
+        }
+
+        Book(context, isAfterAnswer);
+    }
+
+    private void Book(AgentContext context, bool isAfterAnswer = false)
+    {
+        if (_bookings.Calendar is not null)
+        {
+            _bookings.Request(context, _driver.StaysAhead(context.Now.Micros), isAfterAnswer);
         }
     }
 
@@ -482,7 +519,7 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
 
         if (turn.IsNeedlessFor(follow.Stops))
         {
-            return follow with { Before = [.. Stops], Stops = [.. follow.Stops.Skip(turn.IsHomeward ? 0 : 1)] };
+            return follow with { Before = [.. Route.Stops], Stops = [.. follow.Stops.Skip(turn.IsHomeward ? 0 : 1)] };
         }
 
         _driver.Take(context, turn);

@@ -23,6 +23,12 @@ internal sealed class LateStops(FleetPlan plan) : RunAudit
     private readonly SortedDictionary<int, (int Vehicle, QueueJoined Wait)> _heldUp = [];
     private readonly Dictionary<int, int> _holders = [];
 
+    /// <summary>For each order without a holder, the place at which a vehicle has found no turn for it.</summary>
+    private readonly Dictionary<int, string> _lacking = [];
+
+    /// <summary>The same for the orders that then got no bid at all, unless the morning's plan has made room.</summary>
+    private readonly SortedDictionary<int, string> _withoutTurn = [];
+
     public override IReadOnlyList<string> Rules => [];
 
     public override void OnEvent(in EventRecord record)
@@ -39,6 +45,19 @@ internal sealed class LateStops(FleetPlan plan) : RunAudit
                 break;
             case TaskAwarded award when plan.Places.HasQueues:
                 _holders[award.Task.Number] = FleetAgentIds.IndexOf(award.Winner);
+                _lacking.Remove(award.Task.Number);
+                if (record.Time.Micros < plan.PlanningEndMicros)
+                {
+                    _withoutTurn.Remove(award.Task.Number);
+                }
+
+                break;
+            case TurnLacking lack:
+                _lacking[lack.Request] = lack.Place;
+                break;
+            case TaskReannounced { Reason.Code: ReasonCode.NoBids, Task.Number: int order }
+                when _lacking.TryGetValue(order, out string? place):
+                _withoutTurn[order] = place;
                 break;
             case TaskReannounced { Reason.Code: ReasonCode.WindowMissed, Task.Number: int order }:
                 NoteWait(order, _holders.GetValueOrDefault(order, -1));
@@ -51,16 +70,26 @@ internal sealed class LateStops(FleetPlan plan) : RunAudit
     }
 
     public override IEnumerable<AuditFinding> Conclude(RunResult result) =>
-        from held in _heldUp
-        let isUndone = result.Ledger.Find(new TaskId(held.Key))?.State != TaskState.Done
-        where isUndone || _orders.Contains(held.Key)
-        group plan.Requests[held.Key].Name by (held.Value.Wait.Place, isUndone) into orders
+        from order in _heldUp.Keys.Union(_withoutTurn.Keys).Order()
+        let isUndone = IsUndone(result, order)
+        where isUndone || _orders.Contains(order)
+        let place = _withoutTurn.GetValueOrDefault(order) ?? _heldUp[order].Wait.Place
+        group plan.Requests[order].Name by (Place: place, isUndone) into orders
         let more = orders.Count() > 1 ? Invariant($" and {orders.Count() - 1:N0} more") : ""
         let effect = orders.Key.isUndone ? $"left {orders.First()}{more} undone" : $"made {orders.First()}{more} late"
         select new AuditFinding(QueueAudit.Queues, $"the queue at {orders.Key.Place}", effect, IsDelay: true);
 
     public override IEnumerable<TaskCause> Causes(RunResult result)
     {
+        foreach ((int order, string place) in
+            _withoutTurn.Where(one => IsUndone(result, one.Key) || _orders.Contains(one.Key)))
+        {
+            yield return new TaskCause(new TaskId(order), $"no vehicle could get a turn at {place} in time")
+            {
+                IsQueue = true,
+            };
+        }
+
         foreach (TaskRecord task in result.Ledger.Tasks.Where(task => task.State == TaskState.Done))
         {
             int order = task.Id.Number;
@@ -85,6 +114,9 @@ internal sealed class LateStops(FleetPlan plan) : RunAudit
             }
         }
     }
+
+    private static bool IsUndone(RunResult result, int order) =>
+        result.Ledger.Find(new TaskId(order))?.State != TaskState.Done;
 
     private static long Length(QueueJoined wait) => (wait.Turn - wait.Since).Micros;
 

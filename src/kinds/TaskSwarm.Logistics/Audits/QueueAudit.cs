@@ -1,5 +1,6 @@
 using TaskSwarm.Kernel.Audits;
 using TaskSwarm.Kernel.Events;
+using TaskSwarm.Kernel.Routing.Queues;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Logistics.Agents;

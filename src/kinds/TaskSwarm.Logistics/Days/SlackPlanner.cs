@@ -2,6 +2,7 @@ using TaskSwarm.Kernel.Forks;
 using TaskSwarm.Kernel.Metrics;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Routing.Queues;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Logistics.Agents;
@@ -54,8 +55,8 @@ internal sealed class SlackPlanner : ISlackPlanner
         VehicleState[] vehicles =
         [
             .. ForkPoint.AgentsOf<VehicleAgent>(run)
-                .Zip(plan.Fleet,
-                    (agent, van) => new VehicleState(van, Route.StartInDepot(van, 0), [.. agent.Stops], []))
+                .Zip(plan.Fleet, (agent, van) => new VehicleState(
+                    van with { Calendar = agent.Calendar }, Route.StartInDepot(van, 0), [.. agent.Route.Stops], []))
                 .Where((_, vehicle) => !plan.Retired.Contains(vehicle)),
         ];
         _problem = new RoutingProblem
@@ -78,12 +79,12 @@ internal sealed class SlackPlanner : ISlackPlanner
         bool isFirst = !WidenSlack(missed.ToLookup(miss => miss.Order.Number, miss => miss.Chance));
         if (isFirst && _plan is { Kept.IsNone: true, Terms.Balance: 0 })
         {
-            RoutingProblem empty = With(_problem.Vehicles.Select(_ => Array.Empty<Stop>()));
+            RoutingProblem empty = With(_problem.Vehicles.Select(_ => Array.Empty<Stop>()), calendar: null);
             RoutingPlan usual = Search(_problem, PlanTerms.None, 0, default);
             _problem = With(Enumerable.Range(0, FreshStarts)
                 .Select(_ => Search(empty, PlanTerms.None, FreshEffort, new(3, 0.1, 0.7)))
                 .Where(fresh => fresh.Unplaced.SequenceEqual(usual.Unplaced)).Prepend(usual)
-                .MinBy(p => p.Cost)!.Routes);
+                .MinBy(p => p.Cost)!);
         }
 
         PlanTerms terms =
@@ -91,7 +92,7 @@ internal sealed class SlackPlanner : ISlackPlanner
         foreach ((double price, double effort, Cooling cooling) in isFirst ? Stages : Stages[^2..])
         {
             _slack.PriceOfMinute = price * _costOfOrder;
-            _problem = With(Search(_problem, terms, effort, cooling).Routes);
+            _problem = With(Search(_problem, terms, effort, cooling));
         }
 
         IEnumerable<string[]> rows =
@@ -108,9 +109,15 @@ internal sealed class SlackPlanner : ISlackPlanner
             effort * _scenario.Allocation.Options.Effort * count * Math.Clamp(count / 150.0, 0.3, 1), _random);
     }
 
-    private RoutingProblem With(IEnumerable<IReadOnlyList<Stop>> routes) => new()
+    private RoutingProblem With(RoutingPlan plan) => With(plan.Routes, plan.Calendar);
+
+    private RoutingProblem With(IEnumerable<IReadOnlyList<Stop>> routes, PlaceCalendar? calendar) => new()
     {
-        Vehicles = [.. _problem.Vehicles.Zip(routes, (vehicle, stops) => vehicle with { Stops = stops })],
+        Vehicles =
+        [
+            .. _problem.Vehicles.Zip(routes, (own, stops) =>
+                own with { Vehicle = own.Vehicle with { Calendar = calendar ?? own.Vehicle.Calendar }, Stops = stops }),
+        ],
         Requests = _problem.Requests,
     };
 

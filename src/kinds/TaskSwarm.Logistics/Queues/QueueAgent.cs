@@ -3,6 +3,7 @@ using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Faults;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Time;
+using TaskSwarm.Logistics.Agents;
 
 namespace TaskSwarm.Logistics.Queues;
 
@@ -26,15 +27,17 @@ internal sealed record LeaveQueue(int Place, int Ticket, long At) : IUnrecordedM
 /// </summary>
 internal sealed record QueueTurn(int Ticket, long Begin) : IUnrecordedMessage;
 
-/// <summary>Manages the queues of all shared places, first come, first served. The agent is part of the environment:
-/// its messages model what a driver sees on the spot, so they are never lost or reordered. Times are microseconds.
-/// </summary>
+/// <summary>Manages the queues of all shared places, first come, first served, and their
+/// <see cref="BookingDesk"/>. The agent is part of the environment, so its messages are never lost or reordered. Times
+/// are microseconds.</summary>
 /// <remarks>A vehicle states the length of its stay, so its turn is known on arrival. The answer takes two message
 /// latencies, but gives the exact start of the turn, even if that is now in the past. The messages therefore add no
 /// delay.</remarks>
-internal sealed class QueueAgent(SharedPlaces places) : Agent
+internal sealed class QueueAgent(FleetPlan plan) : Agent
 {
     private const string Name = "queues";
+
+    private readonly BookingDesk _desk = new(plan);
 
     /// <summary>By place, the stays that are not over, in the order of their turns.</summary>
     private readonly SortedDictionary<int, List<Stay>> _stays = [];
@@ -43,8 +46,8 @@ internal sealed class QueueAgent(SharedPlaces places) : Agent
     private readonly List<(AgentId Vehicle, JoinQueue Join)> _arrivals = [];
 
     /// <summary>The queue agent's blueprint; empty if no place has a capacity limit.</summary>
-    public static AgentBlueprint[] For(SharedPlaces places) =>
-        places.HasQueues ? [new(Name, () => new QueueAgent(places)) { IsEnvironment = true }] : [];
+    public static AgentBlueprint[] For(FleetPlan plan) =>
+        plan.Places.HasQueues ? [new(Name, () => new QueueAgent(plan)) { IsEnvironment = true }] : [];
 
     /// <summary>Makes the queue agent part of the environment: it gets its own squad, so it is not restarted with the
     /// fleet, and its messages bypass the radio.</summary>
@@ -72,17 +75,27 @@ internal sealed class QueueAgent(SharedPlaces places) : Agent
             StaysAt(leave.Place).RemoveAll(stay => (stay.Vehicle, stay.Ticket) == (sender, leave.Ticket));
             MoveUp(context, leave);
         }
+        else
+        {
+            _desk.OnMessage(context, sender, message);
+        }
     }
 
     public override void OnTimer(AgentContext context, IMessage tag)
     {
+        if (tag is BookingDesk.GrantTag)
+        {
+            _desk.OnTimer(context);
+            return;
+        }
+
         foreach (IGrouping<int, (AgentId Vehicle, JoinQueue Join)> arrivals in _arrivals
             .OrderBy(one => (one.Join.At, one.Join.Since, one.Join.LeaveBy, one.Vehicle.Index))
             .GroupBy(one => one.Join.Place))
         {
             List<Stay> stays = StaysAt(arrivals.Key);
             stays.RemoveAll(stay => stay.End <= arrivals.First().Join.At);
-            var docks = new Docks(places.All[arrivals.Key].Capacity!.Value);
+            var docks = new Docks(plan.Places.All[arrivals.Key].Capacity!.Value);
             foreach (Stay earlier in stays)
             {
                 docks.Occupy(earlier);
@@ -106,7 +119,7 @@ internal sealed class QueueAgent(SharedPlaces places) : Agent
     {
         // The earliest time at which a vehicle can be told, assuming the same latency as the LeaveQueue message had.
         long heard = (2 * context.Now.Micros) - leave.At;
-        var docks = new Docks(places.All[leave.Place].Capacity!.Value);
+        var docks = new Docks(plan.Places.All[leave.Place].Capacity!.Value);
         foreach (Stay stay in StaysAt(leave.Place))
         {
             long earliest = Math.Max(leave.At, docks.FreeFrom);

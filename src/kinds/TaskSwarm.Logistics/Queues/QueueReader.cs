@@ -1,5 +1,6 @@
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Metrics;
+using TaskSwarm.Kernel.Routing.Queues;
 using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Logistics.Agents;
 

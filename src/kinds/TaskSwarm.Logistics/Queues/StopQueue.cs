@@ -30,11 +30,17 @@ internal sealed class StopQueue(FleetPlan plan, VehicleSpec spec, Route route, P
 
     public void SetTurn(long begin) => _turn = begin;
 
-    /// <summary>When the service at a stop begins; null if the vehicle has joined a queue and must wait for its turn.
-    /// </summary>
-    public long? TakeTurn(AgentContext context, Stop stop)
+    /// <summary>When the service at a stop begins; null if the vehicle must wait for its turn, or first for the
+    /// time that it has <paramref name="booked"/>.</summary>
+    public long? TakeTurn(AgentContext context, Stop stop, long booked)
     {
         long now = context.Now.Micros;
+        if (visit.AwaitsBookedTime)
+        {
+            visit.Enqueue(context, leaveBy: stop.Window.Due);
+            return null;
+        }
+
         if (_turn is long turn && _queuedFor is [var next, ..] && next == (stop.Request.Id, stop.Kind))
         {
             _queuedFor.RemoveAt(0);
@@ -65,7 +71,7 @@ internal sealed class StopQueue(FleetPlan plan, VehicleSpec spec, Route route, P
             _queuedFor.Add((further.Request.Id, further.Kind));
         }
 
-        visit.Join(context, place, StayFor.Stops, end - now, leaveBy: stop.Window.Due, since);
+        visit.Join(context, place, StayFor.Stops, end - now, leaveBy: stop.Window.Due, since, booked);
         return null;
     }
 

@@ -1,5 +1,6 @@
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Routing.Queues;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics.Agents;
 using TaskSwarm.Routing;
@@ -15,6 +16,9 @@ internal sealed class CentralRoutePlanner : PlanNegotiation
 {
     private readonly SortedDictionary<int, VehicleState> _reports = [];
     private readonly SortedDictionary<int, IReadOnlyList<Stop>> _routes = [];
+
+    /// <summary>By vehicle, the times at shared places of the plan or deal that its new route is from.</summary>
+    private readonly SortedDictionary<int, PlaceCalendar?> _calendars = [];
 
     /// <summary>Whether the routes are planned, and the simulated time that this takes is not over.</summary>
     private bool _isThinking;
@@ -41,6 +45,7 @@ internal sealed class CentralRoutePlanner : PlanNegotiation
         ReportedCost = 0;
         _reports.Clear();
         _routes.Clear();
+        _calendars.Clear();
         Holders.Clear();
         Unplaced.Clear();
         BeginOpening(vehicles, _ => new ReportRoute(Current));
@@ -127,6 +132,7 @@ internal sealed class CentralRoutePlanner : PlanNegotiation
             if (!IsSame(stops, _reports[vehicle].Stops))
             {
                 _routes[vehicle] = stops;
+                _calendars[vehicle] = plan.Calendar;
             }
         }
 
@@ -140,7 +146,10 @@ internal sealed class CentralRoutePlanner : PlanNegotiation
     public void SendRoutes()
     {
         _isThinking = false;
-        BeginCommit(vehicle => new FollowRoute(Current, _reports[vehicle].Stops, _routes[vehicle]));
+        BeginCommit(vehicle => new FollowRoute(Current, _reports[vehicle].Stops, _routes[vehicle])
+        {
+            Calendar = _calendars.GetValueOrDefault(vehicle),
+        });
     }
 
     public static bool IsSame(IReadOnlyList<Stop> route, IReadOnlyList<Stop> other) =>

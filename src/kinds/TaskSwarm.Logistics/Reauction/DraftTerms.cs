@@ -2,6 +2,7 @@ using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Routing.Queues;
 using TaskSwarm.Logistics.Agents;
 using TaskSwarm.Routing;
 using TaskSwarm.Routing.Lots;
@@ -130,6 +131,20 @@ internal sealed class DraftTerms(FleetPlan plan, int index)
         };
         IReadOnlyList<Stop> found = TradeRouteSearch.For(call, plan, random, arrivals: null).Routes[0];
         return RequestsIn(found).ToHashSet().SetEquals(RequestsIn(route.Stops)) ? found : null;
+    }
+
+    /// <summary>Whether another sequence of a route's stops fits any times at shared places that the route does.
+    /// </summary>
+    public bool NeedsNoClearance(Route route, IReadOnlyList<Stop> stops)
+    {
+        if (!plan.ClearsLots)
+        {
+            return true;
+        }
+
+        Route before = route.In(PlaceCalendar.EmptyFor(plan.Places));
+        var after = new Route(before.Vehicle, before.Start, stops);
+        return after.IsFeasible && after.Itinerary().NeedsNoMoreThan(before.Itinerary());
     }
 
     private static IEnumerable<int> RequestsIn(IReadOnlyList<Stop> stops) =>

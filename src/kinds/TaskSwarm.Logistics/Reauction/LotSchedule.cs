@@ -79,7 +79,8 @@ internal sealed record LotSchedule(int Rounds, int Lots, long From, long Until, 
     }
 
     /// <summary>The approximate duration of a round if no message is lost.</summary>
-    public static long RoundMicros(FleetPlan plan) => Math.Max(1, LotAuction.StepsOfRound * 2 * plan.TalkTime.Micros);
+    public static long RoundMicros(FleetPlan plan) => Math.Max(
+        1, (LotAuction.StepsOfRound + (plan.ClearsLots ? LotAuction.StepsToClear : 0)) * 2 * plan.TalkTime.Micros);
 
     /// <summary>The re-auction's progress from 0 to 1, by rounds held or by elapsed time, whichever is further.
     /// </summary>

@@ -266,8 +266,9 @@ internal abstract class ReauctionAgenda : RouteAgenda
             _coolsFrom = progress;
         }
 
+        LotOptions options = _schedule.OptionsAt(progress, Math.Min(progress, _coolsFrom), Plan.Reauction);
         _auction.BeginRound(
-            _schedule.OptionsAt(progress, Math.Min(progress, _coolsFrom), Plan.Reauction),
+            options with { Clearer = Plan.ClearsLots ? FleetAgentIds.IndexOf(Plan.Queues) : null },
             context.Stream(StreamPurposes.Market));
         if (RoundsHeld % ImproveEvery == 0)
         {

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Routing.Queues;
 using TaskSwarm.Routing;
 using TaskSwarm.Routing.Lots;
 
@@ -46,6 +47,9 @@ internal sealed record RouteReported(RoundStep At, long Cost, VehicleState? Repo
 /// <see cref="PlanAdopted"/>.</summary>
 internal sealed record FollowRoute(RoundStep At, IReadOnlyList<Stop> Before, IReadOnlyList<Stop> Stops) : RoundCall(At)
 {
+    /// <summary>The times at shared places with which the route was planned; null without queues.</summary>
+    public PlaceCalendar? Calendar { get; init; }
+
     public override int SizeBytes => HeaderBytes + (TaskBytes * (Before.Count + Stops.Count));
 }
 

@@ -132,7 +132,8 @@ internal sealed class RouteDraft(VehicleSpec vehicle, DraftTerms terms) : IPrice
 
     public void Improve(double effort, RandomStream random)
     {
-        if (terms.Resequenced(Route, effort, random) is { } stops && PriceOf(stops) < BuiltInPrice)
+        if (terms.Resequenced(Route, effort, random) is { } stops && PriceOf(stops) < BuiltInPrice
+            && terms.NeedsNoClearance(Route, stops))
         {
             Route.Reset(Route.Start, stops);
             Reprice();

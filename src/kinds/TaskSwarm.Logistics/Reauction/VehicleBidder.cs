@@ -2,8 +2,10 @@ using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Routing.Queues;
 using TaskSwarm.Logistics.Agents;
 using TaskSwarm.Logistics.Futures;
+using TaskSwarm.Logistics.Queues;
 using TaskSwarm.Routing.Lots;
 
 namespace TaskSwarm.Logistics.Reauction;
@@ -15,6 +17,7 @@ internal sealed class VehicleBidder
 {
     private readonly FleetPlan _plan;
     private readonly OwnedRoute _own;
+    private readonly VehicleBookings _bookings;
     private readonly DraftTerms _terms;
     private readonly LotBidder _lots;
     private readonly AuctionBidder _auction;
@@ -24,10 +27,11 @@ internal sealed class VehicleBidder
     private double _bidFactor = 1;
     private long _until;
 
-    public VehicleBidder(FleetPlan plan, int index, OwnedRoute own)
+    public VehicleBidder(FleetPlan plan, int index, OwnedRoute own, VehicleBookings bookings)
     {
         _plan = plan;
         _own = own;
+        _bookings = bookings;
         _terms = new DraftTerms(plan, index);
         DraftTerms terms = _terms;
         IPricedPlan NewDraft() => new RouteDraft(plan.Fleet[index], terms);
@@ -70,13 +74,21 @@ internal sealed class VehicleBidder
             _terms.OwnBid.Open(context, vehicle);
         }
 
-        if (call is not CallForConsensus round)
+        if (call is CallForConsensus or TryLot)
         {
-            return Answer(call, context.Stream(StreamPurposes.Market), turning, arrivals, context.BidFactor);
+            _lastAt = call.At;
+            return _lastAnswer = call is TryLot lot
+                ? new LotTried(call.At, TellStays(context, _lots.PlanWith(lot.Share), isTrial: true))
+                : _consensus.Answer(context, (CallForConsensus)call, FleetAgentIds.Vehicle);
         }
 
-        _lastAt = call.At;
-        return _lastAnswer = _consensus.Answer(context, round, FleetAgentIds.Vehicle);
+        RoundReply? reply = Answer(call, context.Stream(StreamPurposes.Market), turning, arrivals, context.BidFactor);
+        if (_plan.ClearsLots && (reply is LotKept || (call is OpenLots && reply is RoutePriced)))
+        {
+            TellStays(context, Draft, isTrial: false);
+        }
+
+        return reply;
     }
 
     /// <summary>Answers a call that needs no messages to other vehicles. If the call opens a session,
@@ -106,7 +118,10 @@ internal sealed class VehicleBidder
     /// <summary>Ends a re-auction.</summary>
     /// <returns>A <see cref="FollowRoute"/> call with this vehicle's route in the best allocation found.</returns>
     public FollowRoute Close(AdoptPlan adopt) =>
-        new(adopt.At, _terms.OpeningStops ?? [], [.. ((RouteDraft)_lots.Close(adopt.Epoch)).Route.Stops]);
+        new(adopt.At, _terms.OpeningStops ?? [], [.. ((RouteDraft)_lots.Close(adopt.Epoch)).Route.Stops])
+        {
+            Calendar = _plan.ClearsLots ? PlaceCalendar.EmptyFor(_plan.Places) : _bookings.Calendar,
+        };
 
     /// <summary>Sets <see cref="ExpectsMore"/>. That changes the vehicle's prices, so the route gets a new version.
     /// </summary>
@@ -120,6 +135,10 @@ internal sealed class VehicleBidder
         VehicleSpec vehicle = call.Until > 0 && _plan.VehiclesWait && arrivals?.IsOverloadAt(call.Until) == true
             ? TradeRouteSearch.WithPriceOnWaits(route.Vehicle, FleetObjective.CostOfDrivingSecond(route.Vehicle))
             : route.Vehicle;
+
+        // A lot may need times that others give up for it, so the desk judges its queues, and not the bidder.
+        PlaceCalendar? calendar = _plan.ClearsLots ? null : _bookings.Calendar;
+        vehicle = _plan.Places.HasQueues ? vehicle with { Calendar = calendar } : vehicle;
         var later = new Route(
             vehicle, route.Start with { Time = Math.Max(route.Start.Time, call.Until) }, route.Stops);
         if (IsClosed || _own.OpenRound != 0 || !later.IsFeasible)
@@ -134,6 +153,15 @@ internal sealed class VehicleBidder
         _auction.Open();
         _consensus.Close();
         return Priced(call.At, movable);
+    }
+
+    /// <summary>Tells the booking desk which stays a draft needs; false if it is not feasible even without queues.
+    /// </summary>
+    private bool TellStays(AgentContext context, IPricedPlan? draft, bool isTrial)
+    {
+        Route? route = ((RouteDraft?)draft)?.Route.In(PlaceCalendar.EmptyFor(_plan.Places));
+        context.Send(_plan.Queues, new DraftStays(route?.Itinerary().Stays ?? [], isTrial));
+        return route is { IsFeasible: true };
     }
 
     private BundleTaken Take(TakeBundle won)
@@ -173,11 +201,12 @@ internal sealed class VehicleBidder
 
     /// <summary>Reports the route without the road model, which a snapshot or a transfer to another node would drop
     /// too.</summary>
-    private RouteReported Report(ReportRoute report, Route route) => new(
-        report.At, Route.Cost,
-        IsClosed || _own.OpenRound != 0
-            ? null
-            : _own.StateOf(route) with { Vehicle = Route.Vehicle with { Roads = null } });
+    private RouteReported Report(ReportRoute report, Route route)
+    {
+        VehicleSpec vehicle = Route.Vehicle with { Roads = null, Calendar = _bookings.Calendar };
+        bool takesPart = !IsClosed && _own.OpenRound == 0;
+        return new(report.At, Route.Cost, takesPart ? _own.StateOf(route) with { Vehicle = vehicle } : null);
+    }
 
     /// <summary>Adopts a new route tentatively, unless the current route has changed since the session began. Equal
     /// stops are not proof of that: the vehicle may have won another request and left for it, so loads are compared
@@ -190,7 +219,8 @@ internal sealed class VehicleBidder
             return false;
         }
 
-        _own.ChangeInRound(follow.At.Round, route => route.Reset(route.Start, follow.Stops));
+        _own.ChangeInRound(follow.At.Round, route => OwnedRoute.Replace(route, follow.Stops, follow.Calendar));
+        _bookings.AskAgain();
         if (Route.IsFeasible || _own.Aboard.Count > 0)
         {
             return true;

@@ -1,5 +1,6 @@
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Routing.Queues;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 
@@ -62,6 +63,11 @@ internal static class InsertionDiagnosis
         if (!HasRoads(vehicle, request))
         {
             return NoRoad;
+        }
+
+        if (PlaceWithoutTurn(route, request) is { } place)
+        {
+            return new UnmetConstraint(Obstacle.Time, new FleetReason.NoTurn(place.Name));
         }
 
         if (request.MaxRideMicros is long limit
@@ -144,6 +150,18 @@ internal static class InsertionDiagnosis
         LoadVector room = route.Vehicle.Capacity - request.Load - request.TakenBack;
         return route.InitialLoad.FitsIn(room)
             && Enumerable.Range(0, route.Count).All(stop => route.LoadAfter(stop).FitsIn(room));
+    }
+
+    /// <summary>If a request would fit were all shared places free, the first whose turn comes too late.</summary>
+    private static SharedPlace? PlaceWithoutTurn(Route route, TransportRequest request)
+    {
+        if (route.Vehicle.Calendar is not { } calendar || route.In(null).With(request) is not { } free)
+        {
+            return null;
+        }
+
+        return free.In(calendar).Itinerary().Stays.Where(stay => stay.Begin > stay.Latest && stay.Begin > stay.Earliest)
+            .Select(stay => calendar.Places.All[stay.Key.Place]).FirstOrDefault();
     }
 
     /// <summary>Whether a refused request would fit the route with the relaxed specification

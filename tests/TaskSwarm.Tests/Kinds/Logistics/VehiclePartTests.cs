@@ -9,6 +9,7 @@ using TaskSwarm.Kernel.World;
 using TaskSwarm.Logistics;
 using TaskSwarm.Logistics.Agents;
 using TaskSwarm.Logistics.Plans;
+using TaskSwarm.Logistics.Queues;
 using TaskSwarm.Logistics.Reauction;
 using TaskSwarm.Logistics.Routing;
 using TaskSwarm.Logistics.Runs;
@@ -79,7 +80,8 @@ public sealed class VehiclePartTests
         var soon = new TimeWindow(0, 6 * Minute);
         var plan = new FleetPlan { Fleet = [Vehicle()], Requests = [], ContractNet = new(), Strategy = "contract-net" };
         var own = new OwnedRoute(Vehicle());
-        var bids = new RouteBids(plan, Vehicle(), own, new VehicleBidder(plan, 0, own));
+        var bookings = new VehicleBookings(plan, own);
+        var bids = new RouteBids(plan, Vehicle(), own, new VehicleBidder(plan, 0, own, bookings), bookings);
         int[]? Take(TransportRequest request) => bids.Take(request, now: 0, turn: null, _ => { });
         Take(Request(0, null, new Vec3(-2000, 0, 0), window: soon)).ShouldBe([]);
         TransportRequest urgent = Request(1, null, East, window: soon) with { Priority = 1 };

@@ -1,3 +1,5 @@
+using TaskSwarm.Kernel.Routing.Queues;
+
 namespace TaskSwarm.Kernel.Routing.Schedules;
 
 /// <summary>Restrictions on the legs on which a vehicle may charge.</summary>
@@ -16,7 +18,8 @@ internal enum ChargingLimits
 /// <summary>Plans the charging stops of a tour that is longer than the vehicle's range, as the shortest path through
 /// the chargers near the tour's legs on which no stretch exceeds the range. The vehicle charges only enough to reach
 /// the next charger, so the shortest path also takes the least charging time. Each charging stop must fit into the
-/// slack of its leg; whether several fit together is checked only when the route is evaluated.</summary>
+/// slack of its leg, with the wait for a plug; whether several fit together is checked only when the route is
+/// evaluated.</summary>
 internal sealed class ChargingStopPlanner
 {
     /// <summary>The number of chargers that are tried on each leg, those with the shortest detours first.</summary>
@@ -118,6 +121,7 @@ internal sealed class ChargingStopPlanner
                 near.Add(new ChargerOption(leg, at, there, on, along, along + RangeOn(leg, direct))
                 {
                     MaxChargeMillimetres = shareOfRange * _vehicle.Range.Millimetres,
+                    Arrival = _stops[leg].Arrival - direct.Duration + there.Duration,
                 });
             }
         }
@@ -171,8 +175,11 @@ internal sealed class ChargingStopPlanner
         }
 
         Distance charge = stretch - Distance.Max(Distance.Zero, _vehicle.Range - from.Used);
-        Distance total = before + stretch + ChargerPenalty;
-        bool isPossible = trip.Exists && stretch <= _vehicle.Range && charge.Millimetres <= from.MaxChargeMillimetres;
+        Duration wait = WaitAt(from, charge);
+        double lost = (double)wait.Micros / _vehicle.Spec.ChargeMicros * _vehicle.Range.Millimetres;
+        Distance total = before + stretch + ChargerPenalty + PenaltyOf(wait);
+        bool isPossible =
+            trip.Exists && stretch <= _vehicle.Range && charge.Millimetres + lost <= from.MaxChargeMillimetres;
         if (isPossible && (to.Total is null || total < to.Total))
         {
             to.Total = total;
@@ -180,6 +187,29 @@ internal sealed class ChargingStopPlanner
             to.Stretch = stretch;
             to.Used = from.Used + stretch;
         }
+    }
+
+    /// <summary>The wait for a plug, if the vehicle has charged what it has used beyond its range before.</summary>
+    private Duration WaitAt(ChargerOption charger, Distance charge)
+    {
+        if (_vehicle.Calendar is not { } calendar || charger.Before is null || charge <= Distance.Zero)
+        {
+            return Duration.Zero;
+        }
+
+        Duration TimeFor(Distance range) => new(_vehicle.Spec.ChargingFor(Math.Max(0, range.Millimetres)));
+        return new RouteTurns(_vehicle, calendar, _stops).WaitAtCharger(
+            charger.Leg, charger.At, charger.Arrival + TimeFor(charger.Used - _vehicle.Range), TimeFor(charge));
+    }
+
+    /// <summary>The way that is worth driving to avoid a wait: what its wage would pay for, or, if the route is late,
+    /// what can be driven in that time.</summary>
+    private Distance PenaltyOf(Duration wait)
+    {
+        double perMicro = _limits.HasFlag(ChargingLimits.InSlack)
+            ? _vehicle.PerWorkingMicro / Math.Max(1, _vehicle.PerMillimetre)
+            : 1000.0 / _vehicle.Spec.PaceNanos;
+        return new Distance((long)(wait.Micros * perMicro));
     }
 
     /// <summary>The last trip on the way from one charger to the next. It starts at the first charger if both are on
@@ -229,6 +259,9 @@ internal sealed class ChargingStopPlanner
     {
         /// <summary>The most range that can be charged here within the leg's slack.</summary>
         public double MaxChargeMillimetres { get; init; }
+
+        /// <summary>When the vehicle gets here if it does not charge before.</summary>
+        public Instant Arrival { get; init; }
 
         /// <summary>The length of the best path to this charger, with penalties; null if no path stays within the
         /// range.</summary>

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using TaskSwarm.Kernel.Routing.Queues;
 
 namespace TaskSwarm.Kernel.Routing.Schedules;
 
@@ -40,6 +41,8 @@ internal sealed class Node
     /// window; only times in that gap need a search of the list of windows.</summary>
     private readonly Instant _firstDue;
     private readonly Duration _gap;
+    private bool _knowsQueue;
+    private SharedPlace? _queue;
 
     /// <param name="stop">The stop.</param>
     /// <param name="at">The stop's place in the travel model.</param>
@@ -81,6 +84,14 @@ internal sealed class Node
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Duration StayAfter(Node before) =>
         _setup == Duration.Zero || before.Stop.Place == Stop.Place ? Service : _setup + Service;
+
+    /// <summary>See <see cref="SharedPlaces.QueueFor"/>; it is looked up once.</summary>
+    public SharedPlace? QueueIn(SharedPlaces places)
+    {
+        _queue = _knowsQueue ? _queue : places.QueueFor(Stop);
+        _knowsQueue = true;
+        return _queue;
+    }
 
     /// <summary>The cost of beginning the stay after the time window.</summary>
     public double CostOfLateness(Instant begin) =>

@@ -71,7 +71,7 @@ internal sealed partial class RouteEvaluator
         _isByHour = Spec.Roads is { DependsOnTime: true };
 
         // On tour, the first trip's release does not delay the start: the driver can take a break during that wait.
-        Instant first = Start.InDepot ? Instant.Max(_vehicle.StartTime, _visits[0].Release) : _vehicle.StartTime;
+        Instant first = Start.InDepot ? Instant.Max(Ready, _visits[0].Release) : _vehicle.StartTime;
         Instant earliest = first;
         while (!FindTimesFrom(earliest))
         {
@@ -233,7 +233,8 @@ internal sealed partial class RouteEvaluator
         {
             // Exact times are needed, except in a trial whose cost and limits do not depend on them: there, any
             // feasible position of each break is enough.
-            bool needsTimes = !_isTrial || !_vehicle.HasFixedTrips || _vehicle.HasWorkingTimeRules || HasRides;
+            bool needsTimes = !_isTrial || !_vehicle.HasFixedTrips || _vehicle.HasWorkingTimeRules || HasRides
+                || _calendar is not null;
             isInTime = PlaceBreaks(rules, isInTime, needsTimes);
             if (needsTimes && (isInTime || !_isTrial))
             {

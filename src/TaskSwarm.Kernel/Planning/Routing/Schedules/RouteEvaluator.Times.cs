@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using TaskSwarm.Kernel.Routing.Queues;
 
 namespace TaskSwarm.Kernel.Routing.Schedules;
 
@@ -17,6 +18,10 @@ internal sealed partial class RouteEvaluator
     /// </summary>
     private BreakRule? _rule;
 
+    /// <summary>When the vehicle could leave its start: after its turn at a dock, if it needs one.</summary>
+    public Instant Ready =>
+        _calendar is not null && Turns.FirstLoading is { Exists: true } loading ? loading.End : _vehicle.StartTime;
+
     /// <summary>When the vehicle leaves its start.</summary>
     public Instant Departure { get; private set; }
 
@@ -33,7 +38,7 @@ internal sealed partial class RouteEvaluator
     public Duration OnDuty { get; private set; }
 
     /// <summary>Sets <see cref="Visit.Latest"/> so that the last tour ends within the shift.</summary>
-    public void FindLatest() => FindLatest(_vehicle.ShiftEnd, keepsBegins: false);
+    public void FindLatest() => FindLatest(_vehicle.ShiftEnd, keepsBegins: false, keepsTurns: false);
 
     /// <summary>The latest departure for the trip to a visit, so as to arrive by <paramref name="arrival"/>.</summary>
     public Instant DepartureFor(int index, Instant arrival) => _isByHour
@@ -56,7 +61,7 @@ internal sealed partial class RouteEvaluator
         return true;
     }
 
-    private void FindLatest(Instant end, bool keepsBegins)
+    private void FindLatest(Instant end, bool keepsBegins, bool keepsTurns)
     {
         Instant leave = end;
         for (int k = Last; k >= 0; k--)
@@ -70,12 +75,13 @@ internal sealed partial class RouteEvaluator
                 visit.Latest = Instant.Min(visit.Latest, free);
             }
 
+            visit.Latest = keepsTurns ? Turns.LatestOf(k, visit.Latest) : visit.Latest;
             leave = LatestFree(k);
         }
     }
 
     /// <summary>The latest time to leave for a visit, or to begin the break before it.</summary>
-    private Instant LatestFree(int index)
+    public Instant LatestFree(int index)
     {
         ref Visit visit = ref _visits[index];
         Instant leave = LatestDepartureFor(index);
@@ -103,6 +109,7 @@ internal sealed partial class RouteEvaluator
             }
 
             (Duration trip, visit.Arrival, visit.Begin) = Reach(k, time, ref clock);
+            visit.Reached = visit.Arrival;
             isInTime &= IsInTime(visit, time, visit.Begin);
             isInTime &= _rule is null || IsReload(k) || visit.Stay.Micros <= _rule.Work;
             time = visit.Begin + visit.Stay;
@@ -134,7 +141,8 @@ internal sealed partial class RouteEvaluator
         }
 
         Duration trip = _isByHour ? TripByHour(index, leave) : visit.Trip.Duration;
-        return (trip, leave + trip, visit.Node.BeginAt(leave + trip, visit.Stay));
+        Instant begin = visit.Node.BeginAt(leave + trip, visit.Stay);
+        return (trip, leave + trip, _calendar is null ? begin : Turns.BeginOf(index, leave + trip, begin));
     }
 
     private (Duration Trip, Instant Arrival, Instant Begin) ReachByRule(
@@ -144,8 +152,16 @@ internal sealed partial class RouteEvaluator
         var departure = new Instant(rule.Departure(clock, leave.Micros));
         Duration trip = _isByHour ? TripByHour(index, departure) : visit.Trip.Duration;
         long arrival = rule.Drive(ref clock, leave.Micros, trip.Micros);
-        long begin = rule.Serve(ref clock, visit.Node.SiteFor(visit.Stay), arrival, visit.Stay.Micros);
-        return (trip, new Instant(arrival), new Instant(begin));
+        ServiceSite site = visit.Node.SiteFor(visit.Stay);
+        WorkClock onArrival = clock;
+        var begin = new Instant(rule.Serve(ref clock, site, arrival, visit.Stay.Micros));
+        if (_calendar is not null && Turns.BeginOf(index, new Instant(arrival), begin) is var turn && turn > begin)
+        {
+            clock = onArrival;
+            begin = new Instant(rule.Serve(ref clock, site, turn.Micros, visit.Stay.Micros));
+        }
+
+        return (trip, new Instant(arrival), begin);
     }
 
     private Duration TripByHour(int index, Instant departure) =>
@@ -185,7 +201,7 @@ internal sealed partial class RouteEvaluator
     /// shifted, since that would move their breaks.</summary>
     private void LeaveLate()
     {
-        FindLatest(Return, keepsBegins: _vehicle.PerResponseMicro > 0);
+        FindLatest(Return, keepsBegins: _vehicle.PerResponseMicro > 0, keepsTurns: _calendar is not null);
         WorkClock clock = _visits[0].Clock;
         if (Start.InDepot)
         {
@@ -207,6 +223,7 @@ internal sealed partial class RouteEvaluator
             }
 
             (_, Instant arrival, Instant begin) = DriveTo(k, time, ref clock);
+            _visits[k].Reached = arrival;
             time = begin + _visits[k].Stay;
             if (IsReload(k))
             {

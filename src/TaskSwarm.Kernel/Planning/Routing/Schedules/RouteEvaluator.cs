@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using TaskSwarm.Kernel.Routing.Queues;
 
 namespace TaskSwarm.Kernel.Routing.Schedules;
 
@@ -19,6 +20,9 @@ internal struct Visit
     /// <summary>The time of set-up and service, or of the turnaround.</summary>
     public Duration Stay;
 
+    /// <summary>The time to charge in the depot, at the end of a tour.</summary>
+    public Duration Recharge;
+
     /// <summary>The earliest allowed start of the trip, set by <see cref="RouteSegments.Hold"/> or to keep a ride time
     /// limit.</summary>
     public Instant Release;
@@ -27,6 +31,9 @@ internal struct Visit
     public Instant Free;
     public Instant Arrival;
     public Instant Begin;
+
+    /// <summary>The arrival if the vehicle leaves as late as it plans to.</summary>
+    public Instant Reached;
 
     /// <summary>The latest start of service; see <see cref="RouteEvaluator.FindLatest()"/>.</summary>
     public Instant Latest;
@@ -63,6 +70,7 @@ internal sealed partial class RouteEvaluator
     private const double MaxCostOfTimes = long.MaxValue / 64;
 
     private RouteVehicle _vehicle = null!;
+    private PlaceCalendar? _calendar;
     private Visit[] _visits = [];
     private int _count;
 
@@ -150,6 +158,8 @@ internal sealed partial class RouteEvaluator
 
     private int Last => _count - 1;
 
+    private RouteTurns Turns => new(_vehicle, _calendar!, Visits);
+
     public void Begin(RouteVehicle vehicle, int maxStops)
     {
         // The end of the route needs one more visit than there are stops.
@@ -159,6 +169,7 @@ internal sealed partial class RouteEvaluator
         }
 
         _vehicle = vehicle;
+        _calendar = vehicle.Calendar;
         _count = 0;
         HasRides = false;
         HasLatePrices = false;
@@ -239,6 +250,22 @@ internal sealed partial class RouteEvaluator
         let length = ride.LengthIn(Visits)
         where length > ride.Limit
         select (_visits[ride.Last].Node.Stop, length);
+
+    /// <summary>How much longer the vehicle may wait at a visit without exceeding its duty time, or the limit of a ride
+    /// that is under way.</summary>
+    public Duration SlackOfLimitsAt(int index)
+    {
+        long slack = Math.Min(TimeWindow.Latest, (Spec.Duty?.MaxDutyMicros ?? long.MaxValue) - OnDuty.Micros);
+        foreach (Ride ride in HasRides ? _rides?.All ?? [] : [])
+        {
+            if ((ride.IsFromDepot ? ride.First : ride.First + 1) <= index && index <= ride.Last)
+            {
+                slack = Math.Min(slack, (ride.Limit - ride.LengthIn(Visits)).Micros);
+            }
+        }
+
+        return new Duration(slack);
+    }
 
     private bool IsReload(int index) => index < Last && _visits[index].Node.EndsTour;
 
@@ -328,6 +355,7 @@ internal sealed partial class RouteEvaluator
             busy += visit.Trip.Duration;
             allTripsExist &= visit.Trip.Exists;
             isInRange &= rangeUsed <= _vehicle.Range;
+            visit.Recharge = _calendar is null ? Duration.Zero : RechargeAt(k, rangeUsed);
             if (IsReload(k))
             {
                 visit.Stay = TurnaroundAt(visit.Node, rangeUsed);
@@ -371,6 +399,11 @@ internal sealed partial class RouteEvaluator
     private Duration TurnaroundAt(Node depot, Distance rangeUsed) => _vehicle.HasRoads
         ? new Duration(Spec.TurnaroundAfter(Distance.Min(rangeUsed, _vehicle.Range).Millimetres))
         : depot.Service;
+
+    private Duration RechargeAt(int index, Distance rangeUsed) =>
+        IsReload(index) || (index == Last && !_isIdle && Spec is { End: null, IsOpenEnded: false })
+            ? new Duration(Spec.ChargingFor(Distance.Min(rangeUsed, _vehicle.Range).Millimetres))
+            : Duration.Zero;
 
     /// <summary>Inserts charging stops where the schedule without them has slack, and evaluates the route again.
     /// </summary>

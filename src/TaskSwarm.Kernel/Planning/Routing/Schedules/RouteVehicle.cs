@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using TaskSwarm.Kernel.Routing.Queues;
 using TaskSwarm.Kernel.World;
 
 namespace TaskSwarm.Kernel.Routing.Schedules;
@@ -100,9 +101,12 @@ internal class RouteVehicle
     public bool HasWorkingTimeRules { get; }
 
     /// <summary>Whether segments cover all of the driver's rules and costs, and the range consumption, which must not
-    /// depend on the load.</summary>
-    public bool SegmentsKnowRules =>
-        !HasWorkingTimeRules && (HasOneBreak || Spec.Duty?.Breaks is null) && Spec.Mass is null;
+    /// depend on the load. They know no queues.</summary>
+    public bool SegmentsKnowRules => !HasWorkingTimeRules && (HasOneBreak || Spec.Duty?.Breaks is null)
+        && Spec is { Mass: null, Calendar: null };
+
+    /// <summary>See <see cref="VehicleSpec.Calendar"/>.</summary>
+    public virtual PlaceCalendar? Calendar => Spec.Calendar;
 
     public Node NodeOf(Stop stop) => new(stop, Locate(Spec, stop.Place));
 

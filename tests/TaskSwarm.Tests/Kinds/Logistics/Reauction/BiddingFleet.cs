@@ -1,6 +1,7 @@
 using TaskSwarm.Kernel.Random;
 using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Logistics.Agents;
+using TaskSwarm.Logistics.Queues;
 using TaskSwarm.Logistics.Reauction;
 using TaskSwarm.Routing.Lots;
 
@@ -18,7 +19,8 @@ internal sealed class BiddingFleet
         _plan = new FleetPlan { Fleet = fleet, Requests = requests, ContractNet = new(), Strategy = "contract-net" };
         _random = SomeLogistics.Stream(seed, "market");
         Routes = [.. fleet.Select(vehicle => new OwnedRoute(vehicle))];
-        _bidders = [.. Routes.Select((own, vehicle) => new VehicleBidder(_plan, vehicle, own))];
+        _bidders =
+            [.. Routes.Select((own, van) => new VehicleBidder(_plan, van, own, new VehicleBookings(_plan, own)))];
         foreach (TransportRequest request in requests)
         {
             Array.FindIndex(Routes, own => own.TryTake(request));

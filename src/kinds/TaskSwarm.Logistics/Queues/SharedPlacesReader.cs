@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Routing.Queues;
 using TaskSwarm.Kernel.Time;
 using TaskSwarm.Kernel.World;
 using TaskSwarm.Scenarios.Format;
@@ -18,41 +19,10 @@ internal sealed record PlaceCapacityDeclaration(
         "for a depot: time to unload the orders that a vehicle brings there, however many", Max = "1d", Default = "0s")]
     SimDuration Unloading);
 
-internal enum PlaceKind
+/// <summary>Reads and checks the scenario's <c>places</c> section.</summary>
+internal static class SharedPlacesReader
 {
-    Depot,
-    Charger,
-    Site,
-}
-
-/// <summary>A depot, charger or customer's site that has a loading time, or can serve only a limited number of vehicles
-/// at once.</summary>
-internal sealed record SharedPlace(int Number, string Name, PlaceKind Kind, Vec3 At, int? Capacity, long LoadingMicros)
-{
-    public long UnloadingMicros { get; init; }
-
-    /// <summary>Whether its capacity counts docks, and not plugs.</summary>
-    public bool HasDocks => LoadingMicros + UnloadingMicros > 0;
-}
-
-/// <summary>The places declared in the scenario's <c>places</c> section. Immutable and shared.</summary>
-internal sealed class SharedPlaces(IReadOnlyList<SharedPlace> all)
-{
-    /// <summary>Stops within this many metres of a site belong to it, since two addresses of one site seldom have
-    /// identical coordinates.</summary>
-    private const double SiteRadius = 10;
-
-    private readonly Dictionary<Vec3, SharedPlace> _depots = ByPosition(all, PlaceKind.Depot);
-    private readonly Dictionary<Vec3, SharedPlace> _chargers = ByPosition(all, PlaceKind.Charger);
-    private readonly SharedPlace[] _sites = [.. all.Where(place => place.Kind == PlaceKind.Site)];
-
-    public static SharedPlaces None { get; } = new([]);
-
-    public IReadOnlyList<SharedPlace> All => all;
-
-    public bool HasQueues { get; } = all.Any(place => place.Capacity is not null);
-
-    /// <summary>Reads the scenario's <c>places</c> section, and reports any errors in it.</summary>
+    /// <summary>Reads the section, and reports any errors in it.</summary>
     public static SharedPlaces Read(ScenarioReading<LogisticsSections> scenario)
     {
         LogisticsSections sections = scenario.Sections;
@@ -84,51 +54,28 @@ internal sealed class SharedPlaces(IReadOnlyList<SharedPlace> all)
             }
         }
 
-        return places is [] ? None : new SharedPlaces(places);
-    }
-
-    public SharedPlace? DepotAt(Vec3 at) => _depots.GetValueOrDefault(at);
-
-    /// <summary>The loading time of the depot at a position, in microseconds; 0 if no depot is declared there.
-    /// </summary>
-    public long LoadingAt(Vec3 at) => DepotAt(at)?.LoadingMicros ?? 0;
-
-    /// <summary>The place with a limited number of charging plugs at a position; null if charging there is unlimited.
-    /// </summary>
-    public SharedPlace? PlugsAt(Vec3 at) =>
-        Limited(_chargers.GetValueOrDefault(at) ?? (DepotAt(at) is { HasDocks: false } depot ? depot : null));
-
-    /// <summary>The place at which a vehicle must queue to serve a stop; null if there is no capacity limit.</summary>
-    public SharedPlace? QueueFor(in Stop stop)
-    {
-        if (!HasQueues)
-        {
-            return null;
-        }
-
-        Vec3 at = stop.Place;
-        return stop.Kind == StopKind.Charge
-            ? PlugsAt(at)
-            : Limited(DepotAt(at) ?? _sites.Where(site => site.At.DistanceTo(at) <= SiteRadius)
-                .MinBy(site => site.At.DistanceTo(at)));
+        return new SharedPlaces([.. places]);
     }
 
     /// <summary>Warns about entries of the <c>places</c> section that can have no effect.</summary>
-    public void WarnOfUnused(ScenarioReading scenario, LogisticsInput input)
+    public static void WarnOfUnused(ScenarioReading scenario, LogisticsInput input)
     {
+        SharedPlaces places = input.Places;
         HashSet<SharedPlace?> used =
         [
             .. from order in input.Requests
                from site in new[] { order.Pickup, order.Delivery }
                where site is not null && site.ServiceMicros + site.SetupMicros > 0
-               select QueueFor(new Stop(order, StopKind.Delivery, site)),
+               select places.QueueFor(new Stop(order, StopKind.Delivery, site)),
             .. from order in input.Requests
                where order.Delivery.SetupMicros > 0
-               select DepotAt(order.Delivery.Place),
-            .. input.Fleet.Where(van => van.LoadingMicros > 0).Select(van => DepotAt(van.Depot)),
-            .. input.Fleet.Any(van => van.ChargeMicros > 0) ? all.Select(place => PlugsAt(place.At)) : [],
+               select places.DepotAt(order.Delivery.Place),
+            .. input.Fleet.Where(van => van.LoadingMicros > 0).Select(van => places.DepotAt(van.Depot)),
+            .. input.Fleet.Any(van => van.ChargeMicros > 0)
+                ? places.All.Select(place => places.PlugsAt(place.At))
+                : [],
         ];
-        foreach (SharedPlace place in all.Where(place => !used.Contains(place)))
+        foreach (SharedPlace place in places.All.Where(place => !used.Contains(place)))
         {
             string cause = place switch
             {
@@ -163,9 +110,4 @@ internal sealed class SharedPlaces(IReadOnlyList<SharedPlace> all)
 
     private static Vec3? Find(IEnumerable<KeyValuePair<string, Vec3>>? places, string name) =>
         places?.Where(place => place.Key == name).Select(place => (Vec3?)place.Value).FirstOrDefault();
-
-    private static SharedPlace? Limited(SharedPlace? place) => place is { Capacity: not null } ? place : null;
-
-    private static Dictionary<Vec3, SharedPlace> ByPosition(IEnumerable<SharedPlace> places, PlaceKind kind) =>
-        places.Where(place => place.Kind == kind).ToDictionary(place => place.At);
 }
