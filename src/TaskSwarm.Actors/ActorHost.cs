@@ -122,7 +122,7 @@ internal sealed record ActorHostOptions
     public bool Spins { get; init; } = true;
 
     /// <summary>Whether the host adapts the number of regions: one region while a single thread is faster, and
-    /// otherwise one for each worker. The run should then begin with one region.</summary>
+    /// otherwise one or more for each worker. The run should then begin with one region.</summary>
     public bool AdaptsRegions { get; init; }
 
     /// <summary>The run's name in actor paths: <c>/user/runs/NAME</c>.</summary>

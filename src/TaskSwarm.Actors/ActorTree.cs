@@ -41,9 +41,9 @@ internal sealed class ActorTree : ITurnCaller, IDisposable
         _deploy = Deploy.Local.WithDispatcher(Dispatcher.Id).WithMailbox(SingleSlotMailbox.Id);
         _root = _system.Runs.StartRun(SupervisorProps(SupervisorKey.Run), options.RunName);
 
-        // A run that adapts its regions has at most one for each worker; its agents keep their addresses.
+        // The agents of a run that adapts its regions keep their addresses, which name one region for each worker.
         _regions = options.AdaptsRegions ? options.Workers : run.Regions.Count;
-        _turns = new RegionTurns[Math.Max(_regions, run.Regions.Count)];
+        _turns = new RegionTurns[Math.Max(_regions * ParallelismTuner.RegionsOfLongEvents, run.Regions.Count)];
         foreach (RegionCore region in run.Regions)
         {
             // Allocate the turn messages before the actors. They are then never in a younger generation, so the garbage

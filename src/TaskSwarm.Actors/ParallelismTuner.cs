@@ -9,6 +9,10 @@ namespace TaskSwarm.Actors;
 /// </summary>
 internal sealed class ParallelismTuner
 {
+    /// <summary>Regions for each worker if events are long. Agents then differ much in their work, and a worker that is
+    /// done early can take another region.</summary>
+    public const int RegionsOfLongEvents = 4;
+
     /// <summary>
     /// The fewest events for which a window may be worth running in parallel: some 10 microseconds of work.
     /// </summary>
@@ -74,6 +78,12 @@ internal sealed class ParallelismTuner
 
     /// <summary>Whether several threads share the next window.</summary>
     public bool IsShared { get; private set; }
+
+    /// <summary>The number of regions for the next window.</summary>
+    /// <param name="workers">The threads.</param>
+    /// <param name="present">The regions so far. Their number falls only to one, since a change takes time.</param>
+    public int RegionsFor(int workers, int present) =>
+        IsShared ? Math.Max(present, workers * (_hasLongEvents ? RegionsOfLongEvents : 1)) : 1;
 
     /// <summary>Whether helpers join a window with this many events from its start.</summary>
     public bool SharesAtOnce(int events) => IsShared && events >= (_hasLongEvents ? SeveralEvents : ManyEvents);

@@ -92,9 +92,10 @@ internal sealed class RegionThreadPool : IDisposable
             return;
         }
 
-        if (_adaptsRegions && _decision.IsShared == (_regions.Length == 1))
+        int regions = Math.Min(_decision.RegionsFor(_workers, _regions.Length), _run.Simulation.Agents.Count);
+        if (_adaptsRegions && regions != _regions.Length)
         {
-            Repartition(_decision.IsShared ? _workers : 1);
+            Repartition(regions);
         }
 
         long begun = Stopwatch.GetTimestamp();
