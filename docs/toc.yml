@@ -49,6 +49,7 @@
     - href: experiments/leaders.md
     - href: experiments/peers.md
     - href: experiments/compare.md
+    - href: experiments/payments.md
     - href: experiments/storms.md
 - name: Your own agents
   items:

@@ -51,6 +51,7 @@ internal static class RunSummary
             new GroupTable(figures, result.Metrics).Write(screen);
         }
 
+        AccountTable.Write(screen, result.Metrics);
         WriteAdvice(screen, report, all);
         screen.Paragraph();
         screen.Facts(SummaryFacts.Identity(report, all), NameWidth);

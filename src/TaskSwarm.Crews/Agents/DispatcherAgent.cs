@@ -34,11 +34,10 @@ internal sealed partial class DispatcherAgent : Dispatcher, IInitiatorHost, IBid
     private string _strategy;
 
     public DispatcherAgent(CrewTaskTable tasks)
-        : base(
-            WorkersOf(tasks.Plan), tasks.Plan.ContractNet with { SeeksRivals = tasks.Plan.ReauctionsByBids },
-            AllocationInitiator.AwardRuleFor(tasks.Plan))
+        : base(WorkersOf(tasks.Plan), tasks.Plan.ContractNet, AllocationInitiator.AwardRuleFor(tasks.Plan))
     {
         Crew = new CrewState(tasks);
+        Crew.Promises.FactorOfFailures = ContractNet.FactorOf;
         _protocol = AllocationInitiator.For(Crew, ContractNet);
         _bids = new BidForecast(Crew);
         _splitter = new TaskSplitter(Crew);

@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Agents;
+using TaskSwarm.Kernel.Codec;
 using TaskSwarm.Kernel.Events;
 using TaskSwarm.Kernel.Negotiation;
 using TaskSwarm.Kernel.Runs;
@@ -25,14 +26,15 @@ internal sealed class Promises(CrewState crew)
     /// </summary>
     private readonly SortedDictionary<int, (double Haste, int Broken)> _records = [];
 
-    /// <summary>The factor by which an agent's bids and reported costs are raised; 1 while it is believed.</summary>
-    public double DiscountOf(int agent) =>
-        _records.TryGetValue(agent, out (double Haste, int Broken) record) && record.Broken >= MaxBroken
-            ? record.Haste
-            : 1;
+    /// <summary>See <see cref="ContractNetInitiator.FactorOf"/>.</summary>
+    [Transient]
+    public Func<AgentId, double> FactorOfFailures { get; set; } = static _ => 1;
+
+    /// <summary>The factor by which an agent's prices and reported costs are raised in a re-auction.</summary>
+    public double DiscountOf(int agent) => HasteOf(agent) * FactorOfFailures(CrewAgents.AgentOf(agent));
 
     /// <summary>
-    /// Records the speed that a proposal promises, and returns its cost multiplied by <see cref="DiscountOf"/>.
+    /// Records the speed that a proposal promises, and returns its cost multiplied by <see cref="HasteOf"/>.
     /// </summary>
     public double Weigh(int agent, Propose proposal)
     {
@@ -49,7 +51,7 @@ internal sealed class Promises(CrewState crew)
             _records.Remove(agent);
         }
 
-        return proposal.Cost * DiscountOf(agent);
+        return proposal.Cost * HasteOf(agent);
     }
 
     public void Forget(int agent) => _records.Remove(agent);
@@ -76,6 +78,12 @@ internal sealed class Promises(CrewState crew)
         context.Emit(new BidderDiscounted(agent, Math.Round(record.Haste, 3)));
         return AllocationChange.Outdated;
     }
+
+    /// <summary>1 while an agent is believed.</summary>
+    private double HasteOf(int agent) =>
+        _records.TryGetValue(agent, out (double Haste, int Broken) record) && record.Broken >= MaxBroken
+            ? record.Haste
+            : 1;
 }
 
 /// <summary>

@@ -14,8 +14,8 @@ using static TaskSwarm.Crews.CrewAgents;
 
 namespace TaskSwarm.Crews.Protocols;
 
-/// <summary>Asks an agent for its costs of some tasks, including tasks that it holds and may have to return (levelled
-/// commitment; Sandholm and Lesser, AAAI 1996).</summary>
+/// <summary>Asks an agent for its costs of some tasks, including tasks that it holds and may have to return.
+/// </summary>
 /// <param name="Round">The number of the re-auction; answers carry it.</param>
 /// <param name="Tasks">Tasks, ascending, with the number of their parts.</param>
 internal sealed record CostCall(int Round, IReadOnlyList<(int Task, int Parts)> Tasks)

@@ -35,6 +35,9 @@ internal sealed class KernelWordingAttribute : EventWordingAttribute
         AgentRestarted => $"is back",
         AgentStopped e => $"leaves the run{Aside(e.Reason)}",
         FailureDetected e => $"notices that {e.Failed} has failed",
+        BidsRaised e => $"raises the bids of {e.Bidder}, which has failed {e.Failed} of its last {e.Awards} awards",
+        AwardCosted e => $"has a true cost of {e.Cost} for {e.Task}",
+        AwardBroken e => $"hears that {e.Holder} will not do {e.Task}",
         FailureRecovered e => $"has reassigned or closed all tasks of {e.Failed}",
         RoleTakenOver e => $"is taken over by {e.Holder}, for term {e.Term}",
         RoleVacated => $"needs a successor",
@@ -50,7 +53,8 @@ internal sealed class KernelWordingAttribute : EventWordingAttribute
     {
         AgentCrashed or TaskFailed or TaskExpired => EventImportance.Failure,
         AgentRestarted or FailureDetected or WorkWasRedundant or TaskStalled { Obstacle: null } or RoleTakenOver
-            or RoleVacated or LeaderElected or InterimBegan or TermRaised or PartAdopted => EventImportance.Recovery,
+            or RoleVacated or LeaderElected or InterimBegan or TermRaised or PartAdopted or BidsRaised =>
+            EventImportance.Recovery,
         TaskReannounced e when IsFailure(e.Reason) => EventImportance.Recovery,
 
         // The award's sentence, or else that of the new announcement, already reports the bids.
@@ -58,7 +62,7 @@ internal sealed class KernelWordingAttribute : EventWordingAttribute
         TaskAwarded or TaskReannounced or TaskCancelled or RoundDecided or BidCameLate or PartAnnounced =>
             EventImportance.Negotiation,
         TaskEvent or TaskTransferred or SupervisorDecided or AgentStopped or FailureRecovered or ResultReceived
-            or BidScored => EventImportance.Routine,
+            or BidScored or AwardPriced or AwardCosted or AwardBroken => EventImportance.Routine,
         InputReceived when !InputReceived.IsUnasked(domainEvent) => EventImportance.Routine,
         _ => base.ImportanceOf(domainEvent),
     };

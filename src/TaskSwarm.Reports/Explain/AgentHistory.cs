@@ -22,7 +22,7 @@ internal sealed class AgentHistory(RunMetadata facts, RunTimes times, AgentId ag
 
     /// <summary>Adds what an event of the agent says of a task.</summary>
     public void Add(SimTime at, EventExplanation told, Mention task) =>
-        _timeline.Add(at, EntryOf(told.Kind), agent, $"{task}: {new Quote(told.Words)}");
+        _timeline.Add(at, EntryOf(told.Kind), agent, $"{task}: {Quote.Of(facts, told.Words)}");
 
     /// <summary>Adds an event of the agent in an election.</summary>
     public void AddLead(in EventRecord record)

@@ -177,6 +177,11 @@ internal sealed class Explainer
             Note(moved.Task, _decision);
         }
 
+        if (record.Event is RecordDecided decided)
+        {
+            _account.Of(decided.Task).PassedOver.Add((record.Time, decided.PassedOver));
+        }
+
         _times.OnEvent(record);
         switch (record.Event)
         {
@@ -205,7 +210,7 @@ internal sealed class Explainer
                 break;
             case IExplainedEvent explained when explained.Explain() is EventExplanation told:
                 var entry = new HistoryEntry(
-                    record.Time, AgentHistory.EntryOf(told.Kind), record.Agent, $"{new Quote(told.Words)}");
+                    record.Time, AgentHistory.EntryOf(told.Kind), record.Agent, $"{Quote.Of(_facts, told.Words)}");
                 if (told.Task is not TaskId task)
                 {
                     _plan = told.Kind == ExplanationKind.Plan ? entry : _plan;

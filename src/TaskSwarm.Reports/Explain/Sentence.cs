@@ -3,6 +3,7 @@ using System.Runtime.CompilerServices;
 using TaskSwarm.Hosting;
 using TaskSwarm.Hosting.Runs;
 using TaskSwarm.Hosting.Stories;
+using TaskSwarm.Kernel.Agents;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Kernel.Time;
 
@@ -84,6 +85,10 @@ internal sealed record Sentence(int LiteralLength, int FormattedCount)
 /// <summary>A part of a sentence that a reason or an event has worded. Quotes that read alike are equal.</summary>
 internal sealed record Quote(FormattableString Words)
 {
+    /// <summary>Words in which agents have their names.</summary>
+    public static Quote Of(RunMetadata facts, FormattableString words) => new(FormattableStringFactory.Create(
+        words.Format, [.. words.GetArguments().Select(part => part is AgentId agent ? facts.NameOf(agent) : part)]));
+
     public bool Equals(Quote? other) => ToString() == other?.ToString();
 
     public override int GetHashCode() => ToString().GetHashCode(StringComparison.Ordinal);

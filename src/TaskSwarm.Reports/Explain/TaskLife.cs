@@ -69,6 +69,9 @@ internal sealed partial class TaskLife(TaskId id, IScenarioFacts? scenario)
 
     public List<(SimTime At, Reason Reason)> Reannouncements { get; } = [];
 
+    /// <summary>The bidders that have lost a call for it because of their records.</summary>
+    public List<(SimTime At, AgentId Agent)> PassedOver => field ??= [];
+
     /// <summary>The event that ended it; null while it is open.</summary>
     public TaskEvent? End { get; private set; }
 

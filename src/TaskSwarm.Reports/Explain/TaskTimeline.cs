@@ -236,6 +236,11 @@ internal sealed class TaskTimeline(RunMetadata facts, TaskLife task, RunAccount 
             return $"whoever bid as well or better has given it back before";
         }
 
+        if (rank > 1 && bids.Take(rank - 1).All(bid => task.PassedOver.Contains((award.At, bid.Agent))))
+        {
+            return $"whoever bid better has failed too often";
+        }
+
         if (round.Market.Length == 0 && !award.IsDirect && facts.Bid(bids[rank - 1].Answer!.Cost, round) is var stated
             && stated != facts.Bid(award.Cost, round))
         {

@@ -78,7 +78,7 @@ public abstract partial class ScenarioReading
         _allocation = head.Allocation.For(strategy);
         _statedInitiator = head.Allocation.Initiator.Value;
         bool areAwardsFinal =
-            HasOutsideProgram || (HasOutsideRules && _allocation.Rule?.Value == StrategyOptions.CentralRule);
+            AreAwardsFinal || (HasOutsideRules && _allocation.Rule?.Value == StrategyOptions.CentralRule);
         Allocation = InTimeForBids(_allocation.ToSettings(strategy, areAwardsFinal, TalkTime), Link.Latency);
         if (_chosen.BidRule is not null || _allocation.Outside.Contains(OutsideDecision.Bid))
         {
@@ -123,6 +123,10 @@ public abstract partial class ScenarioReading
     /// <summary>Whether that code is a program outside the run. Each of its answers is awaited and stored, so it cannot
     /// be asked as often as a re-auction would, and awards are final.</summary>
     public bool HasOutsideProgram => _allocation.Outside.Count > 0;
+
+    /// <summary>Whether no re-auction may follow a call: an outside program decides, or the call has set a price.
+    /// </summary>
+    public bool AreAwardsFinal => HasOutsideProgram || _allocation.Payment is not null;
 
     /// <summary>Whether agents trade the strategy's awards afterwards, unless the rule is <c>plain</c>. The summary
     /// then tells the author of a strategy so. Kinds set it before <see cref="Assemble"/>.</summary>
@@ -509,6 +513,7 @@ public abstract partial class ScenarioReading
         if (!_context.Setting.IsAccepted)
         {
             _allocation.RequireRule([.. Allocation.Strategy.Rules.Union(_rulesOfKind)], _problems);
+            _allocation.RequireCallsForPayment(Allocation.Strategy, _problems);
         }
 
         roster.Find([.. _allocation.Table.Select(entry => entry.Value)]);
@@ -625,10 +630,10 @@ public abstract partial class ScenarioReading
 
     private void WarnOfOverruledFields()
     {
-        if (HasOutsideRules && _allocation.Rule?.Value != Allocation.Options.Rule)
+        if ((HasOutsideRules || AreAwardsFinal) && _allocation.Rule?.Value != Allocation.Options.Rule)
         {
-            string cause = HasOutsideProgram
-                ? "with allocation.outside, awards are final"
+            string cause = AreAwardsFinal
+                ? $"with allocation.{(HasOutsideProgram ? "outside" : "payment")}, awards are final"
                 : $"a central search would overrule the bid {_chosen.Name}, so awards are final";
             WarnIfGiven(cause, "allocation.rule", "reauction.*");
         }

@@ -33,7 +33,7 @@ internal sealed class FleetStrategy(ScenarioReading<LogisticsSections> scenario)
     /// good plan, so by default they are planned centrally.</summary>
     public ReauctionOptions Reauction => new()
     {
-        IsEnabled = Section.Enabled && Rule != StrategyOptions.PlainRule && !HasBundles && !scenario.HasOutsideProgram
+        IsEnabled = Section.Enabled && Rule != StrategyOptions.PlainRule && !HasBundles && !scenario.AreAwardsFinal
             && (scenario.IsByAwardRule || IsSearchAskedFor),
         IsCentral = Rule == StrategyOptions.CentralRule || (BidsByDefault && scenario.Sections.SampleDay > 0),
         Rounds = Section.Rounds,

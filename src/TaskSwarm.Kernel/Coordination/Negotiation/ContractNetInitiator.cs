@@ -23,6 +23,7 @@ public sealed class ContractNetInitiator
     private readonly IInitiatorHost _host;
     private readonly TaskBook _tasks = new();
     private readonly TaskNumbers _numbers = new();
+    private readonly BidderRecords _records = new();
 
     /// <summary>Created even if unused, and declared before the fields that refer to it, so that a forked run can set
     /// or remove a fixed reply timeout.</summary>
@@ -71,9 +72,11 @@ public sealed class ContractNetInitiator
         OverdueAnswers? overdue = options.StatedReplyWithin is null ? _overdue : null;
         _backOff = new BackOff(options, host, _tasks, _peers, refused);
         _accounts = host.KeepsAccounts ? new AwardAccounts(options, host, _window) : null;
-        _awards = new Awards(options, host, _tasks, _peers, groups, _window?.Bidders, _overdue.Times, _accounts);
+        _awards = new Awards(
+            options, host, _tasks, _peers, groups, _window?.Bidders, _overdue.Times, _accounts, _records);
         _rounds = new Rounds(
-            options, rule, batch, host, _tasks, _peers, groups, _awards, _backOff, _window, _prerequisites, overdue);
+            options, rule, batch, host, _tasks, _peers, groups, _awards, _backOff, _window, _prerequisites, overdue,
+            _records);
         _reconciliation = new Reconciliation(host.Planner, _tasks, _peers, _awards, _rounds, _accounts);
         _recalls = new Recalls(options, _tasks, _rounds);
         if (refused is not null && options.Heartbeat.Micros > 0)
@@ -83,7 +86,7 @@ public sealed class ContractNetInitiator
 
         _holders = new Holders(
             options, _tasks, _peers, groups, _awards, _rounds, _backOff, _recalls, _reconciliation, _returns,
-            _accounts);
+            _accounts, _records);
         _calls = _window is null ? null : new ConcurrentCalls(host.Planner, _tasks, _rounds, _window, _accounts);
     }
 
@@ -152,6 +155,11 @@ public sealed class ContractNetInitiator
 
     /// <summary>Whether a watched agent is considered failed.</summary>
     public bool IsFailed(AgentId agent) => _peers.IsSuspected(agent);
+
+    /// <summary>The factor on an agent's bids for the awards that it has failed; 1 unless it fails clearly more often
+    /// than the others. Calls apply it themselves; a host applies it in its own markets.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public double FactorOf(AgentId agent) => _records.FactorOf(agent);
 
     /// <summary>Marks an agent as failed without waiting for its lease to expire, and announces its tasks again. The
     /// agent's next heartbeat clears the mark.</summary>
@@ -520,11 +528,6 @@ public sealed class ContractNetInitiator
 
     private IEnumerable<Outcome> DecideAtDeadline(AgentContext context, OpenTask open)
     {
-        if (_rounds.AsksAgainForPart(context, open))
-        {
-            return [];
-        }
-
         _returns?.OnMissed(context, open.Call.Awaited);
         return _rounds.Decide(context, open);
     }

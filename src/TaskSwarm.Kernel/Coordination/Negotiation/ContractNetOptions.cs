@@ -37,9 +37,12 @@ public sealed record ContractNetOptions
     /// <see cref="BidRule"/> still gets all terms, and so does an outside rule for awards.</summary>
     internal bool OffersOnlyTimes { get; init; }
 
-    /// <summary>Whether, on a lossy network, agents that have not answered are asked again before a bid wins without a
-    /// rival.</summary>
-    internal bool SeeksRivals { get; init; }
+    /// <summary>How the winners of calls are paid; null if nothing is.</summary>
+    public PaymentRule? Payment { get; init; }
+
+    /// <summary>With a <see cref="Payment"/>, what a holder pays if it gives back or fails an award, in the unit of the
+    /// bids. A winner then gives back a task that would lose it more. Null if awards are binding.</summary>
+    public double? Penalty { get; init; }
 
     /// <summary>Number of re-announcements after which a task fails, unless <see cref="KeepsPossibleTasks"/> keeps it
     /// open; default 10.</summary>

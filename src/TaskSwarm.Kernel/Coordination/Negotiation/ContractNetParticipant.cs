@@ -89,6 +89,8 @@ public sealed class ContractNetParticipant
             case AcceptProposal accept:
                 _holder.Accept(context, sender, accept);
                 return true;
+            case PricedAward priced:
+                return _holder.TryGiveBack(context, sender, priced) || OnMessage(context, sender, priced.Award);
             case RejectProposal reject:
                 _responder.OnRejected(context, reject);
                 return true;

@@ -43,6 +43,7 @@ public sealed class TaskLedger : IRunMonitor, IRunLedger
     private readonly Dictionary<TaskId, AgentId> _initiators = [];
     private readonly Dictionary<AgentId, SimTime> _leftAt = [];
     private readonly TaskTree _tree = new();
+    private readonly PaymentLedger _payments = new();
 
     /// <summary>Creates a ledger from the task records of a run that has ended.</summary>
     public static TaskLedger Of(IEnumerable<TaskRecord> tasks)
@@ -96,6 +97,10 @@ public sealed class TaskLedger : IRunMonitor, IRunLedger
     /// <summary>How many agents could do tasks; 0 if that is unknown.</summary>
     [Transient]
     internal int Workers { get; init; }
+
+    /// <summary>The run's scenario, for the names of those that are paid; null if they are not known.</summary>
+    [Transient]
+    internal Simulation? Simulation { get; init; }
 
     /// <summary>Whether the run is a fork, in which an open task may be announced again with another release time or
     /// due date.</summary>
@@ -221,6 +226,11 @@ public sealed class TaskLedger : IRunMonitor, IRunLedger
     /// <inheritdoc/>
     public void OnEvent(in EventRecord record)
     {
+        if (record.Event is AwardPriced || !_payments.IsEmpty)
+        {
+            _payments.OnEvent(record);
+        }
+
         if (record.Event is InterimBegan)
         {
             _interims.Add(record.Agent);
@@ -277,6 +287,12 @@ public sealed class TaskLedger : IRunMonitor, IRunLedger
         metrics.Set(CommonMetrics.TasksViolations, _violations.Count);
         metrics.Set(CommonMetrics.TasksStartsOvertaken, _overtaken);
         metrics.Set(CommonMetrics.TasksStartsRepeated, _begunAgain);
+        if (!_payments.IsEmpty && Simulation is { } run)
+        {
+            _payments.Report(
+                metrics, run.Facts?.Workers ?? [],
+                agent => run.Agents.ElementAtOrDefault(agent.Index)?.Name ?? agent.ToString());
+        }
     }
 
     private void AddDetail(DomainEvent detail)

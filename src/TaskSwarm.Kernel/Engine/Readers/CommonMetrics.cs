@@ -190,6 +190,14 @@ public static class CommonMetrics
             GainsByUndoneTasks = true,
         };
 
+    internal static readonly MetricDefinition PaymentsTotal = new("payments.total", "payments") { Direction = Lower };
+    internal static readonly MetricDefinition PaymentsMean = new("payments.mean", "mean payment") { Direction = Lower };
+    internal static readonly MetricDefinition PaymentsPenalties = new("payments.penalties", "all penalties");
+    internal static readonly MetricDefinition AccountIncome = new("account.*.income", "income");
+    internal static readonly MetricDefinition AccountCost = new("account.*.cost", "true cost");
+    internal static readonly MetricDefinition AccountPenalties = new("account.*.penalties", "penalties");
+    internal static readonly MetricDefinition AccountProfit = new("account.*.profit", "profit") { Direction = Higher };
+
     internal static readonly MetricDefinition SamplesAverage = new("samples.*.average", "mean");
     internal static readonly MetricDefinition SamplesLast = new("samples.*.last", "last value");
     internal static readonly MetricDefinition SamplesPeak = new("samples.*.peak", "peak");

@@ -23,6 +23,10 @@ internal closed record TaskReason : ReasonData
     /// <summary>The winner has answered its award with a new bid; that award does not count as an attempt.</summary>
     public sealed record StaleBid : TaskReason;
 
+    /// <summary>The winner has given the task back, since the penalty is less than what the task would lose it.
+    /// </summary>
+    public sealed record Unprofitable : TaskReason;
+
     /// <summary>The winner has declined its award because it has other work; that does not count as a
     /// failure.</summary>
     public sealed record Busy : TaskReason;
@@ -75,6 +79,7 @@ internal closed record TaskReason : ReasonData
         WorkResumed => $"its earlier holder is back, and still at work on it",
         HolderReportedDown => $"its holder was reported as down",
         StaleBid => $"its winner has won another task since its bid",
+        Unprofitable => $"its winner would rather pay the penalty",
         Busy => $"its winner is busy",
         Declined => $"declined",
         LeaseExpired => $"lease expired",

@@ -21,6 +21,7 @@ internal static class RunResultBuilder
     {
         HasRivalInitiators = simulation.HasPeers,
         Workers = WorkersOf(simulation),
+        Simulation = simulation,
         IsOfFork = simulation.Past.Count > 0,
     };
 

@@ -73,7 +73,13 @@ internal sealed record AllocationSection(
         OrSingle = true, MaxItems = 2, Default = "[]")]
     IReadOnlyList<OutsideDecision> Outside,
     [Agents("the agents that use a bid of your own, by name or pattern (default: all)", MinItems = 0)]
-    IReadOnlyList<Located<string>>? Bidders)
+    IReadOnlyList<Located<string>>? Bidders,
+    [Field("what the winner of a call is paid when the task is done; awards are then final (default: nothing)")]
+    Located<PaymentRule>? Payment,
+    [Field(
+        "with a payment: what an agent pays for an award that it gives back or fails, in the unit of the bids "
+        + "(default: awards are binding, and a failure costs nothing)", Min = 0, Max = 1e12)]
+    Located<double>? Penalty)
 {
     public bool HasPeers => Initiator.Value == InitiatorChoice.Peers;
 
@@ -129,6 +135,8 @@ internal sealed record AllocationSection(
             StatedMissedHeartbeats = MissedHeartbeats,
             StatedMaxReannouncements = MaxReannouncements,
             KeepsPossibleTasks = MaxReannouncements is null,
+            Payment = Payment?.Value,
+            Penalty = Penalty?.Value,
 
             // Other strategies need the bids, loads or heartbeats of all agents.
             Directory = strategy.Family == StrategyFamily.ContractNet && !HasPeers ? Directory.Options : null,
@@ -138,6 +146,21 @@ internal sealed record AllocationSection(
         Topology = Topology,
         Objective = Objective?.ToObjective(),
     };
+
+    /// <summary>Only a call for bids by a leader has a price.</summary>
+    public void RequireCallsForPayment(Strategy strategy, Problems problems)
+    {
+        if (Payment is { } payment && (strategy.Family != StrategyFamily.ContractNet || HasPeers))
+        {
+            problems.Add(payment.Problem(
+                HasPeers ? "a payment among peers" : $"a payment under the strategy {strategy.Name}",
+                "a leader that calls for bids, as under the strategy contract-net"));
+        }
+        else if (Penalty is { } penalty && Payment is null)
+        {
+            problems.Add(penalty.Problem("a penalty without a payment", "allocation.payment too"));
+        }
+    }
 
     /// <summary>Rejects a variant of another strategy if both are in the file; a strategy from the command line ignores
     /// variants of others.</summary>

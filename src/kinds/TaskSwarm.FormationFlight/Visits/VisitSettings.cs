@@ -89,7 +89,7 @@ internal sealed record VisitSettings(
     /// </summary>
     private static VisitAllocationMethod MethodOf(ScenarioReading scenario) => scenario switch
     {
-        { HasOutsideProgram: true } or { HasPeers: true } => VisitAllocationMethod.Calls,
+        { AreAwardsFinal: true } or { HasPeers: true } => VisitAllocationMethod.Calls,
         { Allocation.Strategy.Family: StrategyFamily.Central } => VisitAllocationMethod.Strategy,
         { IsByAwardRule: false } => VisitAllocationMethod.Bundles,
         { Allocation.Options.Rule: StrategyOptions.PlainRule } => VisitAllocationMethod.Calls,

@@ -142,6 +142,9 @@ internal sealed class FleetState(FleetPlan plan, ContractNetInitiator contractNe
     /// <summary>Whether bids or awards of a call may still be in transit.</summary>
     public bool IsCalling(AgentContext context) => context.Now < CallsEndAt;
 
+    /// <inheritdoc cref="ContractNetInitiator.FactorOf"/>
+    public double FactorOf(int vehicle) => contractNet.FactorOf(FleetAgentIds.Vehicle(vehicle));
+
     public Vec3 PositionOf(int vehicle) => _vehicles[vehicle].Position;
 
     public bool IsAboard(AgentId vehicle, int request) =>

@@ -198,7 +198,10 @@ internal abstract class ReauctionAgenda : RouteAgenda
         Enqueue(Step.NoteStart, Step.Improve, Step.Round);
         _auction.Open(
             members, held[Allotment.Nobody],
-            (vehicle, at) => new OpenLots(at, [.. held[vehicle]], revised, fresh, until, Fleet.IsDisrupted));
+            (vehicle, at) => new OpenLots(at, [.. held[vehicle]], revised, fresh, until, Fleet.IsDisrupted)
+            {
+                Surcharge = Fleet.FactorOf(vehicle) - 1,
+            });
     }
 
     private void Enqueue(params ReadOnlySpan<Step> steps)

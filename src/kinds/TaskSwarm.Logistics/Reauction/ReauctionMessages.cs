@@ -18,6 +18,9 @@ internal sealed record OpenLots(
     RoundStep At, ImmutableArray<int> Held, IReadOnlyList<TransportRequest> Revised, int NewRequests, long Until,
     bool IsDisrupted) : RoundCall(At)
 {
+    /// <summary>The share that is added to the vehicle's prices for the awards that it has failed.</summary>
+    public double Surcharge { get; init; }
+
     public override int SizeBytes =>
         HeaderBytes + (NumberBytes * Held.Length) + (TaskBytes * (Revised.Count + NewRequests));
 }

@@ -147,7 +147,7 @@ internal sealed class VehicleBidder
         }
 
         int[] movable = _terms.Open(call, _own.StateOf(later), ExpectsMore);
-        _bidFactor = bidFactor;
+        _bidFactor = bidFactor * (1 + call.Surcharge);
         _until = call.Until;
         Draft.Reset(later);
         _auction.Open();

@@ -16,8 +16,16 @@ public sealed class ReplyTimeTests
     private static readonly AgentBlueprint Mute = Stage.Actor("mute", () => new Scripted());
 
     [Fact]
-    public void On_a_lossy_link_a_missing_answer_costs_one_more_round_trip() =>
-        AwardTimes(Stream(Usual, 1, 1, Worker(), Mute) with { Link = RarelyLossy }).ShouldBe([1.04]);
+    public void On_a_lossy_link_a_missing_answer_costs_one_more_round_trip()
+    {
+        AgentBlueprint rival = Market.Worker("rival", 2, 0.005, Usual, watched: false);
+
+        AwardTimes(Stream(Usual, 1, 1, Worker(), rival, Mute) with { Link = RarelyLossy }).ShouldBe([1.04]);
+    }
+
+    [Fact]
+    public void On_a_lossy_link_a_lone_bid_wins_after_three_more_calls_to_the_silent_agent() =>
+        AwardTimes(Stream(Usual, 1, 1, Worker(), Mute) with { Link = RarelyLossy }).ShouldBe([1 + (4 * 0.04)], 1e-9);
 
     [Theory]
     [InlineData(0)]

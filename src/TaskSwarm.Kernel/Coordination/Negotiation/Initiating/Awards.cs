@@ -9,7 +9,7 @@ namespace TaskSwarm.Kernel.Negotiation;
 /// <summary>Sends awards to their winners, ends awards, and closes tasks. Each award is a lease.</summary>
 internal sealed class Awards(
     ContractNetOptions options, IInitiatorHost host, TaskBook tasks, PeerWatch peers, CallGroups? groups,
-    Bidders? bidders, ReplyTimes times, AwardAccounts? accounts)
+    Bidders? bidders, ReplyTimes times, AwardAccounts? accounts, BidderRecords records)
 {
     /// <summary>The round number of a direct award, which is made without a call for proposals.</summary>
     public const int Direct = 0;
@@ -42,6 +42,11 @@ internal sealed class Awards(
     public Outcome Grant(AgentContext context, OpenTask open, Bid winner, IReadOnlyList<AgentId>? team = null)
     {
         PendingCall? call = open.HasCall ? open.Call : null;
+        if (call is not null)
+        {
+            records.Explain(context, open.Task.Id, winner, call.Bids);
+        }
+
         HandTo(context, open, winner, ReasonCode.Replanned);
         Send(context, open, open.Award.HeardAt);
         ScheduleAwardQuery(context, open);
@@ -222,11 +227,13 @@ internal sealed class Awards(
         }
 
         bidders?.NoteAward(context, open.Holder, open.Task, tasks.IsCalling);
-        context.Send(open.Holder, new AcceptProposal(open.ConversationOf(context), open.Round, open.Task, open.Attempt)
+        var award = new AcceptProposal(open.ConversationOf(context), open.Round, open.Task, open.Attempt)
         {
             LeasedFrom = leasedFrom,
             Terms = terms,
-        });
+        };
+        context.Send(
+            open.Holder, open.Price is double price ? new PricedAward(award, price, options.Penalty) : (IMessage)award);
     }
 
     /// <summary>The size in bytes of an award's typed input, or of other terms that take longer than a heartbeat
@@ -247,10 +254,16 @@ internal sealed class Awards(
             context.Emit(new TaskTransferred(open.Task.Id, open.Holder, cause));
         }
 
+        if (options.Payment is PaymentRule rule)
+        {
+            open.Price = Pricing.PriceOf(rule, open, winner.Bidder) ?? open.Price ?? winner.Cost;
+        }
+
         End(context, open, ReasonCode.Replanned);
         accounts?.Begin(context, open, winner);
         tasks.Move(open, InitiatorPhase.Awarded);
         open.BeginAward(winner.Bidder);
+        records.OnAwarded(winner.Bidder, context.Now);
         peers.AllowForLink(context, open.Holder);
         open.Award.HeardAt = LeaseStart(open, context.Now);
         groups?.BeginAward(open, context.Now);
@@ -258,6 +271,10 @@ internal sealed class Awards(
         // The holder is not considered failed before its lease has expired.
         peers.Excuse(open.Holder, open.Award.HeardAt);
         context.Emit(new TaskAwarded(open.Task.Id, open.Attempt, winner.Bidder, winner.Cost));
+        if (open.Price is double price)
+        {
+            context.Emit(new AwardPriced(open.Task.Id, winner.Bidder, price, options.Penalty ?? 0));
+        }
     }
 
     /// <summary>The start of a new award's lease, normally now. A direct award to a holder that has been silent for a

@@ -33,7 +33,7 @@ internal sealed class BackOff(
             open.Setbacks.LastFailure = reason;
         }
 
-        if (reason.Data is TaskReason.PartFailed)
+        if (reason.Data is TaskReason.PartFailed or TaskReason.Unprofitable)
         {
             (open.Setbacks.GivenUpBy ??= []).Add(by);
         }

@@ -10,7 +10,8 @@ namespace TaskSwarm.Kernel.Negotiation;
 /// the holders fail.</summary>
 internal sealed class Holders(
     ContractNetOptions options, TaskBook tasks, PeerWatch peers, CallGroups? groups, Awards awards, Rounds rounds,
-    BackOff backOff, Recalls recalls, Reconciliation reconciliation, Returns? returns, AwardAccounts? accounts)
+    BackOff backOff, Recalls recalls, Reconciliation reconciliation, Returns? returns, AwardAccounts? accounts,
+    BidderRecords records)
 {
     private readonly SortedDictionary<int, int> _doneBy = [];
 
@@ -71,6 +72,7 @@ internal sealed class Holders(
             }
 
             backOff.OnDone(context, task);
+            records.OnDone(context, by);
             yield return new Outcome.Done(open.Task, by, done);
             yield return awards.Close(context, open, TaskState.Done);
         }
@@ -93,6 +95,17 @@ internal sealed class Holders(
         if (failure.Reason.Data is TaskReason.Busy)
         {
             return Outcome.Of(rounds.OfferAgain(context, open, failure.Reason));
+        }
+
+        if (open.Price is not null)
+        {
+            context.Emit(new AwardBroken(open.Task.Id, by));
+        }
+
+        if (failure.Reason is { Code: ReasonCode.HolderCrashed or ReasonCode.HolderBrokeDown }
+            or { Code: ReasonCode.Other, Data: null })
+        {
+            records.OnFailed(context, by);
         }
 
         backOff.NoteFailure(open, by, failure.Reason);
@@ -304,6 +317,7 @@ internal sealed class Holders(
     private IEnumerable<Outcome> HandleRecovery(
         AgentContext context, AgentId agent, ParticipantHeartbeat heartbeat, bool hasRestarted)
     {
+        records.OnBack(context, agent, heartbeat.UpSince);
         if (hasRestarted)
         {
             // However short the downtime was, awards that the restarted holder no longer lists are lost.
@@ -331,6 +345,15 @@ internal sealed class Holders(
     private IEnumerable<Outcome> Lose(AgentContext context, AgentId failed, OpenTask[] lost, Reason reason)
     {
         groups?.NoteFailure(failed);
+        if (lost.Length > 0 && reason == ReasonCode.HolderUnheard)
+        {
+            records.OnSilent(failed);
+        }
+        else if (lost.Length > 0)
+        {
+            records.OnFailed(context, failed);
+        }
+
         context.Emit(new FailureDetected(failed));
         yield return new Outcome.Suspected(failed);
 

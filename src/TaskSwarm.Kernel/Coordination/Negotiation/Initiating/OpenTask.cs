@@ -34,6 +34,9 @@ internal sealed class OpenTask(TaskSpec task)
 
     public int Attempt { get; set; }
 
+    /// <summary>With payments, the price of the latest award. A task that moves without a call keeps it.</summary>
+    public double? Price { get; set; }
+
     public CallRecord LastCall { get; } = new();
 
     public SetbackRecord Setbacks { get; } = new();
@@ -67,9 +70,9 @@ internal sealed class OpenTask(TaskSpec task)
     /// missing answers are worth waiting for.</summary>
     public bool SeeksKeeper => Call.Keeper == AgentId.None && LastCall.Part is { IsRepeated: true };
 
-    /// <summary>The round number given to the award rule. It excludes rounds that only call further groups or renew
-    /// stale bids.</summary>
-    public int Iteration => Round - Call.Groups - (LastCall.Concurrent?.Renewals ?? 0);
+    /// <summary>The round number given to the award rule. It excludes rounds that only call further groups, repeat
+    /// a call, or renew stale bids.</summary>
+    public int Iteration => Round - Call.Groups - Call.Repeats - (LastCall.Concurrent?.Renewals ?? 0);
 
     /// <summary>The agents that have not answered the latest round.</summary>
     public IEnumerable<AgentId> Unanswered => _pending?.Awaited ?? LastCall.Unanswered ?? [];

@@ -31,10 +31,7 @@ internal sealed class PendingCall
 
     public bool ExpectsAnswers => Awaited.Count > Overdue.Count;
 
-    /// <summary>The agents that did not answer in the last round that asked them.</summary>
-    public SortedSet<AgentId> Unheard { get; } = [];
-
-    /// <summary>How many rounds have asked the <see cref="Unheard"/> agents again.</summary>
+    /// <summary>How many rounds have only asked again the agents that had not answered.</summary>
     public int Repeats { get; set; }
 
     /// <summary>All agents called so far, when a directory selects them group by group.</summary>
@@ -44,6 +41,10 @@ internal sealed class PendingCall
     public int Groups { get; set; }
 
     public SortedDictionary<int, double> Bids { get; } = [];
+
+    /// <summary>With payments, the bids as they were made; <see cref="Bids"/> has the costs that they compete at.
+    /// </summary>
+    public Dictionary<AgentId, double>? Stated { get; set; }
 
     /// <summary>The typed bids by bidder, whose scores are in <see cref="Bids"/>; null if there are none.</summary>
     public Dictionary<AgentId, Payload>? Offers { get; set; }
@@ -56,7 +57,6 @@ internal sealed class PendingCall
     {
         Awaited.Clear();
         Awaited.UnionWith(agents);
-        Unheard.ExceptWith(agents);
         AskedInRound = agents.Count;
         RefusalsOfRound = 0;
         Overdue.Clear();

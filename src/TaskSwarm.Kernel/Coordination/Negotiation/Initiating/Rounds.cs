@@ -14,7 +14,7 @@ namespace TaskSwarm.Kernel.Negotiation;
 internal sealed class Rounds(
     ContractNetOptions options, IAwardRule? rule, IBatchRule? batch, IInitiatorHost host, TaskBook tasks,
     PeerWatch peers, CallGroups? groups, Awards awards, BackOff backOff, CallWindow? window,
-    Prerequisites? prerequisites, OverdueAnswers? overdue)
+    Prerequisites? prerequisites, OverdueAnswers? overdue, BidderRecords records)
 {
     /// <summary>How often a call without bids is repeated immediately if answers may have been lost.</summary>
     private const int QuickRepeats = 3;
@@ -95,6 +95,9 @@ internal sealed class Rounds(
     public bool IsLowestCost(AgentContext context, OpenTask open) =>
         rule is LowestCost && !context.HasOutsideAwards && !open.Task.IsTeamwork;
 
+    /// <summary>Whether a bid that cannot win still matters, since it may set the price.</summary>
+    public bool HasSecondPrice => options.Payment == PaymentRule.SecondPrice;
+
     /// <summary>Ends the call or the award of a task, before it is announced again.</summary>
     public void Reopen(AgentContext context, OpenTask open, Reason reason)
     {
@@ -146,7 +149,13 @@ internal sealed class Rounds(
         }
 
         open.Setbacks.Unable.Remove(bidder);
-        open.Call.Bids[bidder.Index] = host is IBidJudge judge ? judge.Weigh(bidder, propose) : propose.Cost;
+        double cost = host is IBidJudge judge ? judge.Weigh(bidder, propose) : propose.Cost;
+        open.Call.Bids[bidder.Index] = propose is ProposeOffer ? cost : records.Expected(bidder, cost);
+        if (options.Payment is not null)
+        {
+            (open.Call.Stated ??= [])[bidder] = propose.Cost;
+        }
+
         window?.Record(open, bidder, propose.Terms?.End);
         groups?.NoteProposal(open, bidder, propose);
         return AfterAnswer(context, open, bidder);
@@ -183,42 +192,6 @@ internal sealed class Rounds(
             : Hear(context, bidder, new Refuse(propose.Conversation, propose.Round, new CommonRefusal.Unacceptable()));
     }
 
-    /// <summary>Repeats the call for a subcontracted part to the agents that have not answered, since one of them may
-    /// already have done the part.</summary>
-    /// <returns>Whether the call was repeated.</returns>
-    public bool AsksAgainForPart(AgentContext context, OpenTask open)
-    {
-        if (!open.SeeksKeeper || open.Round > QuickRepeats || open.LastCall.Concurrent is not { Renewals: 0 }
-            || open.Call.Awaited.All(window!.Bidders.IsSilent))
-        {
-            return false;
-        }
-
-        // Keep the counts, so that the RoundDecided event includes the answers from before the repeat.
-        (int asked, int refusals) = (open.Call.AskedInRound, open.Call.RefusalsOfRound);
-        Ask(context, open, [.. open.Call.Awaited], double.PositiveInfinity);
-        open.Call.AskedInRound = asked;
-        open.Call.RefusalsOfRound = refusals;
-        return true;
-    }
-
-    /// <summary>Repeats a call to the agents that have not answered, if a bid may have no rival: it is the only one, or
-    /// a team may need all. However dear that bid is, it would win just because the others were lost.</summary>
-    /// <returns>Whether the call was repeated.</returns>
-    public bool AsksForRivals(AgentContext context, OpenTask open)
-    {
-        if (!options.SeeksRivals || !context.IsNetworkLossy
-            || open.Call is not { Bids.Count: > 0, Unheard.Count: > 0, Repeats: < QuickRepeats }
-            || (open.Call.Bids.Count > 1 && !open.Task.IsTeamwork))
-        {
-            return false;
-        }
-
-        open.Call.Repeats++;
-        Ask(context, open, [.. open.Call.Unheard], double.PositiveInfinity);
-        return true;
-    }
-
     public IEnumerable<Outcome> Hear(AgentContext context, AgentId bidder, Refuse refuse)
     {
         window?.HearRefusal(bidder);
@@ -252,6 +225,11 @@ internal sealed class Rounds(
     /// <summary>Decides a round whose answers are complete or whose deadline has come.</summary>
     public IEnumerable<Outcome> Decide(AgentContext context, OpenTask open)
     {
+        if (AsksSilentAgain(context, open))
+        {
+            return [];
+        }
+
         if (window is not null)
         {
             CloseRound(context, open);
@@ -323,7 +301,6 @@ internal sealed class Rounds(
 
         open.LastCall.RoundsInVain =
             call.Awaited.Count > 0 && call.Bids.Count == 0 ? open.LastCall.RoundsInVain + 1 : 0;
-        call.Unheard.UnionWith(call.Awaited);
         if (isEarly)
         {
             call.Awaited.Clear();
@@ -435,6 +412,28 @@ internal sealed class Rounds(
         return Array.FindAll(bids, bid => bid == drawn || bid.Cost > lowest);
     }
 
+    /// <summary>Repeats a call to the agents that have not answered, if the decision depends on them: one may have done
+    /// a subcontracted part already, or a bid would win, however dear, just because the others were lost.</summary>
+    /// <returns>Whether the call was repeated.</returns>
+    private bool AsksSilentAgain(AgentContext context, OpenTask open)
+    {
+        PendingCall call = open.Call;
+        bool lacksRival = context.IsNetworkLossy && options.StatedReplyWithin is null
+            && (open.Task.IsTeamwork ? call.Bids.Count > 0 : call.Bids.Count == 1);
+        if (window is null || call.Repeats >= QuickRepeats || !(open.SeeksKeeper || lacksRival)
+            || open.LastCall.Concurrent is not { Renewals: 0 } || call.Awaited.All(window.Bidders.IsSilent))
+        {
+            return false;
+        }
+
+        // Keep the counts, so that the RoundDecided event includes the answers from before the repeat.
+        (int asked, int refusals) = (call.AskedInRound, call.RefusalsOfRound);
+        call.Repeats++;
+        Ask(context, open, [.. call.Awaited], double.PositiveInfinity);
+        (call.AskedInRound, call.RefusalsOfRound) = (asked, refusals);
+        return true;
+    }
+
     private double? Score(AgentContext context, OpenTask open, AgentId bidder, Payload offer)
     {
         double score = host.Score(context, open.Task.Id, offer, bidder);
@@ -487,11 +486,6 @@ internal sealed class Rounds(
     private Outcome? DecideAlone(AgentContext context, OpenTask open)
     {
         Bid[] valid = EndRound(context, open);
-        if (AsksForRivals(context, open))
-        {
-            return null;
-        }
-
         AwardDecision decision = Choose(context, open, valid);
         if (Rescore(context, open, decision))
         {

@@ -10,8 +10,8 @@ internal sealed class SetbackRecord
     /// <summary>The holders that have declined or failed the task, with one entry per failure.</summary>
     public List<AgentId> FailedBy { get; } = [];
 
-    /// <summary>The contractors that failed the task because one of its parts failed; null for none. The part has used
-    /// up its attempts, so these contractors do not get the task again.</summary>
+    /// <summary>The agents that do not get the task again; null for none. They have given it back for its price, or
+    /// failed it because one of its parts has used up its attempts.</summary>
     public List<AgentId>? GivenUpBy { get; set; }
 
     public Reason LastFailure { get; set; }

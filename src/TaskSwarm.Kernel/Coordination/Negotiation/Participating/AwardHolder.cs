@@ -75,6 +75,23 @@ internal sealed class AwardHolder(
         heartbeats.Beat(context);
     }
 
+    /// <summary>Gives back a new award that would lose the agent more than its penalty (levelled commitment; Sandholm
+    /// and Lesser, AAAI 1996).</summary>
+    /// <returns>Whether it has.</returns>
+    public bool TryGiveBack(AgentContext context, AgentId initiator, PricedAward priced)
+    {
+        AcceptProposal award = priced.Award;
+        if (!responder.IsUnprofitable(context, priced) || awards.FindAward(award.Task.Id) is not null)
+        {
+            return false;
+        }
+
+        heartbeats.Add(initiator);
+        Reports.Deliver(
+            context, new InformFailure(award.Conversation, award.Round, award.Attempt, new TaskReason.Unprofitable()));
+        return true;
+    }
+
     /// <summary>Tells the initiator whether an award has arrived. If it has not, the initiator resends the award.
     /// </summary>
     public void Answer(AgentContext context, AgentId initiator, AwardQuery asked)

@@ -13,6 +13,9 @@ internal sealed class CallResponder(ContractNetOptions options, IParticipantHost
     /// <summary>Tracks which sent bids have become stale; null under <see cref="StaleBidPolicy.Trust"/>.</summary>
     private readonly PendingBids? _bids = options.StaleBids == StaleBidPolicy.Renew ? new PendingBids(options) : null;
 
+    /// <summary>With payments, the built-in bid for each task until its call is decided.</summary>
+    private readonly Dictionary<TaskId, double> _trueCosts = [];
+
     /// <summary>Whether the agent refuses all calls, because it has declined an award for lack of time and no task has
     /// ended since.</summary>
     public bool IsFull { get; set; }
@@ -36,6 +39,11 @@ internal sealed class CallResponder(ContractNetOptions options, IParticipantHost
         AgentContext context, AgentId initiator, CallForProposals call, BidDecision builtIn,
         Func<HeldTask, bool>? isWorthWaitingFor = null)
     {
+        if (options.Payment is not null && builtIn.Refusal is null)
+        {
+            _trueCosts[call.Task.Id] = builtIn.Cost;
+        }
+
         BidDecision decision = OutsideRules.Reconsider(context, call.Task, builtIn, host, call);
         Reason? refusal = decision.Refusal;
         double cost = decision.Cost * context.BidFactor;
@@ -64,6 +72,11 @@ internal sealed class CallResponder(ContractNetOptions options, IParticipantHost
     public void OnRejected(AgentContext context, RejectProposal reject)
     {
         _bids?.OnRejected(reject);
+        if (reject.Reason == RejectionReason.Outbid)
+        {
+            _trueCosts.Remove(reject.Conversation.Task);
+        }
+
         host.OnRejected(context, reject);
     }
 
@@ -89,6 +102,19 @@ internal sealed class CallResponder(ContractNetOptions options, IParticipantHost
         _bids.OnAnswered(context.Now, call, cost, decision.Offer);
         var failure = new InformFailure(accept.Conversation, accept.Round, accept.Attempt, new TaskReason.StaleBid());
         return new NewBid(failure, cost, decision.Offer);
+    }
+
+    /// <summary>Records what an awarded task truly costs the agent.</summary>
+    /// <returns>Whether giving the task back costs less than doing it.</returns>
+    public bool IsUnprofitable(AgentContext context, PricedAward priced)
+    {
+        if (!_trueCosts.Remove(priced.Award.Task.Id, out double cost))
+        {
+            return false;
+        }
+
+        context.Emit(new AwardCosted(priced.Award.Task.Id, cost));
+        return cost - priced.Price > priced.Penalty;
     }
 
     /// <inheritdoc cref="PendingBids.OnAccepted"/>

@@ -86,6 +86,8 @@ situations:
       - { name: other, agents: [c] }
       - { name: team, parent: all, agents: [a], supervision: { policy: escalate }, onEscalation: { policy: escalate } }
     x-try: { "squads[].parent": other }
+  - { <<: *fault, name: paid, x-for: allocation.(payment|penalty),
+      allocation: { heartbeat: 1s, payment: first-price, penalty: 2 } }
   - { <<: *base, name: directory, x-for: allocation.directory,
       allocation: { heartbeat: 1s, directory: { first: 1, renew: 2s } } }
   - { <<: *base, name: consensus, x-for: allocation.topology, allocation: { heartbeat: 1s, strategy: cbba } }

@@ -96,8 +96,7 @@ internal sealed class ConcurrentCalls(
         call.Favourite = AgentId.None;
         Bid[] valid = rounds.ValidBids(open);
         var ranking = new BidRanking(context, open, valid, earlier, window.Bidders, ForecastFor(context));
-        if ((!call.IsClosed && !TryCloseEarly(context, open, ranking, earlier))
-            || rounds.AsksForRivals(context, open))
+        if (!call.IsClosed && !TryCloseEarly(context, open, ranking, earlier))
         {
             return null;
         }
@@ -192,7 +191,7 @@ internal sealed class ConcurrentCalls(
 
         // Under any rule but the lowest cost, every missing bid might win, so all bids are awaited.
         bool needsAll = !rounds.IsLowestCost(context, open) || open.Setbacks.FailedBy.Contains(ranking.Bids[0].Bidder)
-            || forecast.CanWaitFreely(open.Task, ranking.Bids);
+            || rounds.HasSecondPrice || forecast.CanWaitFreely(open.Task, ranking.Bids);
         double negligibleWait = Negligible * forecast.SecondsOf(open.Task, ranking.Lowest);
         bool MayHavePart(AgentId agent) => open.SeeksKeeper && !window.Bidders.IsSilent(agent);
         call.WaitsFor = awaited.Where(bid => needsAll || bid.Wait.Seconds <= negligibleWait || MayHavePart(bid.Bidder))
