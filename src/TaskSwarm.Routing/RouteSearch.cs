@@ -41,7 +41,7 @@ internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
     {
         var unplanned = problem.Requests.ToDictionary(request => request.Id);
         var routes = new Route[problem.Vehicles.Count];
-        _calendar = problem.Vehicles.Select(own => own.Vehicle.Calendar).MaxBy(one => one?.Edition)?.Binding;
+        _calendar = problem.Vehicles.Select(own => own.Vehicle.Calendar).MaxBy(one => one?.Edition)?.AsBinding();
         for (int v = 0; v < routes.Length; v++)
         {
             routes[v] = FeasiblePart(problem.Vehicles[v], unplanned);
@@ -90,14 +90,14 @@ internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
     [
         .. from vehicle in model.Fleet
            let route = new Route(vehicle.Spec, vehicle.Start, model.StopsOf(vehicle.Index, plan.Routes[vehicle.Index]))
-           select route.In(plan.Calendar?.Binding),
+           select route.TimedBy(plan.Calendar?.AsBinding()),
     ];
 
     /// <summary>A vehicle's route with the requests as they are now, without those that it must not or cannot keep.
     /// </summary>
     private Route FeasiblePart(VehicleState vehicle, Dictionary<int, TransportRequest> unplanned)
     {
-        var route = new Route(vehicle.Vehicle, vehicle.Start, []).In(_calendar);
+        var route = new Route(vehicle.Vehicle, vehicle.Start, []).TimedBy(_calendar);
         var stops = new List<Stop>();
         foreach (Stop stop in vehicle.Stops)
         {
@@ -228,7 +228,7 @@ internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
         for (int v = 0; v < routes.Length; v++)
         {
             bool mayTake = pin is null ? !IsPinned(routes[v]) : routes[v].Vehicle.Name == pin;
-            if (mayTake && routes[v].In(_calendar?.Open).With(request) is { } longer
+            if (mayTake && routes[v].TimedBy(_calendar?.AsOpen()).With(request) is { } longer
                 && longer.Cost - routes[v].Cost < lowest)
             {
                 best = (v, longer);

@@ -32,7 +32,7 @@ internal sealed class SearchRoute(RoutingModel model) : RouteSegments
     public Duration PaidSlack { get; private set; }
 
     /// <summary>Its times at shared places.</summary>
-    public List<Stay> Stays { get; } = [];
+    public List<PlaceStay> Stays { get; } = [];
 
     /// <summary>The length of its day.</summary>
     public double Hours { get; private set; }

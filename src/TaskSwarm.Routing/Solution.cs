@@ -94,7 +94,7 @@ internal sealed class Solution
     public void Load(SavedSolution plan)
     {
         Array.Fill(VehicleOf, Nobody);
-        _model.Calendar = plan.Calendar?.Binding;
+        _model.Calendar = plan.Calendar?.AsBinding();
         for (int vehicle = 0; vehicle < Routes.Length; vehicle++)
         {
             Routes[vehicle].Set(_model.Fleet[vehicle], plan.Routes[vehicle]);
@@ -102,7 +102,7 @@ internal sealed class Solution
             Book(Routes[vehicle]);
         }
 
-        _model.Calendar = _model.Calendar?.Open;
+        _model.Calendar = _model.Calendar?.AsOpen();
         Absent.Clear();
         Absent.AddRange(Enumerable.Range(0, VehicleOf.Length).Where(request => VehicleOf[request] == Nobody));
         Cost = Routes.Sum(route => route.Cost);

@@ -104,9 +104,9 @@ public sealed partial class Route : IRestorable
 
     /// <summary>The turn at a shared place that the vehicle has at the end of its next leg; null for none.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
-    public Stay? NextStay => Vehicle.Calendar is { } calendar
+    public PlaceStay? NextStay => Vehicle.Calendar is { } calendar
         && new RouteTurns(_vehicle, calendar, _schedule.Visits).First is { Exists: true } turn
-        ? new Stay(turn.Key, turn.Begin.Micros, turn.Length.Micros)
+        ? new PlaceStay(turn.Key, turn.Begin.Micros, turn.Length.Micros)
         : null;
 
     /// <summary>When the vehicle can leave its depot after its turn at a dock; otherwise the time of its start.
@@ -166,16 +166,16 @@ public sealed partial class Route : IRestorable
 
     /// <summary>The route's stays at shared places; none if its vehicle has no calendar.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
-    public Itinerary Itinerary()
+    public PlaceItinerary Itinerary()
     {
-        List<Stay> stays = [];
+        List<PlaceStay> stays = [];
         StayList.Fill(stays, _vehicle, _schedule);
-        return new Itinerary(Vehicle.Name, [.. stays]);
+        return new PlaceItinerary(Vehicle.Name, [.. stays]);
     }
 
     /// <summary>The same stops, timed by another calendar or by none.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
-    public Route In(PlaceCalendar? calendar) =>
+    public Route TimedBy(PlaceCalendar? calendar) =>
         calendar is null && Vehicle.Calendar is null ? this : new(Vehicle with { Calendar = calendar }, Start, _stops);
 
     /// <summary>An independent copy with the same start and stops.</summary>

@@ -15,7 +15,7 @@ internal sealed partial class Driver
     private long _actualService;
 
     /// <summary>The stay that the vehicle drives to or waits for; null if there is none.</summary>
-    private Stay? NextStay
+    private PlaceStay? NextStay
     {
         get
         {

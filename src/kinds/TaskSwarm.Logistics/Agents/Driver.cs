@@ -143,14 +143,14 @@ internal sealed partial class Driver(
 
     /// <summary>The stays at shared places that the vehicle needs, beginning with the one that it has or drives to.
     /// </summary>
-    public ImmutableArray<Stay> StaysAhead(long now)
+    public ImmutableArray<PlaceStay> StaysAhead(long now)
     {
         if (!IsInRound)
         {
             _depot.UpdateRoute(now);
         }
 
-        Stay[] stays = [.. Route.Itinerary().Stays];
+        PlaceStay[] stays = [.. Route.Itinerary().Stays];
         if (stays is [{ Key.Kind: StayKind.Loading } first, ..] && _depot.LoadingAhead > 0 && IsIdle)
         {
             stays[0] = _depot.LoadingFor(first, DepartureAt(now));

@@ -47,7 +47,7 @@ internal sealed class OwnedRoute(VehicleSpec vehicle)
     {
         if (calendar is not null)
         {
-            route.Retime(route.Vehicle with { Calendar = calendar.Binding });
+            route.Retime(route.Vehicle with { Calendar = calendar.AsBinding() });
         }
 
         route.Reset(route.Start, stops);

@@ -66,7 +66,7 @@ internal sealed class RouteBids(
         }
 
         Route route = bookings.ForBids(own.Route);
-        Option? best = Cheapest(route, request, now, turn);
+        Option? best = WithAnyTimes(route, request, now, turn);
         Route? changed = best is not null ? null : terms switch
         {
             AdditionalTours => route.WithTourFor(request),
@@ -89,7 +89,7 @@ internal sealed class RouteBids(
     public int[]? Take(TransportRequest request, long now, Diversion? turn, Action<Diversion> takeTurn)
     {
         Route route = bookings.ForBids(own.Route);
-        if (Cheapest(route, request, now, turn) is { } best)
+        if (WithAnyTimes(route, request, now, turn) is { } best)
         {
             if (best.Turn is not null)
             {
@@ -122,7 +122,7 @@ internal sealed class RouteBids(
 
     private void Follow(Route planned)
     {
-        own.Change(route => OwnedRoute.Replace(route, planned.Stops, bookings.Calendar?.With(planned)));
+        own.Change(route => OwnedRoute.Replace(route, planned.Stops, planned.Vehicle.Calendar?.With(planned)));
         bookings.AskAgain();
     }
 
@@ -140,10 +140,24 @@ internal sealed class RouteBids(
         .Where(stop => stop.Kind != StopKind.Reload && changed.IndexOf(stop.Request.Id) < 0)
         .Select(stop => stop.Request).DistinctBy(request => request.Id);
 
+    /// <summary>With the free times at shared places, or else with those that others can give up.</summary>
+    private Option? WithAnyTimes(Route route, TransportRequest request, long now, Diversion? turn)
+    {
+        if (Cheapest(route, request, now, turn) is { } best)
+        {
+            return best;
+        }
+
+        Option? free = null;
+        Route? moved = bookings.WithOthersMoved(route, empty => (free = Cheapest(empty, request, now, turn))?.After);
+        return moved is null ? null : OptionOf(free!.Before, moved) with { Turn = free.Turn };
+    }
+
     private Option? Cheapest(Route route, TransportRequest request, long now, Diversion? turn)
     {
         Option? ahead = CheapestOn(route, request, addsTours: now >= plan.PlanningEndMicros);
-        if (turn is null || CheapestOn(bookings.ForBids(turn.Route), request, addsTours: true) is not { } turning
+        if (turn is null
+            || CheapestOn(turn.Route.TimedBy(route.Vehicle.Calendar), request, addsTours: true) is not { } turning
             || turn.IsNeedlessFor(turning.After.Stops))
         {
             return ahead;

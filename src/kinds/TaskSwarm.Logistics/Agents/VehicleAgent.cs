@@ -258,6 +258,11 @@ internal sealed class VehicleAgent : Agent, IParticipantHost, IStopsAtCrash, IIn
         return _bookings.ForBids(_own.Route);
     }
 
+    /// <summary>The <see cref="OpenRoute"/> with a request, as a bid would have it; null if that does not fit.
+    /// </summary>
+    public Route? With(Route open, TransportRequest request) =>
+        open.With(request) ?? _bookings.WithOthersMoved(open, route => route.With(request));
+
     public BidDecision Evaluate(AgentContext context, CallForProposals call)
     {
         Arrivals.Hear(_plan.Requests[call.Task.Id.Number]);

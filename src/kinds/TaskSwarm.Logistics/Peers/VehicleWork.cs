@@ -227,7 +227,7 @@ internal sealed class VehicleWork(PeerFleetPlan plan, int index) : PeerWork(plan
             TaskSpec served = task with { WindowEnd = end };
             TransportRequest request = Fleet.RequestOf(served);
             double late = LateCost * (end - task.WindowEnd).Seconds;
-            if ((route.With(request) ?? route.WithTourFor(request)) is { } with)
+            if (_vehicle.With(route, request) is { } with)
             {
                 return new(served, with, late);
             }

@@ -12,25 +12,28 @@ namespace TaskSwarm.Logistics.Queues;
 /// <param name="Number">The vehicle's serial number for this request.</param>
 /// <param name="Stays">The stays, in the vehicle's order.</param>
 /// <param name="IsPartOfPlan">Whether other vehicles are changing their routes together with this one.</param>
-internal sealed record RequestTimes(int Number, ImmutableArray<Stay> Stays, bool IsPartOfPlan) : IUnrecordedMessage;
+internal sealed record RequestTimes(int Number, ImmutableArray<PlaceStay> Stays, bool IsPartOfPlan)
+    : IUnrecordedMessage;
 
 /// <summary>The times of all vehicles. <c>Number</c> is that of the receiver's last request, or null if its own times
 /// are as it knows them.</summary>
-internal sealed record TimesGranted(int? Number, PlaceCalendar Calendar) : IUnrecordedMessage;
+internal sealed record TimesGranted(int? Number, PlaceCalendar Calendar, ImmutableArray<PlaceItinerary> Itineraries)
+    : IUnrecordedMessage;
 
 /// <summary>The stays of a vehicle's draft in a re-auction, or those that it would have with a lot.</summary>
-internal sealed record DraftStays(ImmutableArray<Stay> Stays, bool IsTrial) : IUnrecordedMessage;
+internal sealed record DraftStays(ImmutableArray<PlaceStay> Stays, bool IsTrial) : IUnrecordedMessage;
 
-/// <summary>Grants the times of the shared places by a <see cref="Timetable"/>, and tells all vehicles when they
+/// <summary>Grants the times of the shared places by a <see cref="PlaceTimetable"/>, and tells all vehicles when they
 /// change. It also clears the lots of a re-auction, so that the dispatcher learns nothing of any stay.</summary>
 internal sealed class BookingDesk(FleetPlan plan)
 {
-    private readonly Itinerary[] _booked = ItinerariesOf(plan);
-    private readonly Itinerary[] _drafts = ItinerariesOf(plan);
-    private readonly Itinerary[] _trials = ItinerariesOf(plan);
+    private readonly PlaceItinerary[] _booked = ItinerariesOf(plan);
+    private readonly PlaceItinerary[] _drafts = ItinerariesOf(plan);
+    private readonly PlaceItinerary[] _trials = ItinerariesOf(plan);
     private readonly int[] _numbers = new int[plan.Fleet.Count];
     private readonly SortedSet<int> _unanswered = [];
-    private PlaceCalendar _published = PlaceCalendar.EmptyFor(plan.Places);
+    private ImmutableArray<PlaceItinerary> _published = [];
+    private int _edition;
     private SimTime _grantsAt;
 
     private IEnumerable<int> Vehicles => Enumerable.Range(0, _booked.Length);
@@ -44,7 +47,7 @@ internal sealed class BookingDesk(FleetPlan plan)
                 Note(context, vehicle, request);
                 break;
             case DraftStays draft:
-                (draft.IsTrial ? _trials : _drafts)[vehicle] = new Itinerary(plan.Fleet[vehicle].Name, draft.Stays);
+                (draft.IsTrial ? _trials : _drafts)[vehicle] = new(plan.Fleet[vehicle].Name, draft.Stays);
                 break;
             case CallForClearance call:
                 context.Send(sender, new LotsCleared(call.At, Clear(call, context.Now.Micros)));
@@ -61,38 +64,41 @@ internal sealed class BookingDesk(FleetPlan plan)
         }
 
         long now = context.Now.Micros;
-        (Itinerary[] granted, PlaceCalendar calendar) = Timetable.Of(plan.Places, From(now, _booked)).Grant();
+        (PlaceItinerary[] granted, PlaceCalendar calendar) = PlaceTimetable.Of(plan.Places, From(now, _booked)).Grant();
         _unanswered.UnionWith(Vehicles.Where(vehicle => !HaveSameTimes(granted[vehicle], _booked[vehicle])));
         granted.CopyTo(_booked, 0);
-        bool isNews = !Ahead(calendar, now).SequenceEqual(Ahead(_published, now));
-        _published = calendar with { Edition = _published.Edition + 1 };
+        bool isNews = !Ahead(granted, now).SequenceEqual(Ahead(_published, now));
+        _published = [.. granted];
+        calendar = calendar with { Edition = ++_edition };
         foreach (int vehicle in isNews ? Vehicles : _unanswered)
         {
             int? number = _unanswered.Contains(vehicle) ? _numbers[vehicle] : null;
-            context.Send(FleetAgentIds.Vehicle(vehicle), new TimesGranted(number, _published));
+            context.Send(FleetAgentIds.Vehicle(vehicle), new TimesGranted(number, calendar, _published));
         }
 
         _unanswered.Clear();
     }
 
-    private static Itinerary[] ItinerariesOf(FleetPlan plan) =>
-        [.. plan.Fleet.Select(van => new Itinerary(van.Name, []))];
+    private static PlaceItinerary[] ItinerariesOf(FleetPlan plan) =>
+        [.. plan.Fleet.Select(van => new PlaceItinerary(van.Name, []))];
 
-    private static bool HaveSameTimes(Itinerary one, Itinerary other) =>
+    private static bool HaveSameTimes(PlaceItinerary one, PlaceItinerary other) =>
         one.Stays.SequenceEqual(other.Stays, static (stay, same) => stay.Begin == same.Begin);
 
-    /// <summary>Who has which place when, from now on.</summary>
-    private static IEnumerable<(int, long, long, string)> Ahead(PlaceCalendar calendar, long now) =>
-        from place in calendar.Bookings
-        from booking in place
-        where booking.End > now
-        select (booking.Key.Place, booking.Begin, booking.End, booking.Vehicle);
+    /// <summary>Who has which place when from now on, and how far that can be put off.</summary>
+    private static IEnumerable<(string, int, long, long, long)> Ahead(
+        IEnumerable<PlaceItinerary> itineraries, long now) =>
+        from itinerary in itineraries
+        from stay in itinerary.Stays
+        where stay.End > now
+        select (itinerary.Vehicle, stay.Key.Place, stay.Begin, stay.End, stay.Latest);
 
     /// <summary>No stay moves up into the past. One whose time has just come keeps it, since the vehicle's word that it
     /// is there may be on its way.</summary>
-    private static Itinerary[] From(long now, Itinerary[] itineraries)
+    private static PlaceItinerary[] From(long now, PlaceItinerary[] itineraries)
     {
-        Stay FromNow(Stay stay) => stay with { Earliest = Math.Max(stay.Earliest, Math.Min(now, stay.Begin)) };
+        PlaceStay FromNow(PlaceStay stay) =>
+            stay with { Earliest = Math.Max(stay.Earliest, Math.Min(now, stay.Begin)) };
         return Array.ConvertAll(itineraries, one => one with { Stays = [.. one.Stays.Select(FromNow)] });
     }
 
@@ -115,13 +121,13 @@ internal sealed class BookingDesk(FleetPlan plan)
     /// more than it has room for.</summary>
     private ImmutableArray<double> Clear(CallForClearance call, long now)
     {
-        Itinerary[] present = From(now, With(_booked, _drafts, call.Members));
-        var before = Timetable.Of(plan.Places, present, goodEnough: default(Lateness));
+        PlaceItinerary[] present = From(now, With(_booked, _drafts, call.Members));
+        var before = PlaceTimetable.Of(plan.Places, present, goodEnough: default(Lateness));
         List<double> changes = [];
         foreach ((ImmutableArray<int> agents, double ceiling) in call.Lots)
         {
-            Itinerary[] changed = From(now, With(present, _trials, agents));
-            var after = Timetable.Of(plan.Places, changed, goodEnough: before.Lateness);
+            PlaceItinerary[] changed = From(now, With(present, _trials, agents));
+            var after = PlaceTimetable.Of(plan.Places, changed, goodEnough: before.Lateness);
             double change = after.Price - before.Price;
             bool fits = !after.Lateness.IsWorseThan(before.Lateness) && change <= ceiling;
             (present, before) = fits ? (changed, after) : (present, before);
@@ -132,15 +138,12 @@ internal sealed class BookingDesk(FleetPlan plan)
     }
 
     /// <summary>Some vehicles' itineraries replaced by others, except for their fixed stays.</summary>
-    private static Itinerary[] With(Itinerary[] all, Itinerary[] others, ImmutableArray<int> vehicles)
+    private static PlaceItinerary[] With(PlaceItinerary[] all, PlaceItinerary[] others, ImmutableArray<int> vehicles)
     {
-        Itinerary[] changed = [.. all];
+        PlaceItinerary[] changed = [.. all];
         foreach (int vehicle in vehicles)
         {
-            changed[vehicle] = all[vehicle] with
-            {
-                Stays = [.. all[vehicle].Stays.Where(static stay => stay.IsFixed), .. others[vehicle].Stays],
-            };
+            changed[vehicle] = all[vehicle].WithMovable(others[vehicle].Stays);
         }
 
         return changed;

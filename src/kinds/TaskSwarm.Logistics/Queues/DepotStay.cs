@@ -68,7 +68,7 @@ internal sealed class DepotStay(
 
     /// <summary>The stay at the dock for a departure: no sooner than need be, so that later orders can join the tour,
     /// and in time for a binding route sheet.</summary>
-    public Stay LoadingFor(Stay loading, long departure)
+    public PlaceStay LoadingFor(PlaceStay loading, long departure)
     {
         long earliest = Math.Max(loading.Earliest, departure - _longestWait - spec.LoadingMicros);
         return loading with

@@ -70,8 +70,8 @@ internal sealed class PlaceVisit(SharedPlaces places, AgentId queues)
     public long? End => Begin + _stay;
 
     /// <summary>The visit as others must plan for it; null unless it is at a place with a queue.</summary>
-    public Stay? Stay => _place is int place && places.All[place].Capacity is not null && !AwaitsBookedTime
-        ? new Stay(new StayKey { Place = place, Request = -1 }, Begin ?? _cameAt, _stay)
+    public PlaceStay? Stay => _place is int place && places.All[place].Capacity is not null && !AwaitsBookedTime
+        ? new PlaceStay(new StayKey { Place = place, Request = -1 }, Begin ?? _cameAt, _stay)
         {
             Earliest = Begin ?? _cameAt,
             IsFixed = true,

@@ -16,7 +16,8 @@ internal sealed class VehicleBookings(FleetPlan plan, OwnedRoute own)
     private const int MaxRevisions = 6;
 
     private readonly SortedSet<int> _lackingTurn = [];
-    private ImmutableArray<Stay> _requested = [];
+    private ImmutableArray<PlaceStay> _requested = [];
+    private ImmutableArray<PlaceItinerary> _itineraries = [];
     private int _number;
     private int _revisions;
     private bool _hasAnswer;
@@ -27,7 +28,7 @@ internal sealed class VehicleBookings(FleetPlan plan, OwnedRoute own)
         plan.Places.HasQueues ? PlaceCalendar.EmptyFor(plan.Places) : null;
 
     /// <summary>The stay at the end of the present leg.</summary>
-    public Stay? Next { get; set; }
+    public PlaceStay? Next { get; set; }
 
     private Route Route => own.Route;
 
@@ -35,7 +36,25 @@ internal sealed class VehicleBookings(FleetPlan plan, OwnedRoute own)
     public Stop AtBookedTime(Stop stop) => Next is { } stay ? RouteSteps.NotBefore(stop, stay.Begin) : stop;
 
     /// <summary>A route timed for a bid: each stay gets the first time that the others leave free.</summary>
-    public Route ForBids(Route route) => route.In(Calendar);
+    public Route ForBids(Route route) => route.TimedBy(Calendar);
+
+    /// <summary>For a change of a route that the free times do not allow: the result if other vehicles put off their
+    /// stays, as the desk will have them do if that makes none of them late; else null.</summary>
+    public Route? WithOthersMoved(Route route, Func<Route, Route?> change)
+    {
+        if (_itineraries.IsEmpty || change(route.TimedBy(PlaceCalendar.EmptyFor(plan.Places))) is not { } free)
+        {
+            return null;
+        }
+
+        PlaceItinerary wanted = free.Itinerary();
+        PlaceItinerary[] changed =
+            [.. _itineraries.Select(one => one.Vehicle == wanted.Vehicle ? one.WithMovable(wanted.Stays) : one)];
+        Lateness before = PlaceTimetable.Of(plan.Places, _itineraries, goodEnough: default(Lateness)).Lateness;
+        var table = PlaceTimetable.Of(plan.Places, changed, goodEnough: before);
+        Route? timed = table.Lateness.IsWorseThan(before) ? null : free.TimedBy(table.Grant().Calendar.AsBinding());
+        return timed is { IsFeasible: true } ? timed : null;
+    }
 
     /// <summary>Records the first refusal of an order for want of a turn, so that reports can name the place.</summary>
     public void NoteRefusal(AgentContext context, int request, BidDecision bid)
@@ -50,6 +69,7 @@ internal sealed class VehicleBookings(FleetPlan plan, OwnedRoute own)
     public bool Hear(TimesGranted granted)
     {
         Calendar = granted.Calendar;
+        _itineraries = granted.Itineraries;
         if (granted.Number != _number)
         {
             return false;
@@ -75,7 +95,7 @@ internal sealed class VehicleBookings(FleetPlan plan, OwnedRoute own)
         }
 
         _hasAnswer = false;
-        own.Change(route => route.Retime(route.Vehicle with { Calendar = Calendar.Binding }));
+        own.Change(route => route.Retime(route.Vehicle with { Calendar = Calendar.AsBinding() }));
         if (Next is { } next
             && Calendar.BookedFor(Route.Vehicle.Name, next.Key, next.Begin, isFixed: true) is long begin)
         {
@@ -86,7 +106,7 @@ internal sealed class VehicleBookings(FleetPlan plan, OwnedRoute own)
     }
 
     /// <summary>Asks for times unless the desk knows these stays.</summary>
-    public void Request(AgentContext context, ImmutableArray<Stay> stays, bool isAfterAnswer)
+    public void Request(AgentContext context, ImmutableArray<PlaceStay> stays, bool isAfterAnswer)
     {
         _revisions = isAfterAnswer ? _revisions : 0;
         bool isKnown = !_mustAsk && stays.Select(Needs).SequenceEqual(_requested.Select(Needs));
@@ -102,5 +122,5 @@ internal sealed class VehicleBookings(FleetPlan plan, OwnedRoute own)
     }
 
     /// <summary>The begin of a stay that can move is the desk's own choice.</summary>
-    private static Stay Needs(Stay stay) => stay.IsFixed ? stay : stay with { Begin = 0 };
+    private static PlaceStay Needs(PlaceStay stay) => stay.IsFixed ? stay : stay with { Begin = 0 };
 }

@@ -142,7 +142,7 @@ internal sealed class DraftTerms(FleetPlan plan, int index)
             return true;
         }
 
-        Route before = route.In(PlaceCalendar.EmptyFor(plan.Places));
+        Route before = route.TimedBy(PlaceCalendar.EmptyFor(plan.Places));
         var after = new Route(before.Vehicle, before.Start, stops);
         return after.IsFeasible && after.Itinerary().NeedsNoMoreThan(before.Itinerary());
     }

@@ -159,7 +159,7 @@ internal sealed class VehicleBidder
     /// </summary>
     private bool TellStays(AgentContext context, IPricedPlan? draft, bool isTrial)
     {
-        Route? route = ((RouteDraft?)draft)?.Route.In(PlaceCalendar.EmptyFor(_plan.Places));
+        Route? route = ((RouteDraft?)draft)?.Route.TimedBy(PlaceCalendar.EmptyFor(_plan.Places));
         context.Send(_plan.Queues, new DraftStays(route?.Itinerary().Stays ?? [], isTrial));
         return route is { IsFeasible: true };
     }

@@ -155,12 +155,13 @@ internal static class InsertionDiagnosis
     /// <summary>If a request would fit were all shared places free, the first whose turn comes too late.</summary>
     private static SharedPlace? PlaceWithoutTurn(Route route, TransportRequest request)
     {
-        if (route.Vehicle.Calendar is not { } calendar || route.In(null).With(request) is not { } free)
+        if (route.Vehicle.Calendar is not { } calendar || route.TimedBy(null).With(request) is not { } free)
         {
             return null;
         }
 
-        return free.In(calendar).Itinerary().Stays.Where(stay => stay.Begin > stay.Latest && stay.Begin > stay.Earliest)
+        return free.TimedBy(calendar).Itinerary().Stays
+            .Where(stay => stay.Begin > stay.Latest && stay.Begin > stay.Earliest)
             .Select(stay => calendar.Places.All[stay.Key.Place]).FirstOrDefault();
     }
 

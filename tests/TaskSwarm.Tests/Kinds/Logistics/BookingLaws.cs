@@ -81,7 +81,7 @@ public sealed class BookingLaws
 
                 calendar.TurnFor($"van-{van}", default, ready, length).ShouldBe(free, $"seed {seed}");
 
-                calendar = calendar.With($"van-{van}", [new Stay(default, free, length)]);
+                calendar = calendar.With($"van-{van}", [new PlaceStay(default, free, length)]);
                 Array.ForEach([.. Enumerable.Range(free, length)], minute => vehiclesAt[minute]++);
             }
         }

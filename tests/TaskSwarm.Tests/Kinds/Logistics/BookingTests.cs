@@ -55,6 +55,38 @@ public sealed class BookingTests
         day.Metric("requests.late").ShouldBe(0);
     }
 
+    /// <summary>The most urgent order is called last, when the first turns are booked.</summary>
+    [Theory]
+    [InlineData("rule: plain")]
+    [InlineData("initiator: peers")]
+    public void Without_a_reauction_an_urgent_order_gets_a_turn_that_another_van_can_spare(string allocation)
+    {
+        var day = new StopDay($$"""
+            allocation: { {{allocation}} }
+            places: { hub: { capacity: 1, loading: 15min } }
+            vehicles: [{ name: van, count: 3, depot: hub, speed: 60km/h, shift: 08:00-17:00, capacity: { kg: 1 } }]
+            requests:
+              - { name: a, load: { kg: 1 }, delivery: { at: [30km, 0km], window: 08:00-09:20 } }
+              - { name: b, load: { kg: 1 }, delivery: { at: [0km, 30km], window: 08:00-09:05 } }
+              - { name: c, load: { kg: 1 }, delivery: { at: [0km, -30km], window: 08:00-08:50 } }
+            """);
+
+        day.TimesOf<TourBegan>().ShouldBe("08:15 08:30 08:45");
+        day.Metric("requests.late").ShouldBe(0);
+    }
+
+    /// <summary>One of the two is 15 minutes late; the vans drive 80 km.</summary>
+    [Theory]
+    [MemberData(nameof(Planners))]
+    public void The_order_whose_lateness_costs_less_waits_for_the_dock(string planner) => new StopDay($$"""
+        allocation: { {{planner}} }
+        places: { hub: { capacity: 1, loading: 15min } }
+        vehicles: [{ name: van, count: 2, depot: hub, speed: 60km/h, shift: 08:00-17:00, capacity: { kg: 1 } }]
+        requests:
+          - { name: a, load: { kg: 1 }, costPerLateMinute: 1, delivery: { at: [20km, 0km], window: 08:00-08:35 } }
+          - { name: b, load: { kg: 1 }, costPerLateMinute: 10, delivery: { at: [0km, 20km], window: 08:00-08:35 } }
+        """).Metric("cost.total").ShouldBe(80 + 15, tolerance: 0.01);
+
     /// <summary>Behind the other van, the urgent one would be in time by five minutes.</summary>
     [Fact]
     public void An_urgent_van_gets_a_margin_that_costs_the_others_nothing() => new StopDay("""

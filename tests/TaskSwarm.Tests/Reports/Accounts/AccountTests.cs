@@ -230,9 +230,9 @@ public sealed class AccountTests : DispatcherTest
     public void Each_order_that_the_summary_puts_down_to_a_queue_has_that_cause_in_explain()
     {
         Printed("run", WorkingCopy.PathOf("scenarios/logistics/minibuses.yaml"), "--host", "sequential")
-            .ShouldContain("the queue at yard made arrival-48 and 6 more late");
+            .ShouldContain("the queue at yard made arrival-48 and 5 more late");
 
-        foreach (int late in new[] { 48, 49, 52, 53, 54 })
+        foreach (int late in new[] { 48, 49, 51, 53, 54, 55 })
         {
             Printed("explain", "last", $"arrival-{late}", "--format", "json").ShouldContain(" at yard");
         }

@@ -8,7 +8,7 @@ namespace TaskSwarm.Kernel.Routing.Queues;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct Booking(string Vehicle, StayKey Key, long Begin, long End, bool IsFixed)
 {
-    internal static Booking Of(string vehicle, in Stay stay) =>
+    internal static Booking Of(string vehicle, in PlaceStay stay) =>
         new(vehicle, stay.Key, stay.Begin, stay.End, stay.IsFixed);
 }
 
@@ -29,10 +29,10 @@ public sealed record PlaceCalendar(SharedPlaces Places, ImmutableArray<Immutable
     public bool IsBinding { get; private init; }
 
     /// <summary>This calendar for a driver.</summary>
-    public PlaceCalendar Binding => IsBinding ? this : this with { IsBinding = true };
+    public PlaceCalendar AsBinding() => IsBinding ? this : this with { IsBinding = true };
 
     /// <summary>This calendar for a bid or a search.</summary>
-    public PlaceCalendar Open => IsBinding ? this with { IsBinding = false } : this;
+    public PlaceCalendar AsOpen() => IsBinding ? this with { IsBinding = false } : this;
 
     /// <summary>A calendar without bookings.</summary>
     public static PlaceCalendar EmptyFor(SharedPlaces places) =>
@@ -63,7 +63,7 @@ public sealed record PlaceCalendar(SharedPlaces Places, ImmutableArray<Immutable
     }
 
     /// <summary>This calendar with other times for a vehicle. Its fixed stays remain.</summary>
-    public PlaceCalendar With(string vehicle, ReadOnlySpan<Stay> stays)
+    public PlaceCalendar With(string vehicle, ReadOnlySpan<PlaceStay> stays)
     {
         ImmutableArray<Booking>[] all = [.. Bookings];
         List<Booking> changed = [];
@@ -78,7 +78,7 @@ public sealed record PlaceCalendar(SharedPlaces Places, ImmutableArray<Immutable
                 }
             }
 
-            foreach (Stay stay in stays)
+            foreach (PlaceStay stay in stays)
             {
                 if (stay.Key.Place == place)
                 {

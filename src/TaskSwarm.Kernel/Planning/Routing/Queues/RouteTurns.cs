@@ -4,7 +4,7 @@ namespace TaskSwarm.Kernel.Routing.Queues;
 
 /// <summary>A stay of a route: when the vehicle is ready for it, and when its turn comes. Without a length there is
 /// none.</summary>
-internal readonly record struct Turn(StayKey Key, Instant Ready, Instant Begin, Duration Length)
+internal readonly record struct PlaceTurn(StayKey Key, Instant Ready, Instant Begin, Duration Length)
 {
     public bool Exists => Length > Duration.Zero;
 
@@ -21,12 +21,12 @@ internal readonly ref struct RouteTurns(RouteVehicle vehicle, PlaceCalendar cale
     private readonly ReadOnlySpan<Visit> _visits = visits;
 
     /// <summary>The loading before the first tour.</summary>
-    public Turn FirstLoading => vehicle.Start is { InDepot: true, IsLoaded: false } && _visits.Length > 1
+    public PlaceTurn FirstLoading => vehicle.Start is { InDepot: true, IsLoaded: false } && _visits.Length > 1
         ? LoadingBefore(0, leave: vehicle.StartTime)
         : default;
 
     /// <summary>The turn at the end of the first leg.</summary>
-    public Turn First => _visits[0] is var visit && visit.Node.EndsTour
+    public PlaceTurn First => _visits[0] is var visit && visit.Node.EndsTour
         ? InDepot(0, visit.Reached).Recharge
         : AtStop(0, visit.Reached, visit.Node.BeginAt(visit.Reached, visit.Stay));
 
@@ -52,19 +52,19 @@ internal readonly ref struct RouteTurns(RouteVehicle vehicle, PlaceCalendar cale
         ref readonly Visit visit = ref _visits[index];
         if (visit.Node.EndsTour)
         {
-            (Turn recharge, Turn loading, _) = InDepot(index, visit.Arrival);
-            Turn first = recharge.Exists ? recharge : loading;
+            (PlaceTurn recharge, PlaceTurn loading, _) = InDepot(index, visit.Arrival);
+            PlaceTurn first = recharge.Exists ? recharge : loading;
             return first.Exists ? Instant.Min(bound, visit.Arrival + (first.Begin - first.Ready)) : bound;
         }
 
-        Turn later = AtStop(index, visit.Arrival, bound);
+        PlaceTurn later = AtStop(index, visit.Arrival, bound);
         bool isBooked = later.Exists && calendar.IsBinding
             && calendar.BookedFor(vehicle.Spec.Name, later.Key, visit.Begin.Micros) is not null;
         return later.Exists && (isBooked || later.Begin > bound) ? Instant.Min(bound, visit.Begin) : bound;
     }
 
     /// <summary>The turn at a stop or charger. It covers the stops that follow at once at the same place.</summary>
-    public Turn AtStop(int index, Instant arrival, Instant ready)
+    public PlaceTurn AtStop(int index, Instant arrival, Instant ready)
     {
         ref readonly Visit visit = ref _visits[index];
         if (visit.Stay == Duration.Zero || visit.Node.QueueIn(calendar.Places) is not { } place
@@ -74,7 +74,7 @@ internal readonly ref struct RouteTurns(RouteVehicle vehicle, PlaceCalendar cale
         }
 
         StayKey key = KeyOf(place, visit.Charge is null ? StayKind.Service : StayKind.Charge, index);
-        Turn turn = Take(key, ready, LengthAt(index, ready));
+        PlaceTurn turn = Take(key, ready, LengthAt(index, ready));
         for (int revision = 0; revision < MaxRevisions && turn.Begin > ready; revision++)
         {
             Instant begin = visit.Node.BeginAt(turn.Begin, visit.Stay);
@@ -92,18 +92,18 @@ internal readonly ref struct RouteTurns(RouteVehicle vehicle, PlaceCalendar cale
 
     /// <summary>The turns at the end of a tour, and when the next can begin. A vehicle is loaded after it has left a
     /// shared plug.</summary>
-    public (Turn Recharge, Turn Loading, Instant Leave) InDepot(int index, Instant arrival)
+    public (PlaceTurn Recharge, PlaceTurn Loading, Instant Leave) InDepot(int index, Instant arrival)
     {
         ref readonly Visit visit = ref _visits[index];
         Instant leave = arrival + visit.Stay;
-        Turn recharge = default;
+        PlaceTurn recharge = default;
         if (visit.Recharge > Duration.Zero && calendar.Places.PlugsAt(vehicle.Spec.Depot) is { } plugs)
         {
             recharge = Take(KeyOf(plugs, StayKind.Recharge, index), arrival, visit.Recharge);
             leave = Instant.Max(leave, recharge.End + new Duration(vehicle.Spec.LoadingMicros));
         }
 
-        Turn loading = index < _visits.Length - 1 ? LoadingBefore(index + 1, leave) : default;
+        PlaceTurn loading = index < _visits.Length - 1 ? LoadingBefore(index + 1, leave) : default;
         return (recharge, loading, loading.Exists ? loading.End : leave);
     }
 
@@ -113,7 +113,7 @@ internal readonly ref struct RouteTurns(RouteVehicle vehicle, PlaceCalendar cale
             ? Take(KeyOf(plugs, StayKind.Charge, index), arrival, length).Begin - arrival
             : Duration.Zero;
 
-    private Turn LoadingBefore(int index, Instant leave)
+    private PlaceTurn LoadingBefore(int index, Instant leave)
     {
         var loading = new Duration(vehicle.Spec.LoadingMicros);
         return loading > Duration.Zero && calendar.Places.DocksAt(vehicle.Spec.Depot) is { } docks
@@ -121,7 +121,7 @@ internal readonly ref struct RouteTurns(RouteVehicle vehicle, PlaceCalendar cale
             : default;
     }
 
-    private Turn Take(StayKey key, Instant ready, Duration length) =>
+    private PlaceTurn Take(StayKey key, Instant ready, Duration length) =>
         new(key, ready, new Instant(calendar.TurnFor(vehicle.Spec.Name, key, ready.Micros, length.Micros)), length);
 
     private StayKey KeyOf(SharedPlace place, StayKind kind, int index)

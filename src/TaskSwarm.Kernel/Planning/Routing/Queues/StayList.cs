@@ -3,25 +3,49 @@ using TaskSwarm.Kernel.Routing.Schedules;
 namespace TaskSwarm.Kernel.Routing.Queues;
 
 /// <summary>Lists the stays of an evaluated route, with the room that the route leaves a place to move each.</summary>
-internal struct StayList(RouteVehicle vehicle, List<Stay> stays)
+internal struct StayList(RouteVehicle vehicle, List<PlaceStay> stays)
 {
     /// <summary>The vehicle is free no sooner than this, nor than <see cref="_lag"/> after its last stay began.
     /// </summary>
     private Instant _floor = vehicle.StartTime;
     private Duration _lag;
 
-    public static void Fill(List<Stay> stays, RouteVehicle vehicle, RouteEvaluator route)
+    public static void Fill(List<PlaceStay> stays, RouteVehicle vehicle, RouteEvaluator route)
     {
         stays.Clear();
-        if (vehicle.Calendar is { } calendar)
+        if (vehicle.Calendar is null)
         {
-            route.FindLatest();
-            new StayList(vehicle, stays).AddAll(route, new RouteTurns(vehicle, calendar, route.Visits));
+            return;
+        }
+
+        new StayList(vehicle, stays).AddAll(route, mayBeLate: true);
+        if (route.HasLatePrices)
+        {
+            AddPricesOfDelay(stays, vehicle, route);
         }
     }
 
-    private void AddAll(RouteEvaluator route, RouteTurns turns)
+    /// <summary>A delay is priced as if it made the route's dearest stop late.</summary>
+    private static void AddPricesOfDelay(List<PlaceStay> stays, RouteVehicle vehicle, RouteEvaluator route)
     {
+        List<PlaceStay> punctual = [];
+        new StayList(vehicle, punctual).AddAll(route, mayBeLate: false);
+        long perSecond = 0;
+        foreach (ref readonly Visit visit in route.Visits)
+        {
+            perSecond = Math.Max(perSecond, visit.Node.Stop.Site.CostPerLateSecond);
+        }
+
+        for (int k = 0; k < stays.Count; k++)
+        {
+            stays[k] = stays[k] with { FreeUntil = punctual[k].Latest, PriceOfDelay = perSecond / 1e6 };
+        }
+    }
+
+    private void AddAll(RouteEvaluator route, bool mayBeLate)
+    {
+        route.FindLatest(mayBeLate);
+        var turns = new RouteTurns(vehicle, vehicle.Calendar!, route.Visits);
         if (turns.FirstLoading is { Exists: true } first)
         {
             _floor = first.Ready;
@@ -61,7 +85,7 @@ internal struct StayList(RouteVehicle vehicle, List<Stay> stays)
         _floor = Instant.Max(_floor, open > visit.Arrival ? open : visit.Node.ReadyFor(visit.Stay));
     }
 
-    private void AddInDepot((Turn Recharge, Turn Loading, Instant Leave) depot, in Visit visit)
+    private void AddInDepot((PlaceTurn Recharge, PlaceTurn Loading, Instant Leave) depot, in Visit visit)
     {
         var loading = new Duration(vehicle.Spec.LoadingMicros);
         Instant latestLoading = visit.Latest + visit.Stay - loading;
@@ -85,12 +109,12 @@ internal struct StayList(RouteVehicle vehicle, List<Stay> stays)
         Pass(loading);
     }
 
-    private void Add(Turn turn, Instant latest)
+    private void Add(PlaceTurn turn, Instant latest)
     {
         // Lags know no rush hours or breaks by rule, and a driver who is paid leaves late on purpose.
         var foreseen = Instant.Max(_floor, stays is [.., var last] ? new Instant(last.Begin) + _lag : _floor);
         bool isExact = turn.Ready <= foreseen && !vehicle.HasWorkingTimeRules;
-        stays.Add(new Stay(turn.Key, turn.Begin.Micros, turn.Length.Micros)
+        stays.Add(new PlaceStay(turn.Key, turn.Begin.Micros, turn.Length.Micros)
         {
             Earliest = (isExact ? _floor : turn.Ready).Micros,
             Lag = _lag.Micros,

@@ -40,6 +40,19 @@ internal sealed partial class RouteEvaluator
     /// <summary>Sets <see cref="Visit.Latest"/> so that the last tour ends within the shift.</summary>
     public void FindLatest() => FindLatest(_vehicle.ShiftEnd, keepsBegins: false, keepsTurns: false);
 
+    /// <summary>Sets <see cref="Visit.Latest"/> as if lateness had no price, or as if none were allowed.</summary>
+    public void FindLatest(bool mayBeLate)
+    {
+        Instant leave = _vehicle.ShiftEnd;
+        for (int k = Last; k >= 0; k--)
+        {
+            ref Visit visit = ref _visits[k];
+            visit.Latest = visit.Node.LatestBegin(leave - visit.Stay, visit.Stay);
+            visit.Latest = mayBeLate ? visit.Latest : Instant.Min(visit.Latest, new(visit.Node.Stop.Window.Due));
+            leave = LatestFree(k);
+        }
+    }
+
     /// <summary>The latest departure for the trip to a visit, so as to arrive by <paramref name="arrival"/>.</summary>
     public Instant DepartureFor(int index, Instant arrival) => _isByHour
         ? new Instant(Spec.Roads!.LatestDeparture(Spec, WaypointAt(index - 1), WaypointAt(index), arrival.Micros))

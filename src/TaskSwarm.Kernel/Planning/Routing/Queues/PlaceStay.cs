@@ -33,7 +33,7 @@ public readonly record struct StayKey(int Place, StayKind Kind, int Request, boo
 /// <param name="Begin">When the vehicle plans to begin it.</param>
 /// <param name="Length">How long it takes.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct Stay(StayKey Key, long Begin, long Length)
+public readonly record struct PlaceStay(StayKey Key, long Begin, long Length)
 {
     /// <summary>The vehicle cannot be there sooner.</summary>
     public long Earliest { get; init; }
@@ -47,6 +47,12 @@ public readonly record struct Stay(StayKey Key, long Begin, long Length)
     /// <summary>What a microsecond of waiting for it costs, in the unit of a route's cost.</summary>
     public double PriceOfWait { get; init; }
 
+    /// <summary>A later begin makes a stop late that may be late at a price.</summary>
+    public long FreeUntil { get; init; } = TimeWindow.Latest;
+
+    /// <summary>About what a microsecond beyond <see cref="FreeUntil"/> costs.</summary>
+    public double PriceOfDelay { get; init; }
+
     /// <summary>Whether the vehicle is there or on its way, so that the stay cannot be put off.</summary>
     public bool IsFixed { get; init; }
 
@@ -54,15 +60,19 @@ public readonly record struct Stay(StayKey Key, long Begin, long Length)
     public long End => Begin + Length;
 
     /// <summary>Whether a stay fits wherever another does.</summary>
-    public bool NeedsNoMoreThan(in Stay other) => Key.Place == other.Key.Place && Length <= other.Length
-        && Earliest <= other.Earliest && Lag <= other.Lag && Latest >= other.Latest;
+    public bool NeedsNoMoreThan(in PlaceStay other) => Key.Place == other.Key.Place && Length <= other.Length
+        && Earliest <= other.Earliest && Lag <= other.Lag && Latest >= other.Latest && FreeUntil >= other.FreeUntil;
 }
 
 /// <summary>A vehicle's stays at shared places, in its order. It is all that a place learns of a route.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct Itinerary(string Vehicle, ImmutableArray<Stay> Stays)
+public readonly record struct PlaceItinerary(string Vehicle, ImmutableArray<PlaceStay> Stays)
 {
+    /// <summary>Its fixed stays, followed by others.</summary>
+    public PlaceItinerary WithMovable(ImmutableArray<PlaceStay> stays) =>
+        this with { Stays = [.. Stays.Where(static stay => stay.IsFixed), .. stays] };
+
     /// <summary>Whether an itinerary fits wherever another does.</summary>
-    public bool NeedsNoMoreThan(Itinerary other) => Stays.IsEmpty || (Stays.Length == other.Stays.Length
+    public bool NeedsNoMoreThan(PlaceItinerary other) => Stays.IsEmpty || (Stays.Length == other.Stays.Length
         && Stays.Zip(other.Stays).All(static pair => pair.First.NeedsNoMoreThan(pair.Second)));
 }

@@ -19,19 +19,19 @@ public readonly record struct Lateness(int Vehicles, long Micros)
 /// (squeaky wheel optimisation; Joslin and Clements, JAIR 10, 1999). Of equally late timetables, the one with the
 /// cheaper waits is taken, and then the one that leaves urgent vehicles more margin. Times are microseconds.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Timetable
+public sealed class PlaceTimetable
 {
-    /// <summary>How often late stays move up in each of the three first orders.</summary>
+    /// <summary>How often late stays move up in each of the first orders.</summary>
     private const int Promotions = 4;
 
     /// <summary>A wait should leave a vehicle this long before its deadline, for the delays of a day.</summary>
     private const long Margin = 15 * TimeSpan.MicrosecondsPerMinute;
 
     private readonly SharedPlaces _places;
-    private readonly IReadOnlyList<Itinerary> _itineraries;
+    private readonly IReadOnlyList<PlaceItinerary> _itineraries;
 
     /// <summary>All stays, vehicle by vehicle.</summary>
-    private readonly (int Vehicle, Stay Stay)[] _stays;
+    private readonly (int Vehicle, PlaceStay Stay)[] _stays;
 
     /// <summary>By stay, its begin if all places were free.</summary>
     private readonly long[] _unqueued;
@@ -42,7 +42,7 @@ public sealed class Timetable
     private long[] _begins;
     private long _missingMargin;
 
-    private Timetable(SharedPlaces places, IReadOnlyList<Itinerary> itineraries)
+    private PlaceTimetable(SharedPlaces places, IReadOnlyList<PlaceItinerary> itineraries)
     {
         _places = places;
         _itineraries = itineraries;
@@ -52,7 +52,7 @@ public sealed class Timetable
         _unqueued = new long[_stays.Length];
         for (int k = 0; k < _stays.Length; k++)
         {
-            Stay stay = _stays[k].Stay;
+            PlaceStay stay = _stays[k].Stay;
             _unqueued[k] = ReadyOf(k, _unqueued);
             _longest[stay.Key.Place] = Math.Max(_longest[stay.Key.Place], stay.Length);
         }
@@ -63,7 +63,7 @@ public sealed class Timetable
     /// <summary>What the queues add to the lateness of the fleet.</summary>
     public Lateness Lateness { get; private set; } = new(int.MaxValue, 0);
 
-    /// <summary>What the waits cost; see <see cref="Stay.PriceOfWait"/>.</summary>
+    /// <summary>What the waits cost, in wages and in lateness that has a price.</summary>
     public double Price { get; private set; }
 
     private IEnumerable<int> Indices => Enumerable.Range(0, _stays.Length);
@@ -72,17 +72,18 @@ public sealed class Timetable
     /// <param name="places">The places.</param>
     /// <param name="itineraries">One for each vehicle.</param>
     /// <param name="goodEnough">If given, the search ends at the first timetable that is no later.</param>
-    public static Timetable Of(SharedPlaces places, IReadOnlyList<Itinerary> itineraries, Lateness? goodEnough = null)
+    public static PlaceTimetable Of(
+        SharedPlaces places, IReadOnlyList<PlaceItinerary> itineraries, Lateness? goodEnough = null)
     {
-        var table = new Timetable(places, itineraries);
+        var table = new PlaceTimetable(places, itineraries);
         table.Search(goodEnough);
         return table;
     }
 
     /// <summary>The itineraries with their granted times. A fixed stay moves up if that delays no other.</summary>
-    public (Itinerary[] Itineraries, PlaceCalendar Calendar) Grant()
+    public (PlaceItinerary[] Itineraries, PlaceCalendar Calendar) Grant()
     {
-        Array.ForEach(_bookings, static bookings => bookings.Clear());
+        ClearBookings();
         for (int k = 0; k < _stays.Length; k++)
         {
             Book(k, _begins[k]);
@@ -90,12 +91,12 @@ public sealed class Timetable
 
         foreach (int k in Indices.Where(k => _stays[k].Stay.IsFixed).OrderBy(k => _begins[k]))
         {
-            Stay stay = _stays[k].Stay;
+            PlaceStay stay = _stays[k].Stay;
             _bookings[stay.Key.Place].Remove(BookingOf(k, _begins[k]));
             _begins[k] = Book(k, FirstFree(stay, stay.Earliest));
         }
 
-        ILookup<int, Stay> granted = _stays.Index()
+        ILookup<int, PlaceStay> granted = _stays.Index()
             .ToLookup(static one => one.Item.Vehicle, one => one.Item.Stay with { Begin = _begins[one.Index] });
         return (
             [.. _itineraries.Select((one, vehicle) => one with { Stays = [.. granted[vehicle]] })],
@@ -104,7 +105,15 @@ public sealed class Timetable
 
     private void Search(Lateness? goodEnough)
     {
-        Func<int, long>[] firstOrders = [k => _stays[k].Stay.Begin, k => _unqueued[k], DeadlineOf];
+        List<Func<int, long>> firstOrders =
+            [k => _stays[k].Stay.Begin, k => _unqueued[k], k => Math.Min(DeadlineOf(k), FreeUntil(k))];
+        bool hasPrices = Array.Exists(_stays, static one => one.Stay.PriceOfDelay > 0);
+        if (hasPrices)
+        {
+            // The dearest delay for each second at the place comes first (Smith's rule).
+            firstOrders.Add(k => -(long)(_stays[k].Stay.PriceOfDelay * 1e12 / _stays[k].Stay.Length));
+        }
+
         foreach (Func<int, long> rankOf in firstOrders)
         {
             long[] ranks = [.. Indices.Select(rankOf)];
@@ -114,7 +123,7 @@ public sealed class Timetable
                 Lateness lateness = LatenessOf(begins, ranks);
                 KeepIfBest(begins, lateness);
                 bool isPerfect = Lateness == default && Price == 0 && _missingMargin == 0;
-                if (goodEnough is { } bound ? !Lateness.IsWorseThan(bound) : isPerfect)
+                if (isPerfect || (goodEnough is { } bound && !hasPrices && !Lateness.IsWorseThan(bound)))
                 {
                     return;
                 }
@@ -133,8 +142,9 @@ public sealed class Timetable
         long missing = 0;
         for (int k = 0; k < _stays.Length; k++)
         {
-            Stay stay = _stays[k].Stay;
+            PlaceStay stay = _stays[k].Stay;
             price += stay.PriceOfWait * (begins[k] - ReadyOf(k, begins));
+            price += stay.PriceOfDelay * Math.Max(0, begins[k] - FreeUntil(k));
             missing += stay.IsFixed ? 0 : Math.Max(0, begins[k] - Math.Max(stay.Latest - Margin, _unqueued[k]));
         }
 
@@ -148,17 +158,17 @@ public sealed class Timetable
     /// <summary>The begins if the fixed stays come first, and then the others by their ranks.</summary>
     private long[] Schedule(long[] ranks)
     {
-        var order = new (bool IsMovable, long Rank, long Latest, int Stay)[_stays.Length];
+        var order = new (bool IsMovable, long Rank, long Latest, int PlaceStay)[_stays.Length];
         for (int k = _stays.Length - 1; k >= 0; k--)
         {
             // A stay comes before the next one of its vehicle.
-            Stay stay = _stays[k].Stay;
+            PlaceStay stay = _stays[k].Stay;
             ranks[k] = k + 1 < _stays.Length && Follows(k + 1) ? Math.Min(ranks[k], ranks[k + 1] - 1) : ranks[k];
             order[k] = (!stay.IsFixed, stay.IsFixed ? stay.Begin : ranks[k], stay.Latest, k);
         }
 
         Array.Sort(order);
-        Array.ForEach(_bookings, static bookings => bookings.Clear());
+        ClearBookings();
         long[] begins = new long[_stays.Length];
         foreach ((_, _, _, int k) in order)
         {
@@ -176,7 +186,7 @@ public sealed class Timetable
         long late = 0;
         for (int k = _stays.Length - 1; k >= 0; k--)
         {
-            Stay stay = _stays[k].Stay;
+            PlaceStay stay = _stays[k].Stay;
             late = stay.IsFixed ? 0 : Math.Max(late, begins[k] - DeadlineOf(k));
             ranks[k] = late > 0 ? begins[k] - late - _longest[stay.Key.Place] : begins[k];
             if (!Follows(k) && late > 0)
@@ -192,6 +202,8 @@ public sealed class Timetable
     /// <summary>A delay that no queue causes does not count.</summary>
     private long DeadlineOf(int k) => Math.Max(_stays[k].Stay.Latest, _unqueued[k]);
 
+    private long FreeUntil(int k) => Math.Max(_stays[k].Stay.FreeUntil, _unqueued[k]);
+
     /// <summary>Whether the time of a stay depends on that of the one before.</summary>
     private bool Follows(int k) => k > 0 && _stays[k - 1].Vehicle == _stays[k].Vehicle && !_stays[k - 1].Stay.IsFixed;
 
@@ -201,7 +213,7 @@ public sealed class Timetable
         var stay => Follows(k) ? Math.Max(stay.Earliest, begins[k - 1] + stay.Lag) : stay.Earliest,
     };
 
-    private long FirstFree(in Stay stay, long from)
+    private long FirstFree(in PlaceStay stay, long from)
     {
         int place = stay.Key.Place;
         ReadOnlySpan<Booking> bookings = CollectionsMarshal.AsSpan(_bookings[place]);
@@ -216,6 +228,14 @@ public sealed class Timetable
 
     private Booking BookingOf(int k, long begin) =>
         Booking.Of(_itineraries[_stays[k].Vehicle].Vehicle, _stays[k].Stay with { Begin = begin });
+
+    private void ClearBookings()
+    {
+        foreach (List<Booking> bookings in _bookings)
+        {
+            bookings.Clear();
+        }
+    }
 
     private long Book(int k, long begin)
     {
