@@ -126,7 +126,8 @@ internal sealed class EscortForecast
     private void WarnIfItMovesOn(FormationLeg leg, TimedPath path, double ends)
     {
         Escort escort = leg.Escort!;
-        double left = path.PositionAt(ends).DistanceTo(path.PositionAt(path.End));
+        double left = path.Points.Where(point => point.Seconds > ends)
+            .Select(point => path.PositionAt(ends).DistanceTo(path.PositionAt(point.Seconds))).DefaultIfEmpty().Max();
         bool isFollowedOn = _plan.Legs.Skip(leg.Number + 1).OfType<FormationLeg>()
             .Any(next => next.Escort?.Target == escort.Target);
         if (escort is { For: null, Until: null } && left > _plan.Control.Tolerance && !isFollowedOn)

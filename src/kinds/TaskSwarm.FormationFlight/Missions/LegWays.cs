@@ -9,7 +9,8 @@ namespace TaskSwarm.FormationFlight.Missions;
 /// <param name="known">The airspace with the hazards that are known before take-off.</param>
 /// <param name="leg">The leg.</param>
 /// <param name="shape">Its formation.</param>
-internal sealed class LegWays(Airspace known, LegSection leg, Formation shape)
+/// <param name="tolerance">The formation does not turn for a shorter line, m.</param>
+internal sealed class LegWays(Airspace known, LegSection leg, Formation shape, double tolerance)
 {
     private readonly Vec3[] _outermost = [.. SlotPositionSampler.Outermost(shape)];
 
@@ -59,7 +60,7 @@ internal sealed class LegWays(Airspace known, LegSection leg, Formation shape)
     private bool EndsFree(Vec3 start, List<Vec3> way)
     {
         Vec3 facing = FacingAlong(
-            Course.HeadingsAlong(start, way, Course.Shortest).LastOrDefault(ahead => ahead is not null) ?? Vec3.Zero);
+            Course.HeadingsAlong(start, way, tolerance).LastOrDefault(ahead => ahead is not null) ?? Vec3.Zero);
         return shape.Offsets.All(offset => known.Covering(way[^1] + VectorMath.Turn(offset, facing)) is null);
     }
 

@@ -142,7 +142,7 @@ internal sealed class MissionPlanner(ScenarioReading<FormationFlightSections> sc
         FormationLeg[] lasts = LastFormationsOf(group, earlier);
         bool isFirst = Array.TrueForAll(own, before => before is VisitLeg);
         leg = leg with { At = leg.At ?? OwnStartOf(leg, escort, lasts) };
-        var ways = new LegWays(Known, leg, shape.With(slots));
+        var ways = new LegWays(Known, leg, shape.With(slots), plan.Control.Tolerance);
         leg = ways.WithTrueHeights(StartOf(leg, lasts, isFirst).Origin);
         Reference start = StartOf(leg, lasts, isFirst);
         bool isRegrouped = lasts is [] ? group is not null : Array.Exists(lasts, last => last.Group != group);

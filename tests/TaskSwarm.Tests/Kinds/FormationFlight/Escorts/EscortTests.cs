@@ -136,12 +136,13 @@ public sealed class EscortTests
     }
 
     [Theory]
-    [InlineData("5s", true)]
-    [InlineData("30s", false)]
-    public void The_report_foresees_that_a_halt_on_the_way_ends_the_escort(string hold, bool warns)
+    [InlineData("5s", "", true)]
+    [InlineData("5s", "140,160,0,0\n", true)]
+    [InlineData("30s", "", false)]
+    public void The_report_foresees_that_a_halt_on_the_way_ends_the_escort(string hold, string back, bool warns)
     {
         string track = Path.Combine(Path.GetTempPath(), Path.GetRandomFileName() + ".csv");
-        File.WriteAllText(track, "time_s,x,y,z\n0,0,0,0\n40,160,0,0\n60,160,0,0\n100,320,0,0\n");
+        File.WriteAllText(track, "time_s,x,y,z\n0,0,0,0\n40,160,0,0\n60,160,0,0\n100,320,0,0\n" + back);
         Simulation escort = SomeFlight.Of(
             FlownMission.Text(Ring), $"targets=[{{ name: boat, track: '{track}', release: 20s }}]",
             $"mission.legs[0].hold={hold}");
