@@ -36,6 +36,20 @@ public sealed class ParallelismTunerTests
     }
 
     [Fact]
+    public void Each_thread_has_four_regions_while_events_are_long_and_one_for_short_events()
+    {
+        var decision = new ParallelismTuner();
+        decision.RegionsFor(workers: 2, present: 1).ShouldBe(1);
+
+        Execute(decision, 2000, events: 1000, alone: 100, shared: 60);
+        decision.RegionsFor(workers: 2, present: 1).ShouldBe(2);
+
+        decision = new ParallelismTuner();
+        decision.Add(10, 400_000 * Microsecond);
+        decision.RegionsFor(workers: 2, present: 1).ShouldBe(8);
+    }
+
+    [Fact]
     public void Long_events_are_shared_from_the_next_window_on()
     {
         var decision = new ParallelismTuner();
