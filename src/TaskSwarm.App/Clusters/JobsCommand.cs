@@ -257,9 +257,9 @@ internal sealed class JobsCommand(Terminal terminal, ScenarioCatalog catalog)
             IsStrict = parsed.GetValue(_report.Strict),
             Nodes = new(_cluster.Read(parsed), 1, RunOrder.UsualJoinTimeout),
         };
-        int Show(PersistedRun run)
+        int Show(PersistedRun run, RunArchive? archive)
         {
-            int code = output.Show(run);
+            int code = output.Show(run, archive);
             if (row.State == "cancelled" && run.HasEnded)
             {
                 terminal.Error.WriteLine("Its run has reached its end nevertheless, or was resumed since.");
@@ -272,8 +272,8 @@ internal sealed class JobsCommand(Terminal terminal, ScenarioCatalog catalog)
         try
         {
             return parsed.GetValue(_store) is null
-                ? Show(client.ResultOf(row).ToRun(catalog.Loader))
-                : _store.Use(store, archive => Show(archive.FindAsync(row.Job).GetAwaiter().GetResult()));
+                ? Show(client.ResultOf(row).ToRun(catalog.Loader), archive: null)
+                : _store.Use(store, archive => Show(archive.FindAsync(row.Job).GetAwaiter().GetResult(), archive));
         }
         catch (RunNotFoundException) when (isUndone)
         {
@@ -318,7 +318,7 @@ internal sealed class JobsCommand(Terminal terminal, ScenarioCatalog catalog)
                 terminal.Error.WriteLine($"The run differs from the trial, whose digest is {digest}.");
             }
 
-            return Math.Max(output.Show(report), differs ? ExitCode.Differs : ExitCode.Done);
+            return Math.Max(output.Show(report, archive), differs ? ExitCode.Differs : ExitCode.Done);
         });
     }
 }

@@ -106,7 +106,7 @@ internal sealed class RobustnessCommand(Terminal terminal, ScenarioCatalog catal
         var output = new RunOutput(terminal, isJson, parsed.GetValue(_all), store);
         terminal.Out.WriteLines(isJson ? [] : [.. day.Simulation.Briefing!().Lines, ""]);
         return _store.Use(
-            store, create: true, use: archive => output.Show(output.Repeat(archive, day.File, day.Loaded)));
+            store, create: true, use: archive => output.Show(output.Repeat(archive, day.File, day.Loaded), archive));
     }
 
     /// <summary>Each plan, and the arguments that give it alone the same days.</summary>

@@ -143,7 +143,7 @@ internal sealed class ReplayCommand(Terminal terminal, ScenarioCatalog catalog)
         }
 
         // The exit code is that of the replay, not of the stored run.
-        new RunOutput(terminal, json, parsed.GetValue(_all), parsed.GetValue(_store)).Show(run);
+        new RunOutput(terminal, json, parsed.GetValue(_all), parsed.GetValue(_store)).Show(run, archive);
         return ExitCode.Done;
     }
 

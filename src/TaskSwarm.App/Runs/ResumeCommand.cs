@@ -34,7 +34,7 @@ internal sealed class ResumeCommand(Terminal terminal, ScenarioCatalog catalog)
         if (run.HasEnded)
         {
             terminal.Error.WriteLine($"Run {run.Record.Id} has ended; there is nothing to resume.");
-            return _options.Output(from).Show(run);
+            return _options.Output(from).Show(run, from.Archive);
         }
 
         // If the user joins a cluster, that cluster may be executing the run; the command then shows its progress.
@@ -195,7 +195,8 @@ internal sealed class ContinuationOptions(Terminal terminal, ScenarioCatalog cat
                 terminal.Error.WriteLine($"The changes had no effect on any agent of run {run.Record.Id}.");
             }
 
-            return output.Show((fork is null ? versions?.AfterResume(report) : versions?.AfterFork(report)) ?? report);
+            return output.Show(
+                (fork is null ? versions?.AfterResume(report) : versions?.AfterFork(report)) ?? report, archive);
         }
 
         request = request with { HasWarnedOfVersion = versions?.HasWarned == true };

@@ -347,7 +347,7 @@ internal sealed class ScenarioRun(
             return client.Detach(new JobChange(row, [], job), output.IsJson, options.Store);
         }
 
-        int Execute() => Report(cluster is not null
+        int Execute() => Report(archive, cluster is not null
             ? cluster.Make(request, cluster.Order(request, scenario) with { OmitsReaders = !NeedsReaders }, simulation)
             : output.Follow(
                 request, simulation,
@@ -394,7 +394,7 @@ internal sealed class ScenarioRun(
 
     /// <summary>Writes the requested files and reports the run. If a file cannot be written, the command
     /// fails.</summary>
-    private int Report(RunReport report)
+    private int Report(RunArchive? archive, RunReport report)
     {
         bool isWritten = true;
         void Try(string? file, Func<string, string?> write) =>
@@ -411,7 +411,7 @@ internal sealed class ScenarioRun(
             ? OutputFile.WriteText(file, plans.PlanJson())
             : "the node that had the plan was lost; repeat the run");
         int code = output.Show(
-            report, options.Log.File,
+            report, archive, options.Log.File,
             options.Fleet.Run is string earlier
                 ? [new("changes", ["diff", earlier, report.Run, .. ShellCommand.StoreWithoutPassword(options.Store)])]
                 : Comparisons(report));

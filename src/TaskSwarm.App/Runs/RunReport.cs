@@ -38,6 +38,9 @@ internal sealed record RunReport(string Run, StoredRunResult Ending)
     /// <summary>The planning during which the run was interrupted; null if there was none.</summary>
     public PlanningProgress? Planning { get; init; }
 
+    /// <summary>See <see cref="LateCauses"/>.</summary>
+    public IReadOnlyDictionary<TaskId, string> WhyLate { get; init; } = new Dictionary<TaskId, string>();
+
     /// <summary>The program's version with its commit.</summary>
     public static string Version { get; } =
         typeof(RunReport).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion;
@@ -156,12 +159,12 @@ internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? 
 
     /// <summary>Shows the summary of a stored run, or how to resume it if it has none.</summary>
     /// <returns>The exit code of the original run.</returns>
-    public int Show(PersistedRun run)
+    public int Show(PersistedRun run, RunArchive? archive)
     {
         if (run.Ending is StoredRunResult ending)
         {
             var report = RunReport.Of(new RecordedRun(run.Record.Id, ending), run.Record.Keep);
-            return Show(report with { MadeBy = run.Record.Version });
+            return Show(report with { MadeBy = run.Record.Version }, archive);
         }
 
         terminal.Error.WriteLine($"Run {run.Record.Id} was interrupted, so it has no summary yet.");
@@ -171,11 +174,14 @@ internal sealed class RunOutput(Terminal terminal, bool json, bool all, string? 
 
     /// <summary>Reports a run, and how to reproduce its failure or to resume it.</summary>
     /// <param name="report">The run.</param>
+    /// <param name="archive">Has the run's events; null if none has.</param>
     /// <param name="logFile">The log with the details of a failure; null if there is none.</param>
     /// <param name="further">What to suggest beside the steps that every stored run allows.</param>
     /// <returns>The exit code.</returns>
-    public int Show(RunReport report, string? logFile = null, params IReadOnlyList<NextStep> further)
+    public int Show(
+        RunReport report, RunArchive? archive, string? logFile = null, params IReadOnlyList<NextStep> further)
     {
+        report = json ? report : report with { WhyLate = LateCauses.Of(report, archive) };
         if (json)
         {
             terminal.Out.WriteLine(RunJson.Of(report));

@@ -121,7 +121,7 @@ internal static class RunSummary
         }
 
         screen.Rest(shortfall.Undone.Count - MaxListed, "other reasons");
-        WriteLate(screen, report.Result);
+        WriteLate(screen, report);
         string[] delays = report.Delays;
         WriteWarnings(screen, delays, delays.Length, "other delays");
         if (isShort || (late.Length > 0 && isCompleted))
@@ -156,13 +156,19 @@ internal static class RunSummary
         return reason == outcome ? $" {outcome}{andLate}" : $" {outcome}: {reason}{andLate}";
     }
 
-    /// <summary>Names the late tasks, if all of them are known.</summary>
-    private static void WriteLate(ScreenText screen, RunResult result)
+    /// <summary>Says why the first tasks are late, and names the others if all of them are known.</summary>
+    private static void WriteLate(ScreenText screen, RunReport report)
     {
-        string[] names = [.. LateTasks.Known(result).Select(task => task.Name)];
-        if (names.Length > 0 && names.Length == LateTasks.CountOf(result))
+        TaskRecord[] late = [.. LateTasks.Known(report.Result)];
+        foreach (string line in late.Select(task => report.WhyLate.GetValueOrDefault(task.Id)).OfType<string>())
         {
-            screen.Line("Late: " + Some(names), Ink.Plain, Indent);
+            screen.Line(line, Ink.Plain, Indent);
+        }
+
+        string[] names = [.. late.Where(task => !report.WhyLate.ContainsKey(task.Id)).Select(task => task.Name)];
+        if (names.Length > 0 && late.Length == LateTasks.CountOf(report.Result))
+        {
+            screen.Line((names.Length < late.Length ? "Also late: " : "Late: ") + Some(names), Ink.Plain, Indent);
         }
     }
 

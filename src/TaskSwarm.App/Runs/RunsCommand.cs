@@ -44,7 +44,7 @@ internal sealed class RunsCommand(Terminal terminal, ScenarioCatalog catalog)
         new DocumentedCommand("show", "Show the details and the summary of a stored run")
         {
             _run, _format, _all, _store,
-        }.Does(parsed => _store.Use(parsed, _run, (_, run) => Show(run, parsed))),
+        }.Does(parsed => _store.Use(parsed, _run, (archive, run) => Show(archive, run, parsed))),
         new ExportCommand(terminal, catalog).Build(),
         new CopyCommand(terminal, catalog).Build(),
         new DocumentedCommand("delete", "Delete stored runs")
@@ -71,7 +71,7 @@ internal sealed class RunsCommand(Terminal terminal, ScenarioCatalog catalog)
         return runs.Damaged.Count == 0 ? ExitCode.Done : ExitCode.Differs;
     }
 
-    private int Show(PersistedRun run, ParseResult parsed)
+    private int Show(RunArchive archive, PersistedRun run, ParseResult parsed)
     {
         if (parsed.GetValue(_format) == "json")
         {
@@ -79,7 +79,7 @@ internal sealed class RunsCommand(Terminal terminal, ScenarioCatalog catalog)
             return ExitCode.Done;
         }
 
-        new RunOutput(terminal, json: false, parsed.GetValue(_all), parsed.GetValue(_store)).Show(run);
+        new RunOutput(terminal, json: false, parsed.GetValue(_all), parsed.GetValue(_store)).Show(run, archive);
         terminal.Out.WriteLine();
         terminal.DrawOut(console => console.Write(RunListText.Details(run)));
         return ExitCode.Done;

@@ -66,11 +66,10 @@ internal sealed class FleetSummaryRules : SummaryRules
         if (metrics.Find(CommonMetrics.NegotiationMessages) is > 0 and var messages
             && metrics.Find(FleetMetrics.PlanningDisclosed) == 0)
         {
-            double megabytes = metrics.Values[CommonMetrics.NegotiationBytes] / 1e6;
-            double seconds = metrics.Values[CommonMetrics.NegotiationSeconds];
-            yield return (
-                "negotiation",
-                Invariant($"{messages:N0} messages, {megabytes:#,0.0##} MB, {seconds:#,0.##} simulated seconds"));
+            double kilobytes = metrics.Values[CommonMetrics.NegotiationBytes] / 1e3;
+            string size = kilobytes < 1e3 ? Invariant($"{kilobytes:0} kB") : Invariant($"{kilobytes / 1e3:#,0.#} MB");
+            double seconds = Math.Round(metrics.Values[CommonMetrics.NegotiationSeconds], 1);
+            yield return ("negotiation", Invariant($"{messages:N0} messages, {size}, in {Span(seconds)}"));
         }
     }
 

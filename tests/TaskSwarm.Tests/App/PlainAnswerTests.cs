@@ -23,7 +23,8 @@ public sealed class PlainAnswerTests : CommandLineTest
     [Fact]
     public void A_summary_begins_with_what_is_late_and_has_one_figure_to_a_line() => RunDay().ShouldStartWith("""
         day completed, with 1 order late
-          Late: cake
+          cake: 6 min late, because van cannot arrive before the window closes at 14
+          min: even going straight there at 10 min, it would be 6 min late
           The run ended: every order is done and the vehicles are back
 
           orders         1 of 1 done

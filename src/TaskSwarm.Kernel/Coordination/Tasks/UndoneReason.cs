@@ -35,8 +35,8 @@ internal readonly record struct UndoneReason(TaskState? State, Reason? Why, bool
 
     public FormattableString Cause => State switch
     {
-        TaskState.Announced when Why is null => $"still waiting for an agent",
-        TaskState.Announced => $"still waiting: {Why}",
+        TaskState.Announced when Why is null => $"not assigned to any agent",
+        TaskState.Announced => $"unassigned: {Why}",
         TaskState.Awarded when IsLeaderless => $"assigned but not begun, and no leader is left",
         TaskState.Awarded when IsOutOfTime && IsHolderBusy => $"time ran out while waiting behind other work",
         TaskState.Awarded when IsOutOfTime => $"assigned, but not begun when time ran out",

@@ -63,8 +63,8 @@ public sealed class PeerKnowledgeTests
         run.Ledger.Done.ShouldBe(done);
         string[] reasons =
         [
-            "t1: still waiting: the results that it needs have reached no peer that could do it",
-            "t2: still waiting: no agent holds a task that must come first",
+            "t1: unassigned: the results that it needs have reached no peer that could do it",
+            "t2: unassigned: no agent holds a task that must come first",
         ];
         Outcomes(run).Skip(done).ShouldBe(reasons.Skip(done - 1));
     }
@@ -149,7 +149,7 @@ public sealed class PeerKnowledgeTests
     [Fact]
     public void A_load_stays_in_a_van_that_is_lost_where_nobody_hears_it() =>
         Outcomes(Vans("strategy: contract-net", Parcel, LostOutOfRange))
-            .ShouldBe(["parcel: still waiting: its load lies in van-1, which was lost, and no peer has found it"]);
+            .ShouldBe(["parcel: unassigned: its load lies in van-1, which was lost, and no peer has found it"]);
 
     /// <summary>van-2 finds nothing where it last heard van-1, and drives on towards the customer.</summary>
     [Fact]

@@ -52,8 +52,8 @@ public sealed class ReasonTests
     }
 
     [Theory]
-    [InlineData(TaskState.Announced, null, "still waiting for an agent")]
-    [InlineData(TaskState.Announced, "holder unheard", "still waiting: the agent stopped answering")]
+    [InlineData(TaskState.Announced, null, "not assigned to any agent")]
+    [InlineData(TaskState.Announced, "holder unheard", "unassigned: the agent stopped answering")]
     [InlineData(TaskState.Awarded, null, "assigned, but not begun when the run ended")]
     [InlineData(TaskState.Started, null, "begun, but not reported done when the run ended")]
     [InlineData(TaskState.Failed, "no bids (2 refused: full)", "failed, nobody made a bid (2 refused: full)")]

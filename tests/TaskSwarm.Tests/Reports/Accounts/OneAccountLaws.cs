@@ -362,9 +362,9 @@ public sealed partial class OneAccountLaws : DispatcherTest
     [GeneratedRegex(@": (?<agent>\S+) wins with (?<bid>\S+?( [sm])?)(, (?<agent>\S+) bids (?<bid>\S+( [sm])?))?$")]
     private static partial Regex Sale();
 
-    [GeneratedRegex(@"^(failed, |still waiting: )?(?<cause>.*?)( \d[\d.]*s\b|$)")]
+    [GeneratedRegex(@"^(failed, |unassigned: )?(?<cause>.*?)( \d[\d.]*s\b|$)")]
     private static partial Regex Cause();
 
-    [GeneratedRegex("time ran out|when the run ended|an earlier task done|waiting for an agent|^the deadline passed")]
+    [GeneratedRegex("time ran out|when the run ended|an earlier task done|not assigned to any|^the deadline passed")]
     private static partial Regex OnlyState();
 }

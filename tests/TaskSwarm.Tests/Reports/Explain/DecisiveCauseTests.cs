@@ -308,7 +308,27 @@ public sealed class DecisiveCauseTests : DispatcherTest
     }
 
     [Fact]
-    public void The_summary_names_an_order_that_is_late_only_at_its_pickup()
+    public void A_call_that_a_record_has_decided_names_the_bidder_and_its_failures()
+    {
+        int[] minutes = [10, 20, 30, 40, 50, 60, 70, 80];
+        RunKind($$"""
+            kind: assignment
+            allocation: { heartbeat: 5s, payment: first-price, objective: { cost: 1 } }
+            agents: [{ name: ada }, { name: ben }]
+            tasks: [{{string.Join(", ", minutes.Select(
+                m => $"{{ name: t{m}, cost: [10, 11], duration: 3min, known: {m}min, release: {m}min }}"))}}]
+            faults: [{{string.Join(", ", minutes.Select(m => $"{{ at: {m + 2}min, crash: ada, repair: 2min }}"))}}]
+            """);
+
+        string told = Explain("t80");
+
+        told.ShouldContain("counts the bid of ada");
+        told.ShouldContain("will pay ben 11");
+        told.ShouldContain("assigned to ben for 11: whoever bid better has failed too often");
+    }
+
+    [Fact]
+    public void The_summary_says_why_an_order_is_late_that_is_so_only_at_its_pickup()
     {
         Run(Van + """
             requests:
@@ -316,8 +336,9 @@ public sealed class DecisiveCauseTests : DispatcherTest
             traffic: [{ during: 08:00-09:00, factor: 0.5 }]
             """);
 
-        _out.ToString().ShouldContain("Late: milk");
-        Output("runs", "show", "last").ShouldContain("Late: milk");
+        // 15 km at half of 60 km/h take 30 min, and the window closes after 20.
+        _out.ToString().ShouldContain("milk: 10 min late, because traffic");
+        Output("runs", "show", "last").ShouldContain("milk: 10 min late, because traffic");
     }
 
     [Fact]
