@@ -97,7 +97,7 @@ internal sealed class RouteSearch(RoutingProblem problem, PlanTerms terms)
     /// </summary>
     private Route FeasiblePart(VehicleState vehicle, Dictionary<int, TransportRequest> unplanned)
     {
-        var route = new Route(vehicle.Vehicle, vehicle.Start, []).TimedBy(_calendar);
+        Route route = new Route(vehicle.Vehicle, vehicle.Start, []).TimedBy(_calendar);
         var stops = new List<Stop>();
         foreach (Stop stop in vehicle.Stops)
         {

@@ -223,7 +223,8 @@ internal sealed class SearchRoute(RoutingModel model) : RouteSegments
         RouteEvaluator evaluator = model.Evaluator;
 
         // The prices of a long day and of slack need the times, which a trial may leave out.
-        bool needsTimes = model.Terms.Balance > 0 || (model.Terms.Slack is not null && Vehicle.Charges);
+        bool needsTimes = model.Terms.Balance > 0
+            || (model.Terms.Slack is not null && (Vehicle.Charges || model.Calendar is not null));
         bool fits = evaluator.Evaluate(Vehicle, this, isTrial: !needsTimes);
 
         // Segments and estimates count in fractions, so the cost is not rounded where the table holds.

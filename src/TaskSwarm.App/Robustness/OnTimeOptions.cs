@@ -101,7 +101,7 @@ internal sealed class OnTimeOptions(Terminal terminal)
         }
         while (missed.Length > 0 && rounds.Count < MaxRounds);
 
-        // The search knows no queues, and only estimates risks, so the plan without slack may be the better one.
+        // The search only estimates risks, so the plan without slack may be the better one.
         Candidate usual = Check(plain);
         (PortableScenario best, _, TestedPlan tested, PlanRisk risk) = rounds.Where(round => !round.IsWorseThan(usual))
             .Append(usual).MinBy(round => (

@@ -1,5 +1,4 @@
 using TaskSwarm.Hosting.Runs;
-using TaskSwarm.Kernel.Runs;
 using TaskSwarm.Kernel.Tasks;
 using TaskSwarm.Reports;
 using TaskSwarm.Reports.Explain;

@@ -1,4 +1,5 @@
 using TaskSwarm.Kernel.Routing;
+using TaskSwarm.Kernel.Routing.Queues;
 using TaskSwarm.Kernel.Routing.Schedules;
 
 namespace TaskSwarm.Routing.Slack;
@@ -80,7 +81,7 @@ internal sealed class SlackTerm
 
     /// <summary>The price of a route's missing slack, and the wages for leaving earlier than planned.</summary>
     /// <param name="route">A feasible route.</param>
-    /// <param name="schedule">Holds its times if its vehicle charges.</param>
+    /// <param name="schedule">Holds its times if its vehicle charges, or stays at a shared place.</param>
     public double PriceOf(SearchRoute route, RouteEvaluator schedule) =>
         PriceOf(route, schedule, worked: route.Busy + route.PaidSlack);
 
@@ -225,6 +226,11 @@ internal sealed class SlackTerm
     private void Visit(int halt, ref DaySoFar day)
     {
         Node node = _route.Halts[halt].Node;
+        if (halt == day.FirstOfTour && LoadedFor(halt) is > 0 and long loaded)
+        {
+            day.Now = day.Now.NotBefore(loaded, _z);
+        }
+
         Spread trip = TripTo(halt, ref day);
         if (halt == day.FirstOfTour)
         {
@@ -291,7 +297,23 @@ internal sealed class SlackTerm
         }
     }
 
-    /// <summary>The way to a halt, with rush hours, jams, charging, the breaks of a rule, and breakdowns.</summary>
+    /// <summary>When the booked loading ends for the tour that begins with a halt; 0 without one.</summary>
+    private long LoadedFor(int halt)
+    {
+        Stop first = _route.Halts[halt].Node.Stop;
+        foreach (PlaceStay stay in _route.Stays)
+        {
+            if (halt <= _route.Count && stay.Key.Kind == StayKind.Loading && stay.Key.Request == first.Request.Id)
+            {
+                return stay.End;
+            }
+        }
+
+        return 0;
+    }
+
+    /// <summary>The way to a halt, with rush hours, jams, charging, queues, the breaks of a rule, and breakdowns.
+    /// </summary>
     private Spread TripTo(int index, ref DaySoFar day)
     {
         ref Halt halt = ref _route.Halts[index];
@@ -306,12 +328,12 @@ internal sealed class SlackTerm
         }
 
         long pause = 0;
-        if (Vehicle.Charges && index <= _route.Count)
+        if ((Vehicle.Charges || _route.Stays.Count > 0) && index <= _route.Count)
         {
-            // The evaluator has placed the chargers, so no stop begins earlier than it says.
-            Instant charged = _schedule.Visits[_schedule.VisitOf(index - 1)].Begin;
+            // The evaluator has placed the chargers and the booked times, so no stop begins earlier than it says.
+            Instant planned = _schedule.Visits[_schedule.VisitOf(index - 1)].Begin;
             var arrival = new Instant(now + driving);
-            pause = charged > halt.Node.BeginAt(arrival, halt.Stay) ? (charged - arrival).Micros : 0;
+            pause = planned > halt.Node.BeginAt(arrival, halt.Stay) ? (planned - arrival).Micros : 0;
         }
 
         if (van.Duty?.BreakAfter is { } rule)

@@ -2,7 +2,6 @@ using TaskSwarm.Kernel.Routing;
 using TaskSwarm.Kernel.Routing.Queues;
 using TaskSwarm.Logistics.Audits;
 using TaskSwarm.Logistics.Import;
-using TaskSwarm.Logistics.Queues;
 using TaskSwarm.Logistics.Routing;
 using TaskSwarm.Scenarios.Format;
 using TaskSwarm.Scenarios.Format.Sections;

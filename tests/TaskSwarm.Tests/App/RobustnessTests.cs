@@ -293,6 +293,32 @@ public sealed class RobustnessTests : CommandLineTest
         "places={ hub: { capacity: 1, loading: 5min } };vehicles[0].capacity={ kg: 1 };requests[1].delivery="
         + "{ at: [-30km, 0km], window: [0h, 36min] }").ShouldContain("vehicles queue at hub");
 
+    /// <summary>Only the van that is loaded first has slack at the school, 14 min away. The other reaches the bakery
+    /// after 30 of its 50 min.</summary>
+    [Theory]
+    [Trait("Category", "Long")]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    public void A_plan_with_slack_gives_the_first_turn_at_the_dock_to_the_tighter_tour(int seed)
+    {
+        string file = Write("dock.yaml", Invariant($$"""
+            taskswarm: 1
+            kind: logistics
+            name: dock
+            seed: {{seed}}
+            duration: 20h
+            depots: { hub: [0km, 0km] }
+            vehicles: [{ name: van, count: 2, depot: hub, speed: 60km/h, shift: 08:00-16:00 }]
+            places: { hub: { capacity: 1, loading: 10min } }
+            requests:
+              - { name: bakery, delivery: { at: [10km, 0km], window: 08:00-08:50, service: 15min } }
+              - { name: school, delivery: { at: [10km, 10km], window: 08:00-08:35, service: 15min } }
+            """));
+
+        Output(["run", file, "--on-time", "95%", "--host", "sequential"]).ShouldStartWith("--on-time 95 % holds");
+    }
+
     [Theory]
     [Trait("Category", "Long")]
     [InlineData(0)]

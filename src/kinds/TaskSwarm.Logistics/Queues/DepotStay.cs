@@ -75,7 +75,7 @@ internal sealed class DepotStay(
         {
             Begin = Math.Max(loading.Begin, earliest),
             Earliest = earliest,
-            Latest = plan.Kept.Times is { IsBinding: true } ? departure - spec.LoadingMicros : loading.Latest,
+            Latest = DueBySheet(departure) - spec.LoadingMicros ?? loading.Latest,
         };
     }
 
@@ -132,8 +132,7 @@ internal sealed class DepotStay(
             return false;
         }
 
-        // With a binding route sheet, its departure times give the loading order.
-        long leaveBy = plan.Kept.Times is { IsBinding: true } ? departure : LatestDeparture();
+        long leaveBy = DueBySheet(departure) ?? LatestDeparture();
         SharedPlace depot = plan.Places.DepotAt(spec.Depot)!;
         visit.Join(context, depot, StayFor.Loading, spec.LoadingMicros, leaveBy, _waitsSince);
         visit.CountEarlierWait();
@@ -180,6 +179,12 @@ internal sealed class DepotStay(
 
     private static bool SharesDocks(VehicleSpec one, VehicleSpec other) =>
         other.Depot == one.Depot && other.Shift.Ready <= one.Shift.Due && one.Shift.Ready <= other.Shift.Due;
+
+    /// <summary>The departures of a binding route sheet give the order of loading, also if a vehicle would leave sooner
+    /// by itself; null without such a sheet.</summary>
+    private long? DueBySheet(long departure) => plan.Kept.Times is { IsBinding: true } times
+        ? Math.Max(departure, Math.Min(times.DepartureOf(Route, departure, isAsIs: true), LatestDeparture()))
+        : null;
 
     private long LatestDeparture() => Route.Count == 0
         ? TimeWindow.Latest

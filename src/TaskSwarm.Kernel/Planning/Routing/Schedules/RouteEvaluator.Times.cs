@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using TaskSwarm.Kernel.Routing.Queues;
 
 namespace TaskSwarm.Kernel.Routing.Schedules;
 
